@@ -12,9 +12,10 @@ namespace app {
 ui::AccountPort engineAccount(QString folder, const QString& upstream) {
     ui::AccountPort port;
     const bool named = !folder.isEmpty();
-    if (folder.isEmpty())
+    if (folder.isEmpty()) {
         folder = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
                  QLatin1StringView("/riparium/account");
+    }
     // The choice is stored as a user setting. It cannot be inferred from the account's folder, because
     // opening any account page creates that folder.
     static constexpr QLatin1StringView setting("aws/endpointEnabled");

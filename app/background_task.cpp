@@ -50,10 +50,11 @@ private:
 
         void post(std::function<void(BackgroundTask&)> call) {
             const std::lock_guard lock(mutex);
-            if (task)
+            if (task) {
                 QMetaObject::invokeMethod(
                     task, [receiver = task, call = std::move(call)] { call(*receiver); },
                     Qt::QueuedConnection);
+            }
         }
     };
 

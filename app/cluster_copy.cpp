@@ -100,10 +100,11 @@ base::Result<std::string> mask_secret() {
     std::filesystem::create_directories(folder.parent_path(), error);
     if (const auto made = platform::make_private_folder(folder); !made) return made.error();
     const platform::DirectoryLock lock(folder);
-    if (!std::filesystem::exists(file, error))
+    if (!std::filesystem::exists(file, error)) {
         if (const auto saved = platform::write_private_file(file, base::to_base64(net::secure_random(32)));
             !saved)
             return saved.error();
+    }
     const auto secret = platform::read_private_file(file);
     if (!secret) return secret.error();
     if (base::trimmed(*secret).empty())
@@ -174,12 +175,13 @@ api::CopyProgress copy_cluster(const api::ClusterRef& from, const api::ClusterRe
     // The topics are checked, then the schemas are checked and written, and then the topics are written.
     replication::CopyHooks hooks;
     hooks.check_target = [&] { return local::check_write_access(to); };
-    if (options.schemas)
+    if (options.schemas) {
         hooks.before_first_write = [&]() -> base::Result<> {
             copy_registry(from, to, stop, on_progress, registry);
             if (registry.phase == api::CopyPhase::finished) return {};
             return base::Error(base::ErrorCategory::other, registry.failure);
         };
+    }
 
     const auto with_schemas = [&](api::CopyProgress progress) {
         progress.schemas = registry.schemas;

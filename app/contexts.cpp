@@ -46,9 +46,10 @@ base::Result<> saveContext(const api::Context& context) {
     const auto before = store.list();
     if (const auto saved = store.save(context); !saved) return saved;
     if (!before) return {};
-    for (const api::Context& previous : *before)
+    for (const api::Context& previous : *before) {
         if (previous.name == context.name && previous.read_only == context.read_only)
             if (const auto id = contexts::accept_refused_cluster_id(context); !id) return id.error();
+    }
     return {};
 }
 

@@ -123,14 +123,16 @@ int main(int argc, char** argv) {
     if (verbose) new app::EventLoopGap(&shell);
     // Open clusters from the event loop, so that the window appears before any slow work.
     QMetaObject::invokeMethod(&shell, [&shell] { shell.window().restoreSession(); }, Qt::QueuedConnection);
-    if (!arguments.document.isEmpty())
+    if (!arguments.document.isEmpty()) {
         QMetaObject::invokeMethod(
             &shell, [&shell, arguments] { shell.window().openDocument(arguments.document, arguments.start); },
             Qt::QueuedConnection);
-    if (!arguments.account.isEmpty())
+    }
+    if (!arguments.account.isEmpty()) {
         shell.window().openClusters().account().call(
             aws::riparium::GetAccount(), &shell, {},
             [&shell](const QString& why) { ui::showMessageBox(&shell.window(), u"Amazon MSK"_s, why); });
+    }
     const int code = QApplication::exec();
     platform::begin_shutdown();
     return code;

@@ -53,9 +53,10 @@ constexpr Alias short_flags[] = {
 };
 
 const Option* option_named(const Command& command, std::string_view name) {
-    for (const auto* options : {&command.options, &common_options(command.target)})
+    for (const auto* options : {&command.options, &common_options(command.target)}) {
         for (const Option& option : *options)
             if (option.name == name) return &option;
+    }
     return nullptr;
 }
 
@@ -63,27 +64,31 @@ const Option* option_named(const Command& command, std::string_view name) {
 
 std::vector<std::string> resolve_command_alias(std::vector<std::string> words) {
     if (words.size() < 2 || find_command(words).second == 2) return words;
-    for (const Alias& alias : verb_aliases)
+    for (const Alias& alias : verb_aliases) {
         if (words[1] == alias.spelling && find_command({words[0], std::string(alias.meaning)}).second == 2) {
             words[1] = alias.meaning;
             break;
         }
+    }
     return words;
 }
 
 const Option* resolve_option(const Command& command, std::string_view spelling) {
     if (const Option* option = option_named(command, spelling)) return option;
-    for (const auto aliases : {std::span<const Alias>(short_flags), std::span<const Alias>(option_aliases)})
-        for (const Alias& alias : aliases)
+    for (const auto aliases : {std::span<const Alias>(short_flags), std::span<const Alias>(option_aliases)}) {
+        for (const Alias& alias : aliases) {
             if (alias.spelling == spelling)
                 if (const Option* option = option_named(command, alias.meaning)) return option;
+        }
+    }
     return nullptr;
 }
 
 char short_flag_of(const Command& command, const Option& option) {
-    for (const Alias& flag : short_flags)
+    for (const Alias& flag : short_flags) {
         if (flag.meaning == option.name && resolve_option(command, flag.spelling) == &option)
             return flag.spelling[1];
+    }
     return 0;
 }
 

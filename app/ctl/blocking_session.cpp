@@ -29,14 +29,16 @@ std::set<std::string> no_effect_warnings(const api::Command& command) {
     const auto check = [&](const std::string& key, api::ConfigUse use = api::ConfigUse::dynamic) {
         if (const auto warning = api::no_effect_warning(key, use)) warnings.insert(*warning);
     };
-    if (const auto* alter = command.get_if<api::AlterConfig>())
+    if (const auto* alter = command.get_if<api::AlterConfig>()) {
         for (const auto& [key, value] : alter->changes)
             if (value) check(key, alter->at_start ? api::ConfigUse::at_start : api::ConfigUse::dynamic);
+    }
     if (const auto* create = command.get_if<api::CreateTopic>())
         for (const auto& [key, value] : create->configs) check(key);
-    if (const auto* plan = command.get_if<api::PlanResources>(); plan && plan->resources.topics)
+    if (const auto* plan = command.get_if<api::PlanResources>(); plan && plan->resources.topics) {
         for (const api::TopicSpec& topic : *plan->resources.topics)
             for (const auto& [key, value] : topic.config) check(key);
+    }
     return warnings;
 }
 
@@ -56,9 +58,10 @@ BlockingSession::BlockingSession(const Invocation& call, Rows rows, Monitoring m
         (void)send_request(api::Ping{});
     // With an expired CA, the cluster's admin client would retry until its timeout. This check fails early
     // and tells the user how to fix it.
-    if (session_ && uses_brokers && !selection->data_dir.empty())
+    if (session_ && uses_brokers && !selection->data_dir.empty()) {
         if (const auto owner = local::load_admin_connection(selection->data_dir); !owner)
             report(owner.error(), {});
+    }
     adds_hints_ = uses_brokers && !call.has("--rolling");
 }
 
@@ -153,9 +156,10 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
         announce_context(*call_);
     }
 
-    if (call_ && !context_)
+    if (call_ && !context_) {
         for (const std::string& warning : no_effect_warnings(command))
             std::cerr << "Warning: " << printable(warning) << '\n';
+    }
     const auto start = std::chrono::steady_clock::now();
     std::vector<api::Record> scanned; // The pages of a scan are joined into one response.
     for (const api::RequestId request_id = session_->submit(std::move(command));; wait_for_update()) {

@@ -28,13 +28,14 @@ void ClusterRunner::stop() {
 
 base::Result<> ClusterRunner::execute(api::Command command) {
     const api::RequestId request_id = session_.submit(std::move(command));
-    for (;; platform::wait_readable(update_fd(), platform::no_timeout))
+    for (;; platform::wait_readable(update_fd(), platform::no_timeout)) {
         for (const api::Response& response : drain_updates()) {
             if (response.request_id != request_id) continue;
             const auto* failure = response.body.get_if<api::Failed>();
             if (failure) return base::Error(*failure);
             return {};
         }
+    }
 }
 
 std::vector<api::Response> ClusterRunner::drain_updates() {

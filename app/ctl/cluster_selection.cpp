@@ -36,15 +36,17 @@ base::Result<std::string> find_only_running_cluster(bool accepts_bootstrap) {
     auto clusters = local::ClusterRegistry().list();
     std::erase_if(clusters, [](const local::RegisteredCluster& cluster) { return !cluster.running; });
     if (clusters.size() == 1) return clusters[0].data_dir.string();
-    if (clusters.empty())
+    if (clusters.empty()) {
         return selection_error(fmt::format(
             "no cluster is running. Start one with 'ripariumctl serve --preset ha' or in the window, or pass "
             "{}. 'ripariumctl cluster list' shows the stopped clusters.",
             accepts_bootstrap ? "--bootstrap-server HOST:PORT or --context NAME" : "--data-dir DIR"));
+    }
     std::string message = fmt::format("{} clusters are running. Select one:", clusters.size());
-    for (const local::RegisteredCluster& cluster : clusters)
+    for (const local::RegisteredCluster& cluster : clusters) {
         message +=
             '\n' + printable(fmt::format("  --data-dir {}  ({})", cluster.data_dir.string(), cluster.name));
+    }
     return selection_error(std::move(message));
 }
 
@@ -76,10 +78,11 @@ base::Result<std::string> selected_context_name(const Invocation& call) {
     if (has_selection_option(call)) return std::string();
     const char* const name = std::getenv(context_variable);
     const char* const other = selection_variable();
-    if (name && other)
+    if (name && other) {
         return selection_error(
             fmt::format("{} and {} are both set. Unset one, or select the cluster with an option.",
                         context_variable, other));
+    }
     if (name && !*name) return selection_error(fmt::format("{} is set but empty.", context_variable));
     if (name) return std::string(name);
     if (other) return std::string();
@@ -120,16 +123,19 @@ bool uses_bootstrap(const Invocation& call) {
 
 base::Result<> check_option_conflicts(const Invocation& call) {
     for (const std::string_view remote :
-         {"--bootstrap-server", "--command-config", "--context", "--command-property", "--socks-proxy"})
-        for (const std::string_view other : {"--data-dir", "--rolling"})
+         {"--bootstrap-server", "--command-config", "--context", "--command-property", "--socks-proxy"}) {
+        for (const std::string_view other : {"--data-dir", "--rolling"}) {
             if (call.has(remote) && call.has(other))
                 return selection_error(fmt::format("{} and {} cannot be used together.", remote, other));
+        }
+    }
     // This also keeps a context's secrets from being sent to other servers.
     if (call.has("--context") &&
-        (call.has("--bootstrap-server") || call.has("--command-config") || has_bootstrap_property(call)))
+        (call.has("--bootstrap-server") || call.has("--command-config") || has_bootstrap_property(call))) {
         return selection_error(
             "--context cannot be used together with bootstrap servers or --command-config. "
             "'ripariumctl context set' changes a context.");
+    }
     return {};
 }
 
@@ -146,9 +152,10 @@ void apply_registry_variable(api::Context& context) {
 
 base::Result<ClusterSelection> select_external(const Invocation& call, api::Context context) {
     if (const auto applied = apply_connection_options(call, context); !applied) return applied.error();
-    if (context.bootstrap_servers.empty())
+    if (context.bootstrap_servers.empty()) {
         return selection_error("The bootstrap servers are missing. Pass --bootstrap-server HOST:PORT, or set "
                                "bootstrap.servers in the --command-config file.");
+    }
     if (const auto valid = check_bootstrap_servers(context); !valid) return valid.error();
     // `apply -b OTHER` must not change the registry of the cluster that the environment names.
     if (context.name.empty() && !(has_selection_option(call) && call.command->section == section::documents))
@@ -161,10 +168,11 @@ base::Result<ClusterSelection> compute_selection(const Invocation& call) {
     const auto name = selected_context_name(call);
     if (!name) return name.error();
     // This also keeps a context's secrets from being sent to another registry.
-    if (call.has("--schema-registry-url") && (names_saved_context(*name) || !uses_bootstrap(call)))
+    if (call.has("--schema-registry-url") && (names_saved_context(*name) || !uses_bootstrap(call))) {
         return selection_error(
             "--schema-registry-url cannot be used with a context or a local cluster's folder. Pass "
             "--bootstrap-server HOST:PORT, or save the URL with 'ripariumctl context set'.");
+    }
     if (names_saved_context(*name) && accepts_external(call)) {
         auto context = find_context(*name);
         if (!context) return context.error();
@@ -202,15 +210,17 @@ base::Result<std::string> find_data_dir(const std::string& named, NameMatch matc
     const bool only_running = match == NameMatch::best && std::ranges::any_of(registered, runs);
     std::set<std::string> folders;
     std::error_code ignored;
-    for (const local::RegisteredCluster& cluster : registered)
+    for (const local::RegisteredCluster& cluster : registered) {
         if (only_running ? runs(cluster) : cluster.name == named)
             folders.insert(weakly_canonical(cluster.data_dir, ignored));
+    }
     if (folders.empty()) return match == NameMatch::best ? folder.string() : named;
     if (local::holds_cluster(folder)) folders.insert(weakly_canonical(folder, ignored));
-    if (folders.size() > 1)
+    if (folders.size() > 1) {
         return selection_error(
             printable(fmt::format("{} clusters are named {}. Use one of their data folders: {}.",
                                   folders.size(), named, fmt::join(folders, ", "))));
+    }
     // The user may have meant a folder that does not exist yet.
     if (static bool announced = false; !std::exchange(announced, true))
         std::cerr << printable("Cluster: " + *folders.begin()) << '\n';
@@ -245,13 +255,14 @@ base::Result<std::string> data_dir_of(const Invocation& call) {
     if (call.command->target == Command::Target::no_cluster) return named_data_dir_of(call);
     const auto name = selected_context_name(call);
     if (!name) return name.error();
-    if (names_saved_context(*name))
+    if (names_saved_context(*name)) {
         return selection_error(fmt::format(
             "{}{} works only on a local cluster, but the context {} is selected. Pass --data-dir DIR{}.",
             call.command_name, call.has("--rolling") ? " --rolling" : "", printable(*name),
             call.has("--context")           ? " instead"
             : std::getenv(context_variable) ? fmt::format(", or unset {}", context_variable)
                                             : ", or run 'ripariumctl context use local'"));
+    }
     const bool is_named = name->empty() ? has_selection_option(call) || selection_variable() != nullptr
                                         : std::getenv(data_dir_variable) != nullptr;
     if (is_named) return named_data_dir_of(call);

@@ -117,10 +117,12 @@ void add_cluster_names(const Invocation& call, ValueKind::Completion source, Can
         if (const auto response = cluster.request<api::GroupsResponse>(api::DescribeGroups{}))
             for (const api::Group& group : response->groups) candidates.add(group.id, group.state);
     } else if (source == topics) {
-        if (const auto response = cluster.request<api::TopicsResponse>(api::DescribeTopics{}))
-            for (const api::TopicMetadata& topic : response->topics)
+        if (const auto response = cluster.request<api::TopicsResponse>(api::DescribeTopics{})) {
+            for (const api::TopicMetadata& topic : response->topics) {
                 if (!topic.internal)
                     candidates.add(topic.name, pluralize(std::ssize(topic.partitions), "partition"));
+            }
+        }
     } else if (!cluster.request(api::Ping{})) {
         return;
     } else if (source == azs) {
@@ -184,16 +186,18 @@ void add_commands(const std::vector<std::string>& words, Candidates& candidates)
         for (std::size_t i = 0; i < words.size(); ++i)
             fits = fits && std::ranges::count(alternatives(own[i]), words[i]) > 0;
         const bool last = own.size() == words.size() + 1;
-        if (fits)
+        if (fits) {
             for (const std::string_view word : alternatives(own[words.size()]))
                 candidates.add(word, last ? command.summary : "");
+        }
     }
 }
 
 void add_options(const Invocation& call, Candidates& candidates) {
-    for (const auto* options : {&call.command->options, &common_options(call.command->target)})
+    for (const auto* options : {&call.command->options, &common_options(call.command->target)}) {
         for (const Option& option : *options)
             if (option.repeatable || !call.has(option.name)) candidates.add(option.name, option.summary);
+    }
 }
 
 /// Returns the placeholder of the next argument.

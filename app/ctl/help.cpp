@@ -111,9 +111,10 @@ std::string overview_text() {
     }
     std::string out = "ripariumctl: a real, multi-AZ, Kafka-compatible cluster in one process\n\n"
                       "Usage: ripariumctl COMMAND [SUBCOMMAND] [OPTION...]\n\nCommands:\n";
-    for (const auto& [title, words] : sections)
+    for (const auto& [title, words] : sections) {
         out += two_column_line(fmt::format("  {}", title.substr(0, title.find_first_of("(:"))), 47,
                                fmt::format("{}", fmt::join(words, ", ")));
+    }
     return out +
            "\nExamples:\n  ripariumctl serve --preset ha\n  ripariumctl topic create orders -p 6 -r 3\n"
            "  ripariumctl topic ls -b localhost:9092 -o json\n" +
@@ -198,9 +199,10 @@ std::string help_text(const Command& command) {
         [&](std::string_view line) { examples += fmt::format("  {}\n", line); });
     const std::string prefix = std::string(command.name) + ' ';
     std::string subcommands;
-    for (const Command& other : commands())
+    for (const Command& other : commands()) {
         if (!other.section.empty() && other.name.starts_with(prefix))
             subcommands += two_column_line("  " + std::string(other.name), 36, other.summary);
+    }
     if (!subcommands.empty()) out += "\nSubcommands:\n" + subcommands;
     if (!examples.empty()) out += "\nExamples:\n" + examples;
     return out + "\nOptions:\n" + option_lines(command, command.options) +

@@ -22,21 +22,22 @@ base::Result<api::ListenerPlan> parse_listener_names(std::string_view text) {
         text.remove_prefix(std::min(word.size() + 1, text.size()));
         optional = optional || word == "tls";
         if (word == "mtls") plan.certificate = api::ClientCertificate::required;
-        if (word == "plaintext")
+        if (word == "plaintext") {
             plan.plaintext = true;
-        else if (word == "tls" || word == "mtls")
+        } else if (word == "tls" || word == "mtls") {
             plan.tls = true;
-        else if (word == "scram")
+        } else if (word == "scram") {
             plan.scram = true;
-        else if (word == "iam")
+        } else if (word == "iam") {
             plan.iam = true;
-        else if (word == "sasl_plaintext")
+        } else if (word == "sasl_plaintext") {
             plan.sasl_plaintext = true;
-        else
+        } else {
             return Error(ErrorCategory::invalid_argument,
                          fmt::format("--listeners must be a comma-separated list of plaintext, tls, mtls, "
                                      "scram, iam and sasl_plaintext, not “{}”.",
                                      word));
+        }
     }
     if (optional && plan.certificate == api::ClientCertificate::required)
         plan.certificate = api::ClientCertificate::accepted;

@@ -28,9 +28,10 @@ int main(std::vector<std::string> words) {
         return 0;
     }
     if (!parsed.error.empty()) return usage_error(parsed.error);
-    if (const auto named = parsed.call.value("--data-dir"); named && !named->empty())
+    if (const auto named = parsed.call.value("--data-dir"); named && !named->empty()) {
         if (const auto folder = supported_data_dir(*named); !folder)
             return report_failure(folder.error().detail);
+    }
     // Exit silently when the reader of standard output closes the pipe, like any Unix filter.
     if (parsed.call.command->target != Command::Target::no_cluster) std::signal(platform::sigpipe, SIG_DFL);
     return parsed.call.command->run(parsed.call);

@@ -36,9 +36,10 @@ std::optional<std::map<std::string, std::string>> key_value_options(const Invoca
 std::optional<std::int16_t> api_key_option(const Invocation& call) {
     const auto name = call.value("--api");
     const auto key = name ? capture::find_api_key(*name) : std::int16_t{-1};
-    if (!key)
+    if (!key) {
         usage_error(fmt::format(
             "There is no API {}. Use a Kafka API name, e.g. Produce, Fetch or OffsetCommit.", *name));
+    }
     return key;
 }
 

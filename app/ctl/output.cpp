@@ -106,11 +106,12 @@ std::string Table::text() const {
     const std::size_t columns = rows_.front().size();
     std::vector<std::size_t> widths(columns, 0);
     std::vector<bool> figures(columns, rows_.size() > 1);
-    for (std::size_t i = 0; i < rows_.size(); ++i)
+    for (std::size_t i = 0; i < rows_.size(); ++i) {
         for (std::size_t at = 0; at < columns; ++at) {
             widths[at] = std::max(widths[at], width_of(rows_[i][at]));
             if (i > 0 && !is_numeric_cell(rows_[i][at])) figures[at] = false;
         }
+    }
     std::string out;
     for (const auto& row : rows_) {
         std::string line;
@@ -201,13 +202,15 @@ int report_error(const base::Error& error, std::string_view what) {
 }
 
 int report_group_error(const base::Error& error, const std::string& group) {
-    if (error.code == ErrorCode::group_id_not_found)
+    if (error.code == ErrorCode::group_id_not_found) {
         return report_failure(
             fmt::format("There is no group {}. 'ripariumctl group list' lists the groups.", group));
-    if (error.code == ErrorCode::unknown_member_id || error.code == ErrorCode::non_empty_group)
+    }
+    if (error.code == ErrorCode::unknown_member_id || error.code == ErrorCode::non_empty_group) {
         return report_failure(
             fmt::format("Group {} has members. Stop them first: 'ripariumctl group describe {}' names them.",
                         group, group));
+    }
     return report_error(error, "group " + group);
 }
 

@@ -92,10 +92,12 @@ std::string unknown_command(const std::vector<std::string>& words) {
     if (!subcommands.empty())
         return fmt::format("{} has no subcommand \"{}\". Use one of: {}.", words[0], words[1], choice);
     std::vector<std::string_view> firsts;
-    for (const Command& command : commands())
-        if (!command.section.empty())
+    for (const Command& command : commands()) {
+        if (!command.section.empty()) {
             for (const std::string_view one : alternatives(split_words(command.name)[0]))
                 firsts.push_back(one);
+        }
+    }
     return fmt::format("unknown command \"{}\".{}", words[0],
                        suggestion(base::closest_spelling(words[0], firsts)));
 }
@@ -104,9 +106,10 @@ std::string unknown_option(const Invocation& call, const std::string& name) {
     const Command& command = *call.command;
     const Option* global = resolve_option(global_options(), name);
     if (command.target == Command::Target::local_cluster && global && global->name != "--output" &&
-        global->name != "--yes")
+        global->name != "--yes") {
         return fmt::format("{} works only on a local cluster. Use --data-dir DIR instead of {}.",
                            call.command_name, name);
+    }
     // For a misspelled alias, suggest the documented spelling.
     const Option* option = resolve_option(command, base::closest_spelling(name, option_spellings(command)));
     const std::string_view meant = option ? option->name : std::string_view();
@@ -152,9 +155,10 @@ public:
             }
             if (const auto choices = alternatives(placeholder_name(word));
                 choices.size() > 1 && places < given.size() &&
-                std::ranges::count(choices, given[places]) == 0)
+                std::ranges::count(choices, given[places]) == 0) {
                 return fail(fmt::format("{} requires one of {}.", result_.call.command_name,
                                         fmt::join(choices, ", ")));
+            }
             if (word.ends_with("]")) optional = false;
             many = many || word.find("...") != std::string_view::npos;
             // An optional list, as in "[RESOURCE...] KEY...", may be empty.

@@ -59,11 +59,13 @@ std::string az_text(const api::RowStore& rows, const api::AzRow& az) {
     std::string out = fmt::format("AZ {}  {}{}\n", az.name, az.subnet, az.cut ? "  CUT OFF" : "");
     for (const auto& [key, broker] : rows.brokers)
         if (broker.az == az.name) out += broker_line(rows, broker);
-    for (const auto& [key, node] : rows.controllers)
-        if (node.az == az.name)
+    for (const auto& [key, node] : rows.controllers) {
+        if (node.az == az.name) {
             out += fmt::format("  controller {} {:<10} {:<20} {}epoch {}{}\n", node.id,
                                state_text(rows, {api::NodeKind::controller, node.id}, node.state),
                                node.address, node.active ? "ACTIVE, " : "", node.epoch, disk_mark(node.disk));
+        }
+    }
     return out;
 }
 
@@ -75,10 +77,11 @@ std::string online_brokers_text(const ClusterStatus& status) {
 std::string counts_text(const ClusterStatus& status) {
     using enum api::PartitionState;
     const api::PartitionCounts& counts = status.summary.partitions;
-    if (!api::are_topics_known(status.rows))
+    if (!api::are_topics_known(status.rows)) {
         return status.rows.cluster.external
                    ? "Topics and partitions are unknown: the brokers have not listed them.\n"
                    : "Topics and partitions are unknown until a controller is active.\n";
+    }
 
     const auto min_isr_count = [&](api::PartitionState state) {
         const std::int64_t known = counts.count(state);
@@ -92,9 +95,10 @@ std::string counts_text(const ClusterStatus& status) {
                     counts.count(under_replicated));
     if (counts.count(volume_full) > 0)
         out += fmt::format("{} on a full volume\n", pluralize(counts.count(volume_full), "partition"));
-    if (counts.count(writes_wait) > 0)
+    if (counts.count(writes_wait) > 0) {
         out += fmt::format("{} where writes with acks=all wait: a replica in the ISR is not fetching\n",
                            pluralize(counts.count(writes_wait), "partition"));
+    }
     return out;
 }
 
@@ -233,12 +237,15 @@ std::string partitions_text(const api::RowStore& rows) {
     static constexpr std::string_view line = "{:<{}}  {:<16}  {:<6}  {:<12}  {}\n";
     std::string out = fmt::format(line, "PARTITION", width, "STATE", "LEADER", "REPLICAS", "IN SYNC");
     const api::Reach reach(rows);
-    for (const auto& [state, label] : labels)
-        for (const auto& [key, row] : rows.partitions)
-            if (api::state_of(row, reach) == state)
+    for (const auto& [state, label] : labels) {
+        for (const auto& [key, row] : rows.partitions) {
+            if (api::state_of(row, reach) == state) {
                 out += fmt::format(line, name(key), width, label,
                                    row.leader == -1 ? "none" : std::to_string(row.leader), ids(row.replicas),
                                    ids(row.isr));
+            }
+        }
+    }
     return out;
 }
 
@@ -275,10 +282,11 @@ std::string quorum_text(const api::RowStore& rows) {
         return "The quorum is unknown: no controller has answered. It may have no leader.\n";
 
     std::string out;
-    for (const auto& [key, node] : rows.controllers)
+    for (const auto& [key, node] : rows.controllers) {
         out += fmt::format("  controller {:<4} {:<9} {:<9} epoch {}, log end offset {}\n", node.id,
                            state_text(rows, {api::NodeKind::controller, node.id}, node.state),
                            json_name(node.role), node.epoch, node.log_end_offset);
+    }
     return out.empty() ? out : "Quorum\n" + out;
 }
 
@@ -312,9 +320,10 @@ std::string external_status_text(const ClusterStatus& status, bool lists_partiti
 std::string service_text(const api::ServiceStatus& service) {
     if (service.state == api::ServiceState::off) return {};
     std::string out;
-    if (!service.url.empty())
+    if (!service.url.empty()) {
         out = fmt::format("  {}  {}{}\n", service.title, service.url,
                           service.state ? "  " + enum_words(*service.state) : "");
+    }
     for (const std::string& url : service.other_urls) out += fmt::format("  {}  {}\n", service.title, url);
     return service.problem.empty() ? out : fmt::format("{}  {}\n", out, service.problem);
 }
@@ -323,17 +332,19 @@ std::string endpoints_text(const api::ClusterRow& cluster) {
     std::string out;
     for (const bool is_public : {false, true}) {
         const auto open = local::open_listeners(cluster.security, is_public);
-        for (const auto& [name, addresses] : open)
+        for (const auto& [name, addresses] : open) {
             if (addresses != cluster.bootstrap || open.size() > 1)
                 out += fmt::format("  {}{}  {}\n", is_public ? "public " : "", name, addresses);
+        }
     }
     if (cluster.default_port.listening) out += fmt::format("  also at {}\n", local::default_kafka_address);
     if (!cluster.default_port.problem.empty()) out += fmt::format("  {}\n", cluster.default_port.problem);
     for (const api::ServiceStatus& service : cluster.features.statuses()) out += service_text(service);
-    if (const api::SecurityRow& row = cluster.security; !row.security_groups.empty())
+    if (const api::SecurityRow& row = cluster.security; !row.security_groups.empty()) {
         out += fmt::format("  security groups {} allow {}\n", fmt::join(row.security_groups, ", "),
                            row.ingress_rules.empty() ? "no clients"
                                                      : fmt::to_string(fmt::join(row.ingress_rules, ", ")));
+    }
     if (const auto& rules = cluster.security.network_rules) {
         for (const api::NetworkRuleRow& row : *rules) out += fmt::format("  firewall allows {}\n", row.rule);
         if (rules->empty()) out += "  firewall allows no clients\n";
@@ -356,10 +367,11 @@ std::string remote_tier_text(const api::RowStore& rows) {
 
 std::string remote_problem_text(const api::Problem& problem) {
     const std::string cause = problem.detail.empty() ? "" : "  " + printable(problem.detail) + '\n';
-    if (problem.kind == ProblemKind::remote_store_failing)
+    if (problem.kind == ProblemKind::remote_store_failing) {
         return "The remote store is failing: brokers keep their local segments, and consumers of remote "
                "offsets wait.\n" +
                cause;
+    }
     if (problem.kind == ProblemKind::remote_store_slow)
         return fmt::format("The remote store is slow: each operation takes {} ms longer.\n", problem.total);
     if (problem.kind != ProblemKind::remote_segment_damaged) return {};

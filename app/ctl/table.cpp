@@ -60,10 +60,12 @@ const std::vector<Command>& commands() {
                                   completion_commands,
                                   help_commands}) {
             std::ranges::move(family(), std::back_inserter(table));
-            for (const Feature& feature : features)
-                if (feature.listed_after == family)
+            for (const Feature& feature : features) {
+                if (feature.listed_after == family) {
                     for (const auto added : feature.commands)
                         std::ranges::move(added(), std::back_inserter(table));
+                }
+            }
         }
         return table;
     }();

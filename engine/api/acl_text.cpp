@@ -143,10 +143,11 @@ std::string acl_list(std::span<const Acl> acls) {
         text += fmt::format(
             "Current ACLs for resource `ResourcePattern(resourceType={}, name={}, patternType={})`:\n",
             kafka_name(resource.kind), resource.name, kafka_name(resource.pattern));
-        for (const Acl* acl : rules)
+        for (const Acl* acl : rules) {
             text +=
                 fmt::format("\t(principal={}, host={}, operation={}, permissionType={})\n", acl->principal,
                             acl->host, kafka_name(acl->operation), acl->allow ? "ALLOW" : "DENY");
+        }
         text += '\n';
     }
     return text;

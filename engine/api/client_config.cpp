@@ -123,9 +123,10 @@ std::string kafkajs_client_config(const ClientAccess& access) {
         std::string files;
         if (!access.authority.empty())
             files += fmt::format("    ca: readFileSync({}),\n", in_quotes(access.authority));
-        if (!access.certificate.empty())
+        if (!access.certificate.empty()) {
             files += fmt::format("    cert: readFileSync({0}),\n    key: readFileSync({0}),\n",
                                  in_quotes(access.certificate));
+        }
         text += files.empty() ? "  ssl: true,\n" : "  ssl: {\n" + files + "  },\n";
     }
     if (!access.user.empty()) {
@@ -139,10 +140,11 @@ std::string kafkajs_client_config(const ClientAccess& access) {
 }
 
 std::string go_sasl_option(const ClientAccess& access) {
-    if (access.mechanism == "PLAIN")
+    if (access.mechanism == "PLAIN") {
         return fmt::format(
             "\toptions = append(options, kgo.SASL(plain.Auth{{User: {}, Pass: {}}}.AsMechanism()))\n",
             in_quotes(access.user), in_quotes(access.password));
+    }
     return fmt::format("\tlogin := scram.Auth{{User: {}, Pass: {}}}\n"
                        "\toptions = append(options, kgo.SASL(login.AsSha{}Mechanism()))\n",
                        in_quotes(access.user), in_quotes(access.password),
@@ -157,21 +159,24 @@ std::string go_client_config(const ClientAccess& access) {
     if (authority) imports += "\t\"crypto/x509\"\n\t\"os\"\n";
     if (!imports.empty()) imports += '\n';
     imports += "\t\"github.com/twmb/franz-go/pkg/kgo\"\n";
-    if (!access.user.empty())
+    if (!access.user.empty()) {
         imports += fmt::format("\t\"github.com/twmb/franz-go/pkg/sasl/{}\"\n",
                                access.mechanism == "PLAIN" ? "plain" : "scram");
+    }
     if (access.encrypted) body += "\tencryption := &tls.Config{}\n";
-    if (authority)
+    if (authority) {
         body +=
             fmt::format("\tauthority, err := os.ReadFile({})\n\tif err != nil {{\n\t\treturn nil, err\n\t}}\n"
                         "\tencryption.RootCAs = x509.NewCertPool()\n"
                         "\tencryption.RootCAs.AppendCertsFromPEM(authority)\n",
                         in_quotes(access.authority));
-    if (certificate)
+    }
+    if (certificate) {
         body += fmt::format(
             "\tcertificate, err := tls.LoadX509KeyPair({0}, {0})\n\tif err != nil {{\n"
             "\t\treturn nil, err\n\t}}\n\tencryption.Certificates = []tls.Certificate{{certificate}}\n",
             in_quotes(access.certificate));
+    }
     if (access.encrypted) body += "\toptions = append(options, kgo.DialTLSConfig(encryption))\n";
     if (!access.user.empty()) body += go_sasl_option(access);
     return fmt::format(

@@ -129,16 +129,18 @@ Result<std::vector<Property>> read_properties(std::string_view text, PropertySyn
         const auto [raw_key, raw_value] = key_and_value(line);
         const auto key = unescaped(raw_key);
         const auto value = literal ? std::optional(std::string(raw_value)) : unescaped(raw_value);
-        if (!key || !value)
+        if (!key || !value) {
             return property_error(
                 fmt::format("line {}: \\u must be followed by four hexadecimal digits. Write a "
                             "backslash as \\\\.",
                             number));
-        if (!is_plausible_key(*key) || raw_key.size() == line.size())
+        }
+        if (!is_plausible_key(*key) || raw_key.size() == line.size()) {
             return property_error(
                 fmt::format("line {}: expected key=value. To continue a value on the next line, "
                             "end the line with a backslash.",
                             number));
+        }
         properties.push_back({*key, std::string(trimmed(*value)), number});
     }
     return properties;

@@ -26,11 +26,12 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 std::string_view closest_spelling(std::string_view word, const std::vector<std::string_view>& known) {
     std::string_view nearest;
     std::size_t best_distance = word.size() < 4 ? 2 : 3; // Exclusive upper bound.
-    for (const std::string_view one : known)
+    for (const std::string_view one : known) {
         if (const std::size_t changes = edit_distance(word, one); changes < best_distance) {
             best_distance = changes;
             nearest = one;
         }
+    }
     return nearest;
 }
 

@@ -94,11 +94,12 @@ bool AlarmEvaluator::breaches(double value) const {
 bool AlarmEvaluator::take(const std::vector<api::Point>& points, std::int64_t now_ms) {
     const Metric& metric = *find_metric(alarm_.what.metric);
     std::map<api::Series, double> second;
-    for (const api::Point& point : points)
+    for (const api::Point& point : points) {
         if (const auto key = aggregate_series_of(metric, alarm_.what, point.series)) {
             double& value = second.try_emplace(*key, no_value).first->second;
             value = fold(metric.fold(), value, point.value);
         }
+    }
     for (const auto& [key, value] : second) series_states_[key].period.add(value);
     record_latest(second);
 

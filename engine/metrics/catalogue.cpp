@@ -263,10 +263,12 @@ std::string problem_of(const api::Selection& what) {
     if (!metric) return fmt::format("There is no metric \"{}\".", what.metric);
     if (!metric->is_local) return fmt::format("{} is not available locally. {}", what.metric, metric->about);
     for (const auto dimension : {what.by, what.broker != 0 ? broker : none, what.topic.empty() ? none : topic,
-                                 what.group.empty() ? none : group})
-        if (!metric->has(dimension))
+                                 what.group.empty() ? none : group}) {
+        if (!metric->has(dimension)) {
             return fmt::format("{} has no {} dimension.", what.metric,
                                dimension_words[static_cast<std::size_t>(dimension)]);
+        }
+    }
     return {};
 }
 

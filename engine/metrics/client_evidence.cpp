@@ -101,9 +101,10 @@ void ClientHistory::add(std::int64_t tick, std::int32_t broker, const ClientSamp
     if (!sample.known_brokers.empty()) known_brokers_ = sample.known_brokers;
     for (const auto& [topic, flow] : sample.produced) add_flow(tick, {topic, true}, flow);
     for (const auto& [topic, flow] : sample.fetched) add_flow(tick, {topic, false}, flow);
-    if (!sample.unknown_topic.empty())
+    if (!sample.unknown_topic.empty()) {
         add_flow(tick, {sample.unknown_topic, false},
                  {.errors = 1, .last_error = kafka::ErrorCode::unknown_topic_or_partition});
+    }
     if (sample.fetch_version) activity_tick_ = tick;
     if (sample.produce_version) acks_all_ = !sample.weak_acks;
     misdirected_.add(tick, sample.misdirected);
@@ -210,9 +211,10 @@ api::ClientEvidence ClientHistory::evidence(std::int64_t tick, const ClusterCond
                  use.records_tick >= 0 && use.stall_tick - use.records_tick <= api::ClientEvidence::in_use_s,
              .in_metadata = std::ranges::count(known_brokers_, broker) > 0});
     }
-    for (const std::string& group : groups(tick))
+    for (const std::string& group : groups(tick)) {
         if (const auto found = cluster.groups.find(group); found != cluster.groups.end())
             result.groups.push_back(found->second.evidence);
+    }
     return result;
 }
 

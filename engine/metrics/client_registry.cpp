@@ -71,10 +71,11 @@ void ClientRegistry::take(const Sample& sample) {
 void ClientRegistry::take(const api::AccessRefused& denial) {
     if (denial.client_id.empty() && denial.principal.empty()) return; // The client is not identified.
     const DenialKey key = denial_key(denial.client_id, denial.principal);
-    if (denied_.size() >= max_clients && !denied_.contains(key))
+    if (denied_.size() >= max_clients && !denied_.contains(key)) {
         denied_.erase(std::ranges::min_element(denied_, {}, [](const auto& one) {
             return std::pair(one.second.is_tracked, one.second.history.counter.last_tick());
         }));
+    }
     denied_[key].history.add(current_tick_, denial);
 }
 
@@ -83,9 +84,10 @@ void ClientRegistry::take(const api::GroupRebalanced& event) {
     const std::int64_t times =
         std::ranges::count(rebalances_, event.group, &std::pair<std::int64_t, std::string>::second);
     if (times < rebalance_storm_count) return;
-    for (auto& [name, client] : clients_)
+    for (auto& [name, client] : clients_) {
         if (std::ranges::count(event.members, name.id, &api::RebalanceParticipant::client_id) > 0)
             add_finding(client, {Finding::rebalance_storm, event.group, times});
+    }
 }
 
 void ClientRegistry::detect_problems(TrackedClient& client, const std::vector<api::Point>& points,
@@ -95,9 +97,10 @@ void ClientRegistry::detect_problems(TrackedClient& client, const std::vector<ap
         client.usual_broker = client.first_broker;
         client.findings.erase(Finding::one_bootstrap_address);
     }
-    if (brokers > 1 && client.bootstraps >= min_same_bootstraps)
+    if (brokers > 1 && client.bootstraps >= min_same_bootstraps) {
         add_finding(client,
                     {Finding::one_bootstrap_address, std::to_string(client.usual_broker), client.bootstraps});
+    }
     if (client.batches >= many_batches && client.batch_bytes / client.batches < tiny_bytes)
         add_finding(client, {Finding::tiny_batches, {}, client.batch_bytes / client.batches});
     if (!client.auto_commit_group.empty() && client.auto_commit_tick == current_tick_) {
@@ -109,9 +112,10 @@ void ClientRegistry::detect_problems(TrackedClient& client, const std::vector<ap
             if (series.metric == "EstimatedMaxTimeLag") time = std::max(time, value);
         }
         constexpr double two_commits_s = 10;
-        if (lag >= high_lag && time > two_commits_s)
+        if (lag >= high_lag && time > two_commits_s) {
             add_finding(client, {Finding::auto_commit_with_lag, client.auto_commit_group,
                                  static_cast<std::int64_t>(lag)});
+        }
     }
     std::erase_if(client.findings, [this](const auto& one) {
         return current_tick_ - one.second.second > finding_retention_s;
@@ -132,17 +136,21 @@ void ClientRegistry::update_conditions(const std::vector<api::Point>& points,
         bool fetched = false;
     };
     std::map<std::string, Progress> active;
-    for (const auto& [name, client] : clients_)
+    for (const auto& [name, client] : clients_) {
         for (const std::string& group : client.history.groups(current_tick_))
             active[group].fetched |= client.history.fetched_in(current_tick_);
-    for (const auto& [series, value] : points)
+    }
+    for (const auto& [series, value] : points) {
         if (series.metric == "SumOffsetLag" && active.contains(series.group))
             active[series.group].lag += value;
+    }
     std::erase_if(conditions_.groups, [&](const auto& one) { return !active.contains(one.first); });
-    for (const api::GroupRow& row : cluster.groups)
-        if (const auto it = active.find(row.id); it != active.end())
+    for (const api::GroupRow& row : cluster.groups) {
+        if (const auto it = active.find(row.id); it != active.end()) {
             conditions_.groups[row.id].add(current_tick_, row, static_cast<std::int64_t>(it->second.lag),
                                            it->second.fetched);
+        }
+    }
 }
 
 api::ClientHealth ClientRegistry::judge(const api::ClientName& name, const TrackedClient& client,

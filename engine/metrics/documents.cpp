@@ -46,9 +46,10 @@ struct JsonObjectReader {
         api::Selection what{reader.text(object, "metric", path + "metric")};
         if (const Metric* metric = find_metric(what.metric)) what.by = metric->default_dimension();
         read("by", what.by, dimension_words);
-        if (object.contains("broker"))
+        if (object.contains("broker")) {
             what.broker = broker_dimension(
                 static_cast<std::int32_t>(reader.number(object, "broker", path + "broker", 0, INT32_MAX)));
+        }
         read("topic", what.topic);
         read("group", what.group);
         if (const std::string problem = problem_of(what); !problem.empty())
@@ -156,9 +157,10 @@ base::Result<api::MonitoringSettings> parse_settings(std::string_view text) {
     root.read("authorizer_log_folder", settings.authorizer_log_folder);
     if (const json::value* given = root.object.if_contains("log_levels")) {
         const JsonObjectReader levels{reader, reader.object(*given, "log_levels", {}), "log_levels."};
-        for (const auto& one : levels.object)
+        for (const auto& one : levels.object) {
             levels.read(std::string(one.key()), settings.log_levels[std::string(one.key())],
                         base::log::log_level_names);
+        }
     }
     std::set<std::string> alarm_names;
     for (const json::value& one : reader.array(root.object, "alarms", "alarms")) {

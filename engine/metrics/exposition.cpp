@@ -157,9 +157,10 @@ void expose_requests(MetricFamilies& out, const BrokerMetrics& broker) {
     out.add("kafka_server_FetchSessionCache_Value", name_label("NumIncrementalFetchSessions"),
             broker.last.fetch_sessions);
     for (const auto& [kind, waiting] :
-         {std::pair("Produce", broker.last.waiting_produces), {"Fetch", broker.last.waiting_fetches}})
+         {std::pair("Produce", broker.last.waiting_produces), {"Fetch", broker.last.waiting_fetches}}) {
         out.add("kafka_server_DelayedOperationPurgatory_Value",
                 name_label("PurgatorySize") + ',' + label("delayedOperation", kind), waiting);
+    }
 }
 
 void expose_replicas(MetricFamilies& out, const BrokerMetrics& broker) {
@@ -207,9 +208,10 @@ void expose_replicas(MetricFamilies& out, const BrokerMetrics& broker) {
 /// The series of one broker that need the state of the others.
 void expose_replication(MetricFamilies& out, const MetricsAggregator& aggregator, std::int32_t id) {
     std::int64_t max_lag = 0;
-    for (const auto& [key, replica] : aggregator.brokers().at(id).replicas)
+    for (const auto& [key, replica] : aggregator.brokers().at(id).replicas) {
         if (!replica.leads)
             max_lag = std::max(max_lag, aggregator.high_watermark(key).value_or(0) - replica.log_end);
+    }
     out.add("kafka_server_ReplicaFetcherManager_Value",
             name_label("MaxLag") + ',' + label("clientId", "Replica"), max_lag);
     const auto& reassigning = aggregator.snapshot().reassigning;
@@ -232,9 +234,10 @@ void expose_cluster(MetricFamilies& out, const ClusterSnapshot& snapshot) {
     out.add(controller, name_label("ActiveBrokerCount"), active * online);
     out.add(controller, name_label("FencedBrokerCount"), active * (std::ssize(snapshot.brokers) - online));
     out.add(groups, name_label("NumGroups"), snapshot.groups.size());
-    for (const std::string state : {"Stable", "Empty", "PreparingRebalance", "CompletingRebalance", "Dead"})
+    for (const std::string state : {"Stable", "Empty", "PreparingRebalance", "CompletingRebalance", "Dead"}) {
         out.add(groups, name_label("NumGroups" + state),
                 std::ranges::count(snapshot.groups, state, &api::GroupRow::state));
+    }
     std::size_t offsets = 0;
     for (const api::GroupRow& group : snapshot.groups) offsets += group.offsets.size();
     out.add(groups, name_label("NumOffsets"), offsets);
@@ -338,10 +341,11 @@ std::string scrape_config(const std::vector<api::BrokerRow>& brokers) {
     std::string out = "global:\n  scrape_interval: 5s\nscrape_configs:\n";
     for (const auto& [job, port] : {std::pair("jmx", jmx_port), {"node", node_port}}) {
         out += fmt::format("  - job_name: {}\n    static_configs:\n", job);
-        for (const api::BrokerRow& broker : brokers)
+        for (const api::BrokerRow& broker : brokers) {
             out += fmt::format("      - targets: [\"{}:{}\"]\n        labels: {{broker: \"{}\", az: {}}}\n",
                                host_of(broker), port, broker.id,
                                boost::json::serialize(boost::json::value(broker.az)));
+        }
     }
     return out;
 }

@@ -148,9 +148,10 @@ void add_broker_points(const api::RowStore& rows, KnownValues known, const Scrap
         if (known.record_rates) add("MessagesInPerSec", row.records_in_rate);
         if (known.byte_rates) add("BytesInPerSec", row.bytes_in_rate);
         if (known.sizes) add("LogSizeBytes", own.size);
-        if (known.sizes && row.disk_size > 0)
+        if (known.sizes && row.disk_size > 0) {
             add("KafkaDataLogsDiskUsed", std::min(100.0, 100 * static_cast<double>(row.disk_used) /
                                                              static_cast<double>(row.disk_size)));
+        }
     }
 }
 
@@ -186,9 +187,10 @@ public:
                 const api::PartitionRow& row = at->second;
                 if (estimates_bytes && is_broker_up(rows, row.leader))
                     add(topic.name, "BytesInPerSec", broker_dimension(row.leader), row.bytes_in_rate);
-                for (const std::int32_t id : row.replicas)
+                for (const std::int32_t id : row.replicas) {
                     if (known.sizes && !row.size_unknown && is_broker_up(rows, id))
                         add(topic.name, "LogSizeBytes", broker_dimension(id), static_cast<double>(row.size));
+                }
             }
         }
     }
@@ -355,10 +357,11 @@ std::optional<MissingMetric> explain_missing(const api::Selection& what, const a
         return MissingMetric{not_measured, what.metric + " is not available for an external cluster."};
     }
     const api::DataStatus prometheus = data_status(external, DataKind::prometheus);
-    if (prometheus.availability == api::Availability::unsupported)
+    if (prometheus.availability == api::Availability::unsupported) {
         return MissingMetric{needs_prometheus, what.metric +
                                                    " needs the brokers' Prometheus port. Add it to the "
                                                    "context: MSK uses 11001 and 11002."};
+    }
     if (auto failure = failure_of(DataKind::prometheus)) return failure;
     if (prometheus.observed_ms == 0) return std::nullopt;
     return MissingMetric{not_exported,

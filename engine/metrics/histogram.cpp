@@ -27,19 +27,22 @@ void Histogram::add(const Histogram& other) {
 
 double Histogram::deviation() const {
     double squares = 0;
-    for (std::size_t doubling = 0; doubling < counts_.size(); ++doubling)
-        for (std::size_t step = 0; step < counts_[doubling].size(); ++step)
+    for (std::size_t doubling = 0; doubling < counts_.size(); ++doubling) {
+        for (std::size_t step = 0; step < counts_[doubling].size(); ++step) {
             if (const auto count = counts_[doubling][step])
                 squares += count * std::pow(middle(doubling, step) - mean(), 2);
+        }
+    }
     return count_ > 1 ? std::sqrt(squares / static_cast<double>(count_ - 1)) : 0;
 }
 
 double Histogram::percentile(double quantile) const {
     auto left = std::max<std::int64_t>(
         1, static_cast<std::int64_t>(std::ceil(quantile * static_cast<double>(count_))));
-    for (std::size_t doubling = 0; doubling < counts_.size(); ++doubling)
+    for (std::size_t doubling = 0; doubling < counts_.size(); ++doubling) {
         for (std::size_t step = 0; step < counts_[doubling].size(); ++step)
             if ((left -= counts_[doubling][step]) <= 0) return middle(doubling, step);
+    }
     return 0;
 }
 

@@ -70,9 +70,10 @@ void update_replicas(BrokerMetrics& broker, Sample& sample) {
         topic.records_in.mark(flow.records_in, sample.seconds);
         topic.bytes_out.mark(flow.bytes_out, sample.seconds);
         if (flow.remote) topic.remote_rates.resize(remote_meters.size());
-        for (std::size_t i = 0; i < topic.remote_rates.size(); ++i)
+        for (std::size_t i = 0; i < topic.remote_rates.size(); ++i) {
             topic.remote_rates[i].mark(flow.remote ? (*flow.remote).*remote_meters[i].of_partition : 0,
                                        sample.seconds);
+        }
         // Coordinator writes count too, as in Kafka.
         sample.counters[Counter::bytes_in] += flow.bytes_in;
         sample.counters[Counter::records_in] += flow.records_in;
@@ -102,11 +103,12 @@ public:
         for (const auto& [name, counter] : rates) add(name, broker_[counter].rate);
         add("ConnectionCount", broker_.last.connections);
         std::map<std::string, std::int32_t> connections{{"", 0}};
-        for (const auto& [name, client] : broker_.last.clients)
+        for (const auto& [name, client] : broker_.last.clients) {
             connections[name.listener.starts_with("SASL_IAM") ? "IAM"
                         : name.listener.starts_with("SASL")   ? "SASL_SCRAM"
                         : name.principal == "User:ANONYMOUS"  ? ""
                                                               : "SSL"] += client.connections;
+        }
         for (const auto& [how, count] : connections) add("ClientConnectionCount", count).authentication = how;
         for (std::size_t kind = 0; kind < Throttling::names.size(); ++kind) {
             const Throttling& it = broker_.last.throttling[kind];
@@ -121,10 +123,11 @@ public:
         Histogram work;
         for (const auto& [kind, times] : broker_.last.requests) {
             work.add(times.parts[RequestTimes::local]);
-            for (std::size_t part = 0; part < times.parts.size(); ++part)
+            for (std::size_t part = 0; part < times.parts.size(); ++part) {
                 if (std::string name = fmt::format("{}{}Mean", kind, RequestTimes::names[part]);
                     find_metric(name))
                     add(std::move(name), times.parts[part].mean() / ns_per_ms);
+            }
             if (kind == "FetchFollower")
                 add("RequestExemptFromThrottleTime", times.parts[RequestTimes::local].mean() / ns_per_ms);
             if (kind != "Produce") continue;
@@ -197,9 +200,10 @@ public:
             add("MessagesInPerSec", topic.records_in.rate).topic = name;
             add("BytesOutPerSec", topic.bytes_out.rate).topic = name;
             if (topic.remote_rates.empty()) continue;
-            for (std::size_t i = 0; i < remote_meters.size(); ++i)
+            for (std::size_t i = 0; i < remote_meters.size(); ++i) {
                 if (find_metric(remote_meters[i].name))
                     add(remote_meters[i].name, topic.remote_rates[i].rate).topic = name;
+            }
             add_remote_levels(topic.remote_levels, name);
         }
     }
@@ -234,9 +238,10 @@ void Meter::mark(std::int64_t amount, std::int32_t in_seconds) {
 
 double BrokerMetrics::handler_idle() const {
     double busy = 0;
-    for (const auto& [kind, times] : last.requests)
+    for (const auto& [kind, times] : last.requests) {
         busy += times.parts[RequestTimes::local].mean() *
                 static_cast<double>(times.parts[RequestTimes::local].count());
+    }
     return std::max(0.0, 1 - busy / ns_per_s / last.seconds);
 }
 
@@ -246,9 +251,10 @@ void MetricsAggregator::take(Sample sample) {
     update_replicas(broker, sample);
     for (std::size_t i = 0; i < broker.meters.size(); ++i)
         broker.meters[i].mark(sample.counters.all[i], sample.seconds);
-    for (const auto& [kind, times] : sample.requests)
+    for (const auto& [kind, times] : sample.requests) {
         for (std::size_t part = 0; part < times.parts.size(); ++part)
             broker.requests[kind].newer.parts[part].add(times.parts[part]);
+    }
     for (auto& [kind, requests] : broker.requests) {
         const auto found = sample.requests.find(kind);
         requests.meter.mark(found == sample.requests.end() ? 0 : found->second.parts[0].count(),
@@ -304,10 +310,11 @@ void MetricsAggregator::tick(ClusterSnapshot snapshot, const MachineStats& machi
 
 std::optional<std::int64_t> MetricsAggregator::high_watermark(const api::PartitionKey& key) const {
     std::optional<std::int64_t> highest; // An isolated broker may still believe that it leads.
-    for (const auto& [id, broker] : brokers_)
+    for (const auto& [id, broker] : brokers_) {
         if (const auto found = broker.replicas.find(key);
             found != broker.replicas.end() && found->second.leads)
             highest = std::max(highest.value_or(0), found->second.high_watermark);
+    }
     return highest;
 }
 

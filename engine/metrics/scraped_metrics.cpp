@@ -259,9 +259,10 @@ void derive_from_gauges(ScrapedValues& values) {
         if (size && free && *size > 0)
             values[{std::string(metric), {}}] = std::clamp(100 * (1 - *free / *size), 0.0, 100.0);
     }
-    if (const auto total = get("memory total"), free = get("MemoryFree"); total && free)
+    if (const auto total = get("memory total"), free = get("MemoryFree"); total && free) {
         values[{"MemoryUsed", {}}] = std::max(0.0, *total - *free - get("MemoryBuffered").value_or(0) -
                                                        get("MemoryCached").value_or(0));
+    }
     if (const auto total = get("swap total"), free = get("SwapFree"); total && free)
         values[{"SwapUsed", {}}] = std::max(0.0, *total - *free);
 }
@@ -269,10 +270,11 @@ void derive_from_gauges(ScrapedValues& values) {
 /// Adds the metrics that are computed from the rates of counters.
 void derive_from_rates(ScrapedValues& values) {
     const auto get = [&](std::string_view name) { return broker_value(values, name); };
-    for (const auto& [mode, metric] : cpu_modes)
+    for (const auto& [mode, metric] : cpu_modes) {
         if (const auto part = get("cpu " + std::string(metric)), all = get("cpu all");
             part && all && *all > 0)
             values[{std::string(metric), {}}] = std::min(100.0, 100 * *part / *all);
+    }
     if (const auto busy = get("cpu busy"), shards = get("cpu shards"); busy && shards)
         values[{"CpuIdle", {}}] = std::max(0.0, 100 * (1 - *busy / *shards));
     if (const auto idle_ns = get("handler idle ns"))
@@ -300,21 +302,25 @@ ScrapedPage read_scraped_page(std::string_view text) {
 std::vector<api::Point> scraped_points(std::int32_t broker_id, const ScrapedPage& previous,
                                        const ScrapedPage& page, double seconds) {
     ScrapedValues values = page.gauges;
-    for (const auto& [key, count] : page.counters)
+    for (const auto& [key, count] : page.counters) {
         if (const auto before = previous.counters.find(key);
             before != previous.counters.end() && count >= before->second && seconds > 0)
             values[key] = (count - before->second) / seconds;
+    }
     derive_from_gauges(values);
     derive_from_rates(values);
     // Without new requests, Kafka's histograms repeat old values or report zero.
-    for (const std::string_view request : timed_requests)
-        if (broker_value(page.counters, request) && !(broker_value(values, request) > 0.0))
+    for (const std::string_view request : timed_requests) {
+        if (broker_value(page.counters, request) && !(broker_value(values, request) > 0.0)) {
             std::erase_if(values,
                           [&](const auto& value) { return is_request_time(value.first.name, request); });
+        }
+    }
     std::vector<api::Point> points;
-    for (const auto& [key, value] : values)
+    for (const auto& [key, value] : values) {
         if (find_metric(key.name) && value < largest_scraped_value) // A quotient can be infinite.
             points.push_back({{key.name, broker_dimension(broker_id), key.topic}, value});
+    }
     return points;
 }
 

@@ -23,9 +23,10 @@ void TrafficHistory::take(const Sample& sample) {
         for (const auto& [topic, counts] : client.produced)
             add({id, topic, true}, name, client.weak_acks.value_or(-1), counts);
         for (const auto& [topic, counts] : client.fetched) add({id, topic, false}, name, -1, counts);
-        for (const std::string& group : client.groups)
+        for (const std::string& group : client.groups) {
             if (memberships_.size() < max_flows || memberships_.contains({id, group}))
                 memberships_[{id, group}] = current_tick_;
+        }
     }
 }
 

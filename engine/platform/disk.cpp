@@ -44,9 +44,10 @@ Result<> probe_free_space(Disk& disk, const fs::path& folder, std::size_t bytes)
     // Check first, so that the probe does not use up the last free space.
     const auto space = disk.space(folder);
     if (!space) return space.error();
-    if (space->free < bytes)
+    if (space->free < bytes) {
         return Error(kafka::ErrorCode::kafka_storage_error,
                      fmt::format("{} has {} bytes left", folder.string(), space->free));
+    }
     const fs::path path = folder / "room.tmp";
     auto file = disk.open(path, OpenMode::truncate);
     if (!file) return file.error();

@@ -73,10 +73,11 @@ base::Result<Decoder> Decoder::from_spec(std::string_view spec) {
     if (!format) return spec_error("Unknown format " + std::string(spec.substr(0, colon)) + ".");
     const bool has_schema = *format == Format::avro || *format == Format::protobuf;
     std::string_view file = spec.substr(std::min(colon + 1, spec.size()));
-    if (has_schema == file.empty())
+    if (has_schema == file.empty()) {
         return spec_error(
             std::string(name(*format)) +
             (has_schema ? " needs a schema: " + std::string(name(*format)) + ":FILE." : " takes no schema."));
+    }
     Decoder decoder(*format);
     decoder.spec_ = spec;
     if (*format == Format::avro) {

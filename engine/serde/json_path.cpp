@@ -130,9 +130,10 @@ bool JsonPath::any(const JsonTree& tree, std::uint32_t node, std::size_t at,
         const auto member = tree.member(node, step.name);
         return member && any(tree, *member, at + 1, use);
     }
-    if (step.kind == Step::Kind::row)
+    if (step.kind == Step::Kind::row) {
         return here.kind == JsonKind::array && step.row < here.child_count &&
                any(tree, tree.child(node, step.row), at + 1, use);
+    }
     for (std::uint32_t row = 0; row < here.child_count; ++row)
         if (any(tree, tree.child(node, row), at + 1, use)) return true;
     return false;

@@ -190,9 +190,10 @@ private:
     bool take_escape() {
         ++position_;
         if (at_end()) return fail_parse(Why::truncated);
-        if (peek() != 'u')
+        if (peek() != 'u') {
             return std::string_view("\"\\/bfnrt").find(peek()) != std::string_view::npos ||
                    fail_parse(Why::bad_string);
+        }
         for (int i = 0; i < 4; ++i) {
             ++position_;
             if (!is_hex(peek())) return fail_parse(Why::bad_string);

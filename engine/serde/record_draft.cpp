@@ -32,10 +32,11 @@ public:
               std::optional<ExportedOriginal>& original) {
         const auto text = json_.member(0, name), coded = json_.member(0, name + "Base64");
         const auto checksum_node = json_.member(0, name + "Checksum");
-        if (coded && checksum_node && !text)
+        if (coded && checksum_node && !text) {
             conflict = fmt::format("{0} was removed, but {0}Base64 still has it. Remove that too, or remove "
                                    "{0}Checksum to write those bytes",
                                    name);
+        }
         if (text || coded) payload = coded ? coded_value(*coded) : value(*text);
         if (!text || !coded || !payload) return;
 
@@ -47,9 +48,10 @@ public:
         const bool is_null = json_.node(*text).kind == JsonKind::null;
         const bool is_ambiguous =
             checksum.empty() ? is_null : !checksum.ends_with(checksum_of_bytes(*payload));
-        if (is_ambiguous)
+        if (is_ambiguous) {
             conflict = fmt::format(
                 "{0} and {0}Base64 disagree. Remove {0}Checksum and the one that must not be written", name);
+        }
 
         if (is_null)
             decoded.reset();
@@ -115,9 +117,10 @@ base::Result<RecordDraft> parse_json_record(std::string_view line) {
     const auto parsed = JsonTree::parse(std::string(line));
     const auto* json = std::get_if<JsonTree>(&parsed);
     if (!json || json->node(0).kind != JsonKind::object ||
-        !(json->member(0, "value") || json->member(0, "valueBase64")))
+        !(json->member(0, "value") || json->member(0, "valueBase64"))) {
         return base::Error(ErrorCategory::invalid_argument,
                            "every line must be a JSON object such as {\"key\": \"k\", \"value\": \"text\"}");
+    }
     RecordReader reader(*json);
     RecordDraft record;
     reader.part("key", record.key, record.key_json, record.key_original);

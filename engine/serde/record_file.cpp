@@ -152,9 +152,10 @@ base::Result<std::vector<std::string>> RecordFile::read_row(std::string line) {
 
 /// A row with the export columns (key, value, headers ...) is a record. Any other row becomes a JSON value.
 base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::string>& row) {
-    if (row.size() != column_names_.size())
+    if (row.size() != column_names_.size()) {
         return line_error("it has " + std::to_string(row.size()) + " fields, but the header has " +
                           std::to_string(column_names_.size()));
+    }
     const auto column = [&](std::string_view name) -> const std::string* {
         const auto found = std::ranges::find(column_names_, name);
         return found == column_names_.end() ? nullptr
@@ -166,9 +167,10 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
     const bool is_record = column("value") && std::ranges::all_of(column_names_, [&](std::string_view name) {
                                return std::ranges::count(exported, name) > 0;
                            });
-    if (!is_record && column("value_base64") && column("value_encoding"))
+    if (!is_record && column("value_base64") && column("value_encoding")) {
         return line_error(
             "the file is an export with unknown columns, or without the column value. Restore its columns");
+    }
 
     std::string json = "{";
     const auto add = [&](std::string_view name, std::string_view raw) {
@@ -202,9 +204,10 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
 
         const bool null = text->empty() && (decoded || (encoding && *encoding == "null"));
         const bool coded = encoding && *encoding == "base64";
-        if (!null && encoding && *encoding == "null")
+        if (!null && encoding && *encoding == "null") {
             return line_error(name + " is not empty, but " + name +
                               "_encoding is null. Clear it, or set the encoding to text");
+        }
         add(coded ? name + "Base64" : name, null ? "null" : decoded ? *text : quoted(*text));
     }
     for (const std::string_view name : {"headers", "timestamp", "partition"})

@@ -56,9 +56,10 @@ fs::path partition_folder(const std::string& folder, const std::string& topic) {
 std::uintmax_t size_of(const fs::path& home) {
     std::uintmax_t sum = 0;
     std::error_code error;
-    for (const auto& entry : fs::directory_iterator(home, error))
+    for (const auto& entry : fs::directory_iterator(home, error)) {
         if (entry.path().extension() == ".log")
             if (const auto size = entry.file_size(error); !error) sum += size;
+    }
     return sum;
 }
 

@@ -40,9 +40,10 @@ inline Client make_client(rd_kafka_type_t type, const std::string& bootstrap, Se
     char error[512];
     rd_kafka_conf_t* conf = rd_kafka_conf_new();
     settings.emplace_back("bootstrap.servers", bootstrap);
-    for (const auto& [name, value] : settings)
+    for (const auto& [name, value] : settings) {
         if (rd_kafka_conf_set(conf, name, value.c_str(), error, sizeof error) != RD_KAFKA_CONF_OK)
             give_up(name, error);
+    }
     if (callbacks) callbacks(conf);
     rd_kafka_t* client = rd_kafka_new(type, conf, error, sizeof error);
     if (client == nullptr) give_up("librdkafka", error);

@@ -54,9 +54,10 @@ void serve(std::vector<Member>& members, int count, Has has) {
     const auto waiting = std::span(members).first(static_cast<std::size_t>(count));
     for (const double deadline = now() + 120; !std::ranges::all_of(waiting, has);) {
         if (now() > deadline) give_up("rebalance", "some members have no assignment after two minutes");
-        for (Member& member : members)
+        for (Member& member : members) {
             if (rd_kafka_message_t* message = rd_kafka_consumer_poll(member.client.get(), 0))
                 rd_kafka_message_destroy(message);
+        }
     }
 }
 

@@ -52,9 +52,10 @@ std::string try_to_create(const Client& client, const std::vector<std::string>& 
                           int replication_factor, bool again) {
     char error[512];
     std::vector<rd_kafka_NewTopic_t*> wanted;
-    for (const std::string& name : names)
+    for (const std::string& name : names) {
         wanted.push_back(
             rd_kafka_NewTopic_new(name.c_str(), partitions, replication_factor, error, sizeof error));
+    }
     rd_kafka_queue_t* queue = rd_kafka_queue_new(client.get());
     rd_kafka_CreateTopics(client.get(), wanted.data(), wanted.size(), nullptr, queue);
     rd_kafka_event_t* event = rd_kafka_queue_poll(queue, 60'000);
@@ -64,11 +65,12 @@ std::string try_to_create(const Client& client, const std::vector<std::string>& 
     if (const auto* result = event == nullptr ? nullptr : rd_kafka_event_CreateTopics_result(event)) {
         std::size_t count = 0;
         const rd_kafka_topic_result_t** topics = rd_kafka_CreateTopics_result_topics(result, &count);
-        for (std::size_t i = 0; i < count; ++i)
+        for (std::size_t i = 0; i < count; ++i) {
             if (const auto code = rd_kafka_topic_result_error(topics[i]);
                 code != RD_KAFKA_RESP_ERR_NO_ERROR &&
                 (!again || code != RD_KAFKA_RESP_ERR_TOPIC_ALREADY_EXISTS))
                 failure = rd_kafka_err2str(rd_kafka_topic_result_error(topics[i]));
+        }
     }
     if (event != nullptr) rd_kafka_event_destroy(event);
     rd_kafka_queue_destroy(queue);

@@ -138,10 +138,11 @@ double ours(std::size_t connections, std::size_t depth, double seconds) {
 int main(int argc, char** argv) {
     const double seconds = argc > 1 ? std::atof(argv[1]) : 1.0;
     std::printf("connections  depth   ours us/message   naive us/message   naive/ours\n");
-    for (const std::size_t connections : {1, 10})
+    for (const std::size_t connections : {1, 10}) {
         for (const std::size_t depth : {1, 64}) {
             const double a = ours(connections, depth, seconds), b = naive(connections, depth, seconds);
             std::printf("%11zu %6zu %17.3f %18.3f %11.1fx\n", connections, depth, a, b, b / a);
         }
+    }
     return 0;
 }

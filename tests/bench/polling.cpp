@@ -146,9 +146,10 @@ void host_cluster(int channel) {
     require_done(watch.ask(api::StartCluster{}));
     const std::string& bootstrap = watch.cluster.bootstrap;
     char ignored = 0;
-    if (write(channel, bootstrap.data(), bootstrap.size()) > 0)
+    if (write(channel, bootstrap.data(), bootstrap.size()) > 0) {
         while (read(channel, &ignored, 1) > 0) {
         }
+    }
 }
 
 int run(Settings settings) {
@@ -181,19 +182,20 @@ Settings parse_arguments(const std::vector<std::string>& words) {
     Settings settings;
     for (std::size_t i = 0; i < words.size(); ++i) {
         const bool has_value = i + 1 < words.size();
-        if (words[i] == "--populate")
+        if (words[i] == "--populate") {
             settings.populate = true;
-        else if (words[i] == "-b" && has_value)
+        } else if (words[i] == "-b" && has_value) {
             settings.bootstrap = words[++i];
-        else if (words[i] == "--topics" && has_value)
+        } else if (words[i] == "--topics" && has_value) {
             settings.topics = std::max(std::stoi(words[++i]), 1);
-        else if (words[i] == "--groups" && has_value)
+        } else if (words[i] == "--groups" && has_value) {
             settings.groups = std::stoi(words[++i]);
-        else if (words[i] == "--seconds" && has_value)
+        } else if (words[i] == "--seconds" && has_value) {
             settings.seconds = std::max(std::stoi(words[++i]), 1);
-        else
+        } else {
             throw std::runtime_error(
                 "usage: [-b HOST:PORT [--populate]] [--topics N] [--groups N] [--seconds N]");
+        }
     }
     return settings;
 }

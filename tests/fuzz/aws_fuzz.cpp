@@ -49,9 +49,10 @@ void evaluate_expression(std::string_view text) {
     try {
         const auto results = gateway::evaluate_math(
             {{"e", std::string(text)}, {"m1", "", {"m", 60, {{0, 1}, {120, 0}}}}}, {0, 300});
-        for (const gateway::MetricSeries& series : results[0])
+        for (const gateway::MetricSeries& series : results[0]) {
             for (const auto& [time, value] : series.points)
                 RIPARIUM_ASSERT(std::isfinite(value), "a datapoint is not a number");
+        }
     } catch (const gateway::MathError& error) {
         RIPARIUM_ASSERT(!error.message.empty(), "an error of metric math has no message");
     }
@@ -64,9 +65,10 @@ void read_aws_request(const std::uint8_t* data, std::size_t size) {
     for (const char* route :
          {"GET /v1/clusters/{clusterArn}", "PUT /v1/clusters/{clusterArn}/topics/{topicName}"}) {
         base::JsonObject labels;
-        if (gateway::matches_route(route, text, labels))
+        if (gateway::matches_route(route, text, labels)) {
             RIPARIUM_ASSERT(base::parse_object(base::json_text(labels)),
                             "the labels of a route are not JSON");
+        }
     }
     validate_parameters(gateway::parse_form(text));
     if (const auto body = base::parse_object(text)) validate_parameters(*body);

@@ -211,13 +211,16 @@ private:
 
 bool is_metadata_consistent(const base::Result<client::Metadata>& metadata) {
     if (!metadata) return false;
-    for (const client::Topic& topic : metadata->topics)
-        for (std::size_t i = 0; i < topic.partitions.size(); ++i)
+    for (const client::Topic& topic : metadata->topics) {
+        for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             RIPARIUM_ASSERT(topic.partitions[i].index == static_cast<std::int32_t>(i),
                             "partitions are numbered from 0");
-    for (const client::Node& node : metadata->nodes)
+        }
+    }
+    for (const client::Node& node : metadata->nodes) {
         RIPARIUM_ASSERT(node.id >= 0 && std::ranges::count(metadata->nodes, node.id, &client::Node::id) == 1,
                         "brokers have distinct IDs");
+    }
     return true;
 }
 

@@ -24,9 +24,10 @@ constexpr std::size_t slack = 1'000;
 void check(const ByteReader& in, JsonWriter& out) {
     const bool whole = in.ok() && !out.full();
     const std::string text = out.take();
-    if (whole)
+    if (whole) {
         RIPARIUM_ASSERT(std::holds_alternative<JsonTree>(JsonTree::parse(text)),
                         "a decoder wrote invalid JSON");
+    }
 }
 
 void read_payload(base::Bytes bytes, Format format) {

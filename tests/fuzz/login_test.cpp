@@ -96,7 +96,7 @@ private slots:
         rules.mechanisms = {"SCRAM-SHA-256", "PLAIN"};
         int in = 0;
         const std::uint64_t rounds = login_setting("RIPARIUM_FUZZ_ROUNDS", 20) * 15;
-        for (std::uint64_t round = 0; round < rounds; ++round)
+        for (std::uint64_t round = 0; round < rounds; ++round) {
             for (const std::string& mechanism : rules.mechanisms) {
                 const auto with_password = log_in_damaged(accounts, rules, mechanism, "right", rng);
                 if (with_password.in) QCOMPARE(with_password.as, std::string("User:alice"));
@@ -104,6 +104,7 @@ private slots:
                 in += with_password.in ? 1 : 0;
                 QVERIFY(!log_in_damaged(accounts, rules, mechanism, "guess", rng).in);
             }
+        }
         QCOMPARE_GT(in, 0); // Otherwise the test proves nothing.
     }
 

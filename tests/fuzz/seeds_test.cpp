@@ -24,9 +24,10 @@ class SeedsFuzzTest : public QObject {
             const std::string original = file.readAll().toStdString();
             for (int round = 0; round < rounds; ++round) {
                 std::string text = original;
-                for (std::uint64_t i = rng.below(4); i > 0; --i)
+                for (std::uint64_t i = rng.below(4); i > 0; --i) {
                     text.replace(rng.below(text.size()), rng.below(3), original, rng.below(original.size()),
                                  rng.below(4));
+                }
                 entry(reinterpret_cast<const std::uint8_t*>(text.data()), text.size());
             }
         }

@@ -36,11 +36,14 @@ std::vector<ui::Location> pagesOf(support::ReferenceWindow& reference) {
     const std::map<QString, QStringList> paths{{u"topic"_s, {u"commerce.orders.order-placed.v2"_s}},
                                                {u"group"_s, {u"warehouse-picking-scheduler"_s}}};
     std::vector<ui::Location> pages;
-    for (const ui::PaneArea area : {ui::PaneArea::page, ui::PaneArea::child_page})
-        for (const ui::PaneInfo* pane : reference.window().registry().panes(area))
-            if (!pane->perApplication || area == ui::PaneArea::page)
+    for (const ui::PaneArea area : {ui::PaneArea::page, ui::PaneArea::child_page}) {
+        for (const ui::PaneInfo* pane : reference.window().registry().panes(area)) {
+            if (!pane->perApplication || area == ui::PaneArea::page) {
                 pages.push_back({reference.cluster().key(), pane->id,
                                  paths.contains(pane->id) ? paths.at(pane->id) : QStringList()});
+            }
+        }
+    }
     return pages;
 }
 
@@ -93,9 +96,10 @@ private:
     template <class Widget>
     QList<QPointer<Widget>> visibleInPage() {
         QList<QPointer<Widget>> found;
-        for (ui::Page* page : window_.pageArea()->findChildren<ui::Page*>())
+        for (ui::Page* page : window_.pageArea()->findChildren<ui::Page*>()) {
             for (Widget* widget : page->findChildren<Widget*>())
                 if (widget->isVisible() && !found.contains(widget)) found << widget;
+        }
         return found;
     }
 

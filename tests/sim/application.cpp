@@ -120,9 +120,10 @@ void Member::joined(const wire::JoinGroupResponse& joined) {
     request.generation_id = generation_;
     for (const auto& member : joined.members) request.assignments.emplace_back().member_id = member.member_id;
     for (std::int32_t i = 0; i < partitions_of(ApplicationChecks::source) && !request.assignments.empty();
-         ++i)
+         ++i) {
         request.assignments[static_cast<std::size_t>(i) % request.assignments.size()].assignment.push_back(
             static_cast<base::Byte>(i));
+    }
     send_request<wire::SyncGroupResponse>(
         coordinator(),
         [request](BrokerHost& broker, const auto& reply) { broker.coordinators().sync(request, reply); },

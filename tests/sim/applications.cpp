@@ -55,9 +55,10 @@ void Applications::start() {
 void Applications::add_copier(int number) {
     const std::int16_t version = world_.percent(65) ? 2 : 0;
     Service& service = services_.emplace_back();
-    for (int i = 0; i < 2; ++i)
+    for (int i = 0; i < 2; ++i) {
         service.processes.push_back(std::make_unique<Copier>(cluster_, checks_, next_host_++,
                                                              fmt::format("copier-{}", number), version));
+    }
 }
 
 template <class Kind>
@@ -116,9 +117,10 @@ void Applications::inject_fault() {
 }
 
 void Applications::heal() {
-    for (Service& service : services_)
+    for (Service& service : services_) {
         for (auto& process : service.processes)
             if (world_.frozen(process->host())) world_.thaw(process->host());
+    }
     copied_when_healed_ = checks_.copied();
 }
 
@@ -131,7 +133,7 @@ void Applications::audit() {
     checks_.audit();
     audit_owners();
     std::int64_t written = 0;
-    for (const auto& [host, broker] : cluster_.brokers)
+    for (const auto& [host, broker] : cluster_.brokers) {
         for (const auto& [key, log] : broker->disk()) {
             const replica::Leader* leader = broker->leader_of(key);
             if (!leader) continue;
@@ -140,21 +142,28 @@ void Applications::audit() {
             if (key.first == cluster_.topics.find(ApplicationChecks::source)->second.first)
                 written += leader->high_watermark().value;
         }
+    }
     if (checks_.copied() == copied_when_healed_ && checks_.copied() < written)
         checks_.violate("the copiers made no progress after all faults healed");
 }
 
 void Applications::audit_owners() {
     std::map<std::pair<std::string, std::int32_t>, int> owners;
-    for (const Service& service : services_)
-        for (const auto& process : service.processes)
-            for (std::int32_t i = 0; i < cluster_.topics.find(ApplicationChecks::source)->second.second; ++i)
+    for (const Service& service : services_) {
+        for (const auto& process : service.processes) {
+            for (std::int32_t i = 0; i < cluster_.topics.find(ApplicationChecks::source)->second.second;
+                 ++i) {
                 owners[{process->group(), i}] +=
                     process->running() && process->positions().contains(i) ? 1 : 0;
-    for (const auto& [of, count] : owners)
-        if (count != 1)
+            }
+        }
+    }
+    for (const auto& [of, count] : owners) {
+        if (count != 1) {
             checks_.violate(
                 fmt::format("partition {} has {} owners in {} at the end", of.second, count, of.first));
+        }
+    }
 }
 
 } // namespace sim

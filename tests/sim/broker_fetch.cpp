@@ -19,11 +19,13 @@ void BrokerHost::fetch_all() {
 
 void BrokerHost::fetch_from(HostId leader) {
     std::vector<PartitionFetch> requests;
-    for (const auto& [key, partition] : partitions_)
+    for (const auto& [key, partition] : partitions_) {
         if (partition.follower && partition.follower->leader().value == leader &&
-            partition.follower->fetch_at() <= world_.now())
+            partition.follower->fetch_at() <= world_.now()) {
             requests.push_back(
                 {key, partition.follower->fetch_state(disk_.at(key), partition.high_watermark)});
+        }
+    }
     if (requests.empty() || !cluster_.brokers.contains(leader)) return;
     const std::uint64_t id = ++fetch_calls_;
     fetching_[leader] = id;

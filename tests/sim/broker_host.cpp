@@ -100,9 +100,10 @@ void BrokerHost::tick() {
     for (auto& [key, log] : disk_) {
         if (world_.percent(10)) log.write_back();
         const auto found = partitions_.find(key);
-        if (found != partitions_.end() && world_.percent(5))
+        if (found != partitions_.end() && world_.percent(5)) {
             log.checkpointed_high_watermark =
                 found->second.leader ? found->second.leader->high_watermark() : found->second.high_watermark;
+        }
     }
     world_.on(host_, now + ms(40), [this] { tick(); });
 }
@@ -131,13 +132,15 @@ void BrokerHost::publish(const metadata::ImageDelta* delta) {
             if (partition.leader) perform(key, partition.leader->check_isr(world_.now()));
     }
     if (!delta) {
-        for (const auto& [name, topic] : image_->topics())
+        for (const auto& [name, topic] : image_->topics()) {
             for (std::size_t i = 0; i < topic.partitions.size(); ++i)
                 assign({topic.id, static_cast<std::int32_t>(i)}, topic.partitions[i]);
+        }
     } else {
-        for (const auto& [id, indexes] : delta->changed_partitions)
+        for (const auto& [id, indexes] : delta->changed_partitions) {
             for (const base::PartitionIndex index : indexes)
                 if (const auto* info = image_->partition(id, index)) assign({id, index.value}, *info);
+        }
     }
     fetch_all();
     complete_delayed_fetches();
@@ -150,9 +153,10 @@ void BrokerHost::assign(const Key& key, const metadata::PartitionInfo& info) {
     const bool fresh = !partitions_.contains(key);
     Partition& partition = partitions_[key];
     DataLog& log = disk_[key];
-    if (fresh)
+    if (fresh) {
         partition.high_watermark =
             std::clamp(log.checkpointed_high_watermark, log.local_log_start(), log.log_end());
+    }
     if (next.leader == BrokerId(host_)) {
         lead(key, partition, next);
     } else {

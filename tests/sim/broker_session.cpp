@@ -82,11 +82,13 @@ void BrokerHost::send_heartbeat() {
     request.current_metadata_offset = seen_.value;
     request.want_shut_down = stopping_;
     request.want_fence = full_;
-    for (const auto& [key, partition] : partitions_)
-        if (partition.assignment.leader == base::no_broker)
+    for (const auto& [key, partition] : partitions_) {
+        if (partition.assignment.leader == base::no_broker) {
             request.leaderless_logs.push_back(metadata::make_log_info(
                 key.first, base::PartitionIndex(key.second), partition.assignment.leader_epoch,
                 disk_.at(key).epochs(), disk_.at(key).log_end(), partition.high_watermark));
+        }
+    }
     const auto next = [this](Duration pause) {
         world_.on(host_, world_.now() + pause, [this] { send_heartbeat(); });
     };

@@ -20,9 +20,10 @@ const Record* at(const BrokerHost& broker, const Key& key, Offset offset) {
 void ClusterChecks::led(BrokerHost& broker, const Key& key, const replica::Leader& leader) {
     CommittedLog& committed_log = committed_logs_[key];
     const auto [known, fresh] = committed_log.leaders.try_emplace(leader.epoch().value, broker.host());
-    if (known->second != broker.host())
+    if (known->second != broker.host()) {
         return violate(fmt::format("partition {} epoch {} has two leaders: {} and {}", key.second,
                                    leader.epoch().value, known->second, broker.host()));
+    }
     if (!fresh) return;
     cluster_.world.count("leaders");
     if (unclean_ && leader.assignment().recovering) cluster_.world.count("unclean elections");
@@ -31,9 +32,10 @@ void ClusterChecks::led(BrokerHost& broker, const Key& key, const replica::Leade
     const auto needed = later - committed_log.committed_in.begin();
     for (std::ptrdiff_t i = 0; i < needed; ++i) {
         const Record* record = at(broker, key, Offset(i));
-        if (!record || !(*record == committed_log.records[static_cast<std::size_t>(i)]))
+        if (!record || !(*record == committed_log.records[static_cast<std::size_t>(i)])) {
             return violate(fmt::format("{} leads partition {} in epoch {} without the committed record at {}",
                                        broker.host(), key.second, leader.epoch().value, i));
+        }
     }
 }
 
@@ -44,9 +46,10 @@ void ClusterChecks::committed(BrokerHost& broker, const Key& key, Offset from, O
     for (Offset offset = from; offset < to; offset += 1) {
         const Record* record = at(broker, key, offset);
         const auto index = static_cast<std::size_t>(offset.value);
-        if (!record || index > committed_log.records.size())
+        if (!record || index > committed_log.records.size()) {
             return violate(fmt::format("{} commits offset {} of partition {} beyond the end of the log",
                                        broker.host(), offset.value, key.second));
+        }
         if (index == committed_log.records.size()) {
             committed_log.records.push_back(*record);
             committed_log.committed_in.push_back(leader ? leader->epoch() : base::no_epoch);
@@ -76,9 +79,10 @@ void ClusterChecks::check_copies(const BrokerHost& broker, const Key& key, Offse
         const auto log = other->disk().find(key);
         if (record && log != other->disk().end() && log->second.ever_had(offset, *record)) ++copies;
     }
-    if (copies < cluster_.min_isr)
+    if (copies < cluster_.min_isr) {
         violate(fmt::format("{} commits offset {} of partition {}, which only {} brokers have", broker.host(),
                             offset.value, key.second, copies));
+    }
 }
 
 void ClusterChecks::acknowledged(BrokerHost& broker, const Key& key, Offset offset) {
@@ -86,9 +90,10 @@ void ClusterChecks::acknowledged(BrokerHost& broker, const Key& key, Offset offs
     const Record* record = at(broker, key, offset);
     const CommittedLog& committed_log = committed_logs_[key];
     const auto index = static_cast<std::size_t>(offset.value);
-    if (!record || index >= committed_log.records.size() || !(committed_log.records[index] == *record))
+    if (!record || index >= committed_log.records.size() || !(committed_log.records[index] == *record)) {
         violate(fmt::format("{} acknowledged offset {} of partition {}, which is not committed",
                             broker.host(), offset.value, key.second));
+    }
 }
 
 void ClusterChecks::decided() {
@@ -98,12 +103,13 @@ void ClusterChecks::decided() {
     if (!active) return;
     const metadata::ClusterImage& image = active->core().image();
     if (const auto broken = metadata::broken_invariant(image)) return violate(*broken);
-    for (const auto& [name, topic] : image.topics())
+    for (const auto& [name, topic] : image.topics()) {
         for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             const Key key{topic.id, static_cast<std::int32_t>(i)};
             check_members(image, key, topic.partitions[i]);
             check_eligible_replicas_kept(image, key, topic.partitions[i]);
         }
+    }
 }
 
 /// While the ISR is below its minimum, a replica with all committed records must stay in the ISR or the ELR,
@@ -119,13 +125,16 @@ void ClusterChecks::check_eligible_replicas_kept(const metadata::ClusterImage& i
     };
     const bool next = known.controller == newest_ && known.partition_epoch + 1 == info.partition_epoch;
     const bool under = static_cast<std::int32_t>(info.isr.size()) < cluster_.min_isr;
-    if (next && under && !info.recovering)
-        for (const auto& [id, epoch] : known.members)
+    if (next && under && !info.recovering) {
+        for (const auto& [id, epoch] : known.members) {
             if (contains(info.replicas, id) && !contains(info.isr, id) && !contains(info.elr, id) &&
-                epoch_of(id) == epoch)
+                epoch_of(id) == epoch) {
                 violate(fmt::format(
                     "{} has all committed records of partition {} but is in neither the ISR nor the ELR",
                     id.value, key.second));
+            }
+        }
+    }
     known = {newest_, info.partition_epoch, {}};
     for (const metadata::Replicas* list : {&info.isr, &info.elr})
         for (const BrokerId id : *list) known.members.emplace(id, epoch_of(id));
@@ -142,9 +151,10 @@ void ClusterChecks::check_members(const metadata::ClusterImage& image, const Key
         const auto* registered = image.broker(id);
         if (!broker.up() || !registered || registered->epoch != broker.epoch()) return;
         const Record* record = at(broker, key, Offset(last));
-        if (!record || !(*record == committed_log.records.back()))
+        if (!record || !(*record == committed_log.records.back())) {
             violate(fmt::format("{} is in the {} of partition {} without the committed record at {}",
                                 id.value, list, key.second, last));
+        }
     };
     for (const BrokerId id : info.isr) check(id, "ISR");
     for (const BrokerId id : info.elr) check(id, "eligible leader replicas");
@@ -161,9 +171,10 @@ void ClusterChecks::consumed(const Key& key, Offset from, const std::vector<Reco
     const CommittedLog& committed_log = committed_logs_[key];
     for (std::size_t i = 0; i < records.size(); ++i) {
         const std::size_t index = static_cast<std::size_t>(from.value) + i;
-        if (index >= committed_log.records.size() || !(committed_log.records[index] == records[i]))
+        if (index >= committed_log.records.size() || !(committed_log.records[index] == records[i])) {
             return violate(fmt::format("a consumer read a different record at offset {} of partition {}",
                                        index, key.second));
+        }
     }
 }
 
@@ -178,17 +189,19 @@ void ClusterChecks::audit() {
             return violate(fmt::format("{} has a different metadata image", host));
     }
     if (image.topics().empty()) return violate("the topic was never created");
-    for (const auto& [name, topic] : image.topics())
+    for (const auto& [name, topic] : image.topics()) {
         for (std::size_t i = 0; i < topic.partitions.size(); ++i)
             audit_partition(image, {topic.id, static_cast<std::int32_t>(i)});
+    }
 }
 
 void ClusterChecks::audit_partition(const metadata::ClusterImage& image, const Key& key) {
     const auto& info = *image.partition(key.first, base::PartitionIndex(key.second));
     if (info.leader == base::no_broker) return violate(fmt::format("partition {} has no leader", key.second));
-    if (info.isr.size() != info.replicas.size())
+    if (info.isr.size() != info.replicas.size()) {
         return violate(fmt::format("{} of {} replicas of partition {} are in sync", info.isr.size(),
                                    info.replicas.size(), key.second));
+    }
     if (!info.adding.empty() || !info.removing.empty())
         return violate(fmt::format("the reassignment of partition {} did not end", key.second));
     const BrokerHost& leader = *cluster_.brokers.at(info.leader.value);
@@ -196,9 +209,10 @@ void ClusterChecks::audit_partition(const metadata::ClusterImage& image, const K
     if (!core) return violate(fmt::format("{} does not lead partition {}", info.leader.value, key.second));
     const auto& records = leader.disk().at(key).records();
     const CommittedLog& committed_log = committed_logs_[key];
-    if (core->high_watermark().value != static_cast<std::int64_t>(records.size()))
+    if (core->high_watermark().value != static_cast<std::int64_t>(records.size())) {
         return violate(fmt::format("partition {} has committed {} of {} records", key.second,
                                    core->high_watermark().value, records.size()));
+    }
     if (!unclean_ && committed_log.records != records)
         return violate(fmt::format("partition {} has lost or changed committed records", key.second));
     for (const BrokerId id : info.replicas) {
@@ -213,11 +227,13 @@ void ClusterChecks::audit_partition(const metadata::ClusterImage& image, const K
 
 void ClusterChecks::audit_sequences(const Key& key, const std::vector<Record>& records) {
     std::map<std::pair<std::int64_t, std::int16_t>, std::int32_t> next;
-    for (const Record& record : records)
+    for (const Record& record : records) {
         if (record.producer >= 0 && !record.marker() &&
-            record.sequence != next[{record.producer, record.producer_epoch}]++)
+            record.sequence != next[{record.producer, record.producer_epoch}]++) {
             violate(fmt::format("partition {} has a gap or a duplicate of producer {} at sequence {}",
                                 key.second, record.producer, record.sequence));
+        }
+    }
 }
 
 } // namespace sim

@@ -248,11 +248,13 @@ private:
         const BrokerHost& broker = *cluster_.brokers.at(host);
         const auto* registered = image.broker(BrokerId(host));
         if (!broker.up() || !registered || registered->epoch != broker.epoch()) return false;
-        for (const auto& [name, topic] : image.topics())
-            for (const auto& partition : topic.partitions)
+        for (const auto& [name, topic] : image.topics()) {
+            for (const auto& partition : topic.partitions) {
                 if (metadata::contains(partition.replicas, BrokerId(host)) &&
                     !metadata::contains(partition.isr, BrokerId(host)))
                     return false;
+            }
+        }
         return true;
     }
 

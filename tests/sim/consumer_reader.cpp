@@ -61,13 +61,14 @@ void ConsumerReader::find_position(std::int32_t partition) {
         [this, partition, lookup_id](ErrorCode code, const Coordinators::Positions& positions) {
             const auto found = looked_up_.find(partition);
             if (found == looked_up_.end() || found->second != lookup_id) return; // Revoked meanwhile.
-            if (code == ErrorCode::none)
+            if (code == ErrorCode::none) {
                 positions_[partition] = positions.at(partition);
-            else
+            } else {
                 later(ms(20), [this, partition, lookup_id] {
                     const auto current = looked_up_.find(partition);
                     if (current != looked_up_.end() && current->second == lookup_id) find_position(partition);
                 });
+            }
         });
 }
 

@@ -71,9 +71,10 @@ void ControllerHost::commit(std::vector<metadata::RecordToWrite> records, Commit
         return;
     }
     std::vector<Entry> batch;
-    for (metadata::RecordToWrite& record : records)
+    for (metadata::RecordToWrite& record : records) {
         batch.push_back({LeaderEpoch(0), world_.rng.next(), false,
                          std::make_shared<const metadata::RecordToWrite>(std::move(record))});
+    }
     Offset at = next_offset();
     const Offset needed = at + static_cast<std::int64_t>(batch.size());
     // Apply before writing, because the write may commit immediately and run the callback.
@@ -103,10 +104,12 @@ std::string ControllerHost::check() const {
     metadata::ClusterImage replayed;
     metadata::ImageDelta delta;
     const VoterDisk::Log& log = voter_.disk().written;
-    for (Offset at = log.start; at < log.end(); at += 1)
-        if (log.at(at).record)
+    for (Offset at = log.start; at < log.end(); at += 1) {
+        if (log.at(at).record) {
             if (!replayed.apply(log.at(at).record->record, at, log.at(at).epoch, delta))
                 return "the log of the active controller cannot be replayed";
+        }
+    }
     return replayed.same_content(core_->image()) ? "" : "the active controller's image differs from its log";
 }
 

@@ -86,9 +86,10 @@ void GroupShard::replay(const Record& record) {
     if (record.marker()) return core_.transaction_ended(record.producer, record.kind == Record::Kind::commit);
     std::optional<std::int64_t> producer;
     if (record.kind == Record::Kind::transactional) producer = record.producer;
-    for (const records::KeyValue& entry : cluster_.bodies[record.body].records)
+    for (const records::KeyValue& entry : cluster_.bodies[record.body].records) {
         RIPARIUM_ASSERT(core_.replay(entry.key, value_of(entry), producer).has_value(),
                         "a coordinator must be able to replay coordinator records");
+    }
 }
 
 void GroupShard::begin() {
@@ -148,9 +149,10 @@ TransactionShard::TransactionShard(Cluster& cluster, BrokerHost& broker, Key key
     : Shard(cluster, broker, key), core_(cluster.transactions) {}
 
 void TransactionShard::replay(const Record& record) {
-    for (const records::KeyValue& entry : cluster_.bodies[record.body].records)
+    for (const records::KeyValue& entry : cluster_.bodies[record.body].records) {
         RIPARIUM_ASSERT(core_.replay(entry.key, value_of(entry)).has_value(),
                         "a coordinator must be able to replay coordinator records");
+    }
 }
 
 void TransactionShard::begin() {
@@ -187,7 +189,7 @@ void TransactionShard::perform() {
     for (transactions::Append& entry : ready.append) append(entry.id, {std::move(entry.record)});
     for (const transactions::MarkerRequest& entry : ready.mark)
         for (const transactions::TopicPartition& partition : entry.partitions) mark(entry, partition);
-    if (ready.wants_producer_id)
+    if (ready.wants_producer_id) {
         at(world_.now() + ms(1), [this] {
             if (world_.percent(5))
                 core_.supply_failed(now());
@@ -195,6 +197,7 @@ void TransactionShard::perform() {
                 core_.supply(now(), base::ProducerId(cluster_.next_producer_id++));
             perform();
         });
+    }
     answer(ready.responses);
     wake_at(core_.next_deadline());
 }
@@ -228,9 +231,10 @@ void TransactionShard::mark(const transactions::MarkerRequest& marking,
         if (!alive.expired()) answered(code);
     });
     // Sometimes a delayed duplicate arrives, as from an abandoned connection.
-    if (marking.version >= 2 && leader >= 0 && world_.percent(5))
+    if (marking.version >= 2 && leader >= 0 && world_.percent(5)) {
         world_.on(broker_.host(), world_.now() + world_.between(ms(1), ms(400)),
                   [&broker = broker_, leader, write] { broker.call(leader, write, [](ErrorCode) {}); });
+    }
 }
 
 // ---- ShareStateShard
@@ -239,9 +243,10 @@ ShareStateShard::ShareStateShard(Cluster& cluster, BrokerHost& broker, Key key)
     : Shard(cluster, broker, key), core_({}, [](const base::TopicId&, std::int32_t) { return true; }) {}
 
 void ShareStateShard::replay(const Record& record) {
-    for (const records::KeyValue& entry : cluster_.bodies[record.body].records)
+    for (const records::KeyValue& entry : cluster_.bodies[record.body].records) {
         RIPARIUM_ASSERT(core_.replay(entry.key, value_of(entry)).has_value(),
                         "a coordinator must be able to replay coordinator records");
+    }
 }
 
 void ShareStateShard::begin() {
@@ -271,9 +276,10 @@ void ShareStateShard::send_request(const ShareStateRequest& request,
 void ShareStateShard::perform() {
     shares::Coordinator::Ready ready = core_.take_ready();
     for (shares::Coordinator::Append& entry : ready.append) append(entry.id, std::move(entry.records));
-    for (const shares::Coordinator::OutgoingResponse& entry : ready.responses)
+    for (const shares::Coordinator::OutgoingResponse& entry : ready.responses) {
         if (const auto reply = waiting_.extract(entry.token); !reply.empty())
             reply.mapped()(static_cast<ErrorCode>(entry.result.error_code), entry.result);
+    }
     wake_at(core_.next_deadline());
 }
 

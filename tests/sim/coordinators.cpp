@@ -23,9 +23,10 @@ ErrorCode code_of(const wire::ConsumerGroupHeartbeatResponse& response) {
     return static_cast<ErrorCode>(response.error_code);
 }
 ErrorCode code_of(const wire::OffsetCommitResponse& response) {
-    for (const auto& topic : response.topics)
+    for (const auto& topic : response.topics) {
         for (const auto& partition : topic.partitions)
             if (partition.error_code != 0) return static_cast<ErrorCode>(partition.error_code);
+    }
     return ErrorCode::none;
 }
 

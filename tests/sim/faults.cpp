@@ -66,10 +66,11 @@ void Faults::die(HostId host, Loss loss, std::string_view what) {
     if (!target_.may_lose(host, loss)) return;
     record_fault(what, fmt::format("{}: {}", what, host));
     target_.die(host, loss);
-    if (world_.percent(50)) // Restart soon, as a supervisor would.
+    if (world_.percent(50)) { // Restart soon, as a supervisor would.
         world_.after(world_.between(ms(1), ms(300)), [this, host] {
             if (!world_.up(host)) target_.start(host);
         });
+    }
 }
 
 void Faults::inject_host_fault(Fault kind, HostId host) {
@@ -112,9 +113,10 @@ void Faults::inject_link_fault(Fault kind, HostId host) {
         return;
     case Fault::zone:
         record_fault("zones cut off", fmt::format("zone {} is cut off", target_.zone(host)));
-        for (const HostId a : target_.hosts)
+        for (const HostId a : target_.hosts) {
             for (const HostId b : target_.hosts)
                 if (target_.zone(a) == target_.zone(host) && target_.zone(b) != target_.zone(host)) cut(a, b);
+        }
         return;
     case Fault::cut:
         record_fault("links cut", fmt::format("the link between {} and {} is cut", host, other));

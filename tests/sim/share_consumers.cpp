@@ -11,7 +11,7 @@ using shares::AcknowledgeType;
 
 void ShareChecks::delivered(const Key& key, std::int32_t epoch,
                             const std::vector<shares::Acquired>& records) {
-    for (const shares::Acquired& range : records)
+    for (const shares::Acquired& range : records) {
         for (base::Offset at = range.first; at <= range.last; at += 1) {
             const auto ended = ended_.find({key, at});
             // A deposed leader may briefly keep delivering before it learns of its successor.
@@ -20,6 +20,7 @@ void ShareChecks::delivered(const Key& key, std::int32_t epoch,
                 fmt::format("record {} of partition {} is delivered in epoch {} after it was accepted in {}",
                             at.value, key.second, epoch, ended->second);
         }
+    }
     cluster_.world.count("records shared");
 }
 
@@ -37,15 +38,17 @@ void ShareChecks::accepted(const Key& key, std::int32_t epoch, const shares::Acq
 
 void ShareChecks::audit() {
     const auto [topic, partitions] = cluster_.topics.find(ApplicationChecks::source)->second;
-    for (std::int32_t i = 0; i < partitions; ++i)
+    for (std::int32_t i = 0; i < partitions; ++i) {
         for (const auto& [host, broker] : cluster_.brokers) {
             const Key key{topic, i};
             const replica::Leader* leader = broker->leader_of(key);
             if (!leader) continue;
-            for (base::Offset at{0}; at < leader->high_watermark() && !violation_; at += 1)
+            for (base::Offset at{0}; at < leader->high_watermark() && !violation_; at += 1) {
                 if (accepted_[{key, at}] <= 0)
                     violation_ = fmt::format("no member accepted record {} of partition {}", at.value, i);
+            }
         }
+    }
 }
 
 // ---- ShareConsumer

@@ -74,10 +74,11 @@ void SharedPartitions::read(const EntryPtr& entry) {
             if (!locked) return;
             if (state.error_code != 0) return drop(locked);
             shares::Stored stored{base::Offset(state.start_offset), {}};
-            for (const auto& batch : state.state_batches)
+            for (const auto& batch : state.state_batches) {
                 stored.batches.push_back({base::Offset(batch.first_offset), base::Offset(batch.last_offset),
                                           static_cast<shares::RecordState>(batch.delivery_state),
                                           batch.delivery_count});
+            }
             RIPARIUM_ASSERT(shares::SharePartition::acceptable(stored),
                             "a leader must accept the state that earlier leaders wrote");
             locked->core.emplace(cluster_.shares, stored);

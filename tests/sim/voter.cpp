@@ -162,12 +162,13 @@ void Voter::perform(raft::Ready ready) {
     for (const raft::Call& message : ready.requests) send(message);
     if (ready.fetch_snapshot) download(*ready.fetch_snapshot);
     const std::uint64_t timer = ++timer_;
-    if (ready.wake_at != Instant::max())
+    if (ready.wake_at != Instant::max()) {
         world_.on(host_, ready.wake_at + world_.between({}, ready.wake_by - ready.wake_at), [this, timer] {
             if (timer != timer_) return;
             core_->tick(world_.now());
             pump();
         });
+    }
 }
 
 void Voter::sync() {

@@ -39,9 +39,10 @@ Client make(rd_kafka_type_t type, const std::string& bootstrap,
     rd_kafka_conf_t* conf = rd_kafka_conf_new();
     rd_kafka_conf_set(conf, "bootstrap.servers", bootstrap.c_str(), error, sizeof error);
     rd_kafka_conf_set(conf, "log_level", "0", error, sizeof error);
-    for (const auto& [name, value] : settings)
+    for (const auto& [name, value] : settings) {
         if (rd_kafka_conf_set(conf, name, value, error, sizeof error) != RD_KAFKA_CONF_OK)
             std::fprintf(stderr, "%s: %s\n", name, error);
+    }
     if (type == RD_KAFKA_PRODUCER) rd_kafka_conf_set_dr_msg_cb(conf, on_delivery);
     return Client(rd_kafka_new(type, conf, error, sizeof error));
 }
@@ -86,11 +87,12 @@ int load(const std::string& bootstrap) {
     const std::string value(1'000, 'v');
     long sent = 0, consumed = 0;
     for (long turn = 0; !input_ended(); ++turn) {
-        for (int i = 0; i < per_turn; ++i, ++sent)
+        for (int i = 0; i < per_turn; ++i, ++sent) {
             rd_kafka_producev(producer.get(), RD_KAFKA_V_TOPIC(topic_name),
                               RD_KAFKA_V_PARTITION(static_cast<int32_t>(sent % partitions)),
                               RD_KAFKA_V_VALUE(const_cast<char*>(value.data()), value.size()),
                               RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY), RD_KAFKA_V_END);
+        }
         rd_kafka_poll(producer.get(), 0);
         while (rd_kafka_message_t* record = rd_kafka_consumer_poll(consumer.get(), 0)) {
             consumed += record->err == RD_KAFKA_RESP_ERR_NO_ERROR ? 1 : 0;

@@ -84,9 +84,10 @@ void Supervisor::keepOpen() {
             failure_ = failure;
             std::printf("the cluster did not start: %s\n", failure.c_str());
         }
-        if (const auto& atRest = own->bridge().cluster().security.at_rest)
+        if (const auto& atRest = own->bridge().cluster().security.at_rest) {
             for (const api::KeyRow& key : atRest->keys)
                 own->bridge().submit(api::ChangeKey{api::KeyAction::enable, key.id});
+        }
         own->start();
         ++starts_;
     }

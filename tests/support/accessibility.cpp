@@ -30,20 +30,22 @@ bool isControl(const QWidget& widget) {
 
 /// Whether it belongs to another control, as the clear button of a field or the header of a table does.
 bool isPartOfControl(const QWidget& widget) {
-    for (const QWidget* parent = widget.parentWidget(); parent; parent = parent->parentWidget())
+    for (const QWidget* parent = widget.parentWidget(); parent; parent = parent->parentWidget()) {
         if (inheritsAny(*parent, {"QAbstractItemView", "QAbstractSpinBox", "QComboBox", "QLineEdit",
                                   "QMenuBar", "QTabBar"}))
             return true;
+    }
     return false;
 }
 
 bool hasName(QWidget& widget) {
     if (widget.inherits("QTabBar")) return true; // Each tab is read by its text.
     // Qt reports the current text of a combo box as its name.
-    if (widget.inherits("QComboBox"))
+    if (widget.inherits("QComboBox")) {
         return !widget.accessibleName().isEmpty() ||
                std::ranges::any_of(widget.window()->findChildren<QLabel*>(),
                                    [&](const QLabel* label) { return label->buddy() == &widget; });
+    }
     const QString name = QAccessible::queryAccessibleInterface(&widget)->text(QAccessible::Name);
     return std::ranges::any_of(name, [](QChar letter) { return letter.isLetterOrNumber(); });
 }

@@ -44,9 +44,10 @@ QStringList ChangingCluster::actions() {
 bool ChangingCluster::run(const QString& id) {
     ui::ClusterContext* cluster = window().currentCluster();
     std::vector<ui::ActionInfo> all = window().registry().actions();
-    if (cluster)
+    if (cluster) {
         for (ui::ActionInfo& action : window().registry().actionsFor(*cluster))
             all.push_back(std::move(action));
+    }
     for (const ui::ActionInfo& action : all) {
         if (action.id != id) continue;
         if (action.needsCluster && !cluster) return false;
@@ -77,23 +78,26 @@ void ChangingCluster::changeRows(ui::ClusterContext& cluster) {
     const auto& brokers = cluster.bridge().brokers();
     switch (monkey_.randomBelow(8)) {
     case 0:
-        if (topics.size() < 12)
+        if (topics.size() < 12) {
             session().add_topic("topic-" + std::to_string(++nameCounter_), 1 + monkey_.randomBelow(12),
                                 100 * monkey_.randomBelow(9));
+        }
         break;
     case 1:
-        if (!topics.empty())
+        if (!topics.empty()) {
             cluster.bridge().submit(api::DeleteTopic{
                 std::next(topics.begin(), monkey_.randomBelow(int(topics.size())))->first.name});
+        }
         break;
     case 2:
         if (brokers.size() < 9)
             cluster.bridge().submit(api::AddBroker{cluster.bridge().azs().begin()->first});
         break;
     case 3:
-        if (brokers.size() > 2)
+        if (brokers.size() > 2) {
             cluster.bridge().submit(api::RemoveBroker{
                 std::next(brokers.begin(), monkey_.randomBelow(int(brokers.size())))->first.id, 0});
+        }
         break;
     case 4:
         if (!partitions.empty())

@@ -80,10 +80,11 @@ void connectionTestScene(WindowFixture& f) {
     for (int step = 0; step < 8; ++step) {
         api::ConnectionStepResult result{api::ConnectionStep(step), api::StepOutcome::skipped, {}, {}, 0};
         if (step < 3) result = {result.step, api::StepOutcome::passed, found[step], {}, 0};
-        if (step == 3)
+        if (step == 3) {
             result = {result.step, api::StepOutcome::failed,
                       "The broker's certificate is signed by an unknown CA.",
                       "Choose the file with the CA certificate of this cluster.", 0};
+        }
         f.contexts.report(result);
     }
 }

@@ -101,7 +101,7 @@ ui::ClusterContext& showLargeFlow(WindowFixture& f) {
     f.session().replicate();
     int index = 0;
     for (const std::string domain :
-         {"ads", "cart", "catalog", "fraud", "ledger", "mail", "payments", "search", "shipping", "users"})
+         {"ads", "cart", "catalog", "fraud", "ledger", "mail", "payments", "search", "shipping", "users"}) {
         for (const std::string event : {"created", "updated", "deleted", "retried", "scored", "viewed"}) {
             const std::string topic = domain + '.' + event,
                               group = fmt::format("{}-worker-{}", domain, index % 6);
@@ -115,6 +115,7 @@ ui::ClusterContext& showLargeFlow(WindowFixture& f) {
             if (index % 12 == 0 && index < 36) addFlowTraffic(f, "ads-export", topic, false, rate);
             ++index;
         }
+    }
     return showFlow(f, cluster);
 }
 

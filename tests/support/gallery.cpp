@@ -98,8 +98,8 @@ int paintGallery(const QString& to, const QStringList& wanted) {
     for (const Scene& scene : scenes()) {
         const QString name = QLatin1StringView(scene.name);
         if (!isWanted(name, wanted)) continue;
-        for (const QString& family : families)
-            for (const QString& language : {u"en"_s, u"vi"_s})
+        for (const QString& family : families) {
+            for (const QString& language : {u"en"_s, u"vi"_s}) {
                 for (const QSize& size : {small, large}) {
                     ui::style::applyLanguage(QLocale(language));
                     WindowFixture fixture({}, family);
@@ -120,6 +120,8 @@ int paintGallery(const QString& to, const QStringList& wanted) {
                         ++unreadable;
                     }
                 }
+            }
+        }
         paintSheet(folder, name, families);
         out.flush();
     }

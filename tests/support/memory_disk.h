@@ -258,10 +258,11 @@ private:
         if (rng != nullptr && rng->chance(1, 2)) left.content.resize(node.content.size());
         for (std::size_t at = 0; rng != nullptr && at < left.content.size(); at += sector) {
             const std::size_t end = std::min({at + sector, left.content.size(), node.content.size()});
-            if (end > at && rng->chance(1, 2))
+            if (end > at && rng->chance(1, 2)) {
                 std::copy(node.content.begin() + static_cast<std::ptrdiff_t>(at),
                           node.content.begin() + static_cast<std::ptrdiff_t>(end),
                           left.content.begin() + static_cast<std::ptrdiff_t>(at));
+            }
         }
         left.durable = left.content;
         return left;

@@ -54,10 +54,11 @@ const QStringList& edgeCaseInputs() {
 template <class T>
 QList<T*> usableChildren(QWidget& in) {
     QList<T*> found;
-    for (T* it : in.findChildren<T*>())
+    for (T* it : in.findChildren<T*>()) {
         if (it->window() == in.window() && it->isVisible() && it->isEnabled() &&
             !it->visibleRegion().isEmpty())
             found << it;
+    }
     return found;
 }
 
@@ -134,10 +135,11 @@ QWidget* Monkey::front() {
 
 QList<QAbstractButton*> Monkey::buttons(QWidget& in) {
     QList<QAbstractButton*> found;
-    for (auto* button : in.findChildren<QAbstractButton*>())
+    for (auto* button : in.findChildren<QAbstractButton*>()) {
         if (button->window() == in.window() && button->isVisible() && button->isEnabled() &&
             button->size().width() > 2)
             found << button;
+    }
     return found;
 }
 
@@ -145,10 +147,11 @@ void Monkey::closeAll(const QWidget& but) {
     for (int i = 0; i < 50; ++i) {
         QWidget* over = QApplication::activePopupWidget();
         if (!over) over = QApplication::activeModalWidget();
-        for (QWidget* top : QApplication::topLevelWidgets())
+        for (QWidget* top : QApplication::topLevelWidgets()) {
             if (!over && top->isVisible() && top->isWindow() && top != &but &&
                 top->windowType() == Qt::Dialog)
                 over = top;
+        }
         if (!over || over == &but) return;
         const QPointer<QWidget> open = over;
         key(*over, Qt::Key_Escape);
@@ -172,19 +175,19 @@ void Monkey::actIn(QWidget& window) {
         for (QWidget* risky : window.findChildren<QWidget*>(name)) risky->hide();
     const bool popup = window.windowType() == Qt::Popup;
     const int what = randomBelow(100);
-    if (what < 45)
+    if (what < 45) {
         pressRandomButton(window);
-    else if (what < 60)
+    } else if (what < 60) {
         clickAnywhere(window);
-    else if (what < 72)
+    } else if (what < 72) {
         type(window);
-    else if (what < 86)
+    } else if (what < 86) {
         pressRandomKey(window);
-    else if (what < 92)
+    } else if (what < 92) {
         openMenu(window);
-    else if (what < 94)
+    } else if (what < 94) {
         drag(window);
-    else if (what < 96 && !popup && qobject_cast<QMainWindow*>(&window)) {
+    } else if (what < 96 && !popup && qobject_cast<QMainWindow*>(&window)) {
         note(u"resize"_s, &window);
         window.resize(900 + randomBelow(700), 560 + randomBelow(400));
     } else if (popup || !qobject_cast<QMainWindow*>(&window) || chance(10)) {

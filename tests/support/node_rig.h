@@ -113,9 +113,10 @@ public:
             return config;
         };
         controller_config_ = node(controller_id, "controller", controller.endpoint, 0);
-        for (std::int32_t i = 1; i <= brokers; ++i)
+        for (std::int32_t i = 1; i <= brokers; ++i) {
             configs_.emplace(i,
                              node(i, "broker", plan->endpoints[static_cast<std::size_t>(i - 1)][0], i - 1));
+        }
         links_.place(controller.endpoint, controller_id); // Each node has its own AZ.
         for (const auto& [id, config] : configs_) links_.place(config.endpoint, id);
         loop_.start();

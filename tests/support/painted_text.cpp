@@ -113,9 +113,10 @@ QRectF reachableAreaOf(const QWidget& widget, const QWidget& window) {
         if (const auto* area = qobject_cast<const QAbstractScrollArea*>(at->parentWidget());
             area && area->viewport() == at) {
             // A header scrolls with its table.
-            if (qobject_cast<const QHeaderView*>(area))
+            if (qobject_cast<const QHeaderView*>(area)) {
                 if (const auto* table = qobject_cast<const QAbstractScrollArea*>(area->parentWidget()))
                     area = table;
+            }
             across = across && !hasScrollRange(area->horizontalScrollBar());
             down = down && !hasScrollRange(area->verticalScrollBar());
         }
@@ -137,9 +138,10 @@ bool isTextInputWidget(const QWidget& widget) {
 
 QString nameOf(const QWidget& widget) {
     QStringList names;
-    for (const QWidget* at = &widget; at && names.size() < 3; at = at->parentWidget())
+    for (const QWidget* at = &widget; at && names.size() < 3; at = at->parentWidget()) {
         names.prepend(QString::fromLatin1(at->metaObject()->className()) +
                       (at->objectName().isEmpty() ? QString() : u'#' + at->objectName()));
+    }
     return names.join(u'/');
 }
 

@@ -194,12 +194,13 @@ void recentClustersScene(Fixture& f) {
 
 void selectRow(Fixture& f, int row) {
     QWidget* page = f.window().pageArea();
-    for (auto* view : page->findChildren<QTableView*>())
+    for (auto* view : page->findChildren<QTableView*>()) {
         if (view->isVisible() && view->model()->rowCount() > row) {
             view->setFocus();
             view->setCurrentIndex(view->model()->index(row, 0));
             return;
         }
+    }
 }
 
 void deleteTopic(Fixture& f) {
@@ -485,9 +486,10 @@ std::vector<Scene> securityScenes() {
 
 void visit(Fixture& f, const QString& page, const char* button, int row = -1) {
     busyCluster(f).go(page);
-    if (button)
+    if (button) {
         press(f,
               [button](const QAbstractButton& it) { return it.objectName() == QLatin1StringView(button); });
+    }
     settle(f);
     if (row >= 0) selectRow(f, row);
 }

@@ -138,9 +138,10 @@ api::TransactionsResponse ScriptedSession::transactions() const {
     };
     api::TransactionsResponse response;
     if (!hanging_txn_aborted_) response.transactions.push_back({"", "", 977, 0, {}, 0, {place(2)}});
-    if (!open_txn_aborted_)
+    if (!open_txn_aborted_) {
         response.transactions.push_back(
             {"orders-copy", "Ongoing", 1004, 3, now_ms() - 12'000, 60'000, {place(0)}});
+    }
     response.transactions.push_back({"payments-settlement-eu-1", "CompleteCommit", 1002, 8, {}, 60'000, {}});
     response.transactions.push_back({"stock", "CompleteAbort", 1003, 1, {}, 30'000, {}});
     return response;

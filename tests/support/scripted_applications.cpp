@@ -15,12 +15,13 @@ void ScriptedSession::start_scripted_generators(const api::StartLoadGenerators& 
         row.plan = command.plan;
         row.state = LoadGeneratorState::running;
         row.started_ms = now_ms();
-        if (const auto* reads = std::get_if<api::ConsumerPlan>(&row.plan))
+        if (const auto* reads = std::get_if<api::ConsumerPlan>(&row.plan)) {
             for (const auto& [key, partition] : partitions_) {
                 const bool its = key.partition % command.count == i - 1;
                 if (its && std::ranges::count(reads->topics, key.topic) > 0)
                     row.partitions.push_back({key.topic, key.partition, partition.high_watermark - 7 * i});
             }
+        }
         feed_.put(row);
         generators_[row.id] = std::move(row);
     }
@@ -73,11 +74,12 @@ void ScriptedSession::work() {
             row.read += done;
             row.read_again = troubled ? 86 : 0;
         }
-        if (troubled && writes)
+        if (troubled && writes) {
             row.errors = {{"Local: Broker transport failure",
                            "127.10.2.1:9092/2: Disconnected (after 52480ms in state UP)", 3,
                            now_ms() - 4'000},
                           {"Broker: Not leader for partition", {}, 12, now_ms() - 11'000}};
+        }
         row.reported_ms = now_ms();
         feed_.put(row);
     }

@@ -54,9 +54,10 @@ api::ConnectorValidationResponse validate(const api::ConnectProperties& config) 
     } else {
         define("topics", "LIST", "The topics to read.", nullptr);
     }
-    for (const auto& [key, value] : config)
+    for (const auto& [key, value] : config) {
         if (value.ends_with(".RegexRouter"))
             define(key.substr(0, key.rfind('.')) + ".regex", "STRING", "Matches the topic.", nullptr);
+    }
     if (config.contains("database.server.name"))
         result.notices = {"database.server.name is now topic.prefix."};
     return result;
@@ -64,10 +65,11 @@ api::ConnectorValidationResponse validate(const api::ConnectProperties& config) 
 
 api::ConnectorPreviewResponse preview(const api::PreviewConnector& command) {
     api::ConnectorPreviewResponse result;
-    for (const api::Record& record : command.records)
+    for (const api::Record& record : command.records) {
         result.records.push_back(
             {{"converter", command.topic, "null", R"({"id":)" + std::to_string(record.offset) + "}", false,
               record.partition == 4 ? "The value is not valid JSON." : ""}});
+    }
     return result;
 }
 
@@ -213,16 +215,18 @@ api::ResponseBody ScriptedConnect::run_worker_command(const api::Command& comman
     if (const auto* it = command.get_if<api::RemovePlugin>())
         return set_state(it->name, Package::State::not_installed);
     if (command.is<api::ListPluginPackages>()) return api::PluginPackagesResponse{packages};
-    if (const auto* it = command.get_if<api::ReadWorkerLog>())
+    if (const auto* it = command.get_if<api::ReadWorkerLog>()) {
         return api::WorkerLogResponse{
             {{1, 1'795'257'738'000, worker, "INFO", it->connector, "Starting tasks " + it->connector},
              {2, 1'795'257'739'000, worker, "WARN", it->connector, "The offset commit timed out"}}};
+    }
     if (const auto* it = command.get_if<api::EnableConnect>()) workers = it->workers;
     if (!command.is<api::ListWorkerGroups>()) return api::Done{};
     api::WorkerGroupStatus group{.problem = problem};
-    for (std::int32_t i = 0; i < row().workers; ++i)
+    for (std::int32_t i = 0; i < row().workers; ++i) {
         group.workers.push_back({"127.10.1." + std::to_string(201 + i) + ":8083", "", "a",
                                  api::WorkerStatus::State::running, 4100 + i, 0, 240 << 20, 0.04});
+    }
     return api::WorkerGroupsResponse{{group}};
 }
 

@@ -20,9 +20,10 @@ void ScriptedExternalSession::connect() {
     using enum api::DataKind;
     external.kafka_version = external.uses_zookeeper ? "2.8" : "3.9";
     for (const api::DataKind kind :
-         {metadata, offsets, log_sizes, topic_configs, groups, reassignments, quorum})
+         {metadata, offsets, log_sizes, topic_configs, groups, reassignments, quorum}) {
         external.data[kind] = {
             api::Availability::available, {}, QDateTime::currentMSecsSinceEpoch() - 2000, 60'000};
+    }
     cluster.submit(api::StartCluster{});
 }
 

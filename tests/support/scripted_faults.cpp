@@ -49,24 +49,26 @@ void ScriptedSession::lift(api::FaultKey key) {
         if (row.state != api::NodeState::online) revive(row.id);
         feed_.put(row);
     } else if (fault.node) {
-        for (api::ControllerRow& row : controllers_)
+        for (api::ControllerRow& row : controllers_) {
             if (row.id == fault.node->id) {
                 row.frozen = false;
                 set_controller(row, api::NodeState::online);
             }
+        }
     }
 }
 
 void ScriptedSession::publish_az_row(const std::string& name, bool cut) {
     cut_azs_[name] = cut;
-    for (std::size_t a = 0; a < layout_.azs.size(); ++a)
+    for (std::size_t a = 0; a < layout_.azs.size(); ++a) {
         if (layout_.azs[a].name == name)
             feed_.put(api::AzRow{name, fmt::format("127.10.{}.0/24", a + 1), 0, 0, cut});
+    }
     publish_link_rows();
 }
 
 void ScriptedSession::publish_link_rows() {
-    for (const api::AzLayout& from : layout_.azs)
+    for (const api::AzLayout& from : layout_.azs) {
         for (const api::AzLayout& to : layout_.azs) {
             if (from.name == to.name) continue;
             api::LinkRow& row = links_[{from.name, to.name}];
@@ -77,6 +79,7 @@ void ScriptedSession::publish_link_rows() {
             shown.state.cut = cut;
             feed_.put(shown);
         }
+    }
 }
 
 void ScriptedSession::set_controller(api::ControllerRow& row, api::NodeState state) {
@@ -227,21 +230,24 @@ void ScriptedSession::lose(const api::NodeRef& node, api::FaultKind kind, api::N
         brokers_.at(node.id).frozen = kind == FaultKind::node_frozen;
         fence(node.id, state, api::StateReason::connection_lost);
     }
-    for (api::ControllerRow& it : controllers_)
+    for (api::ControllerRow& it : controllers_) {
         if (node.kind == api::NodeKind::controller && it.id == node.id) {
             it.frozen = kind == FaultKind::node_frozen;
             set_controller(it, state);
         }
+    }
 }
 
 void ScriptedSession::lose_power(const std::string& az) {
     const auto hit = [&](const std::string& other) { return az.empty() || az == other; };
-    for (const api::ControllerRow& it : std::vector(controllers_))
+    for (const api::ControllerRow& it : std::vector(controllers_)) {
         if (hit(it.az))
             lose({api::NodeKind::controller, it.id}, api::FaultKind::power_lost, api::NodeState::offline);
-    for (const auto& [id, broker] : std::map(brokers_))
+    }
+    for (const auto& [id, broker] : std::map(brokers_)) {
         if (hit(broker.az))
             lose({api::NodeKind::broker, id}, api::FaultKind::power_lost, api::NodeState::offline);
+    }
 }
 
 bool ScriptedSession::run_fault(const api::Command& command) {
@@ -322,11 +328,12 @@ bool ScriptedSession::run_clear_fault(const api::Command& command) {
     if (const auto* thaw = command.get_if<api::ThawNode>()) node = thaw->node;
     if (const auto* heal = command.get_if<api::HealAz>()) az = heal->az;
     if (!node && az.empty()) return false;
-    for (const auto& [key, fault] : faults_)
+    for (const auto& [key, fault] : faults_) {
         if ((node && fault.node == node) || (!az.empty() && fault.az == az)) {
             lift(key);
             break;
         }
+    }
     return true;
 }
 

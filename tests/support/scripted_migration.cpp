@@ -35,9 +35,10 @@ bool ScriptedSession::run_resources(api::RequestId request_id, const api::Comman
     if (!connector_read_failure.empty())
         dump.gaps.push_back({api::DumpGap::Part::jobs, connector_read_failure});
     dump.resources.topics.emplace();
-    for (const auto& [name, row] : topics_)
+    for (const auto& [name, row] : topics_) {
         dump.resources.topics->push_back(
             {name, row.partitions, static_cast<std::int16_t>(row.replication_factor), overrides_[name], {}});
+    }
     dump.resources.users.emplace();
     for (const api::User& user : users_)
         dump.resources.users->push_back({user.name, api::ScramMechanism::sha_512, {}, std::nullopt});
@@ -52,9 +53,10 @@ bool ScriptedSession::run_resources(api::RequestId request_id, const api::Comman
                       api::PlanResponse{api::plan_changes(dump.resources, plan->resources, plan->prune)});
     } else if (const auto* apply = command.get_if<api::ApplyResources>()) {
         const auto steps = api::plan_changes(dump.resources, apply->resources, apply->prune);
-        for (const api::ResourceChange& step : steps)
+        for (const api::ResourceChange& step : steps) {
             if (step.type == api::ResourceType::topic && step.action == api::ResourceChange::Action::remove)
                 delete_topic(step.name);
+        }
         for (const api::TopicSpec& topic : apply->resources.topics.value_or(std::vector<api::TopicSpec>())) {
             overrides_[topic.name] = topic.config;
             add_topic(topic.name, std::max(1, topic.partitions), topics_[topic.name].records);

@@ -62,9 +62,10 @@ api::Exchange sample_produce_exchange(std::uint64_t number, std::int64_t now_ms)
 api::LogFilesResponse compacted_files(std::int64_t now_ms) {
     api::LogFilesResponse result{
         "/tmp/riparium/data/broker-1/orders-0", {{0, 48'200, now_ms}, {1400, 912'000, now_ms}}, 0};
-    for (int n = 0; n < 14; ++n)
+    for (int n = 0; n < 14; ++n) {
         result.batches.push_back({n * 3400, 3400, n * 100, n * 100 + 99, n < 4 ? 12 : 100, now_ms, 2, 1000,
                                   n * 100, "lz4", n == 8 ? "COMMIT" : "", n > 5 && n < 9});
+    }
     result.offset_index = {{299, 6800}};
     result.compacted = api::Compacted{now_ms, 1400, 1048, 71'000, 48'200};
     return result;
@@ -120,7 +121,7 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
         std::erase_if(alarms_, [&](const api::Alarm& it) { return it.name == gone->name; });
     if (command.is<api::DescribeMonitoring>()) {
         api::MonitoringResponse result{{.alarms = alarms_}};
-        for (const api::Alarm& it : alarms_)
+        for (const api::Alarm& it : alarms_) {
             result.alarms.push_back(
                 {it.name == "under-min-isr" ? api::AlarmState::alarm : api::AlarmState::ok,
                  now_ms(),
@@ -128,19 +129,22 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
                  it.threshold,
                  {},
                  api::Point{{it.what.metric, 3}, it.threshold * 2}});
+        }
         return result;
     }
     if (const auto* logs = command.get_if<api::ReadLogs>()) {
         api::LogsResponse result{{}, 12};
-        if (logs->category == "fault")
+        if (logs->category == "fault") {
             result.events.push_back(
                 {0, {now_ms() - 200'000, base::log::Level::warn, "fault", {}, "of an earlier run"}});
+        }
         if (logs->category == "fault" || logs->category == "alarm") return result;
-        for (int n = 1; n <= 12 && logs->after < 0; ++n)
+        for (int n = 1; n <= 12 && logs->after < 0; ++n) {
             result.events.push_back(
                 {n,
                  {now_ms() + n, n % 4 == 0 ? base::log::Level::warn : base::log::Level::info, "state-change",
                   "broker-1", fmt::format("isr changed: topic=orders partition={}", n)}});
+        }
         return result;
     }
     if (const auto* open = command.get_if<api::StartCapture>())
@@ -154,10 +158,11 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
     if (const auto* follow = command.get_if<api::FollowExchange>())
         return api::WireResponse{{sample_produce_exchange(follow->number, now_ms())}};
     if (topics_.empty()) return api::Done{};
-    if (const auto* read = command.get_if<api::ReadLogFiles>())
+    if (const auto* read = command.get_if<api::ReadLogFiles>()) {
         return topics_.contains(read->topic) && topics_.at(read->topic).remote_storage
                    ? tiered_files(now_ms())
                    : compacted_files(now_ms());
+    }
     if (!command.is<api::DescribeClients>()) return api::Done{};
     using enum api::ClientFinding::Kind;
     api::ClientsResponse result{{{{"billing", "apache-kafka-java", "3.9.0", "SASL_SSL", "User:billing"},

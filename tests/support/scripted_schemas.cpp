@@ -39,9 +39,10 @@ const api::SchemaVersion* ScriptedSchemas::find(const api::GetSchema& query) con
                (query.version == serde::latest_version ? !it.deleted : it.version == query.version);
     };
     const api::SchemaVersion* found = nullptr;
-    for (const auto& [name, versions] : subjects)
+    for (const auto& [name, versions] : subjects) {
         for (const api::SchemaVersion& it : versions)
             if (matches(it)) found = &it;
+    }
     return found;
 }
 
@@ -63,20 +64,24 @@ api::SubjectsResponse ScriptedSchemas::list(bool include_deleted) const {
         const api::SchemaVersion* latest = &versions.back();
         for (const api::SchemaVersion& it : versions)
             if (!it.deleted) latest = &it;
-        if (include_deleted || !latest->deleted)
+        if (include_deleted || !latest->deleted) {
             response.subjects.push_back(
                 {name, latest->definition.type, latest->version, latest->id, latest->deleted});
+        }
     }
     return response;
 }
 
 api::ReferrersResponse ScriptedSchemas::referrers(const api::SubjectVersion& target) const {
     api::ReferrersResponse response;
-    for (const auto& [name, versions] : subjects)
-        for (const api::SchemaVersion& it : versions)
-            for (const serde::SchemaReference& reference : it.definition.references)
+    for (const auto& [name, versions] : subjects) {
+        for (const api::SchemaVersion& it : versions) {
+            for (const serde::SchemaReference& reference : it.definition.references) {
                 if (!it.deleted && reference.subject == target.subject && reference.version == target.version)
                     response.referrers.push_back({name, it.version});
+            }
+        }
+    }
     return response;
 }
 
@@ -122,9 +127,10 @@ api::ResponseBody ScriptedSchemas::run(const api::Command& command) {
     if (const auto* query = command.get_if<api::ListSchemaReferrers>()) return referrers(query->target);
     if (const auto* query = command.get_if<api::CheckSchema>())
         return check(query->subject, query->definition);
-    if (const auto* query = command.get_if<api::DescribeSchemaSettings>())
+    if (const auto* query = command.get_if<api::DescribeSchemaSettings>()) {
         return api::SchemaSettingsResponse{settings[""], query->subject.empty() ? api::SchemaSettings()
                                                                                 : settings[query->subject]};
+    }
     if (const auto* query = command.get_if<api::DescribeSubject>()) {
         if (!subjects.contains(query->subject)) return missing;
         return api::SubjectResponse{subjects[query->subject]};

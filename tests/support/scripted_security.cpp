@@ -31,9 +31,10 @@ api::AccessVerdict decide(const std::vector<api::Acl>& acls, const api::AccessQu
 
 std::string bootstrap_at(const std::map<std::int32_t, api::BrokerRow>& brokers, int port) {
     std::string text;
-    for (const auto& [id, row] : brokers)
+    for (const auto& [id, row] : brokers) {
         text += fmt::format("{}{}:{}", text.empty() ? "" : ",", row.address.substr(0, row.address.find(':')),
                             port);
+    }
     return text;
 }
 

@@ -53,9 +53,10 @@ void encode_sample_values(const api::ResponseBody& response, api::RecordsRespons
     const auto encoder = api::to_encoder(*schema);
     if (!encoder) return;
     base::Rng rng(1);
-    for (api::Record& record : page.records) // The producer of partition 3 does not use the schema.
+    for (api::Record& record : page.records) { // The producer of partition 3 does not use the schema.
         if (auto value = encoder->encode_sample(rng); value && record.partition != 3)
             record.value = base::Buffer::of(std::move(*value));
+    }
     page.schemas = {std::make_shared<serde::ResolvedSchema>(api::to_lookup(schema->schema.id, *schema))};
 }
 
@@ -159,10 +160,11 @@ void ScriptedSession::run(api::RequestId request_id, const api::Command& command
         add_topic(add->topic, add->total, topics_[add->topic].records);
     } else if (const auto* produce = command.get_if<api::ProduceRecord>()) {
         auto& row = topics_[produce->topic];
-        for (std::int32_t i = 1; i <= produce->repeat; ++i)
+        for (std::int32_t i = 1; i <= produce->repeat; ++i) {
             feed_.respond(request_id,
                           api::ProduceResponse{
                               produce->partition.value_or(0), row.records++, 412, i, produce->repeat, {}});
+        }
         feed_.put(row);
         return;
     } else if (const auto* many = command.get_if<api::ProduceRecords>()) {
@@ -351,9 +353,10 @@ void ScriptedSession::tick() {
         row.subnet = fmt::format("127.10.{}.0/24", a + 1);
         feed_.put(row);
     }
-    for (api::Group& group : groups_of("").groups)
+    for (api::Group& group : groups_of("").groups) {
         feed_.put(api::GroupRow{group.id, group.state, static_cast<std::int32_t>(group.members.size()),
                                 std::move(group.offsets)});
+    }
 }
 
 void ScriptedSession::add_topic(const std::string& name, std::int32_t partitions, std::int64_t records) {
@@ -442,9 +445,10 @@ void ScriptedSession::remove_broker(std::int32_t id) {
 
 void ScriptedSession::put_all() {
     feed_.put(cluster_);
-    for (std::size_t a = 0; a < layout_.azs.size(); ++a)
+    for (std::size_t a = 0; a < layout_.azs.size(); ++a) {
         feed_.put(api::AzRow{layout_.azs[a].name, fmt::format("127.10.{}.0/24", a + 1), 0, 0,
                              cut_azs_[layout_.azs[a].name]});
+    }
     for (const auto& [id, broker] : brokers_) feed_.put(broker);
     for (const api::ControllerRow& controller : controllers_) feed_.put(controller);
     publish_link_rows();

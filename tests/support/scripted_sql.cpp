@@ -67,7 +67,7 @@ api::ResponseBody ScriptedSql::run(const api::Command& command) {
     if (const auto* it = command.get_if<api::FetchSqlRows>()) return fetch(*it);
     if (command.is<api::DescribeSqlCatalog>()) return catalog;
     if (command.is<api::DiagnoseSqlQuery>()) return diagnostics;
-    if (command.is<api::ListSqlServers>())
+    if (command.is<api::ListSqlServers>()) {
         return api::SqlServersResponse{{{row.url,
                                          "a",
                                          row.problem.empty() ? "running" : "restarting",
@@ -76,12 +76,14 @@ api::ResponseBody ScriptedSql::run(const api::Command& command) {
                                          0,
                                          row.memory_bytes,
                                          {"INFO Reading the command topic"}}}};
-    if (const auto* it = command.get_if<api::InferSqlStream>())
+    }
+    if (const auto* it = command.get_if<api::InferSqlStream>()) {
         return api::SqlInferenceResponse{it->topic,
                                          "CREATE STREAM " + it->topic +
                                              " (url STRING)\n  WITH (KAFKA_TOPIC = '" + it->topic +
                                              "', VALUE_FORMAT = 'JSON');",
                                          {}};
+    }
     if (const auto* it = command.get_if<api::CloseSqlCursor>()) {
         cursors.erase(it->cursor);
         return api::Done{};

@@ -35,11 +35,12 @@ void runSqlSceneQuery(WindowFixture& f) {
 void sqlResultScene(WindowFixture& f, int tab) {
     sqlScene(f);
     const char* regions[] = {R"("Europe")", R"("Asia")", R"("Americas")"};
-    for (int i = 0; i < 39; ++i)
+    for (int i = 0; i < 39; ++i) {
         f.session().sql.rows.push_back(
             {{regions[i % 3], std::to_string(1'795'257'000'000 + i / 3 * 60'000),
               i == 4 ? "null" : std::to_string(400 + i % 3 * 300 + i * i % 170) + ".5"},
              i == 4});
+    }
     runSqlSceneQuery(f);
     f.find<QTabWidget>("sqlOutputTabs")->setCurrentIndex(tab);
 }

@@ -146,9 +146,10 @@ private:
         port.make = [this](const api::ClusterLayout& layout, const QString&,
                            const QString& dataDir) -> std::unique_ptr<api::Session> {
             auto session = std::make_unique<Listed>(layout, dataDir.toStdString(), sessions_);
-            if (served)
+            if (served) {
                 session->feed().put(api::ClusterRow{.capabilities = {.local_cluster = true, .served = true},
                                                     .layout = layout});
+            }
             return session;
         };
         return port;

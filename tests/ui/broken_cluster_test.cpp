@@ -182,9 +182,10 @@ private slots:
         auto& history = ui::History::of(f.cluster.bridge());
         f.submit(api::CutAz{"b"});
         quint64 cut = 0;
-        for (std::size_t i = 0; i < history.events().size(); ++i)
+        for (std::size_t i = 0; i < history.events().size(); ++i) {
             if (std::holds_alternative<api::FaultStarted>(history.events()[i].body))
                 cut = history.firstNumber() + i;
+        }
         const qint64 moment = history.receivedMs(cut);
         // The next snapshot needs a later timestamp.
         QTRY_COMPARE_GT(QDateTime::currentMSecsSinceEpoch(), moment);

@@ -277,11 +277,12 @@ private slots:
         f.session().fail_start_with_address_conflict("127.10.1.1:9092 belongs to this cluster.");
         cluster.run(u"cluster.start"_s);
         QTRY_VERIFY(showsLabel(f.window(), u"belongs to this cluster"_s));
-        for (auto* button : f.window().findChildren<QPushButton*>())
+        for (auto* button : f.window().findChildren<QPushButton*>()) {
             if (button->isVisible() && button->text() == u"Start at new addresses"_s) {
                 QTest::mouseClick(button, Qt::LeftButton);
                 break;
             }
+        }
         QTRY_VERIFY(cluster.isRunning());
         QVERIFY(!showsLabel(f.window(), u"belongs to this cluster"_s));
     }

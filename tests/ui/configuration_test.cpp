@@ -62,9 +62,10 @@ struct ConfigEditorFixture : rig::Context {
     }
     void select(const QString& key) {
         auto* table = editor.findChild<ui::DataTable*>();
-        for (int row = 0; row < table->model()->rowCount(); ++row)
+        for (int row = 0; row < table->model()->rowCount(); ++row) {
             if (table->model()->index(row, 0).data() == key)
                 table->setCurrentIndex(table->model()->index(row, 0));
+        }
     }
     bool showsText(const QString& words) const {
         for (const QLabel* label : editor.findChildren<QLabel*>())
@@ -306,9 +307,10 @@ private slots:
         QCOMPARE(model.find("log.retention.hours", ui::ConfigModel::meaning).data().toString(), u"7 days"_s);
         QVERIFY(model.setData(model.find("log.segment.bytes", ui::ConfigModel::value), 5, Qt::EditRole));
         const auto refused = [&] {
-            for (const QLabel* label : editor.findChildren<QLabel*>())
+            for (const QLabel* label : editor.findChildren<QLabel*>()) {
                 if (label->text().contains(u"Invalid value 5 for configuration log.segment.bytes"_s))
                     return true;
+            }
             return false;
         };
         QTRY_VERIFY_WITH_TIMEOUT(refused(), 20'000);

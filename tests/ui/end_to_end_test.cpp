@@ -122,9 +122,10 @@ private slots:
         QVERIFY(!window.close());
         auto* box = window.findChild<QDialog*>(u"askStop"_s)->findChild<QDialogButtonBox*>();
         QVERIFY(box);
-        for (QAbstractButton* button : box->buttons())
+        for (QAbstractButton* button : box->buttons()) {
             if (box->buttonRole(button) == QDialogButtonBox::AcceptRole)
                 QTest::mouseClick(button, Qt::LeftButton);
+        }
         QTRY_VERIFY_WITH_TIMEOUT(!window.isVisible(), timeout_ms);
     }
     void a_denied_load_generator_shows_on_its_chip_its_client_and_the_banner() {

@@ -56,10 +56,11 @@ struct TwoTopicFixture : support::WindowFixture {
     }
     /// The count next to "Partitions" in the sidebar.
     QString tree() {
-        for (auto* tree : window().findChildren<QTreeWidget*>())
+        for (auto* tree : window().findChildren<QTreeWidget*>()) {
             for (QTreeWidgetItem* line :
                  tree->findItems(u"Partitions"_s, Qt::MatchExactly | Qt::MatchRecursive))
                 return line->data(0, Qt::UserRole + 20).toString();
+        }
         return u"no such line"_s;
     }
     QString statusLine() {
@@ -116,9 +117,10 @@ private slots:
         QTRY_COMPARE(f.chip(PartitionState::offline), u"%1 offline"_s.arg(offline));
         QTRY_COMPARE(f.chip(PartitionState::healthy), u"%1 healthy"_s.arg(9 - missing));
         f.cluster.go(u"partitions"_s, {u"state"_s, u"under_replicated"_s});
-        for (QTableView* table : f.window().findChildren<QTableView*>())
+        for (QTableView* table : f.window().findChildren<QTableView*>()) {
             if (table->isVisible() && table->accessibleName() == u"Partitions"_s)
                 QTRY_COMPARE(table->model()->rowCount(), static_cast<int>(missing));
+        }
     }
     void every_view_counts_internal_partitions_apart() {
         TwoTopicFixture f;

@@ -104,9 +104,10 @@ private slots:
         QList<QKeySequence> shortcuts;
         for (const ui::ActionInfo& action : f.window().registry().actions()) shortcuts << action.shortcut;
         for (const ui::PaneInfo* pane : allPanes(f.window().registry())) shortcuts << pane->shortcut;
-        for (const QKeySequence& keys : std::as_const(shortcuts))
+        for (const QKeySequence& keys : std::as_const(shortcuts)) {
             QVERIFY2(keys.isEmpty() || listed.contains(u"| %1 |"_s.arg(keys.toString())),
                      qPrintable(keys.toString()));
+        }
     }
 
     void f1_opens_the_topic_of_the_current_tab_and_keeps_the_page() {

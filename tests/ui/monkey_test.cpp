@@ -121,8 +121,8 @@ private slots:
     void no_page_or_dock_button_crashes() {
         support::Monkey monkey(seed_, dir_.path(), dir_.filePath(u"actions.log"_s));
         support::ChangingCluster cluster(monkey);
-        for (const ui::PaneArea area : {ui::PaneArea::page, ui::PaneArea::child_page})
-            for (const ui::PaneInfo* pane : cluster.window().registry().panes(area))
+        for (const ui::PaneArea area : {ui::PaneArea::page, ui::PaneArea::child_page}) {
+            for (const ui::PaneInfo* pane : cluster.window().registry().panes(area)) {
                 pressEach(cluster, monkey, [&]() -> QWidget* {
                     ui::ClusterContext& of = cluster.ready();
                     const QString topic = QString::fromStdString(of.bridge().topics().begin()->first.name);
@@ -130,6 +130,8 @@ private slots:
                     QCoreApplication::processEvents();
                     return &cluster.window();
                 });
+            }
+        }
     }
     void random_input_on_a_changing_cluster() {
         support::Monkey monkey(seed_, dir_.path(), dir_.filePath(u"actions.log"_s));

@@ -75,10 +75,11 @@ class NumbersTest : public QObject {
     /// The Data flow page's edge between a topic and the node of this name.
     ui::FlowEdge edge(const QString& name, const QString& topic) {
         const ui::FlowGraph& graph = reference_->window().findChild<ui::FlowView*>()->graph();
-        for (const auto& [key, found] : graph.edges)
+        for (const auto& [key, found] : graph.edges) {
             if (const QSet ends{graph.find(key.first)->name, graph.find(key.second)->name};
                 ends == QSet{name, topic})
                 return found;
+        }
         return {};
     }
 
@@ -88,12 +89,13 @@ class NumbersTest : public QObject {
         for (const ui::TimeChart* chart : reference_->window().findChildren<ui::TimeChart*>()) {
             if (!chart->isVisible() || chart->title() != "Consumer lag"_L1) continue;
             const ui::TimeChart::Content& content = chart->content();
-            for (const ui::TimeChart::TimeSeries& series : content.timeseries)
+            for (const ui::TimeChart::TimeSeries& series : content.timeseries) {
                 for (qint64 time = content.from; const double value : series.values) {
                     if (series.name == group && time >= sinceSeconds && !std::isnan(value))
                         values.push_back(value);
                     time += content.step;
                 }
+            }
         }
         return values;
     }

@@ -39,9 +39,10 @@ struct ConnectorListPage : ui::Page {
 
 bool paintsColor(QWidget& widget, const QColor& color) {
     const QImage image = widget.grab().toImage();
-    for (int y = 0; y < image.height(); ++y)
+    for (int y = 0; y < image.height(); ++y) {
         for (int x = 0; x < image.width(); ++x)
             if (image.pixel(x, y) == color.rgb()) return true;
+    }
     return false;
 }
 

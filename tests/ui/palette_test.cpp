@@ -20,9 +20,10 @@ struct PaletteQueryFixture : support::WindowFixture {
     void type(const QString& text) {
         cluster.bridge().drainNow();
         window().showPalette();
-        for (QWidget* top : QApplication::topLevelWidgets())
+        for (QWidget* top : QApplication::topLevelWidgets()) {
             if (top->objectName() == "commandPalette"_L1 && top->isVisible())
                 palette = qobject_cast<QDialog*>(top);
+        }
         QTest::keyClicks(line(), text);
     }
     QLineEdit* line() { return palette->findChild<QLineEdit*>(); }

@@ -30,11 +30,13 @@ private slots:
         // The default test uses the wide font, and ui/readable_second_font the other one.
         const bool secondFont = qEnvironmentVariableIsSet("RIPARIUM_SECOND_FONT");
         const QString family = support::fontFamilies().at(secondFont ? 1 : 0);
-        for (const QString& language : {u"en"_s, u"vi"_s})
-            for (std::size_t i = 0; i < support::scenes().size(); ++i)
+        for (const QString& language : {u"en"_s, u"vi"_s}) {
+            for (std::size_t i = 0; i < support::scenes().size(); ++i) {
                 QTest::addRow("%s, %s, %s", support::scenes()[i].name, qPrintable(language),
                               qPrintable(family))
                     << static_cast<int>(i) << language << family;
+            }
+        }
     }
     void every_text_of_the_window_is_readable() {
         QFETCH(const int, scene);

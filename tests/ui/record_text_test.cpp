@@ -54,9 +54,10 @@ private slots:
     }
     void quantities_are_written_so_that_they_read_back_exactly() {
         for (const qint64 value :
-             {-1LL, 1LL, 999LL, 1000LL, 90'000LL, 5'400'000LL, 86'400'000LL, 604'800'000LL, 604'800'001LL})
+             {-1LL, 1LL, 999LL, 1000LL, 90'000LL, 5'400'000LL, 86'400'000LL, 604'800'000LL, 604'800'001LL}) {
             QCOMPARE(*ui::parseQuantity(Quantity::duration, ui::quantityText(Quantity::duration, value)),
                      value);
+        }
         for (const qint64 value : {0LL, 1023LL, 1024LL, 1'048'588LL, 1LL << 30, 3LL << 29})
             QCOMPARE(*ui::parseQuantity(Quantity::bytes, ui::quantityText(Quantity::bytes, value)), value);
         QCOMPARE(ui::quantityText(Quantity::duration, 604'800'000), QStringLiteral("7 days"));

@@ -53,12 +53,13 @@ struct RecordsReadingFixture {
 void pick(const QString& text) {
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     QVERIFY(menu);
-    for (QAction* action : menu->actions())
+    for (QAction* action : menu->actions()) {
         if (action->text().startsWith(text)) {
             action->trigger();
             menu->close();
             return;
         }
+    }
     QFAIL(qPrintable(u"the menu has no "_s + text));
 }
 

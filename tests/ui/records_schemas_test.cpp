@@ -183,9 +183,10 @@ private slots:
         addRegistry(context, api::SchemaRegistryRow::Kind::glue);
         ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
         edit.setTopic(rig::topic("orders"));
-        for (const auto& [id, lookup] : context.sent<api::GetSchema>())
+        for (const auto& [id, lookup] : context.sent<api::GetSchema>()) {
             context.answer(id,
                            lookup.subject == "orders" ? api::ResponseBody(found) : api::ResponseBody(absent));
+        }
         QCOMPARE(edit.form(), ui::PayloadEdit::Form::schema);
     }
     void a_resent_record_follows_the_subject_once_it_is_edited() {

@@ -196,9 +196,10 @@ private slots:
         QCOMPARE_LE(clicks, 5);
         QTRY_VERIFY((support::settle(f), showsText(f.window(), u"carol can log in now"_s)));
         QStringList added;
-        for (const api::Command& command : f.session().commands())
+        for (const api::Command& command : f.session().commands()) {
             if (const auto* it = command.get_if<api::AddAcls>())
                 for (const api::Acl& acl : it->acls) added << ui::aclText(acl);
+        }
         QCOMPARE(added.join(u'|'), u"carol may write to topic payments|carol may describe topic payments|"
                                    u"carol may read topic payments|carol may read as group carol"_s);
     }
@@ -502,10 +503,11 @@ private slots:
         const auto answerMatrix = [&](bool open) {
             const auto [request_id, submittedRequest] = rig.sent<api::CheckAccess>().back();
             api::AccessResponse answer;
-            for (const api::AccessQuery& query : submittedRequest.queries)
+            for (const api::AccessQuery& query : submittedRequest.queries) {
                 answer.verdicts.push_back(query.resource == orders
                                               ? api::AccessVerdict{false, api::AccessReason::no_match}
                                               : api::AccessVerdict{open, api::AccessReason::no_acl});
+            }
             rig.answer(request_id, answer);
         };
         answerMatrix(true);
@@ -613,9 +615,10 @@ private slots:
         const auto* tabs = dialog.findChild<QTabWidget*>();
         for (int tab = 0; tab < tabs->count(); ++tab) {
             const QString text = tabs->widget(tab)->findChild<ui::CopyField*>()->text();
-            for (const char* word : {"127.10.1.1:9096", "alice", "/x/ca.pem"})
+            for (const char* word : {"127.10.1.1:9096", "alice", "/x/ca.pem"}) {
                 QVERIFY2(text.contains(QLatin1StringView(word)),
                          qPrintable(tabs->tabText(tab) + QLatin1StringView(word)));
+            }
         }
         named<QPushButton>(dialog, u"tryConnection"_s)->click();
         QCOMPARE(rig.sent<api::TryConnection>().back().second.user, std::string("alice"));

@@ -230,7 +230,7 @@ private slots:
         const auto visibleRows = [table] {
             return table->viewport()->visibleRegion().boundingRect().height() / table->rowHeight(0);
         };
-        for (const bool selected : {false, true})
+        for (const bool selected : {false, true}) {
             for (const QString& tab : {u"problems"_s, u"timeline"_s, u"produce"_s}) {
                 if (selected) table->setCurrentIndex(table->model()->index(0, 0));
                 f.window().panel().reveal(tab);
@@ -239,6 +239,7 @@ private slots:
                 QCOMPARE_GE(f.window().panel().height(), 160);
                 QTRY_VERIFY2(visibleRows() >= 10, qPrintable(u"%1: %2 rows"_s.arg(tab).arg(visibleRows())));
             }
+        }
     }
     void opening_the_data_folder_of_an_open_cluster_returns_that_cluster() {
         support::WindowFixture f;

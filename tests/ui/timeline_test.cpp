@@ -46,9 +46,10 @@ private slots:
     void a_client_that_keeps_being_denied_takes_one_row() {
         rig::Context context;
         ui::TimelineModel model(context.cluster->bridge(), nullptr);
-        for (int second = 0; second < 50; second += 5)
+        for (int second = 0; second < 50; second += 5) {
             context.session->next.events.push_back(
                 {1000 * second, api::AccessRefused{.cause = api::RefusalCause::acl_missing}});
+        }
         context.drain();
         QCOMPARE(model.rowCount(), 1);
     }

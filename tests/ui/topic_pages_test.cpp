@@ -133,9 +133,10 @@ private slots:
             api::Failed{kafka::ErrorCode::invalid_partitions, "Too many partitions for this cluster."});
         QVERIFY(dialog.isVisible());
         bool reported = false;
-        for (const QLabel* label : dialog.findChildren<QLabel*>())
+        for (const QLabel* label : dialog.findChildren<QLabel*>()) {
             reported = reported || label->text().startsWith(QStringLiteral(
                                        "Too many partitions for this cluster (INVALID_PARTITIONS"));
+        }
         QVERIFY(reported);
         QVERIFY(button(dialog, QStringLiteral("Create topic"))->isEnabled());
     }
@@ -144,9 +145,10 @@ private slots:
         QWidget& dialog = *ui::promptDeleteTopic(*context.cluster,
                                                  context.cluster->bridge().topics().at({"orders"}), nullptr);
         bool reported = false;
-        for (const QLabel* label : dialog.findChildren<QLabel*>())
+        for (const QLabel* label : dialog.findChildren<QLabel*>()) {
             reported = reported || (label->text().contains(QStringLiteral("6 partitions")) &&
                                     label->text().contains(QStringLiteral("cannot be undone")));
+        }
         QVERIFY(reported);
         auto* remove = button(dialog, QStringLiteral("Delete topic"));
         QVERIFY(!remove->isEnabled());

@@ -44,12 +44,14 @@ void ApprovalBanner::review(ClusterContext& cluster) {
     port_.list(cluster.document(), cluster.dataDir(), this,
                [this, open = QPointer(&cluster)](const auto& statuses) {
                    if (!open) return;
-                   if (!statuses)
+                   if (!statuses) {
                        return showMessageBox(window(), tr("Approvals"),
                                              QString::fromStdString(statuses.error().detail));
-                   if (statuses->empty())
+                   }
+                   if (statuses->empty()) {
                        return showMessageBox(window(), tr("Approvals"),
                                              tr("Nothing in this cluster's files needs approval."));
+                   }
                    connect(openApprovalDialog(*open, port_, *statuses, window()), &QDialog::finished, this,
                            &ApprovalBanner::refresh);
                });

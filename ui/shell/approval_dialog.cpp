@@ -78,9 +78,10 @@ QDialog* openApprovalDialog(ClusterContext& cluster, const ApprovalPort& port,
     dialog->body().addWidget(makeScrollArea(list, dialog), 1);
     dialog->resizeInCharacters(100, std::min(14 + 5 * static_cast<int>(statuses.size()), 36));
     const auto save = [=] {
-        for (const auto& [box, status] : choices)
+        for (const auto& [box, status] : choices) {
             if (const auto stored = port.set(status.approval, box->isChecked()); !stored)
                 return dialog->showError(QString::fromStdString(stored.error().detail));
+        }
         dialog->accept();
     };
     withName(dialog, "approvalDialog")

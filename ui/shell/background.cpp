@@ -41,9 +41,10 @@ QString Background::buttonLabel() const {
 }
 
 QString Background::explanation() const {
-    if (hasTray())
+    if (hasTray()) {
         return tr("The cluster keeps serving clients in the background. Click the system tray icon to "
                   "restore the window.");
+    }
     return tr("This desktop has no system tray, so the window stays in the task bar while the cluster serves "
               "clients. To run it without a window, use: ripariumctl serve FILE");
 }
@@ -80,10 +81,11 @@ void Background::notifyAboutAlarms(ClusterContext& cluster) {
         &cluster.bridge(), &SessionBridge::eventsArrived, this,
         [this, &cluster, since = QDateTime::currentMSecsSinceEpoch()](const std::vector<api::Event>& events) {
             QStringList messages;
-            for (const api::Event& event : events)
+            for (const api::Event& event : events) {
                 if (const auto* alarm = std::get_if<api::AlarmChanged>(&event.body);
                     alarm && alarm->notify && event.time_ms >= since)
                     messages << alarmMessage(*alarm);
+            }
             if (messages.isEmpty()) return;
             QApplication::alert(&window_);
             if (!hasTray()) return emit notificationNotShown(cluster.name(), messages.join(u'\n'));

@@ -46,9 +46,10 @@ BottomPanel::BottomPanel(const PaneRegistry& registry, QSplitter& splitter)
     for (Banner* banner : splitter_.widget(0)->findChildren<Banner*>(Qt::FindDirectChildrenOnly))
         banner->installEventFilter(this);
     // The panel gets back the height that it gave to a tall page.
-    for (auto* pages : splitter_.widget(0)->findChildren<QStackedWidget*>(Qt::FindDirectChildrenOnly))
+    for (auto* pages : splitter_.widget(0)->findChildren<QStackedWidget*>(Qt::FindDirectChildrenOnly)) {
         connect(pages, &QStackedWidget::currentChanged, this, &BottomPanel::applyHeight,
                 Qt::QueuedConnection);
+    }
 
     const QSettings stored;
     userHeight_ = std::max(0, stored.value("panel/height"_L1).toInt());
@@ -111,9 +112,10 @@ Page* BottomPanel::content(int tab) {
     page->setContentsMargins(0, 4, 0, 4);
     stack_->addWidget(page);
     connect(page, &Page::needsHeightChanged, this, &BottomPanel::applyHeight);
-    if (pane.autoExpands)
+    if (pane.autoExpands) {
         connect(page, &Page::quietChanged, this,
                 [this, created = page, tab] { onQuietChanged(created, tab); });
+    }
     return page;
 }
 

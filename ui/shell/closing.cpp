@@ -153,15 +153,16 @@ void Closing::updateProgress() {
     const QString message =
         left > 0 ? tr("Stopping %1: %n broker(s) remaining…", nullptr, left).arg(cluster.name())
                  : tr("Stopping %1…").arg(cluster.name());
-    if (stopTimeout_.isActive())
+    if (stopTimeout_.isActive()) {
         banner_.progress(message);
-    else
+    } else {
         banner_.progress((hasPowerLossFault(&cluster)
                               ? tr("%1 is slow to stop. Its logs will be checked at the next start.")
                               : tr("%1 is slow to stop. Acknowledged records are on disk, and the logs will "
                                    "be checked at the next start."))
                              .arg(cluster.name()),
                          tr("Close anyway"));
+    }
 }
 
 } // namespace ui

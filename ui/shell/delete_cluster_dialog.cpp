@@ -61,10 +61,11 @@ QString DeleteClusterDialog::consequences(const ClusterContext& cluster) const {
     parts << tr(
         "Logs that were delivered to another folder, the targets of symbolic links and your own files "
         "next to the cluster's are kept.");
-    if (const auto& atRest = cluster.bridge().cluster().security.at_rest)
+    if (const auto& atRest = cluster.bridge().cluster().security.at_rest) {
         parts
             << tr("The data keys are deleted. The master key %1 is kept, because other clusters may use it.")
                    .arg(qt(atRest->master.entry.empty() ? atRest->master.file : atRest->master.entry));
+    }
     return parts.join(u"\n\n"_s);
 }
 
@@ -114,9 +115,10 @@ void DeleteClusterDialog::onDeleted(const base::Result<std::vector<std::string>>
         return showError(tr("The cluster was closed but not deleted: %1").arg(qt(kept.error().detail)));
     }
     // A data folder that was opened directly may be listed under its document.
-    for (const RecentCluster& recent : std::vector(clusters_.recent().all()))
+    for (const RecentCluster& recent : std::vector(clusters_.recent().all())) {
         if (recent.document == document_ || recent.dataDir == dataDir_)
             clusters_.recent().forget(recent.document);
+    }
     if (!clusters_.account().isOpen()) return finishDeletion(*kept, {});
     clusters_.account().call(
         aws::riparium::ForgetCluster{dataDir_.toStdString()}, this,

@@ -130,7 +130,7 @@ void Menus::addViews() {
     auto* view = window_.menuBar()->findChild<QMenu*>(u"menu.view"_s);
     auto* pages = new QMenu(tr("&Page"), view);
     view->insertMenu(action(u"go.back"_s), pages);
-    for (const PaneArea area : {PaneArea::page, PaneArea::panel})
+    for (const PaneArea area : {PaneArea::page, PaneArea::panel}) {
         for (const PaneInfo* pane : registry_.panes(area)) {
             if (pane->shortcut.isEmpty()) continue;
             QAction* go = pages->addAction(pane->title);
@@ -140,6 +140,7 @@ void Menus::addViews() {
                 pane->area == PaneArea::panel ? showPanelTab(&window_, pane->id) : cluster_->go(pane->id);
             });
         }
+    }
     view->addSeparator();
     QAction* reset = view->addAction(tr("Reset &layout"));
     connect(reset, &QAction::triggered, this, &Menus::resetLayout);

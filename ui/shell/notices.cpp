@@ -100,9 +100,10 @@ void Notices::showFindings(ClusterContext& cluster) {
         messages << findingMessage(finding);
     if (cluster.property("findingsShown").toStringList() == messages) return;
     cluster.setProperty("findingsShown", messages);
-    if (!messages.isEmpty())
+    if (!messages.isEmpty()) {
         showMessage(cluster.key(), Banner::Kind::warning,
                     tr("%1: %2").arg(cluster.name(), messages.join(u' ')));
+    }
 }
 
 } // namespace ui

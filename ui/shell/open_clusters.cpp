@@ -74,12 +74,13 @@ ClusterContext* OpenClusters::reopen(ClusterContext& cluster) {
 }
 
 void OpenClusters::attachToExternallyRunCluster() {
-    for (const auto& cluster : clusters_)
+    for (const auto& cluster : clusters_) {
         if (!cluster->isExternal() && !cluster->isActive() && !cluster->isServed() &&
             factory_.isServed(cluster->dataDir())) {
             reopen(*cluster);
             return;
         }
+    }
 }
 
 void OpenClusters::start(ClusterContext& cluster) {
@@ -105,11 +106,12 @@ void OpenClusters::onHostRequested(const AccountHostRequest& request) {
     if (request.masterKey.isEmpty()) return cluster->start();
     cluster->bridge().submit(api::UseMasterKey{{request.masterKey.toStdString(), {}}, {}}, this,
                              [this, cluster](const api::ResponseBody& response) {
-                                 if (const auto* failed = response.get_if<api::Failed>())
+                                 if (const auto* failed = response.get_if<api::Failed>()) {
                                      emit operationFailed(tr("%1 was not created").arg(cluster->name()),
                                                           QString::fromStdString(failed->detail));
-                                 else
+                                 } else {
                                      cluster->start();
+                                 }
                              });
 }
 
@@ -164,10 +166,11 @@ ClusterContext* OpenClusters::open(const QString& document) {
     const RecentCluster* known = recent_.find(path);
     const QString dataDir = known && !known->dataDir.isEmpty() ? known->dataDir : defaultDataDir(path);
     ClusterContext* already = find(path);
-    for (const auto& cluster : clusters_)
+    for (const auto& cluster : clusters_) {
         if (!already && !cluster->isExternal() &&
             canonicalFolder(cluster->dataDir()) == canonicalFolder(dataDir))
             already = cluster.get();
+    }
     if (already) {
         emit operationSucceeded();
         return already;
@@ -205,11 +208,12 @@ ClusterContext* OpenClusters::create(const api::ClusterLayout& layout, const QSt
     }
     // The user has just chosen the store. If the approval cannot be saved, the start asks for it.
     if (const auto& store = layout.tiered_storage;
-        store && !store->location.empty() && factory_.approvals.set)
+        store && !store->location.empty() && factory_.approvals.set) {
         (void)factory_.approvals.set({api::ApprovalKind::remote_store,
                                       QFile::encodeName(dataDir).toStdString(),
                                       api::remote_store_text(*store)},
                                      true);
+    }
     return addCluster(layout, path, dataDir);
 }
 
@@ -219,11 +223,12 @@ bool OpenClusters::saveCopy(const ClusterContext& cluster, const QString& docume
     if (!isOriginal) copy.address_range = 0;
     const auto saved = isOriginal ? factory_.save(document, copy)
                                   : saveWithResources(factory_, cluster.document(), document, copy);
-    if (saved)
+    if (saved) {
         emit operationSucceeded();
-    else
+    } else {
         emit operationFailed(tr("Could not save %1").arg(cluster.name()),
                              QString::fromStdString(saved.error().detail));
+    }
     return saved.has_value();
 }
 
@@ -263,10 +268,11 @@ QString OpenClusters::defaultDataDir(const QString& document) {
 ClusterContext* OpenClusters::addCluster(api::ClusterLayout layout, const QString& document,
                                          const QString& dataDir) {
     auto session = factory_.make(layout, document, dataDir);
-    if (!isLabFolder(dataDir))
+    if (!isLabFolder(dataDir)) {
         recent_.remember({document, QString::fromStdString(layout.name), dataDir,
                           static_cast<int>(layout.azs.size()), static_cast<int>(layout.broker_count()),
                           QDateTime::currentMSecsSinceEpoch()});
+    }
     clusters_.push_back(std::make_unique<ClusterContext>(document, std::move(layout), dataDir,
                                                          std::move(session), navigator_));
     ClusterContext* cluster = clusters_.back().get();

@@ -71,9 +71,10 @@ void SessionRestore::watchCluster(ClusterContext* cluster) {
 void SessionRestore::recordState() {
     if (!recording_) return;
     State now{{}, navigator_.current()};
-    for (const auto& cluster : openClusters_.clusters())
+    for (const auto& cluster : openClusters_.clusters()) {
         if (!isLabFolder(cluster->dataDir()))
             now.clusters.push_back({cluster->key(), cluster->isRunning() && cluster->stopsWithWindow()});
+    }
     if (now == state_) return;
     state_ = std::move(now);
     if (!storeTimer_.isActive()) storeTimer_.start();
@@ -83,9 +84,10 @@ void SessionRestore::saveAndStopRecording() {
     if (!recording_) return;
     recordState();
     // A cluster that is still starting has not crashed the program, and the user wants it to run.
-    for (Entry& entry : state_.clusters)
+    for (Entry& entry : state_.clusters) {
         if (const ClusterContext* cluster = openClusters_.find(entry.document))
             entry.running |= cluster->state() == api::ClusterState::starting && cluster->stopsWithWindow();
+    }
     recording_ = false;
     storeTimer_.stop();
     store(state_);

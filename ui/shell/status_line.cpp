@@ -34,13 +34,14 @@ QString clusterSizeText(const ClusterContext& cluster) {
     const int brokers = std::max(now.brokers, static_cast<std::int32_t>(cluster.layout().broker_count()));
     const int controllers = static_cast<int>(cluster.bridge().controllers().size());
     QStringList parts;
-    if (row.external)
+    if (row.external) {
         parts << StatusLine::tr("External cluster");
-    else if (!cluster.isServed())
+    } else if (!cluster.isServed()) {
         parts << (row.capabilities.local_cluster ? StatusLine::tr("Local cluster")
                                                  : StatusLine::tr("Attached"));
-    else if (cluster.isActive())
+    } else if (cluster.isActive()) {
         parts << StatusLine::tr("Running in another process");
+    }
     if (row.external && !cluster.isRunning()) return parts.join(QString()) + u" · "_s + displayName(row);
     if (row.external && !row.external->kafka_version.empty())
         parts << u"Kafka "_s + qt(row.external->kafka_version);
@@ -48,11 +49,12 @@ QString clusterSizeText(const ClusterContext& cluster) {
     QString nodes = cluster.isRunning() && now.brokers_online < now.brokers
                         ? StatusLine::tr("%1 of %2 brokers online").arg(now.brokers_online).arg(now.brokers)
                         : StatusLine::tr("%n broker(s)", nullptr, brokers);
-    if (cluster.isRunning() && now.controllers_alive < now.controllers)
+    if (cluster.isRunning() && now.controllers_alive < now.controllers) {
         nodes +=
             u", "_s + StatusLine::tr("%1 of %2 controllers").arg(now.controllers_alive).arg(now.controllers);
-    else if (controllers > 0)
+    } else if (controllers > 0) {
         nodes += u", "_s + StatusLine::tr("%n controller(s)", nullptr, controllers);
+    }
     parts << nodes;
     if (!cluster.isRunning()) parts << displayName(row.state);
     return parts.join(u" · "_s);
@@ -159,13 +161,16 @@ void StatusLine::update() {
         if (!note.empty()) parts << QString::fromStdString(note);
     }
     if (!usageText_.isEmpty()) parts << usageText_;
-    if (cluster_)
-        for (const api::ServiceStatus& service : cluster_->bridge().cluster().features.statuses())
+    if (cluster_) {
+        for (const api::ServiceStatus& service : cluster_->bridge().cluster().features.statuses()) {
             if (service.memory_bytes > 0)
                 parts << serviceText(service.id).shortName + u' ' + format::bytes(service.memory_bytes);
-    if (cluster_)
+        }
+    }
+    if (cluster_) {
         if (const QString used = ComponentMonitor::of(cluster_->account()).usageText(); !used.isEmpty())
             parts << used;
+    }
     const auto line = [&parts] { return parts.join(u" · "_s); };
     summary_->setToolTip(line());
     while (summary_->isVisible() && parts.size() > 1 &&

@@ -87,9 +87,10 @@ void copyFromFocus() {
 void exportTable(MainWindow& window) {
     auto tables = window.centralWidget()->findChildren<DataTable*>();
     tables.prepend(qobject_cast<DataTable*>(window.focusWidget()));
-    for (const DataTable* table : std::as_const(tables))
+    for (const DataTable* table : std::as_const(tables)) {
         if (table && table->isVisible())
             return saveAs(&window, table->accessibleName() + u".csv"_s, table->csv());
+    }
     window.showMessage(WindowActions::tr("This page shows no table."));
 }
 
@@ -344,9 +345,10 @@ void addLanguages(PaneRegistry& registry, MainWindow& window) {
                 if (style::languageChangePending()) emit window.languageChangeRequested();
             }));
     };
-    for (const style::Language& language : style::languages())
+    for (const style::Language& language : style::languages()) {
         add(u"language."_s + language.code, language.code,
             WindowActions::tr("Language: %1").arg(language.name), language.name);
+    }
     add(u"language.system"_s, {}, WindowActions::tr("System language"), WindowActions::tr("System default"));
 }
 

@@ -38,9 +38,10 @@ std::vector<api::ResourcePattern> acl_resources_of(const Invocation& call) {
          {std::pair("--topic", ResourceKind::topic), std::pair("--group", ResourceKind::group),
           std::pair("--transactional-id", ResourceKind::transactional_id)})
         for (const std::string& name : call.values(option)) resources.push_back({kind, name, pattern});
-    if (call.has("--cluster"))
+    if (call.has("--cluster")) {
         resources.push_back(
             {ResourceKind::cluster, std::string(api::cluster_resource), PatternKind::literal});
+    }
     return resources;
 }
 
@@ -103,16 +104,18 @@ boost::json::object acl_json(const Acl& acl) {
 
 std::string acl_table(const std::vector<Acl>& acls) {
     Table table{"PRINCIPAL", "PERMISSION", "OPERATION", "RESOURCE", "HOST"};
-    for (const Acl& acl : acls)
+    for (const Acl& acl : acls) {
         table.row({acl.principal, acl_permission_name(acl), acl_enum_name(acl.operation),
                    acl_resource_text(acl.resource), acl_host_text(acl)});
+    }
     return table.text();
 }
 
 int print_acls(const Invocation& call, const std::vector<Acl>& acls) {
-    if (!call.wants_json())
+    if (!call.wants_json()) {
         return print(acls.empty() ? "There are no such ACLs. Create one with 'ripariumctl acl allow'.\n"
                                   : acl_table(acls));
+    }
     boost::json::array all;
     for (const Acl& acl : acls) all.push_back(acl_json(acl));
     return print_json(all);
@@ -192,22 +195,27 @@ int acl_add(const Invocation& call) {
     const auto operations = acl_operations_of(call);
     if (!operations) return exit_usage;
     const auto principals = call.values("--principal");
-    if (principals.empty() || operations->empty() || resources.empty())
+    if (principals.empty() || operations->empty() || resources.empty()) {
         return usage_error(fmt::format("{} requires a principal, an operation and a resource, e.g. "
                                        "--principal User:bob --operation write --topic orders.",
                                        call.command_name));
+    }
     const std::string host = call.value("--host").value_or(std::string(wire::acl_wildcard));
     std::vector<Acl> acls;
     for (const api::ResourcePattern& resource : resources) {
         const std::size_t before = acls.size();
-        for (const api::Operation operation : *operations)
-            for (const std::string& principal : principals)
-                if (applies_to(operation, resource.kind))
+        for (const api::Operation operation : *operations) {
+            for (const std::string& principal : principals) {
+                if (applies_to(operation, resource.kind)) {
                     acls.push_back({resource, qualified_principal(principal), host, operation,
                                     call.command_name == "acl allow"});
-        if (acls.size() == before)
+                }
+            }
+        }
+        if (acls.size() == before) {
             return usage_error(fmt::format("Operation {} does not apply to a {}.",
                                            acl_enum_name(operations->front()), acl_enum_name(resource.kind)));
+        }
     }
     std::vector<std::string> lines;
     for (const Acl& acl : acls) {
@@ -246,9 +254,10 @@ int acl_test(const Invocation& call) {
     const auto operations = acl_operations_of(call);
     if (!operations) return exit_usage;
     const std::string principal = qualified_principal(call.value("--principal").value_or(""));
-    if (!base::parse_principal(principal) || operations->size() != 1 || resources.size() != 1)
+    if (!base::parse_principal(principal) || operations->size() != 1 || resources.size() != 1) {
         return usage_error("acl test requires one principal, one operation and one resource, e.g. "
                            "--principal User:alice --operation write --topic orders.");
+    }
     const api::AccessQuery query{principal, call.value("--host").value_or("127.0.0.1"), operations->front(),
                                  resources.front()};
     BlockingSession cluster(call);

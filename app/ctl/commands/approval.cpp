@@ -23,11 +23,12 @@ using Statuses = std::vector<api::ApprovalStatus>;
 base::Result<Statuses> scan_path(const Invocation& call) {
     std::error_code error;
     const fs::path path = fs::absolute(call.arguments[0], error);
-    if (!fs::exists(fs::symlink_status(path, error)))
+    if (!fs::exists(fs::symlink_status(path, error))) {
         return base::Error(
             base::ErrorCategory::not_found,
             fmt::format("{} does not exist. Name a cluster file, a data folder or an AWS account folder.",
                         path.string()));
+    }
     if (fs::exists(path / local::account_store_file, error)) return gateway::scan_account(path);
     const bool is_document = fs::is_regular_file(path, error);
     fs::path data_dir = is_document ? local::default_data_dir(path) : local::resolve_data_dir(path);
@@ -35,9 +36,10 @@ base::Result<Statuses> scan_path(const Invocation& call) {
     if (!data_dir.has_filename()) data_dir = data_dir.parent_path();
     auto statuses = local::scan_cluster(
         is_document ? path : fs::path(data_dir).replace_extension(local::document_suffix), data_dir);
-    if (const auto scenario = load_scenario(path); statuses && scenario)
+    if (const auto scenario = load_scenario(path); statuses && scenario) {
         if (const auto approval = approval_of(*scenario))
             statuses->push_back(local::ApprovalStore().status_of(*approval));
+    }
     return statuses;
 }
 
@@ -51,9 +53,10 @@ std::string approval_kind(const api::ApprovalStatus& status) {
 
 std::string approval_table(const Statuses& statuses) {
     Table table{"ID", "STATE", "KIND", "VALUE"};
-    for (const api::ApprovalStatus& status : statuses)
+    for (const api::ApprovalStatus& status : statuses) {
         table.row({approval_id(status), status.approved ? "approved" : "blocked", approval_kind(status),
                    status.display_value});
+    }
     return table.text();
 }
 
@@ -62,12 +65,13 @@ int approval_list(const Invocation& call) {
     if (!statuses) return report_failure(statuses.error().detail);
     if (call.wants_json()) {
         boost::json::array all;
-        for (const api::ApprovalStatus& status : *statuses)
+        for (const api::ApprovalStatus& status : *statuses) {
             all.push_back({{"id", approval_id(status)},
                            {"approved", status.approved},
                            {"kind", approval_kind(status)},
                            {"folder", status.approval.folder},
                            {"value", status.approval.value}});
+        }
         return print_json(all);
     }
     if (statuses->empty()) return print("Nothing needs approval.\n");
@@ -83,22 +87,25 @@ int approval_change(const Invocation& call) {
     auto statuses = scan_path(call);
     if (!statuses) return report_failure(statuses.error().detail);
     const std::vector<std::string> ids(call.arguments.begin() + 1, call.arguments.end());
-    for (const std::string& id : ids)
-        if (std::ranges::count(*statuses, id, approval_id) == 0)
+    for (const std::string& id : ids) {
+        if (std::ranges::count(*statuses, id, approval_id) == 0) {
             return report_failure(
                 fmt::format("No action has the ID {}. The files may have changed: run 'ripariumctl approval "
                             "list {}' again.",
                             id, call.arguments[0]));
+        }
+    }
     std::erase_if(*statuses, [&](const api::ApprovalStatus& status) {
         return status.approved == grants ||
                (!ids.empty() && std::ranges::count(ids, approval_id(status)) == 0);
     });
     if (statuses->empty()) return print("Nothing to change.\n");
     // An ID identifies one exact value. "all" does not, so the user must see the list and confirm it.
-    if (grants && ids.empty() && !call.has("--yes") && !is_interactive())
+    if (grants && ids.empty() && !call.has("--yes") && !is_interactive()) {
         return report_failure(approval_table(*statuses) +
                               "Nothing was approved, because there is no terminal to "
                               "confirm on. Name the IDs to approve, or add --yes.");
+    }
     if (grants && !confirm(call, approval_table(*statuses) + "Allow these actions with your user's rights?"))
         return exit_failed;
     for (api::ApprovalStatus& status : *statuses) {

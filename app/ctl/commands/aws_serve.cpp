@@ -47,9 +47,10 @@ int aws_serve(const Invocation& call) {
     // Without either option, the account keeps its stored setting.
     if (call.has("--enforce-iam") || call.has("--no-enforce-iam"))
         options.settings["anyCredentials"] = !call.has("--enforce-iam");
-    if (call.has("--expose-unencrypted-on") && !call.has("--enforce-iam"))
+    if (call.has("--expose-unencrypted-on") && !call.has("--enforce-iam")) {
         return usage_error("--expose-unencrypted-on requires --enforce-iam. Otherwise every remote "
                            "caller would be the account root.");
+    }
     const auto level = base::parse_enum<base::log::Level>(base::log::log_level_names,
                                                           call.value("--log-level").value_or("info"));
     base::log::start(level.value_or(base::log::Level::info));
@@ -78,10 +79,11 @@ base::Result<> wait_until_active(const AccountClient& account, const std::string
         if (!info) return info.error();
         const std::string& state = *info->cluster_info->state;
         if (state == "ACTIVE") return {};
-        if (state == "FAILED" || std::chrono::steady_clock::now() > deadline)
+        if (state == "FAILED" || std::chrono::steady_clock::now() > deadline) {
             return base::Error(base::ErrorCategory::unavailable,
                                fmt::format("{} did not become ACTIVE, and is {}. {}", name, state,
                                            *info->cluster_info->state_info->message));
+        }
     }
 }
 
@@ -111,10 +113,11 @@ int aws_import(const Invocation& call) {
     const std::string& arn = *imported->cluster_arn;
     if (const auto active = wait_until_active(*account, arn, arn, region); !active)
         return report_failure(active.error().detail);
-    if (call.wants_json())
+    if (call.wants_json()) {
         return print_json(base::JsonObject{
             {"cluster_arn", arn},
             {"assumptions", base::JsonArray(imported->guesses->begin(), imported->guesses->end())}});
+    }
     std::string assumptions;
     for (const std::string& guess : *imported->guesses) assumptions += guess + '\n';
     return print(fmt::format("{}Imported {}. It is ACTIVE.\n", assumptions, arn));

@@ -32,9 +32,10 @@ std::string captured_request_text(const api::Exchange& exchange, bool decoded) {
     text = printable(std::move(text)) + '\n';
     if (!decoded) return text;
     for (const auto& [sign, frame] :
-         {std::pair('>', capture::inspect_request(exchange)), {'<', capture::inspect_response(exchange)}})
+         {std::pair('>', capture::inspect_request(exchange)), {'<', capture::inspect_response(exchange)}}) {
         if (const wire::Field* body = capture::child(frame, "body"))
             text += fmt::format("  {} {}\n", sign, wire::to_json(*body));
+    }
     return text;
 }
 
@@ -66,18 +67,21 @@ int capture_requests(const Invocation& call) {
         auto response = cluster.send_request<api::WireResponse>(query);
         if (!response && all.empty()) return cluster.exit_code();
         if (!response) break;
-        if (follows && response->missed > 0)
+        if (follows && response->missed > 0) {
             std::cerr << response->missed
                       << " requests (matching or not) were dropped because the capture buffer overflowed.\n";
+        }
         if (!follows && response->last == 0)
             return report_failure("Nothing has been captured yet. Use --follow to start a capture.");
         std::string out;
-        for (api::Exchange& exchange : response->exchanges)
-            if (file)
+        for (api::Exchange& exchange : response->exchanges) {
+            if (file) {
                 all.push_back(std::move(exchange));
-            else
+            } else {
                 out += call.wants_json() ? capture::json_line(exchange)
                                          : captured_request_text(exchange, !call.has("--brief"));
+            }
+        }
         if (!write_stdout(out)) return exit_failed;
         if (!follows) break;
         *left -= static_cast<std::int32_t>(response->exchanges.size());

@@ -125,9 +125,10 @@ int certificate_issue(const Invocation& call) {
     if (!secrets) return secrets.error();
     std::error_code error;
     if (const fs::path there = fs::path(*folder) / (local::file_name_for(*subject) + ".pem");
-        fs::exists(there, error))
+        fs::exists(there, error)) {
         return report_failure(
             fmt::format("{} already exists. Choose another folder or delete the file.", there.string()));
+    }
     return issue_and_print(
         call, *secrets,
         api::IssueCertificate{qualified_subject(*subject), days, *folder, local::default_store_password});
@@ -185,18 +186,23 @@ int certificate_revoke(const Invocation& call) {
         return exit_failed;
     const auto count = secrets->revoke(which);
     if (!count) return report_failure(count.error().detail);
-    if (*count == 0)
+    if (*count == 0) {
         return report_failure(fmt::format("No valid certificate {} was issued by this cluster. To block a "
                                           "certificate that was signed elsewhere, use 'acl deny'.",
                                           which));
+    }
     reload_certificates(call);
-    if (const auto all = secrets->issued())
-        for (const auto& gone : *all)
-            for (const auto& twin : *all)
-                if (gone.info.serial == which && twin.info.subject == gone.info.subject && !twin.revoked)
+    if (const auto all = secrets->issued()) {
+        for (const auto& gone : *all) {
+            for (const auto& twin : *all) {
+                if (gone.info.serial == which && twin.info.subject == gone.info.subject && !twin.revoked) {
                     std::cerr << fmt::format(
                         "ripariumctl: {} has another valid certificate, {}. Use --name to revoke all.\n",
                         twin.info.subject, twin.info.serial);
+                }
+            }
+        }
+    }
     return print(pluralize(static_cast<std::int64_t>(*count), "certificate") +
                  " revoked; existing connections stay open\n");
 }

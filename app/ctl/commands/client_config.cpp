@@ -59,9 +59,10 @@ base::Result<api::ClientAccess> select_client_listener(const Invocation& call,
         access.iam = call.has("--iam");
         if (!access.bootstrap.empty()) return access;
     }
-    if (!call.has("--user") && !call.has("--certificate") && !call.has("--iam"))
+    if (!call.has("--user") && !call.has("--certificate") && !call.has("--iam")) {
         return base::Error(kafka::ErrorCode::listener_not_found,
                            "Every listener requires authentication. Pass --user, --certificate or --iam.");
+    }
     return base::Error(
         kafka::ErrorCode::listener_not_found,
         fmt::format("The cluster has no listener for that: `ripariumctl serve --listeners plaintext,{}` "
@@ -89,11 +90,14 @@ std::string password_to_write(const Invocation& call) {
 std::optional<std::string> mechanism_of(const Invocation& call, BlockingSession& cluster,
                                         const std::string& user) {
     if (call.has("--mechanism")) return call.value("--mechanism");
-    if (const auto response = cluster.request<api::UsersResponse>(api::DescribeUsers{}))
-        for (const api::User& one : response->users)
-            if (one.name == user && one.iterations.size() == 1)
+    if (const auto response = cluster.request<api::UsersResponse>(api::DescribeUsers{})) {
+        for (const api::User& one : response->users) {
+            if (one.name == user && one.iterations.size() == 1) {
                 return one.iterations.contains(api::ScramMechanism::sha_256) ? "SCRAM-SHA-256"
                                                                              : "SCRAM-SHA-512";
+            }
+        }
+    }
     return {};
 }
 
@@ -121,9 +125,10 @@ int write_config(const fs::path& folder, api::ClientLanguage language, api::Clie
 int client_config(const Invocation& call) {
     const std::string word = call.value("--for").value_or("java");
     const auto language = api::client_language(word);
-    if (!language)
+    if (!language) {
         return usage_error(fmt::format("--for must be one of {}, not \"{}\".",
                                        fmt::join(api::client_languages(), ", "), word));
+    }
     if (call.has("--user") + call.has("--certificate") + call.has("--iam") > 1)
         return usage_error("Only one of --user, --certificate and --iam can be given.");
     BlockingSession cluster(call, BlockingSession::Rows::with);

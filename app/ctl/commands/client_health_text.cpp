@@ -18,10 +18,11 @@ std::string client_denial_text(const api::AccessRefused& denial) {
     const boost::json::object event = local::refusal_json(denial);
     std::string cause(event.at("cause").as_string());
     if (!denial.detail.empty()) cause += "; " + denial.detail;
-    if (!denial.resource)
+    if (!denial.resource) {
         return fmt::format(
             "fails to authenticate ({}). Check its credentials, sasl.mechanism and security.protocol.",
             cause);
+    }
     return fmt::format("is denied {} requests for '{}' as {} ({}). Change the ACLs or the IAM policy.",
                        denial.api, denial.resource->name, denial.principal, cause);
 }
@@ -44,12 +45,13 @@ std::string health_cause_text(const api::ClientHealth& health) {
         return fmt::format("gets {} for topic {}: {}", kafka::name(health.error), health.topic,
                            kafka::message(health.error));
     case no_response:
-        if (health.topic.empty())
+        if (health.topic.empty()) {
             return fmt::format("sends requests to broker {}, which {}. Lower its request timeout so that it "
                                "finds the new leaders sooner.",
                                health.broker,
                                health.az.empty() ? "is unreachable"
                                                  : fmt::format("is cut off with AZ {}", health.az));
+        }
         return fmt::format("gets no response from {} of the partitions of {}{}.", health.amount, health.topic,
                            !health.az.empty() ? fmt::format(", because AZ {} is cut off", health.az)
                            : health.broker >= 0

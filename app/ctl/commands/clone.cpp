@@ -68,12 +68,14 @@ base::Result<> check_records_readable(BlockingSession& source) {
     for (const api::TopicMetadata& topic : listed->topics) {
         if (topic.internal || api::is_internal_topic(topic.name)) continue;
 
-        for (const api::PartitionMetadata& partition : topic.partitions)
-            if (partition.leader < 0)
+        for (const api::PartitionMetadata& partition : topic.partitions) {
+            if (partition.leader < 0) {
                 return base::Error(kafka::ErrorCode::leader_not_available,
                                    fmt::format("The records of {}-{} cannot be read, because it is offline "
                                                "(LEADER_NOT_AVAILABLE). Try again later, or omit --records.",
                                                topic.name, partition.index));
+            }
+        }
     }
     return {};
 }
@@ -109,10 +111,12 @@ int clone_cluster(const Invocation& call) {
     std::error_code error;
     const std::filesystem::path file = clone_file_at(call.arguments[0]);
     const std::filesystem::path data_dir = local::default_data_dir(file);
-    for (const auto& path : {file, data_dir})
-        if (std::filesystem::exists(std::filesystem::symlink_status(path, error)))
+    for (const auto& path : {file, data_dir}) {
+        if (std::filesystem::exists(std::filesystem::symlink_status(path, error))) {
             return report_failure(
                 fmt::format("{} exists. Delete it, or choose another name.", path.string()));
+        }
+    }
 
     BlockingSession session(selection_of(*source), BlockingSession::Rows::without, std::chrono::minutes(10));
     const auto dump = session.request<api::ResourcesResponse>(api::DumpResources{});
@@ -120,9 +124,10 @@ int clone_cluster(const Invocation& call) {
 
     auto complete = api::check_complete(*dump, api::DumpUse::clone);
     if (complete && *records > 0) complete = check_records_readable(session);
-    if (!complete)
+    if (!complete) {
         return report_failure(
             printable(fmt::format("{}: {} No clone was created.", *from, complete.error().detail)));
+    }
 
     const api::LocalDocument clone = api::clone_of(*dump, file.stem().string());
     for (const std::string& warning : dump->warnings) std::cerr << "Warning: " << printable(warning) << '\n';

@@ -57,12 +57,14 @@ int cluster_delete(const Invocation& call) {
     const auto data_dir = find_data_dir(call.arguments[0], NameMatch::unique);
     if (!data_dir) return usage_error(data_dir.error().detail);
     const std::string shown = printable(*data_dir);
-    if (data_dir->empty() || !local::holds_cluster(*data_dir))
+    if (data_dir->empty() || !local::holds_cluster(*data_dir)) {
         return report_failure(fmt::format(
             "There is no cluster at \"{}\". 'ripariumctl cluster list' shows the names and folders.", shown));
-    if (is_created_by_account(*data_dir))
+    }
+    if (is_created_by_account(*data_dir)) {
         return report_failure("This cluster belongs to an AWS account. Delete it with 'aws kafka "
                               "delete-cluster', or in the window.");
+    }
     if (!confirm(call, fmt::format("Delete the cluster in {} with all its records?", shown)))
         return exit_failed;
     const auto kept = local::delete_cluster_files({}, *data_dir);
@@ -80,13 +82,17 @@ int cluster_status(const Invocation& call) {
         return print_json(local::status_json(cluster.rows(), call.has("--partitions"), now_ms));
     std::string unhealthy_clients;
     if (const api::ClusterRow& row = cluster.rows().cluster;
-        !row.external && row.state == api::ClusterState::running)
-        if (const auto response = cluster.send_request<api::ClientsResponse>(api::DescribeClients{}))
-            for (const api::Problem& problem : api::problems_of(cluster.rows(), response->clients))
-                if (const auto& client = problem.client)
+        !row.external && row.state == api::ClusterState::running) {
+        if (const auto response = cluster.send_request<api::ClientsResponse>(api::DescribeClients{})) {
+            for (const api::Problem& problem : api::problems_of(cluster.rows(), response->clients)) {
+                if (const auto& client = problem.client) {
                     unhealthy_clients +=
                         printable("Client " + client->name.id + ' ' + health_cause_text(client->health)) +
                         '\n';
+                }
+            }
+        }
+    }
     return print(status_text(cluster.rows(), call.has("--partitions"), now_ms) + unhealthy_clients);
 }
 

@@ -73,25 +73,28 @@ base::Result<ConfigTarget, int> parse_config_target(const Invocation& call) {
 bool check_dynamic(BlockingSession& cluster, const api::AlterConfig& command) {
     const auto configs = cluster.send_request<api::ConfigResponse>(api::DescribeConfig{command.owner});
     if (!configs) return false;
-    for (const api::ConfigEntry& entry : configs->entries)
+    for (const api::ConfigEntry& entry : configs->entries) {
         if (entry.restarts && command.changes.contains(entry.name)) {
             report_failure(fmt::format("Cannot update {} dynamically. {}", entry.name, rolling_hint));
             return false;
         }
+    }
     return true;
 }
 
 int alter_configs(const Invocation& call, const ConfigTarget& target, const api::AlterConfig& command) {
     if (!confirm_schemas_policy(call, command)) return exit_failed;
     // Kafka accepts any key here because plugins define their own, so only warn.
-    for (const auto& [key, value] : command.changes)
+    for (const auto& [key, value] : command.changes) {
         if (!(command.owner.kind == ConfigResource::topic && value) && !admin::is_setting(key))
             std::cerr << fmt::format("ripariumctl: Apache Kafka has no setting {}: is it misspelt?\n", key);
+    }
     const std::string confirmation =
         fmt::format("Updated {} of {}.", pluralize(std::ssize(command.changes), "config"), target.label);
-    if (call.has("--rolling"))
+    if (call.has("--rolling")) {
         return BlockingSession(call, BlockingSession::Rows::with)
             .execute_with_progress(command, "Applying the configs", restart_progress, confirmation);
+    }
     BlockingSession cluster(call);
     if (!cluster || (command.owner.kind == ConfigResource::all_brokers && !check_dynamic(cluster, command)))
         return cluster.exit_code();
@@ -130,11 +133,13 @@ int config_describe(const Invocation& call) {
             return setting.source == api::ConfigSource::dynamic_default_broker && !setting.restarts;
         return setting.source != api::ConfigSource::default_value;
     };
-    for (const std::string& key : owner->rest)
-        if (std::ranges::find(settings, key, &api::ConfigEntry::name) == settings.end())
+    for (const std::string& key : owner->rest) {
+        if (std::ranges::find(settings, key, &api::ConfigEntry::name) == settings.end()) {
             return report_failure(fmt::format(
                 "{} has no setting {}. 'config describe {} --all' lists them.", owner->label, key,
                 fmt::join(call.arguments.begin(), call.arguments.end() - std::ssize(owner->rest), " ")));
+        }
+    }
     std::erase_if(settings, [&](const api::ConfigEntry& setting) { return !is_selected(setting); });
     if (call.wants_json()) {
         json::array all;
@@ -144,9 +149,10 @@ int config_describe(const Invocation& call) {
     if (settings.empty())
         return print(fmt::format("{} has no config overrides; --all lists the defaults.\n", owner->label));
     Table table{"SETTING", "VALUE", "FROM", "DEFAULT"};
-    for (const api::ConfigEntry& setting : settings)
+    for (const api::ConfigEntry& setting : settings) {
         table.row({setting.name, setting.value.value_or("(hidden)"), source_text(setting.source),
                    setting.default_value == setting.value ? "" : setting.default_value.value_or("")});
+    }
     return print(table.text());
 }
 
@@ -156,9 +162,10 @@ int config_set(const Invocation& call) {
     api::AlterConfig command{target->owner, {}};
     for (const std::string& text : target->rest) {
         const auto equals = text.find('=');
-        if (equals == 0 || equals == std::string::npos)
+        if (equals == 0 || equals == std::string::npos) {
             return usage_error(
                 fmt::format("config set requires KEY=VALUE, e.g. retention.ms=3600000, not {}.", text));
+        }
         command.changes[text.substr(0, equals)] = text.substr(equals + 1);
     }
     if (command.changes.empty())

@@ -59,25 +59,28 @@ bool read_start(const Invocation& call, ConsumeOptions& consume_options) {
     int start_options = call.has("--from-beginning") ? 1 : 0;
     for (const auto& [option, start] : {std::pair<std::string_view, Start>("--offset", Start::offset),
                                         std::pair<std::string_view, Start>("--tail", Start::newest),
-                                        std::pair<std::string_view, Start>("--since", Start::time)})
+                                        std::pair<std::string_view, Start>("--since", Start::time)}) {
         if (call.has(option)) {
             query.start = start;
             ++start_options;
         }
-    if (call.has("--group") && (start_options > 0 || !query.partitions.empty()))
+    }
+    if (call.has("--group") && (start_options > 0 || !query.partitions.empty())) {
         return usage_error("--group resumes from the group's committed offsets in its assigned partitions. "
                            "It cannot be combined with a start option or --partition."),
                false;
+    }
     if (start_options > 1)
         return usage_error("Only one of --from-beginning, --offset, --since and --tail can be given."), false;
     if (!read_number(call, "--offset", query.start_value) || !read_number(call, "--tail", query.limit))
         return false;
     if (const auto text = call.value("--since")) {
         const auto time = parse_timestamp_ms(*text, base::SystemClock().wall_ms());
-        if (!time)
+        if (!time) {
             return usage_error(
                        "--since must be a time, e.g. 10min (ago), 2026-05-04 or \"2026-05-04 10:30\"."),
                    false;
+        }
         query.start_value = std::max<std::int64_t>(0, *time);
     }
     return true;
@@ -149,9 +152,10 @@ public:
             else
                 options_.format.append(out, options_.query.topic, record, read);
         }
-        if (const auto& schemas = options_.query.schemas; schemas && schemas->undecodable > 0)
+        if (const auto& schemas = options_.query.schemas; schemas && schemas->undecodable > 0) {
             warn_once("Some records cannot be decoded, so matches may be missing. " +
                       schemas->undecodable_reason);
+        }
         writable_ = out.empty() || write_stdout(out);
         return writable_ ? printed : 0;
     }
@@ -169,15 +173,17 @@ public:
     int code() const {
         if (failure_) return report_error(*failure_, "topic " + options_.query.topic);
         if (const auto& schemas = options_.query.schemas;
-            schemas && schemas->undecodable > 0 && options_.query.where)
+            schemas && schemas->undecodable > 0 && options_.query.where) {
             return report_failure(
                 fmt::format("--where could not decode {}.", pluralize(schemas->undecodable, "record")));
-        if (decode_failures_ > 0)
+        }
+        if (decode_failures_ > 0) {
             return report_failure(fmt::format("{} not in the expected format; the first is {}.",
                                               decode_failures_ == 1
                                                   ? "1 key or value is"
                                                   : fmt::format("{} keys or values are", decode_failures_),
                                               first_decode_failure_));
+        }
         return writable_ ? 0 : exit_failed;
     }
 
@@ -196,17 +202,19 @@ private:
         if (!part || (!decoder && !(schemas && serde::parse_frame(part->bytes(), context.schema_header))))
             return {};
         serde::Decoded read = decoder.value_or(serde::Decoder()).decode(part->bytes(), context);
-        if (schemas && read.schema && read.is_undecodable_frame())
+        if (schemas && read.schema && read.is_undecodable_frame()) {
             warn_once(fmt::format("Partition {}, offset {} is not decoded. {}", record.partition,
                                   record.offset, schemas->explain(read)));
+        }
         if (!decoder && !(read.json && read.schema && read.schema->schema)) return {};
         if (!decoder) return read;
         // With automatic detection, falling back to hex is not an error.
         if (read.tried.empty() || decoder->format() == serde::Format::automatic) return read;
-        if (++decode_failures_ == 1)
+        if (++decode_failures_ == 1) {
             first_decode_failure_ =
                 fmt::format("in partition {}, offset {}: no {}, {}", record.partition, record.offset,
                             name(read.tried.front().format), phrase(read.tried.front().problem));
+        }
         return read;
     }
 
@@ -245,10 +253,11 @@ int consume_for_group(client::WaitingClient& client, const ConsumeOptions& consu
     client.on_interrupt(stop);
     const auto done = client.wait(reader.run());
     if (done) return printer.code();
-    if (done.error().code == ErrorCode::inconsistent_group_protocol)
+    if (done.error().code == ErrorCode::inconsistent_group_protocol) {
         return report_failure(fmt::format(
             "Group {} uses a partition assignor other than range, the only one that ripariumctl supports.",
             group));
+    }
     return report_group_error(done.error(), group);
 }
 

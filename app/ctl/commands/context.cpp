@@ -126,9 +126,10 @@ int context_use(const Invocation& call) {
 base::Result<api::Context> context_to_test(const Invocation& call) {
     const bool is_unsaved =
         call.has("--bootstrap-server") || call.has("--command-config") || has_bootstrap_property(call);
-    if (is_unsaved && !call.arguments.empty())
+    if (is_unsaved && !call.arguments.empty()) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "context test takes either a context or bootstrap servers with --command-config.");
+    }
     auto context = is_unsaved ? base::Result<api::Context>(api::Context()) : named_or_current_context(call);
     if (!context) return context;
     if (const auto applied = apply_connection_options(call, *context); !applied) return applied.error();
@@ -167,9 +168,10 @@ int context_test(const Invocation& call) {
     if (call.wants_json() && print_json(steps) != 0) return exit_failed;
     if (failed_step)
         return report_failure(fmt::format("The connection test failed at the step {}.", failed_step));
-    for (const auto& service : base::extensions<contexts::ServiceCheck>())
+    for (const auto& service : base::extensions<contexts::ServiceCheck>()) {
         if (const auto usable = service.test(*context); !usable)
             return report_failure(fmt::format("{}: {}", service.title, printable(usable.error().detail)));
+    }
     return report_done("The connection works.");
 }
 

@@ -35,15 +35,17 @@ base::Result<api::Context> context_of_msk_cluster(const Invocation& call, const 
     if (!clusters) return clusters.error();
     const auto cluster = std::ranges::find_if(
         *clusters, [&](const api::MskListing& one) { return one.name == wanted || one.arn == wanted; });
-    if (cluster == clusters->end())
+    if (cluster == clusters->end()) {
         return context_edit_error(fmt::format(
             "There is no MSK cluster {} in this region. 'ripariumctl context discover' lists the clusters.",
             wanted));
-    if (cluster->contexts.empty())
+    }
+    if (cluster->contexts.empty()) {
         return context_edit_error(
             fmt::format("The MSK cluster {} is {} and returned no bootstrap brokers. Wait until it "
                         "is ACTIVE, and check the permission kafka:GetBootstrapBrokers.",
                         wanted, cluster->state));
+    }
     const auto listener = call.value("--listener");
     std::vector<std::string> names;
     for (const api::Context& context : cluster->contexts) {
@@ -63,9 +65,10 @@ bool has_context_property(const api::Context& context, const std::string& key) {
 
 base::Result<> apply_context_flags(const Invocation& call, api::Context& context) {
     for (const auto& [on, off] :
-         {std::pair("--read-write", "--read-only"), std::pair("--production", "--no-production")})
+         {std::pair("--read-write", "--read-only"), std::pair("--production", "--no-production")}) {
         if (call.has(on) && call.has(off))
             return context_edit_error(fmt::format("{} and {} cannot be used together.", on, off));
+    }
     context.read_only = call.has("--read-only") || (context.read_only && !call.has("--read-write"));
     context.production = call.has("--production") || (context.production && !call.has("--no-production"));
     if (call.has("--prometheus-port")) context.prometheus_ports.clear();
@@ -102,9 +105,10 @@ base::Result<> read_context_secrets(const Invocation& call, api::Context& contex
     // The names of secrets are stored and shown in plain text.
     if (std::ranges::any_of(keys, [](const std::string& key) { return key.find('=') != key.npos; }))
         return context_edit_error("--secret takes only the name of a property, and then asks for its value.");
-    for (const std::string& key : keys)
+    for (const std::string& key : keys) {
         if (!contexts::is_secret_property(key, "value"))
             return context_edit_error(fmt::format("{} is not a secret property. Set it with -X.", key));
+    }
     if (const auto user = call.value("--username")) {
         if (!call.has("--password-stdin") && !is_interactive())
             return context_edit_error("In a script, --username requires --password-stdin.");
@@ -122,9 +126,10 @@ base::Result<> read_context_secrets(const Invocation& call, api::Context& contex
         const auto user = call.value(option.name);
         if (!user || user->empty() || !option.password_prompt) continue;
         const std::string password = read_secret(option.password_prompt);
-        if (password.empty())
+        if (password.empty()) {
             return context_edit_error(
                 fmt::format("The password for {} on standard input is empty.", option.name));
+        }
         set_property(context, option.property, *user + ':' + password);
     }
     return {};
@@ -134,11 +139,12 @@ base::Result<> read_context_secrets(const Invocation& call, api::Context& contex
 int edit_and_save_context(const Invocation& call, api::Context context, const std::string& confirmation) {
     for (const auto step : {apply_connection_options, apply_context_flags, check_required_options})
         if (const auto applied = step(call, context); !applied) return usage_error(applied.error().detail);
-    if (context.bootstrap_servers.empty())
+    if (context.bootstrap_servers.empty()) {
         return usage_error(
             fmt::format("{} requires --bootstrap-server HOST:PORT, a --command-config file with "
                         "bootstrap.servers, or --msk-cluster.",
                         call.command_name));
+    }
     if (const auto valid = check_bootstrap_servers(context); !valid) return usage_error(valid.error().detail);
     if (const auto read = read_context_secrets(call, context); !read) return usage_error(read.error().detail);
     const contexts::ContextStore store;
@@ -151,9 +157,10 @@ int edit_and_save_context(const Invocation& call, api::Context context, const st
         if (!complete) return report_failure(complete.error().detail);
         if (const auto valid = contexts::client_options(*complete); !valid)
             return report_failure(valid.error().detail);
-        for (const auto& service : base::extensions<contexts::ServiceCheck>())
+        for (const auto& service : base::extensions<contexts::ServiceCheck>()) {
             if (const auto valid = service.validate(*complete); !valid)
                 return report_failure(valid.error().detail);
+        }
         if (const std::string warning = contexts::iam_host_warning(*complete); !warning.empty())
             std::cerr << "Warning: " << warning << '\n';
     }
@@ -165,13 +172,15 @@ int context_add(const Invocation& call) {
     const std::string& name = call.arguments[0];
     if (name == local_cluster_name)
         return usage_error("The name local is reserved for your local clusters. Choose another name.");
-    if (find_context(name))
+    if (find_context(name)) {
         return report_failure(fmt::format(
             "The context {0} already exists. Change it with 'ripariumctl context set {0}'.", name));
+    }
     const auto msk_cluster = call.value("--msk-cluster");
-    for (const std::string_view option : {"--profile", "--region", "--listener"})
+    for (const std::string_view option : {"--profile", "--region", "--listener"}) {
         if (call.has(option) && !msk_cluster)
             return usage_error(fmt::format("{} requires --msk-cluster.", option));
+    }
     auto context =
         msk_cluster ? context_of_msk_cluster(call, *msk_cluster) : base::Result<api::Context>(api::Context());
     if (!context) return report_failure(context.error().detail);
@@ -192,11 +201,12 @@ int context_set(const Invocation& call) {
             return usage_error("--accept-cluster-id cannot be used with other options.");
         const auto id = contexts::accept_refused_cluster_id(*context);
         if (!id) return report_failure(id.error().detail);
-        if (id->empty())
+        if (id->empty()) {
             return report_failure(
                 fmt::format("The context {0} has not met a different cluster ID, so nothing was changed. "
                             "'ripariumctl status --context {0}' checks the ID.",
                             context->name));
+        }
         return report_done(
             fmt::format("The context {} now uses the cluster with the ID {}.", context->name, *id));
     }

@@ -33,7 +33,7 @@ constexpr const char* verification_names[] = {"pending", "matches", "differs", "
 
 boost::json::value copy_summary_json(const api::CopyProgress& progress, double seconds) {
     boost::json::array topics;
-    for (const api::TopicCopyProgress& topic : progress.topics)
+    for (const api::TopicCopyProgress& topic : progress.topics) {
         topics.push_back({{"topic", topic.topic},
                           {"records", topic.records},
                           {"skipped", topic.skipped},
@@ -41,6 +41,7 @@ boost::json::value copy_summary_json(const api::CopyProgress& progress, double s
                           {"offsets_total", topic.offsets_total},
                           {"verification", verification_names[static_cast<int>(topic.verification)]},
                           {"detail", topic.detail}});
+    }
     return {
         {"state", copy_phase_names[static_cast<int>(progress.phase)]},
         {"resumed", progress.resumed},
@@ -60,10 +61,11 @@ std::string copy_summary_text(const api::CopyProgress& progress, const api::Copy
     const std::string schemas = fmt::format("Copied {}.", pluralize(progress.schemas, "schema version"));
     if (options.topic_patterns.empty()) return schemas + '\n';
     Table table{"TOPIC", "COPIED", "VERIFICATION"};
-    for (const api::TopicCopyProgress& topic : progress.topics)
+    for (const api::TopicCopyProgress& topic : progress.topics) {
         table.row({topic.topic, std::to_string(topic.records),
                    verification_names[static_cast<int>(topic.verification)] +
                        (topic.detail.empty() ? "" : ": " + topic.detail)});
+    }
     std::string text =
         table.text() + fmt::format("{} {} ({}) in {:.1f} s.",
                                    progress.resumed ? "Resumed an earlier copy and copied" : "Copied",
@@ -117,9 +119,10 @@ base::Result<> confirm_copy(const Invocation& call, const api::ClusterRef& from,
     Impacts impacts;
     if (options.schemas) {
         const auto listed = source.request<api::SubjectsResponse>(api::ListSubjects{.include_deleted = true});
-        if (!listed)
+        if (!listed) {
             return base::Error(listed.error(),
                                "Cannot list the subjects of the source: " + listed.error().detail);
+        }
         impacts.push_back(api::destructive(api::Risk::copy_subjects, listed->subjects.size()));
     }
     if (options.topic_patterns.empty()) return check_impacts(call, *target, impacts);
@@ -128,10 +131,11 @@ base::Result<> confirm_copy(const Invocation& call, const api::ClusterRef& from,
     if (!described) return described.error();
 
     api::Impact& impact = impacts.emplace_back(api::destructive(api::Risk::copy_topics, 0));
-    for (const api::TopicMetadata& topic : described->topics)
+    for (const api::TopicMetadata& topic : described->topics) {
         if (!replication::is_internal_topic(topic.name, topic.internal) &&
             replication::is_selected(topic.name, options.topic_patterns))
             ++impact.count;
+    }
     return check_impacts(call, *target, impacts);
 }
 

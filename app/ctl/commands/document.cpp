@@ -71,9 +71,10 @@ boost::json::object fields_json(const std::vector<api::FieldChange>& changed, bo
         return text ? boost::json::value(*text) : boost::json::value();
     };
     boost::json::object fields;
-    for (const api::FieldChange& field : changed)
+    for (const api::FieldChange& field : changed) {
         fields[field.field] = boost::json::object{{is_plan ? "before" : "a", or_null(field.before)},
                                                   {is_plan ? "after" : "b", or_null(field.after)}};
+    }
     return fields;
 }
 
@@ -99,14 +100,16 @@ bool has_work(const ChangeList& changes) {
 std::string plan_text(const ChangeList& changes) {
     const std::int64_t warnings = std::ranges::count_if(changes, is_plan_warning);
     std::string out = warnings > 0 ? "No changes.\n" : "No changes. The cluster matches the file.\n";
-    if (has_work(changes))
+    if (has_work(changes)) {
         out = fmt::format("{}\nPlan: {} to create, {} to update, {} to delete.\n", changes_text(changes),
                           count_changes(changes, ChangeKind::create),
                           count_changes(changes, ChangeKind::update),
                           count_changes(changes, ChangeKind::remove));
-    if (const std::int64_t kept = count_changes(changes, ChangeKind::keep) - warnings; kept > 0)
+    }
+    if (const std::int64_t kept = count_changes(changes, ChangeKind::keep) - warnings; kept > 0) {
         out += fmt::format("Kept: {} that the file does not declare. To list them, add --prune --dry-run.\n",
                            pluralize(kept, "resource"));
+    }
     return out;
 }
 
@@ -117,15 +120,17 @@ bool confirm_plan(const Invocation& call, const api::ApplyResources& command) {
     const auto starts_connector = [](const api::ResourceChange& change) {
         return change.type == api::ResourceType::connector && !change.fields.empty();
     };
-    if (count == 0 && std::ranges::any_of(changes, starts_connector))
+    if (count == 0 && std::ranges::any_of(changes, starts_connector)) {
         return confirm(call, "Apply this plan? Its connectors can read and write the workers' files.",
                        impacts);
+    }
     const auto starts_pipeline = [](const api::ResourceChange& change) {
         return change.type >= api::ResourceType::function && !change.fields.empty();
     };
-    if (count == 0 && std::ranges::any_of(changes, starts_pipeline))
+    if (count == 0 && std::ranges::any_of(changes, starts_pipeline)) {
         return confirm(call, "Apply this plan? Its pipelines invoke functions and write to buckets.",
                        impacts);
+    }
     if (count == 0) return true;
     return confirm(call, fmt::format("Apply this plan, which prunes {}?", pluralize(count, "resource")),
                    impacts);
@@ -136,12 +141,14 @@ int apply_document(const Invocation& call) {
     if (!file) return usage_error("apply requires --file FILE.");
     const auto document = local::load_cluster_document(*file);
     if (!document) return report_failure(printable(document.error().detail));
-    if (document->layout)
+    if (document->layout) {
         std::cerr << "Note: apply does not change the layout, such as azs, listeners and broker_config. It "
                      "takes effect when the cluster starts from this file.\n";
-    if (local::declares_iam(document->resources))
+    }
+    if (local::declares_iam(document->resources)) {
         std::cerr << "Warning: apply does not change IAM users and roles. The iam section takes effect when "
                      "'ripariumctl serve' or 'ripariumctl run' starts from this file.\n";
+    }
     BlockingSession session(call);
     const bool prune = call.has("--prune");
     for (const Feature& feature : all_features())
@@ -178,10 +185,11 @@ void print_dump_warnings(const std::vector<std::string>& warnings, std::string_v
 /// Fails if an outage has left gaps in the dump. With --allow-incomplete, they become warnings.
 base::Result<> accept_dump(const Invocation& call, api::ResourcesResponse& dump) {
     const auto complete = api::check_complete(dump, api::DumpUse::document);
-    if (!complete && !call.has("--allow-incomplete"))
+    if (!complete && !call.has("--allow-incomplete")) {
         return base::Error(complete.error(),
                            complete.error().detail +
                                " To continue without these parts, pass --allow-incomplete.");
+    }
 
     api::accept_gaps(dump);
     return {};
@@ -232,11 +240,12 @@ base::Result<ComparedCluster> resources_named(const Invocation& call, const std:
     if (!cluster) return cluster.error();
     BlockingSession session(selection_of(*cluster), BlockingSession::Rows::without, std::chrono::minutes(10));
     auto dump = session.request<api::ResourcesResponse>(api::DumpResources{});
-    if (!dump && cluster->context.empty() && !is_local_cluster_running(cluster->data_dir))
+    if (!dump && cluster->context.empty() && !is_local_cluster_running(cluster->data_dir)) {
         return base::Error(dump.error(),
                            fmt::format("The cluster in {0} must be running to be compared. Start it in the "
                                        "window, or with 'ripariumctl serve --data-dir {0}'.",
                                        cluster->data_dir));
+    }
     if (!dump) return base::Error(dump.error(), fmt::format("{}: {}", name, dump.error().detail));
     if (const auto accepted = accept_dump(call, *dump); !accepted)
         return base::Error(accepted.error(), fmt::format("{}: {}", name, accepted.error().detail));

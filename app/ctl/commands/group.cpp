@@ -69,11 +69,13 @@ GroupLag fetch_group_lag(BlockingSession& cluster, const api::Group& group,
         for (const auto& [topic, partition] : member.partitions) details.owners[{topic, partition}] = member;
     // Deleted and offline partitions are skipped, so that the others can still be reported.
     Offsets online;
-    for (const api::TopicMetadata& topic : topics.topics)
-        for (const api::PartitionMetadata& partition : topic.partitions)
+    for (const api::TopicMetadata& topic : topics.topics) {
+        for (const api::PartitionMetadata& partition : topic.partitions) {
             if (const TopicPartition key(topic.name, partition.index);
                 partition.leader >= 0 && (details.committed.contains(key) || details.owners.contains(key)))
                 online[key] = 0;
+        }
+    }
     auto ends = offsets_at(cluster, online, api::latest_timestamp);
     if (!ends) return details;
     details.ends = std::move(*ends);
@@ -100,14 +102,16 @@ std::string unknown_lag_text(const GroupLag& details) {
 
     std::string out =
         "Partitions with an unknown end offset (?) or without a valid commit are not included in the lag.\n";
-    if (beyond_end > 0)
+    if (beyond_end > 0) {
         out += fmt::format("The committed offset is beyond the end of the log in {}, so the group may skip "
                            "records. Correct it with 'group reset'.\n",
                            pluralize(beyond_end, "partition"));
-    if (truncated > 0)
+    }
+    if (truncated > 0) {
         out += fmt::format("The log was truncated below the committed offset in {}, so the group may skip "
                            "records. Correct it with 'group reset'.\n",
                            pluralize(truncated, "partition"));
+    }
     return out;
 }
 
@@ -116,9 +120,10 @@ std::string text_of(const GroupLag& details) {
         fmt::format("{}: {}, {}, {}\n", details.group.id, details.group.state,
                     pluralize(std::ssize(details.group.members), "member"), total_lag_text(details.total()));
     std::int64_t deleted = 0;
-    for (const auto& [topic_partition, start] : details.starts)
+    for (const auto& [topic_partition, start] : details.starts) {
         if (details.committed.contains(topic_partition))
             deleted += std::max<std::int64_t>(0, start - details.committed.at(topic_partition));
+    }
     if (details.is_partial()) out += unknown_lag_text(details);
     if (deleted > 0) out += fmt::format("Records deleted before the group consumed them: {}.\n", deleted);
     Table table{"TOPIC", "PARTITION", "COMMITTED", "END", "LAG", "MEMBER"};
@@ -139,11 +144,12 @@ std::string text_of(const GroupLag& details) {
 
 json::object json_of(const GroupLag& details) {
     json::array members, partitions;
-    for (const api::GroupMember& member : details.group.members)
+    for (const api::GroupMember& member : details.group.members) {
         members.push_back({{"id", member.id},
                            {"client_id", member.client_id},
                            {"host", member.host},
                            {"instance", member.instance ? json::value(*member.instance) : json::value()}});
+    }
     Offsets places = details.ends;
     places.insert(details.committed.begin(), details.committed.end());
     for (const auto& [topic_partition, offset] : places) {

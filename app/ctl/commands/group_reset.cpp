@@ -28,9 +28,10 @@ base::Result<> validate_reset_target(const Invocation& call) {
                                             "--shift-by"};
     if (std::ranges::count_if(targets, [&](std::string_view option) { return call.has(option); }) != 1)
         return invalid(fmt::format("group reset requires exactly one of {}.", fmt::join(targets, ", ")));
-    for (const std::string_view option : {"--to-offset", "--shift-by"})
+    for (const std::string_view option : {"--to-offset", "--shift-by"}) {
         if (const auto text = call.value(option); text && !integer(*text))
             return invalid(fmt::format("{} must be a number.", option));
+    }
     if (const auto time = call.value("--to-datetime");
         time && !parse_timestamp_ms(*time, base::SystemClock().wall_ms()))
         return invalid("--to-datetime must be a time, e.g. 10min (ago), 2026-05-04 or \"2026-05-04 10:30\".");
@@ -79,10 +80,11 @@ base::Result<Offsets> partitions_to_reset(BlockingSession& cluster, const ResetS
         const auto first = committed.lower_bound({topic.name, 0});
         if (scope.empty() && (first == committed.end() || first->first.first != topic.name)) continue;
         const auto named = scope.contains(topic.name) ? scope.at(topic.name) : std::set<std::int32_t>();
-        if (!named.empty() && *named.rbegin() >= std::ssize(topic.partitions))
+        if (!named.empty() && *named.rbegin() >= std::ssize(topic.partitions)) {
             return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("Topic {} has no partition {}. Its partitions are 0 to {}.",
                                            topic.name, *named.rbegin(), std::ssize(topic.partitions) - 1));
+        }
         for (const api::PartitionMetadata& partition : topic.partitions) {
             if (!named.empty() && !named.contains(partition.index)) continue;
             const TopicPartition key(topic.name, partition.index);
@@ -100,10 +102,11 @@ base::Result<Offsets> reset_targets(BlockingSession& cluster, const Invocation& 
     const auto starts = offsets_at(cluster, offsets, api::earliest_timestamp);
     if (!starts) return starts.error();
     base::Result<Offsets> at_time = Offsets();
-    if (const auto text = call.value("--to-datetime"))
+    if (const auto text = call.value("--to-datetime")) {
         at_time = offsets_at(
             cluster, offsets,
             std::max<std::int64_t>(0, parse_timestamp_ms(*text, base::SystemClock().wall_ms()).value_or(0)));
+    }
     if (!at_time) return at_time.error();
     const auto ends = offsets_at(cluster, offsets, api::latest_timestamp);
     if (!ends) return ends.error();
@@ -125,20 +128,22 @@ base::Result<Offsets> reset_targets(BlockingSession& cluster, const Invocation& 
 
 std::string reset_table(const Offsets& before, const Offsets& after) {
     Table table{"TOPIC", "PARTITION", "BEFORE", "AFTER"};
-    for (const auto& [key, offset] : after)
+    for (const auto& [key, offset] : after) {
         table.row({key.first, std::to_string(key.second),
                    before.contains(key) ? std::to_string(before.at(key)) : "-", std::to_string(offset)});
+    }
     return table.text();
 }
 
 boost::json::array reset_json(const Offsets& before, const Offsets& after) {
     boost::json::array all;
-    for (const auto& [key, offset] : after)
+    for (const auto& [key, offset] : after) {
         all.push_back(
             {{"topic", key.first},
              {"partition", key.second},
              {"before", before.contains(key) ? boost::json::value(before.at(key)) : boost::json::value()},
              {"after", offset}});
+    }
     return all;
 }
 
@@ -156,9 +161,10 @@ int group_reset(const Invocation& call) {
     const auto selected =
         partitions_to_reset(cluster, *scope, before, scope->empty() && call.has("--shift-by"));
     if (!selected) return report_error(selected.error());
-    if (selected->empty())
+    if (selected->empty()) {
         return report_failure(fmt::format(
             "Group {} has committed nothing. Select the topics to reset with --topic TOPIC.", id));
+    }
     const auto after = reset_targets(cluster, call, *selected);
     if (!after) return report_group_error(after.error(), id);
     const std::string table = reset_table(before, *after), count = pluralize(std::ssize(*after), "partition");

@@ -33,9 +33,10 @@ MaybeAtRest at_rest_of(const Invocation& call, bool must_be_stopped = false) {
     if (const auto safe = local::check_safe_to_write(*data_dir); !safe)
         return report_failure(safe.error().detail);
     local::AtRest keys(*data_dir, call.value("--master-key").value_or(""), clock);
-    if (!keys.is_encrypted())
+    if (!keys.is_encrypted()) {
         return report_failure(fmt::format(
             "The cluster in {} is not encrypted. To encrypt it, run `serve --master-key FILE`.", *data_dir));
+    }
     return keys;
 }
 

@@ -55,11 +55,12 @@ int logs_level(const Invocation& call) {
     if (call.arguments.size() == 1)
         return usage_error("logs level requires a category and a level, e.g. net debug.");
     BlockingSession cluster(call);
-    if (!call.arguments.empty())
+    if (!call.arguments.empty()) {
         return cluster.execute(
             api::SetLogLevel{call.arguments[0], *base::parse_enum<base::log::Level>(
                                                     base::log::log_level_names, call.arguments[1])},
             fmt::format("Set the log level of {} to {}.", call.arguments[0], call.arguments[1]));
+    }
     auto response = cluster.send_request<api::MonitoringResponse>(api::DescribeMonitoring{});
     if (!response) return cluster.exit_code();
     for (const std::string_view category : base::log::categories)
@@ -74,9 +75,10 @@ int logs_deliver(const Invocation& call) {
     BlockingSession cluster(call);
     std::error_code ignored;
     if (call.has("--stop")) return cluster.execute(api::DeliverLogs{}, "Stopped log delivery.");
-    if (!call.arguments.empty())
+    if (!call.arguments.empty()) {
         return cluster.execute(api::DeliverLogs{std::filesystem::absolute(call.arguments[0], ignored)},
                                fmt::format("Delivering broker logs to {}.", call.arguments[0]));
+    }
     const auto response = cluster.send_request<api::MonitoringResponse>(api::DescribeMonitoring{});
     if (!response) return cluster.exit_code();
     return print(response->settings.log_folder.empty() ? "Broker logs are not delivered.\n"

@@ -179,12 +179,13 @@ std::string clients_table(std::vector<api::Client> clients, std::size_t max_rows
     clients.resize(std::min(max_rows, clients.size()));
     Table table{"CLIENT",      "HEALTH",  "IN B/S",   "OUT B/S",   "REQUESTS/S", "THROTTLE MS",
                 "CONNECTIONS", "LIBRARY", "LISTENER", "PRINCIPAL", "AZ"};
-    for (const api::Client& it : clients)
+    for (const api::Client& it : clients) {
         table.row({it.name.id.size() > 60 ? it.name.id.substr(0, 57) + "..." : it.name.id,
                    health_label(it.health), format_metric_value(it.bytes_in_rate),
                    format_metric_value(it.bytes_out_rate), format_metric_value(it.request_rate),
                    format_metric_value(it.throttle_ms), format_metric_value(it.connections),
                    it.name.software + ' ' + it.name.version, it.name.listener, it.name.principal, it.rack});
+    }
     return table.text();
 }
 
@@ -196,17 +197,19 @@ std::string pivot(Table table, const std::vector<api::Point>& points, api::Dimen
     for (std::size_t column = 0; column < columns.size(); ++column) {
         const metrics::Metric& metric = *metrics::find_metric(columns[column]);
         const api::Selection what{columns[column], by};
-        for (const api::Point& point : points)
+        for (const api::Point& point : points) {
             if (auto row = metrics::aggregate_series_of(metric, what, point.series)) {
                 row->metric.clear();
                 double& value = values.try_emplace(*row, columns.size(), NAN).first->second[column];
                 value = metrics::fold(metric.fold(), value, point.value);
             }
+        }
     }
     std::vector<std::pair<api::Series, std::vector<double>>> rows(values.begin(), values.end());
-    if (by != api::Dimension::broker)
+    if (by != api::Dimension::broker) {
         std::ranges::stable_sort(rows, std::greater(),
                                  [](const auto& row) { return std::fmax(row.second[0], 0); });
+    }
     rows.resize(std::min(max_rows, rows.size()));
     for (const auto& [series, numbers] : rows) {
         std::vector<std::string> cells{metrics::dimensions_of(series).at(0).second};
@@ -226,12 +229,15 @@ int metrics_now(const Invocation& call) {
     if (!wait_for_rates(cluster)) return cluster.exit_code();
     std::set<std::string> explained;
     for (std::int64_t time_s = 0; auto latest = wait_for_next_sample(cluster, level, time_s);) {
-        for (const std::string& name : call.arguments)
+        for (const std::string& name : call.arguments) {
             if (std::ranges::none_of(latest->points,
-                                     [&](const api::Point& it) { return it.series.metric == name; }))
+                                     [&](const api::Point& it) { return it.series.metric == name; })) {
                 if (const std::string why = missing_reason(cluster, {name});
-                    !why.empty() && explained.insert(why).second)
+                    !why.empty() && explained.insert(why).second) {
                     report_failure(why);
+                }
+            }
+        }
         std::ranges::sort(latest->points, {}, &api::Point::series);
         Table table{"METRIC", "DIMENSIONS", "VALUE", "UNIT"};
         std::string lines;
@@ -280,7 +286,7 @@ int metrics_history(const Invocation& call) {
     if (!response) return cluster.exit_code();
     Table table{"TIME", "DIMENSIONS", "VALUE"};
     std::string lines;
-    for (const api::TimeSeries& history : response->timeseries)
+    for (const api::TimeSeries& history : response->timeseries) {
         for (std::int64_t time_s = response->from_s - response->step_s; const double value : history.values) {
             time_s += response->step_s;
             if (std::isnan(value)) continue;
@@ -288,15 +294,18 @@ int metrics_history(const Invocation& call) {
             table.row(
                 {time_text(time_s * 1000), dimensions_text(history.series), format_metric_value(value)});
         }
-    if (response->more > 0)
+    }
+    if (response->more > 0) {
         report_failure(
             fmt::format("{} series with lower values are omitted. Filter with --topic, --group or --broker.",
                         response->more));
-    if (response->step_s != *step)
+    }
+    if (response->step_s != *step) {
         report_failure(
             fmt::format("the period is {}s: older data is stored at a lower resolution, and a series has "
                         "at most 3600 points.",
                         response->step_s));
+    }
     return print(call.wants_json() ? lines : table.text());
 }
 
@@ -442,9 +451,10 @@ int alarm_list(const Invocation& call) {
         lines += metrics::print_alarm_state(name, alarm, it) + '\n';
         const std::string only = dimensions_text({{}, alarm.what.broker, alarm.what.topic, alarm.what.group});
         std::string if_missing;
-        if (alarm.treat_missing_data != api::MissingData::missing)
+        if (alarm.treat_missing_data != api::MissingData::missing) {
             if_missing = fmt::format(
                 ", no data: {}", base::name_of_enum(metrics::missing_data_words, alarm.treat_missing_data));
+        }
         table.row({alarm.name, std::string(base::name_of_enum(metrics::state_words, it.state)),
                    fmt::format("{} {}{} {} {} for {} x {}s{}",
                                base::name_of_enum(metrics::statistic_words, alarm.statistic),
@@ -463,9 +473,10 @@ int alarm_list(const Invocation& call) {
 int alarm_add(const Invocation& call) {
     constexpr std::string_view options[] = {"--above", "--at-least", "--below", "--at-most"};
     const auto given = [&](std::string_view option) { return call.has(option); };
-    if (!call.has("--metric") || std::ranges::count_if(options, given) != 1)
+    if (!call.has("--metric") || std::ranges::count_if(options, given) != 1) {
         return usage_error(
             "alarm add requires --metric, and one of --above, --at-least, --below and --at-most.");
+    }
     const std::string_view option = *std::ranges::find_if(options, given);
     const auto threshold = bytes(*call.value(option));
     if (!threshold) return usage_error(fmt::format("{} must be a number in the unit of the metric.", option));

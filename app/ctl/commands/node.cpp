@@ -53,10 +53,11 @@ int broker_add(const Invocation& call) {
     std::string added;
     for (const auto& [key, broker] : cluster.rows().brokers)
         if (!before.contains(key)) added += fmt::format("broker {} at {}\n", broker.id, broker.address);
-    if (api::has_published_ports(cluster.rows().cluster.security))
+    if (api::has_published_ports(cluster.rows().cluster.security)) {
         (void)report_done("Warning: The new broker has its own ports. Clients on the host fail unless the "
                           "container publishes "
                           "them. 'ripariumctl status' lists them.");
+    }
     return print(added);
 }
 
@@ -168,9 +169,10 @@ int elect_leaders(const Invocation& call) {
         // Naming the partitions limits the election to those that the user has confirmed.
         const auto described = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{});
         if (!described) return cluster.exit_code();
-        for (const api::TopicMetadata& topic : described->topics)
+        for (const api::TopicMetadata& topic : described->topics) {
             for (const api::PartitionMetadata& partition : topic.partitions)
                 if (partition.leader < 0) command.partitions.push_back({topic.name, partition.index});
+        }
     }
 
     if (!confirm(call,
@@ -201,10 +203,11 @@ int reassign_partition(const Invocation& call) {
     if (is_cleanup_requested()) return report_failure("Interrupted. Nothing was changed.");
     bool cancelled = false;
     const auto progress = [&](const api::RowStore& rows) {
-        if (is_cleanup_requested() && !cancelled)
+        if (is_cleanup_requested() && !cancelled) {
             cancelled = BlockingSession(*selection, BlockingSession::Rows::without, std::chrono::seconds(5))
                             .request(api::ReassignPartitions{{{move.topic, move.partition, {}}}})
                             .has_value();
+        }
         return cancelled ? std::string("Cancelling the reassignment") : reassignment_progress(rows);
     };
     return cluster.execute_with_progress(command, "Reassigning " + what, progress,

@@ -67,10 +67,11 @@ std::optional<ProduceOptions> parse_produce_options(const Invocation& call) {
         return usage_error("--key and --key-separator cannot be used together."), std::nullopt;
     if (const auto text = call.value("--sample")) {
         options.samples = integer(*text).value_or(0);
-        if (options.samples < 1 || !call.has("--value-subject") || call.has("--tombstone"))
+        if (options.samples < 1 || !call.has("--value-subject") || call.has("--tombstone")) {
             return usage_error("--sample takes a positive number, requires --value-subject and excludes "
                                "--tombstone."),
                    std::nullopt;
+        }
     }
     return options;
 }
@@ -84,10 +85,11 @@ base::Result<client::ProducerRecord> encode_record(const ProduceOptions& options
         auto& payload = is_key ? record.key : record.value;
         if (!encoder || (!payload && !rng)) continue;
         auto encoded = payload ? encoder->encode(base::as_text(*payload)) : encoder->encode_sample(*rng);
-        if (!encoded)
+        if (!encoded) {
             return base::Error(
                 kafka::ErrorCode::invalid_record,
                 fmt::format("cannot encode the {}: {}", is_key ? "key" : "value", describe(encoded.error())));
+        }
         payload = std::move(*encoded);
         // Deserializers would prefer a copied header to the new prefix.
         std::erase_if(record.headers,
@@ -254,9 +256,10 @@ public:
     }
 
     int report_total() const {
-        if (importer_.edits() > 0)
+        if (importer_.edits() > 0) {
             report_done(fmt::format("Edited keys and values that were encoded with their schema: {}.",
                                     importer_.edits()));
+        }
         return report_done(fmt::format("Produced {} to {}.", pluralize(records_written_, "record"),
                                        options_.prototype.topic));
     }
@@ -267,9 +270,10 @@ public:
 
         std::string text = fmt::format(" The first {} {} written.", pluralize(records_written_, "record"),
                                        records_written_ == 1 ? "was" : "were");
-        if (options_.samples == 0)
+        if (options_.samples == 0) {
             text += fmt::format(" Resume from {} {}.", options_.end == '\n' ? "line" : "record",
                                 records_written_ + 1);
+        }
         return text;
     }
 

@@ -68,9 +68,10 @@ base::Result<api::AlterQuota> parse_quota_change(const Invocation& call) {
         return base::Error(base::ErrorCategory::invalid_argument, std::move(why));
     };
     api::AlterQuota change;
-    for (const QuotaEntityOption& one : quota_entity_options)
+    for (const QuotaEntityOption& one : quota_entity_options) {
         if (const auto name = call.value(one.option))
             change.owner[std::string(one.type)] = name->empty() ? std::nullopt : std::optional(*name);
+    }
     if (change.owner.empty())
         return invalid(fmt::format("{} requires an entity: --user, --client-id or --ip.", call.command_name));
     for (const std::string& text : call.arguments) {
@@ -81,9 +82,10 @@ base::Result<api::AlterQuota> parse_quota_change(const Invocation& call) {
         const auto equals = text.find('=');
         const auto value =
             equals == std::string::npos ? std::nullopt : bytes(std::string_view(text).substr(equals + 1));
-        if (!value)
+        if (!value) {
             return invalid(
                 fmt::format("quota set requires LIMIT=VALUE, e.g. producer_byte_rate=10MB/s, not {}.", text));
+        }
         if (!text.substr(0, equals).ends_with("_byte_rate") && text.find('B', equals) != text.npos)
             return invalid(fmt::format("{} is a plain number, not bytes.", text.substr(0, equals)));
         change.changes[text.substr(0, equals)] = *value;

@@ -65,9 +65,10 @@ base::Result<> check_declared_layout(const Invocation& call, const std::string& 
                                      const api::ClusterLayout& layout) {
     if (local::advertised_approval({}, layout.broker_config)) {
         base::Result<> approved = local::check_symlinks(local::default_data_dir(document));
-        if (approved)
+        if (approved) {
             approved =
                 local::check_advertised_approved(local::default_data_dir(document), layout.broker_config);
+        }
         if (!approved) return approved;
     }
     if (!call.has("--reach"))
@@ -83,14 +84,16 @@ base::Result<> check_declared_layout(const Invocation& call, const std::string& 
 base::Result<> check_declared_connectors(const Invocation& call, const api::ClusterResources& resources) {
     if (!resources.connectors || resources.connectors->empty()) return {};
     const std::string document = *call.value("--file");
-    for (const api::ConnectorSpec& connector : *resources.connectors)
+    for (const api::ConnectorSpec& connector : *resources.connectors) {
         if (!call.has("--connect") &&
-            !local::ApprovalStore().contains(local::declared_connector_approval(document, connector)))
+            !local::ApprovalStore().contains(local::declared_connector_approval(document, connector))) {
             return base::Error(
                 base::ErrorCategory::refused,
                 fmt::format("{0} declares connectors, which can read and write your files. Allow them with "
                             "--connect, or run 'ripariumctl approval grant {0}'.",
                             document));
+        }
+    }
     return {};
 }
 
@@ -99,12 +102,13 @@ base::Result<ClusterAccountOptions> read_account_options(const Invocation& call)
     const auto declared = document ? local::load_iam_section(*document) : local::DeclaredIam();
     if (!declared) return declared.error();
     const std::string identity = call.value("--aws-identity").value_or("root");
-    if (identity != "root" && !declared->identities.contains(identity))
+    if (identity != "root" && !declared->identities.contains(identity)) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format(
                 "--aws-identity: no user or role is named {}. Declare it in the iam section of --file.",
                 identity));
+    }
     return ClusterAccountOptions{.port = 0, .declared = *declared, .identity = identity};
 }
 
@@ -113,21 +117,24 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
     const auto document = call.value("--file");
     auto declared = document ? local::load_cluster_document(*document) : api::ClusterDocument();
     if (!declared) return declared.error();
-    if (preset && declared->layout)
+    if (preset && declared->layout) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "run takes --preset or a --file with a layout, not both.");
+    }
     auto layout = declared->layout ? *declared->layout : api::preset(preset.value_or("ha"));
     if (!layout) return layout.error();
     if (const std::string ignored = api::drop_foreign_configs(declared->resources); !ignored.empty())
         std::cerr << "Warning: " << ignored << '\n';
-    if (declared->resources.users)
+    if (declared->resources.users) {
         for (const api::UserSpec& user : *declared->resources.users)
             std::cerr << "Note: The cluster file reads a password from $" << user.password_env << ".\n";
+    }
     if (const auto fits = local::check_local_resources(declared->resources, *layout); !fits)
         return fits.error();
-    if (document)
+    if (document) {
         if (const auto approved = check_declared_layout(call, *document, *layout); !approved)
             return approved.error();
+    }
     if (const auto approved = check_declared_connectors(call, declared->resources); !approved)
         return approved.error();
     local::enable_needed_features(declared->resources, *layout);
@@ -153,10 +160,11 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
 base::Result<> make_temporary_folder(TemporaryCluster& plan) {
     std::error_code error;
     std::string folder = fs::absolute(fs::temp_directory_path(error) / "riparium-run-XXXXXX");
-    if (error || !platform::create_unique_folder(folder))
+    if (error || !platform::create_unique_folder(folder)) {
         return base::Error(
             base::ErrorCategory::io,
             fmt::format("Cannot create the temporary folder {}. Set TMPDIR to a writable folder.", folder));
+    }
     plan.folder = folder;
     return {};
 }
@@ -407,14 +415,16 @@ void export_cluster_variables(const base::JsonObject& info) {
         platform::unset_variable(variable); // It belongs to another cluster.
         if (info.contains(key)) platform::set_variable(variable, text(key).c_str());
     }
-    if (info.contains("listeners"))
+    if (info.contains("listeners")) {
         platform::set_variable("RIPARIUM_CLIENTS",
                                (fs::path(text("data_dir")) / client_configs_folder).c_str());
-    for (const auto& [name, value] : base::object_at(info, "environment"))
+    }
+    for (const auto& [name, value] : base::object_at(info, "environment")) {
         if (value.is_null())
             platform::unset_variable(std::string(name).c_str());
         else
             platform::set_variable(std::string(name).c_str(), value.as_string().c_str());
+    }
 }
 
 void StartedCluster::keep_folder() const {
@@ -429,9 +439,10 @@ base::Result<StartedCluster> start_temporary_cluster(const Invocation& call, boo
     while (!line && process->has_started() && !is_cancelled())
         if (platform::wait_readable(process->socket(), 100) > 0) line = process->read_line();
     const base::JsonObject info = base::parse_object(line.value_or("")).value_or(base::JsonObject());
-    if (!info.contains("data_dir"))
+    if (!info.contains("data_dir")) {
         return base::Error(base::ErrorCategory::aborted,
                            base::text_at(info, "failure", "The cluster did not start."));
+    }
     export_cluster_variables(info);
     return StartedCluster{base::text_at(info, "data_dir"), process};
 }

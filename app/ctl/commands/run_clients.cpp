@@ -61,9 +61,10 @@ base::Result<> write_client_configs(ClusterRunner& runner, const api::ClusterRes
     const api::ListenerPlan& plan = row.security.plan;
     const fs::path folder = fs::path(row.data_dir) / client_configs_folder;
     std::string password = client::generated_password();
-    if (declared.users)
+    if (declared.users) {
         for (const api::UserSpec& user : *declared.users)
             if (user.name == default_client_name) password = user.password.value_or(password);
+    }
     base::Result<> done = platform::make_private_folder(folder);
     if (done && (plan.scram || plan.sasl_plaintext))
         done = runner.execute(api::SetUser{default_client_name, password});

@@ -35,19 +35,22 @@ std::shared_ptr<const api::ClusterResources> access_rules_of(const api::ClusterR
 }
 
 base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {
-    for (const api::ServiceStatus& service : runner.cluster().features.statuses())
+    for (const api::ServiceStatus& service : runner.cluster().features.statuses()) {
         if (service.state && service.state != api::ServiceState::off &&
             service.state != api::ServiceState::running)
             return base::Error(base::ErrorCategory::aborted, service.problem);
+    }
     if (const auto applied = runner.execute(api::ApplyResources{plan.resources, false, std::nullopt});
         !applied)
         return applied;
     if (runner.cluster().security.plan != api::ListenerPlan())
         if (const auto written = write_client_configs(runner, plan.resources); !written) return written;
-    for (const api::CreateTopic& topic : plan.topics)
-        if (const auto created = runner.execute(topic); !created)
+    for (const api::CreateTopic& topic : plan.topics) {
+        if (const auto created = runner.execute(topic); !created) {
             return base::Error(created.error(),
                                fmt::format("topic {}: {}", topic.name, created.error().detail));
+        }
+    }
     for (const api::CreateTopic& topic : plan.topics)
         if (const auto ready = runner.execute(api::AwaitTopic{topic.name}); !ready) return ready;
     return {};

@@ -53,10 +53,12 @@ void approve_serve_options(const Invocation& call, api::ListenerReach reach,
     const bool opens_ports = call.has("--reach") && reach != api::ListenerReach::machine;
     const auto store = remote_store_options(call);
     std::optional<api::Approval> advertised;
-    for (const std::string& setting : call.values("--config"))
-        if (const std::size_t equals = setting.find('='); !advertised)
+    for (const std::string& setting : call.values("--config")) {
+        if (const std::size_t equals = setting.find('='); !advertised) {
             advertised = local::advertised_approval(
                 data_dir, {{setting.substr(0, equals), setting.substr(equals + 1)}});
+        }
+    }
     if (data_dir.empty() || !(opens_ports || store || advertised || call.has("--connect"))) return;
     // An unapproved symbolic link would pass the approvals to another folder. The start reports the link.
     if (!local::check_safe_to_write(data_dir)) return;
@@ -80,11 +82,13 @@ void override_layout(const Invocation& call, const ContainerMode* container,
     if (container) container->apply(wanted);
     if (auto amended = parse_serve_options(call, wanted, {})) wanted = std::move(amended->layout);
     if (const auto minimum = wanted.broker_config.find("min.insync.replicas");
-        minimum != wanted.broker_config.end() && std::ranges::count(kept_layout.broker_config, *minimum) == 0)
+        minimum != wanted.broker_config.end() &&
+        std::ranges::count(kept_layout.broker_config, *minimum) == 0) {
         base::log::warn(
             "app",
             "{0} applies only at a cluster's first start. Run 'ripariumctl config set cluster {0}={1}'",
             minimum->first, minimum->second);
+    }
     kept_layout = std::move(wanted);
 }
 
@@ -100,13 +104,15 @@ base::Result<> configure_account(const Invocation& call, Arguments& arguments) {
     const auto reach = arguments.container ? api::ListenerReach::network : api::ListenerReach::machine;
     arguments.options.entry_points.push_back(api::aws_entry_point(reach));
     if (!arguments.container) return {};
-    if (arguments.container->token().empty())
+    if (arguments.container->token().empty()) {
         return Error(ErrorCategory::invalid_config,
                      "In a container, the AWS endpoint needs RIPARIUM_TOKEN as the root's secret key. Create "
                      "one with 'openssl rand -hex 16'.");
-    if (file.empty() && !call.has("--preset"))
+    }
+    if (file.empty() && !call.has("--preset")) {
         return Error(ErrorCategory::invalid_config,
                      "In a container, --aws needs a layout. Add --preset single, or a cluster file.");
+    }
     account.address = "0.0.0.0";
     account.published = arguments.options.published;
     account.port = gateway::AccountOptions::default_port;
@@ -151,9 +157,10 @@ base::Result<Arguments, int> parse_serve(const Invocation& call) {
         return report_failure(done.error().detail);
     arguments.options.override_layout = std::bind_front(override_layout, std::cref(call), container.get());
     arguments.options.master_key = call.value("--master-key").value_or("");
-    if (call.has("--connect") && !file.empty())
+    if (call.has("--connect") && !file.empty()) {
         for (const api::Approval& approval : local::declared_connector_approvals(file))
             local::ApprovalStore().grant(approval);
+    }
     if (!file.empty() && data_dir.empty()) data_dir = local::default_data_dir(file);
     if (const auto supported = local::check_folder_format(data_dir); !supported)
         return report_failure(supported.error().detail);
@@ -189,9 +196,10 @@ int serve_until_stopped(ClusterRunner& runner, ContainerMode* container,
             std::cout << (account ? base::json_text(account->ready_line()) : runner.ready_line()) << '\n'
                       << (container ? container->started_lines() : "") << std::flush;
         }
-        if (cluster.state == api::ClusterState::failed)
+        if (cluster.state == api::ClusterState::failed) {
             return report_failure(cluster.failure +
                                   (cluster.addresses_taken ? " To do so, pass --new-addresses." : ""));
+        }
         // A signal, the window or `ripariumctl stop` may have stopped it, even during the start.
         if (runner.has_stopped()) return 0;
     }
@@ -207,11 +215,12 @@ int serve(const Invocation& call) {
     if (signals < 0) return report_failure("no file descriptors left; raise 'ulimit -n'.");
 
     platform::start_shutdown_watchdog({SIGINT, SIGTERM});
-    if (arguments->container)
+    if (arguments->container) {
         if (const auto done =
                 arguments->container->update_users(arguments->serve_options.layout, arguments->options);
             !done)
             return report_failure(done.error().detail);
+    }
     ClusterRunner runner(arguments->serve_options.layout, arguments->options);
     std::optional<ClusterAccount> account;
     if (arguments->aws) account.emplace(runner, arguments->options.data_dir, *arguments->aws);
@@ -279,9 +288,10 @@ std::optional<api::RemoteStoreConfig> remote_store_options(const Invocation& cal
     // A mistyped URL and a "~" that the shell did not expand stay as they are, so that validation rejects
     // them.
     const bool is_path = store.location.find(":/") == std::string::npos && !store.location.starts_with('~');
-    if (std::error_code error; !store.location.empty() && is_path)
+    if (std::error_code error; !store.location.empty() && is_path) {
         store.location =
             (std::filesystem::absolute(store.location, error) / "").lexically_normal().parent_path();
+    }
     return store;
 }
 
@@ -297,18 +307,21 @@ base::Result<ServeOptions> parse_serve_options(const Invocation& call, api::Clus
         if (!loops) return Error(ErrorCategory::invalid_argument, "--threads must be a number from 1 to 64.");
         serve_options.loops = *loops;
     }
-    if (const auto text = call.value("--log-level"))
+    if (const auto text = call.value("--log-level")) {
         serve_options.level =
             base::parse_enum<base::log::Level>(base::log::log_level_names, *text).value_or(level);
-    if (const auto timings = call.value("--timings"))
+    }
+    if (const auto timings = call.value("--timings")) {
         local::use_timings(*timings == "kafka" ? local::Timings::kafka : local::Timings::fast,
                            serve_options.layout);
+    }
     for (const std::string& setting : call.values("--config")) {
         const auto equals = setting.find('=');
-        if (equals == std::string::npos || equals == 0)
+        if (equals == std::string::npos || equals == 0) {
             return Error(
                 ErrorCategory::invalid_argument,
                 fmt::format("--config must be a broker config, e.g. num.partitions=6, not {}.", setting));
+        }
         serve_options.layout.broker_config[setting.substr(0, equals)] = setting.substr(equals + 1);
     }
     apply_storage_options(call, serve_options.layout);

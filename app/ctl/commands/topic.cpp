@@ -243,10 +243,11 @@ int topic_list(const Invocation& call) {
     auto response = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{});
     if (!response) return cluster.exit_code();
     auto& topics = response->topics;
-    if (!call.has("--internal"))
+    if (!call.has("--internal")) {
         std::erase_if(topics, [](const api::TopicMetadata& topic) {
             return topic.internal || api::is_internal_topic(topic.name);
         });
+    }
     std::ranges::sort(topics, {}, &api::TopicMetadata::name);
     if (call.wants_json()) {
         json::array all;
@@ -261,9 +262,10 @@ int topic_list(const Invocation& call) {
     if (topics.empty())
         return print("There are no topics. Create one with 'ripariumctl topic create NAME'.\n");
     Table table{"TOPIC", "PARTITIONS", "REPLICAS", "STATE"};
-    for (const api::TopicMetadata& topic : topics)
+    for (const api::TopicMetadata& topic : topics) {
         table.row({topic.name, std::to_string(topic.partitions.size()), std::to_string(replicas_of(topic)),
                    state_of(topic, cluster)});
+    }
     return print(table.text());
 }
 
@@ -293,9 +295,10 @@ int topic_create(const Invocation& call) {
         report_done(existed ? fmt::format("Topic {} already exists.", topic.name)
                             : fmt::format("Created topic {}.", topic.name));
     }
-    for (const api::CreateTopic& topic : topics)
+    for (const api::CreateTopic& topic : topics) {
         if (!cluster.send_request(api::AwaitTopic{topic.name}, "topic " + topic.name))
             return cluster.exit_code();
+    }
     return 0;
 }
 
@@ -346,10 +349,11 @@ int topic_alter(const Invocation& call) {
     const api::AddPartitions grow{name, *partitions};
     if (*partitions > 0 && !confirm_in_production(call, {alter.impact(), grow.impact()})) return exit_failed;
     if (!confirm_schemas_policy(call, alter)) return exit_failed;
-    if (!alter.changes.empty())
+    if (!alter.changes.empty()) {
         if (const int code =
                 cluster.execute(alter, fmt::format("Updated the configs of {}.", subject), subject))
             return code;
+    }
     if (*partitions == 0) return 0;
     return cluster.execute(
         grow, fmt::format("Topic {} now has {}.", name, pluralize(*partitions, "partition")), subject);
@@ -508,13 +512,14 @@ base::Result<api::CreateTopic> parse_topic_spec(const std::string& text) {
     const auto replicas = second == std::string::npos
                               ? std::optional<std::int32_t>(-1)
                               : parse_positive_count(counts.substr(second + 1), 32'767);
-    if (topic.name.empty() || !partitions || !replicas)
+    if (topic.name.empty() || !partitions || !replicas) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format(
                 "{} is not a valid topic. Write NAME, NAME:PARTITIONS or NAME:PARTITIONS:REPLICAS, e.g. "
                 "orders:6:3.",
                 text));
+    }
     topic.partitions = *partitions;
     topic.replication_factor = static_cast<std::int16_t>(*replicas);
     return topic;

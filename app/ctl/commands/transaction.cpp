@@ -14,10 +14,11 @@ namespace ctl {
 namespace {
 
 int report_transaction_error(const base::Error& error, const std::string& id) {
-    if (error.code == kafka::ErrorCode::transactional_id_not_found)
+    if (error.code == kafka::ErrorCode::transactional_id_not_found) {
         return report_failure(fmt::format(
             "The transactional ID {} does not exist. Run 'ripariumctl transaction list' to see the IDs.",
             id));
+    }
     return report_error(error, "transaction " + id);
 }
 

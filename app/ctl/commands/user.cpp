@@ -34,9 +34,10 @@ int store_password(const Invocation& call, BlockingSession& cluster,
     const auto password = password_of(call);
     if (!password) return usage_error("--password-stdin requires the password on standard input.");
     const std::string& user = call.arguments.at(0);
-    for (const api::ScramMechanism mechanism : mechanisms)
+    for (const api::ScramMechanism mechanism : mechanisms) {
         if (!cluster.send_request(api::SetUser{user, *password, mechanism}, "user " + user))
             return cluster.exit_code();
+    }
     report_done(confirmation);
     return call.has("--password-stdin") ? 0 : print(*password + "\n");
 }
@@ -73,13 +74,15 @@ int user_add(const Invocation& call) {
     const auto response = cluster.send_request<api::UsersResponse>(api::DescribeUsers{});
     if (!response) return cluster.exit_code();
     const std::string& name = call.arguments.at(0);
-    if (find_user(*response, name))
+    if (find_user(*response, name)) {
         return report_failure(fmt::format(
             "User {} already exists. 'ripariumctl user password {}' changes its password.", name, name));
+    }
     std::vector mechanisms{api::ScramMechanism::sha_512, api::ScramMechanism::sha_256};
-    if (const auto only = call.value("--mechanism"))
+    if (const auto only = call.value("--mechanism")) {
         std::erase_if(mechanisms,
                       [&](api::ScramMechanism mechanism) { return mechanism_name(mechanism) != *only; });
+    }
     return store_password(call, cluster, mechanisms, fmt::format("Created user {}.", name));
 }
 
@@ -89,9 +92,10 @@ int user_password(const Invocation& call) {
     if (!response) return cluster.exit_code();
     const std::string& name = call.arguments.at(0);
     const api::User* user = find_user(*response, name);
-    if (!user || user->iterations.empty())
+    if (!user || user->iterations.empty()) {
         return report_failure(
             fmt::format("There is no user {}. 'ripariumctl user list' lists the users.", name));
+    }
     // SetUser also updates the user's other mechanisms.
     return store_password(call, cluster, {user->iterations.begin()->first},
                           fmt::format("Changed the password of user {}.", name));
@@ -103,10 +107,11 @@ int user_remove(const Invocation& call) {
     if (!confirm(call, fmt::format("Delete the SCRAM credentials of {}?", fmt::join(call.arguments, ", ")),
                  impacts_for_arguments<api::RemoveUser>(call)))
         return exit_failed;
-    for (const std::string& name : call.arguments)
+    for (const std::string& name : call.arguments) {
         if (const int code =
                 cluster.execute(api::RemoveUser{name}, fmt::format("Deleted user {}.", name), "user " + name))
             return code;
+    }
     return 0;
 }
 

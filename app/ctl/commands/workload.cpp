@@ -59,9 +59,10 @@ struct GeneratorStats {
         return sum;
     }
     const api::LoadGeneratorError* find_error(std::string_view suffix) const {
-        for (const auto& [id, row] : rows)
+        for (const auto& [id, row] : rows) {
             for (const api::LoadGeneratorError& error : row.errors)
                 if (error.what.ends_with(suffix)) return &error;
+        }
         return nullptr;
     }
     /// Returns the newest client error that has not been reported yet.
@@ -112,10 +113,12 @@ std::optional<std::vector<api::StartLoadGenerators>> parse_generator_plans(const
     const std::int64_t rate = count("--rate", 100), size = count("--size", 0), keys = count("--keys", 1000);
     const std::int64_t readers = count("--consumers", 1);
     constexpr std::int64_t max_value = std::numeric_limits<std::int32_t>::max();
-    for (const std::int64_t one : {rate, size, keys, readers})
-        if (one < 0 || one > max_value)
+    for (const std::int64_t one : {rate, size, keys, readers}) {
+        if (one < 0 || one > max_value) {
             return usage_error("--rate, --size, --keys and --consumers must be non-negative integers."),
                    std::nullopt;
+        }
+    }
     api::ProducerPlan writes;
     writes.topic = call.arguments[0];
     writes.rate = rate;
@@ -215,9 +218,10 @@ int workload(const Invocation& call) {
     GeneratorStats stats;
     workload::LoadGenerators load_generators(feed, [](const api::EventBody&) {}, 0);
     load_generators.set_target(*target);
-    for (const api::StartLoadGenerators& plan : *plans)
+    for (const api::StartLoadGenerators& plan : *plans) {
         if (const auto started = load_generators.start(plan, schema ? &*schema : nullptr); !started)
             return usage_error(started.error().detail);
+    }
     stats.take(feed);
     const Instant end = std::chrono::steady_clock::now() + std::chrono::milliseconds(std::llround(*lasts));
     const auto report_new_error = [&] {
@@ -246,10 +250,11 @@ int workload(const Invocation& call) {
         return report_failure(error->detail);
     const GeneratorTotals written = stats.sum(true);
     // Our own client has already logged in with these settings, so they are not the cause.
-    if (written.done == 0 && stats.find_error("Authentication failure"))
+    if (written.done == 0 && stats.find_error("Authentication failure")) {
         return report_failure(
             "The brokers rejected the login of librdkafka, which generates the load. Before version 2.6.1, "
             "it cannot log in to Kafka 4 with SCRAM. Use PLAIN or mutual TLS, or update librdkafka.");
+    }
     const bool whole = written.done > 0 && written.failed == 0 && stats.sum(false).missing == 0;
     return whole ? print_code : exit_failed;
 }

@@ -12,9 +12,10 @@ RecordImporter::RecordImporter(const Invocation& call) : call_(call), schemas_(m
 base::Result<> RecordImporter::parse(std::string_view line, client::ProducerRecord& record) {
     auto draft = serde::parse_json_record(line);
     if (!draft) return draft.error();
-    if (!serde::is_whole_record(std::string(line)))
+    if (!serde::is_whole_record(std::string(line))) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "it has unknown fields; without --json the whole line is the value");
+    }
 
     for (const auto part : {serde::RecordPart::key, serde::RecordPart::value}) {
         const bool is_key = part == serde::RecordPart::key;
@@ -56,18 +57,20 @@ base::Result<> RecordImporter::encode_edit(serde::RecordPart part, serde::Record
     const auto frame = serde::parse_frame(original->bytes, header);
     if (schemas_->needs_lookup(part, original->bytes, header)) schemas_->resolve([] {});
     const serde::ResolvedSchemaPtr found = frame ? schemas_->cache().find(frame->id) : nullptr;
-    if (!found)
+    if (!found) {
         return refusal(schemas_->is_unavailable() ? "the schema registry is unavailable"
                                                   : "it has no known schema");
+    }
     if (!found->schema) return refusal(found->error);
 
     // The export may be of another cluster, where the ID means another schema.
     const serde::Schema& schema = *found->schema;
     const serde::Decoded before = serde::decode_frame(*frame, schema);
     const std::string checksum = serde::checksum_of_json(before.text);
-    if (!before.tried.empty() || (!original->json_checksum.empty() && checksum != original->json_checksum))
+    if (!before.tried.empty() || (!original->json_checksum.empty() && checksum != original->json_checksum)) {
         return refusal(fmt::format("schema {} of this registry is not the one of the export",
                                    serde::schema_id_text(frame->id)));
+    }
 
     std::vector<base::Byte>& payload = is_key ? *draft.key : *draft.value;
     if (serde::checksum_of_json(base::as_text(payload)) == checksum) {
@@ -79,10 +82,11 @@ base::Result<> RecordImporter::encode_edit(serde::RecordPart part, serde::Record
     const serde::MessageIndex message =
         std::get<serde::BarePayload>(serde::unframe(*frame, schema, storage)).message;
     const auto encoded = schema.encode(base::as_text(payload), message);
-    if (!encoded)
+    if (!encoded) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("the edited {} does not match its schema: {}", name, describe(encoded.error())));
+    }
 
     payload = serde::write_frame(*frame, schema, {*encoded, message}).bytes;
     ++edits_;

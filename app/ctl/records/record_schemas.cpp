@@ -12,9 +12,10 @@ namespace ctl {
 std::shared_ptr<client::SchemaResolver> make_schema_resolver(const Invocation& call) {
     return std::make_shared<client::SchemaResolver>([&call, session = std::shared_ptr<BlockingSession>()](
                                                         const serde::SchemaId& id, const auto& done) mutable {
-        if (!session)
+        if (!session) {
             session = std::make_shared<BlockingSession>(
                 select_cluster(call).value(), BlockingSession::Rows::without, std::chrono::seconds(20));
+        }
         auto lookup = api::to_lookup(id, session->request<api::SchemaResponse>(api::GetSchema{.id = id}));
         if (lookup.status == serde::SchemaLookup::Status::unavailable) session.reset();
         done(std::move(lookup));
@@ -41,9 +42,10 @@ int read_encoder(const Invocation& call, const std::string& part, std::optional<
     if (!response) return report_failure(response.error().detail);
     auto encoder = api::to_encoder(*response);
     if (!encoder) return report_failure(encoder.error().detail);
-    if (message)
+    if (message) {
         if (const auto selected = encoder->select_message(*message); !selected)
             return usage_error(selected.error().detail);
+    }
     into = std::move(*encoder);
     return 0;
 }

@@ -56,11 +56,12 @@ void append_key_or_value_json(std::string& out, std::string_view name,
     if (!was_read) return append_bytes(out, buffer ? std::optional(buffer->bytes()) : std::nullopt);
 
     const std::size_t start = out.size();
-    if (read->tree())
+    if (read->tree()) {
         std::ranges::replace_copy_if(
             read->text, std::back_inserter(out), [](char c) { return c == '\n' || c == '\r'; }, ' ');
-    else
+    } else {
         base::append_json_text(out, read->text);
+    }
 
     const bool is_verbatim =
         !read->frame && (read->format == serde::Format::text || read->format == serde::Format::json);
@@ -110,9 +111,10 @@ base::Result<RecordFormat> RecordFormat::parse(std::string_view text) {
         text.remove_prefix(1);
         if (c == '\\') {
             const auto meant = consume_escape_sequence(text);
-            if (!meant)
+            if (!meant) {
                 return Error(ErrorCategory::invalid_argument,
                              "--format supports \\n, \\t, \\r, \\0, \\\\ and \\xHH.");
+            }
             part.text += *meant;
         } else if (c != '%') {
             part.text += c;

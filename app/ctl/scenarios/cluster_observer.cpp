@@ -15,9 +15,10 @@ namespace {
 std::string timeline_label(const api::FaultRow& fault) {
     if (fault.kind == api::FaultKind::rule) return capture::describe_rule(fault.rule);
     if (fault.kind == api::FaultKind::az_cut) return fmt::format("AZ {} cut off", fault.az);
-    if (fault.kind == api::FaultKind::link)
+    if (fault.kind == api::FaultKind::link) {
         return fmt::format("link from {} to {} {}", fault.az, fault.to_az,
                            fault.link.cut ? "cut" : "degraded");
+    }
     std::string kind = api::json_name(fault.kind);
     std::ranges::replace(kind, '_', ' ');
     return fault.node ? fmt::format("{} {}: {}", api::json_name(fault.node->kind), fault.node->id, kind)
@@ -97,12 +98,14 @@ void ClusterObserver::record_traffic(const api::TopicTraffic& traffic) {
         const auto described = session_.request<api::GroupsResponse>(api::DescribeGroups{id});
         if (!described || described->groups.empty()) continue;
         // A consumer that assigns its own partitions is no member, but it can commit.
-        for (const api::GroupOffset& it : described->groups[0].offsets)
+        for (const api::GroupOffset& it : described->groups[0].offsets) {
             if (it.topic == traffic.topic && std::ranges::count(rows_at_start_.groups[{id}].offsets, it) == 0)
                 topics_by_group_[id].insert(traffic.topic);
-        for (const api::GroupMember& member : described->groups[0].members)
+        }
+        for (const api::GroupMember& member : described->groups[0].members) {
             if (std::ranges::count(member.partitions, traffic.topic, &api::GroupMember::Partition::topic) > 0)
                 topics_by_group_[id].insert(traffic.topic);
+        }
     }
 }
 
@@ -143,9 +146,10 @@ void ClusterObserver::expire_denial(const std::vector<api::TopicTraffic>& traffi
 
 void ClusterObserver::record_faults() {
     const auto& active = session_.rows().faults;
-    for (const auto& [key, fault] : active)
+    for (const auto& [key, fault] : active) {
         if (open_faults_.try_emplace(key, result_.faults.size()).second)
             result_.faults.push_back({timeline_label(fault), polled_at_});
+    }
     for (const auto& [key, index] : open_faults_)
         if (!active.contains(key) && !result_.faults[index].end) result_.faults[index].end = polled_at_;
 }
@@ -163,11 +167,12 @@ void ClusterObserver::record_losses() {
 
 void ClusterObserver::take_sample() {
     ScenarioResult::Sample sample{sampled_at_ = polled_at_};
-    for (const auto& [key, topic] : session_.rows().topics)
+    for (const auto& [key, topic] : session_.rows().topics) {
         if (topic.name == topics_.output)
             sample.output_rate = topic.records_in_rate;
         else if (topics_.input.empty() ? !api::is_internal_topic(topic.name) : topic.name == topics_.input)
             sample.input_rate += topic.records_in_rate;
+    }
     for (const std::string& topic : consumed_topics())
         sample.lag += static_cast<double>(lag(topic, ends_of(topic)));
     result_.samples.push_back(sample);
@@ -202,7 +207,7 @@ std::int64_t ClusterObserver::lag(const std::string& topic, const PartitionOffse
     for (const auto& [id, topics] : topics_by_group_) {
         if (!topics.contains(topic)) continue;
         PartitionOffsets committed;
-        if (const auto group = session_.rows().groups.find({id}); group != session_.rows().groups.end())
+        if (const auto group = session_.rows().groups.find({id}); group != session_.rows().groups.end()) {
             for (const api::GroupOffset& it : group->second.offsets) {
                 if (it.topic != topic) continue;
                 // A commit from before a truncation says nothing about the records that the log has now.
@@ -210,6 +215,7 @@ std::int64_t ClusterObserver::lag(const std::string& topic, const PartitionOffse
                 committed[it.partition] =
                     is_beyond_end || it.state != api::CommitState::valid ? 0 : it.offset;
             }
+        }
 
         for (const auto& [partition, end] : ends) {
             // Before its first commit, a group may be anywhere in the older records. New ones force a commit.

@@ -18,11 +18,12 @@ void DeliveryAudit::index_inputs() {
     std::sort(inputs_.data(), inputs_.data() + inputs_.size(),
               [](const Input& a, const Input& b) { return a.id != b.id ? a.id < b.id : a.place < b.place; });
     std::size_t kept = 0;
-    for (const Input& input : inputs_)
+    for (const Input& input : inputs_) {
         if (kept == 0 || inputs_[kept - 1].id != input.id)
             inputs_[kept++] = input;
         else if (allows_repeats_)
             ++inputs_[kept - 1].copies;
+    }
     findings_.repeated_inputs = allows_repeats_ ? static_cast<std::int64_t>(inputs_.size() - kept) : 0;
     inputs_.resize(kept);
 }

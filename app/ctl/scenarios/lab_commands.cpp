@@ -94,11 +94,12 @@ std::string solution_text(const LabStep& step) {
 
 /// Starts the cluster and its load, and writes the working folder with env.sh for the student's terminal.
 base::Result<StartedCluster> start_lab_cluster(const Scenario& scenario) {
-    if (const auto missing = missing_components(*scenario.lab); !missing.empty())
+    if (const auto missing = missing_components(*scenario.lab); !missing.empty()) {
         return base::Error(
             base::ErrorCategory::not_found,
             fmt::format("This lab needs downloads. Install them first:\n  ripariumctl components install {}",
                         fmt::join(missing, "\n  ripariumctl components install ")));
+    }
     const platform::Descriptor built_in = platform::memory_file(scenario.text);
     std::vector<std::string> words{"run", "--file",
                                    scenario.file.empty() ? platform::descriptor_path(built_in.get())
@@ -111,9 +112,10 @@ base::Result<StartedCluster> start_lab_cluster(const Scenario& scenario) {
     std::string script = fmt::format(
         "cd {}\nPATH={}:$PATH\nunset {} AWS_PROFILE AWS_SESSION_TOKEN\n", base::shell_quoted(folder.string()),
         base::shell_quoted(platform::executable_path().parent_path().string()), context_variable);
-    for (const auto& [name, value] : platform::current_environment())
+    for (const auto& [name, value] : platform::current_environment()) {
         if (const auto old = before.extract(name); !old || old.mapped() != value)
             script += fmt::format("export {}={}\n", name, base::shell_quoted(value));
+    }
     for (const auto& [name, value] : before) script += "unset " + base::shell_quoted(name) + '\n';
     auto files = scenario.lab->files;
     files["env.sh"] = script;
@@ -123,9 +125,10 @@ base::Result<StartedCluster> start_lab_cluster(const Scenario& scenario) {
     if (!done) return done.error();
     BlockingSession session({cluster->data_dir, std::nullopt}, BlockingSession::Rows::without,
                             std::chrono::seconds(30));
-    if (scenario.load)
+    if (scenario.load) {
         for (const api::StartLoadGenerators& command : *scenario.load)
             if (const auto started = session.request(command); !started) return started.error();
+    }
     return cluster;
 }
 
@@ -258,9 +261,10 @@ void LabSession::wait_for_task(const LabStep& step) {
                text(step.task)));
     while (!has_left() && !is_done(step)) {
         const auto reply = read_reply(std::chrono::milliseconds(700));
-        if (reply == "hint")
+        if (reply == "hint") {
             print_event(call_, "hint", {{"text", text(step.hint)}},
                         prompt("Hint: ", "Gợi ý: ") + text(step.hint) + '\n');
+        }
         if (reply != "show") continue;
         print_event(call_, "solving", {}, solution_text(step));
         // The student may have done a part already, so a command may fail and the task still get done.

@@ -78,24 +78,27 @@ std::string timeline_chart(const ScenarioResult& result) {
     std::string svg =
         fmt::format("<svg viewBox='0 0 960 {}' role='img' aria-label='Throughput, lag and faults over time'>",
                     bottom + 24);
-    for (double time = 0; time <= result.seconds; time += round_scale(result.seconds / 12))
+    for (double time = 0; time <= result.seconds; time += round_scale(result.seconds / 12)) {
         svg += fmt::format("<line x1='{0:.1f}' x2='{0:.1f}' y1='26' y2='{1}'/><text x='{0:.1f}' y='{2}' "
                            "text-anchor='middle'>{3} s</text>",
                            x(time), bottom, bottom + 16, time);
+    }
     const auto plot = [&](double zero, const char* title, const std::vector<Series>& all) {
         double top = 10;
         for (const auto& [name, value] : all)
             for (const auto& sample : result.samples) top = std::max(top, round_scale(sample.*value));
         svg += fmt::format("<text x='{}' y='{}'>{}</text>", left + 4, zero - plot_height - 8, title);
-        for (const double share : {0.0, 0.1, 0.5, 1.0})
+        for (const double share : {0.0, 0.1, 0.5, 1.0}) {
             svg += fmt::format("<line x1='{0}' x2='{1}' y1='{2}' y2='{2}'/><text x='{0}' y='{2}' dx='-6' "
                                "dy='4' text-anchor='end'>{3:.0f}</text>",
                                left, left + width, zero - std::sqrt(share) * plot_height, share * top);
+        }
         for (const auto& [name, value] : all) {
             svg += fmt::format("<polyline class='{}' points='", name);
-            for (const auto& sample : result.samples)
+            for (const auto& sample : result.samples) {
                 svg += fmt::format("{:.1f},{:.1f} ", x(sample.time),
                                    zero - plot_height * std::sqrt(sample.*value / top));
+            }
             svg += "'/>";
         }
     };
@@ -134,13 +137,14 @@ std::string html_section(const ScenarioResult& result) {
         if (std::exchange(last_cause, cause) != cause) html += cause;
         html += "</aside>\n";
     }
-    for (const ScenarioResult::Step& step : result.steps)
+    for (const ScenarioResult::Step& step : result.steps) {
         steps += fmt::format("<tr><td class='{0}'>{0}<td>{1}<td>{2}<td>{3}</tr>\n", state_name(step.state),
                              markup(step.name),
                              step.state == ScenarioState::skipped
                                  ? ""
                                  : fmt::format("<time>{:.1f} to {:.1f} s</time>", step.start, step.end),
                              markup(step.detail));
+    }
     return html + timeline_chart(result) + "<h3>Checks</h3><table>\n" + checks +
            "</table>\n<h3>Steps</h3><table>\n" + steps + "</table>\n";
 }
@@ -222,9 +226,10 @@ std::string junit_report(const std::vector<ScenarioResult>& results) {
                                markup(check.title));
             const char* const element =
                 std::array{"skipped", "", "error", "failure"}.at(static_cast<std::size_t>(check.state));
-            if (check.state != ScenarioState::passed)
+            if (check.state != ScenarioState::passed) {
                 xml += fmt::format("<{0} message=\"{1}\">{2}</{0}>", element, markup(check.detail),
                                    markup(failure_text(check)));
+            }
             xml += "</testcase>\n";
         }
         xml += "  </testsuite>\n";
@@ -239,10 +244,12 @@ std::string html_report(const std::vector<ScenarioResult>& results, ScenarioStat
                                    "<title>Scenario report: {0}</title><style>{1}</style>\n<h1>Scenario "
                                    "report: <span class='{0}'>{0}</span></h1>\n<nav>",
                                    state_name(verdict), report_style);
-    if (results.size() > 1)
-        for (const ScenarioResult& result : results)
+    if (results.size() > 1) {
+        for (const ScenarioResult& result : results) {
             html += fmt::format("<a class='{1}' href=\"#{0}\">{0}: {1}</a> ", markup(result.name),
                                 state_name(result.state));
+        }
+    }
     html += "</nav>\n";
     if (!kept_folder.empty())
         html += "<p>To inspect the cluster, run <code>riparium " + markup(kept_folder) + "</code></p>\n";

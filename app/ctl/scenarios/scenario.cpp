@@ -103,9 +103,10 @@ ScenarioStep read_step(const DocumentField& field, std::string_view other_key) {
     field.expect_keys(keys);
     if (step.kind == StepKind::wait) step.time = read_duration(value);
     if (step.kind == StepKind::run) step.words = read_command_words(value);
-    if (step.kind == StepKind::app)
+    if (step.kind == StepKind::app) {
         step.action = static_cast<ScenarioStep::AppAction>(
             value.choice({"kill", "freeze", "thaw", "start", "restart", "await"}));
+    }
     if (const auto timeout = field["timeout"]) step.time = read_duration(timeout);
     read_step_condition(field, step);
     step.command = value.text();
@@ -180,9 +181,10 @@ ScenarioChecks read_checks(const DocumentField& field) {
         checks.lag = read_duration(lag);
     else if (lag && !lag.boolean())
         checks.lag.reset();
-    if (field["delivery"])
+    if (field["delivery"]) {
         checks.delivery = static_cast<DeliveryGuarantee>(
             field["delivery"].choice({"none", "at-least-once", "exactly-once"}));
+    }
     if (field["max_rebalances"]) checks.max_rebalances = field["max_rebalances"].integer(0, INT32_MAX);
     checks.commands = read_check_commands(field["commands"]);
     return checks;
@@ -254,13 +256,14 @@ Lab read_lab(const DocumentField& root) {
     if (field["aws"] && field["aws"].boolean()) lab.options.emplace_back("--aws");
     for (const std::string service : {"connect", "sql"})
         if (std::ranges::count(lab.components, service) > 0) lab.options.push_back("--" + service);
-    if (field["files"])
+    if (field["files"]) {
         for (const DocumentField& file : field["files"].members()) {
             if (file.key().empty() || file.key().starts_with('.') ||
                 file.key().find('/') != std::string::npos)
                 file.fail("a file name must not contain a slash or start with a dot.");
             lab.files[file.key()] = file.text(true);
         }
+    }
     lab.steps = read_each(root["steps"], read_lab_step);
     if (lab.steps.empty()) root["steps"].fail("a lab needs at least one step.");
     // --connect would approve them unseen.
@@ -271,9 +274,10 @@ Lab read_lab(const DocumentField& root) {
 
 base::Result<Scenario> parse_scenario(std::string text, const std::filesystem::path& file) {
     const auto tree = serde::parse_tree(text);
-    if (!tree)
+    if (!tree) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("{}:{}: {}", file.string(), tree.error().line, tree.error().message));
+    }
     local::DocumentErrors errors{file, std::nullopt};
     const DocumentField root(*tree, errors);
     Scenario scenario;
@@ -327,19 +331,21 @@ base::Result<Scenario> find_scenario(std::string_view folder, const std::string&
     for (Scenario& scenario : built_in_scenarios(folder))
         if (scenario.name == name_or_file) return std::move(scenario);
     const std::string_view noun = folder.substr(0, folder.size() - 1);
-    if (std::error_code error; !std::filesystem::exists(name_or_file, error))
+    if (std::error_code error; !std::filesystem::exists(name_or_file, error)) {
         return base::Error(
             base::ErrorCategory::not_found,
             fmt::format("{0} is neither a file nor a built-in {1}. 'ripariumctl {1} list' shows those.",
                         name_or_file, noun));
+    }
     auto scenario = load_scenario(name_or_file);
-    if (scenario && (noun == "lab" ? !scenario->lab : scenario->steps.empty()))
+    if (scenario && (noun == "lab" ? !scenario->lab : scenario->steps.empty())) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             scenario->lab
                 ? fmt::format("{0} is a lab. Start it with 'ripariumctl lab run {0}'.", name_or_file)
                 : fmt::format("{}:1: {}: a {} needs this key.", name_or_file, noun == "lab" ? "lab" : "steps",
                               noun));
+    }
     return scenario;
 }
 
@@ -350,34 +356,41 @@ base::Result<Invocation> parse_step_command(const std::vector<std::string>& word
     const ParseResult parsed = parse_command_line(words);
     if (parsed.help) return invalid("a step cannot ask for help.");
     if (!parsed.error.empty()) return invalid(parsed.error);
-    if (parsed.call.command->target == Command::Target::no_cluster)
+    if (parsed.call.command->target == Command::Target::no_cluster) {
         return invalid(fmt::format("{} does not act on the scenario's cluster. Use a shell step.",
                                    parsed.call.command_name));
-    for (const Option& option : common_options(Command::Target::any_cluster))
-        if (parsed.call.has(option.name))
+    }
+    for (const Option& option : common_options(Command::Target::any_cluster)) {
+        if (parsed.call.has(option.name)) {
             return invalid(
                 fmt::format("a step acts only on the scenario's cluster. Remove {}.", option.name));
+        }
+    }
     return parsed.call;
 }
 
 std::vector<std::string> actions_of(const Scenario& scenario) {
     std::vector<std::string> actions;
     const auto add = [&](const ScenarioSteps& steps) {
-        for (const ScenarioStep& step : steps)
-            if (step.kind <= StepKind::background)
+        for (const ScenarioStep& step : steps) {
+            if (step.kind <= StepKind::background) {
                 actions.push_back(fmt::format(
                     "{} {:?}{}", step.kind == StepKind::run ? "ripariumctl" : "shell", step.command,
                     step.input.empty() ? "" : fmt::format(" with the input {:?}", step.input)));
+            }
+        }
     };
     if (!scenario.topics.input.empty())
         actions.push_back(fmt::format("produce to {:?}", scenario.topics.input));
     if (!scenario.topics.output.empty()) actions.push_back(fmt::format("read {:?}", scenario.topics.output));
-    for (const auto& start : scenario.load.value_or(std::vector<api::StartLoadGenerators>()))
-        if (const auto* consumer = std::get_if<api::ConsumerPlan>(&start.plan))
+    for (const auto& start : scenario.load.value_or(std::vector<api::StartLoadGenerators>())) {
+        if (const auto* consumer = std::get_if<api::ConsumerPlan>(&start.plan)) {
             actions.push_back(
                 fmt::format("consume {:?} in the group {:?}", consumer->topics[0], consumer->group));
-        else
+        } else {
             actions.push_back(fmt::format("produce to {:?}", std::get<api::ProducerPlan>(start.plan).topic));
+        }
+    }
     add(scenario.steps);
     add(scenario.checks.commands);
     if (!scenario.lab) return actions;
@@ -404,10 +417,11 @@ base::Result<> require_approval(const Invocation& call, const Scenario& scenario
     if (!approval || call.has("--yes") || local::ApprovalStore().contains(*approval)) return {};
     const std::string list = fmt::format("{} does this with your user's rights:\n  {}\n",
                                          printable(scenario.file), fmt::join(actions_of(scenario), "\n  "));
-    if (!is_interactive())
+    if (!is_interactive()) {
         return base::Error(
             base::ErrorCategory::refused,
             list + "That is not approved. Add --yes, or run 'ripariumctl approval grant' on the file.");
+    }
     if (!confirm(call, list + "Allow it?"))
         return base::Error(base::ErrorCategory::refused, "The file is not approved.");
     local::ApprovalStore().grant(*approval);

@@ -56,9 +56,10 @@ base::Result<> add_default_load(const Invocation& call, Scenario& scenario) {
                                      .keys = 100,
                                      .value_subject = call.value("--value-subject").value_or("")};
     scenario.load.emplace().push_back({default_producer_name, producer});
-    if (is_demonstration)
+    if (is_demonstration) {
         scenario.load->push_back(
             {"scenario-consumer", api::ConsumerPlan{"scenario-consumer", {producer.topic}}});
+    }
     return {};
 }
 
@@ -72,13 +73,16 @@ base::Result<> apply_scenario_options(const Invocation& call, Scenario& scenario
         return scenario_option_error("The input topic and the output topic must differ.");
     if (!serde::JsonPath::parse(topics.id_field))
         return scenario_option_error("--id-field must be key or a JSON path, e.g. '$.order_id'.");
-    if (const auto filter = serde::Filter::parse(topics.where); !topics.where.empty())
+    if (const auto filter = serde::Filter::parse(topics.where); !topics.where.empty()) {
         if (const auto* problem = std::get_if<serde::FilterProblem>(&filter))
             return scenario_option_error("--where: " + serde::phrase(*problem) + '.');
-    for (const char* option : {"--start-timeout", "--recovery-timeout"})
-        if (milliseconds(call.value(option).value_or("0")).value_or(1e99) > 24 * 3600e3)
+    }
+    for (const char* option : {"--start-timeout", "--recovery-timeout"}) {
+        if (milliseconds(call.value(option).value_or("0")).value_or(1e99) > 24 * 3600e3) {
             return scenario_option_error(
                 fmt::format("{} must be a duration of at most a day, e.g. 2min.", option));
+        }
+    }
     if (const auto text = call.value("--recovery-timeout")) {
         scenario.checks.lag = std::chrono::milliseconds(static_cast<std::int64_t>(*milliseconds(*text)));
         for (ScenarioStep& step : scenario.steps)
@@ -108,9 +112,10 @@ base::Result<std::vector<Scenario>> read_scenarios(const Invocation& call) {
     if (call.arguments[0] != "all") {
         const auto found = find_scenario("scenarios", call.arguments[0]);
         if (!found) return found.error();
-        if (!found->file.empty() && call.has("--file"))
+        if (!found->file.empty() && call.has("--file")) {
             return scenario_option_error(
                 "A scenario file is its own cluster file. Move the content of --file into it.");
+        }
         if (const auto approved = require_approval(call, *found); !approved) return approved.error();
         all = {*found};
     }
@@ -124,19 +129,22 @@ base::Result<StartedCluster> start_scenario_cluster(const Invocation& call,
     Invocation run = call;
     run.options = {{"--timings", "kafka"}};
     if (!scenarios[0].file.empty()) run.options.emplace_back("--file", scenarios[0].file);
-    for (const Scenario& scenario : scenarios) // These override the timings.
+    for (const Scenario& scenario : scenarios) { // These override the timings.
         for (const auto& [key, value] : scenario.broker_config)
             run.options.emplace_back("--config", key + '=' + value);
+    }
     run.options.insert(run.options.end(), call.options.begin(), call.options.end());
     return start_temporary_cluster(run, is_interrupted);
 }
 
 base::Result<StartedCluster> use_running_cluster(const Invocation& call) {
     const Commands run = run_commands();
-    for (const Option& option : run[0].options)
-        if (call.has(option.name))
+    for (const Option& option : run[0].options) {
+        if (call.has(option.name)) {
             return scenario_option_error(fmt::format(
                 "{} configures a new cluster, so it cannot be used with --data-dir.", option.name));
+        }
+    }
     const auto data_dir = named_data_dir_of(call);
     if (!data_dir) return data_dir.error();
     BlockingSession session({*data_dir, std::nullopt}, BlockingSession::Rows::with, std::chrono::seconds(20));
@@ -149,9 +157,10 @@ base::Result<StartedCluster> use_running_cluster(const Invocation& call) {
     std::error_code error;
     const std::filesystem::path folder = *data_dir;
     if (exists(folder / client_configs_folder, error)) addresses["listeners"] = nullptr;
-    if (call.arguments.size() > 1 && row.security.plan.iam && !std::getenv("AWS_ENDPOINT_URL"))
+    if (call.arguments.size() > 1 && row.security.plan.iam && !std::getenv("AWS_ENDPOINT_URL")) {
         report_done("Warning: With --data-dir, the application keeps your AWS variables, and "
                     "AWS_ENDPOINT_URL is not set.");
+    }
     export_cluster_variables(addresses);
     return StartedCluster{*data_dir, nullptr};
 }
@@ -166,9 +175,10 @@ base::Result<> require_topics(BlockingSession& session, const ApplicationTopics&
         auto done = session.request(api::CreateTopic{topic, 6, -1, {}});
         if (done || done.error().code == kafka::ErrorCode::topic_already_exists)
             done = session.request(api::AwaitTopic{topic});
-        if (!done)
+        if (!done) {
             return scenario_option_error(
                 fmt::format("Cannot create the topic {}: {}", topic, done.error().detail));
+        }
     }
     return {};
 }
@@ -177,10 +187,12 @@ base::Result<> require_topics(BlockingSession& session, const ApplicationTopics&
 std::vector<std::string> connected_clients(BlockingSession& session) {
     std::this_thread::sleep_for(std::chrono::seconds(2));
     std::vector<std::string> ids;
-    if (const auto response = session.request<api::ClientsResponse>(api::DescribeClients{}))
-        for (const api::Client& it : response->clients)
+    if (const auto response = session.request<api::ClientsResponse>(api::DescribeClients{})) {
+        for (const api::Client& it : response->clients) {
             if ((it.connections > 0 || it.request_rate > 0) && !api::is_internal_client(it.name.id))
                 ids.push_back(it.name.id);
+        }
+    }
     return ids;
 }
 
@@ -190,9 +202,10 @@ base::Result<std::filesystem::path> prepare_report_folder(const Invocation& call
     // A link with the default name could have come with a stranger's files.
     const bool is_link = !call.has("--report") && std::filesystem::is_symlink(folder, error);
     std::filesystem::create_directories(folder, error);
-    if (is_link || error || !platform::can_access(folder, platform::Access::write))
+    if (is_link || error || !platform::can_access(folder, platform::Access::write)) {
         return scenario_option_error(fmt::format(
             "Cannot write the report to {}. Name another folder with --report.", folder.string()));
+    }
     // An earlier report must not stand for a run that writes none.
     for (const char* name : {"report.html", "junit.xml"}) std::filesystem::remove(folder / name, error);
     return folder;
@@ -210,9 +223,10 @@ int scenario_run(const Invocation& call) {
     // A second run would heal the faults of the first, which could then pass.
     const platform::Descriptor lock =
         platform::open_locked(cluster->data_dir, platform::LockMode::try_exclusive);
-    if (!lock && errno == EWOULDBLOCK)
+    if (!lock && errno == EWOULDBLOCK) {
         return report_invalid({base::ErrorCategory::aborted,
                                "Another scenario is running on this cluster. Wait for it, or stop it."});
+    }
     BlockingSession session({cluster->data_dir, std::nullopt}, BlockingSession::Rows::with,
                             std::chrono::seconds(90));
     if (const auto ready = require_topics(session, scenarios->front().topics, cluster->process != nullptr);

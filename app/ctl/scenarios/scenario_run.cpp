@@ -139,9 +139,10 @@ std::string ScenarioRun::unmet_need() const {
 base::Result<> ScenarioRun::start_load() {
     const auto others = session_.rows().load_generators;
     base::Result<> started;
-    for (const api::StartLoadGenerators& command : *scenario_.load)
+    for (const api::StartLoadGenerators& command : *scenario_.load) {
         if (const auto done = session_.request(command); !done)
             started = invalid_run("The load did not start. " + done.error().detail);
+    }
     observer_.poll(true);
     for (const auto& [key, row] : session_.rows().load_generators)
         if (!others.contains(key)) own_load_.insert(key);
@@ -193,14 +194,17 @@ bool ScenarioRun::has_committed(const PartitionOffsets& input) {
 
 /// A killed run leaves its faults, its load and its quotas. Only the quotas are known not to be the user's.
 base::Result<> ScenarioRun::check_leftovers() {
-    if (!session_.rows().faults.empty() || session_.rows().cluster.maintenance)
+    if (!session_.rows().faults.empty() || session_.rows().cluster.maintenance) {
         return invalid_run(
             "The cluster already has a fault or a rolling restart. Run 'ripariumctl heal', or wait for it.");
-    for (const auto& [key, row] : session_.rows().load_generators)
-        if (row.name == default_producer_name && !api::has_ended(row.state))
+    }
+    for (const auto& [key, row] : session_.rows().load_generators) {
+        if (row.name == default_producer_name && !api::has_ended(row.state)) {
             return invalid_run(fmt::format("The load of another scenario is still running. If that run was "
                                            "killed, run 'ripariumctl load-generator stop {}'.",
                                            row.name));
+        }
+    }
     const auto left = local::load_replaced_quotas(data_dir_);
     if (!left) return left.error();
     replaced_quotas_ = *left;
@@ -228,20 +232,24 @@ base::Result<> ScenarioRun::warm_up() {
         })) {
         const std::string output =
             denial_line(evidence_) + (application_ ? last_lines(application_->output()) : "");
-        if (!evidence_.unexpected_end.empty())
+        if (!evidence_.unexpected_end.empty()) {
             return invalid_run(fmt::format("The application {} before the first step.\n{}",
                                            evidence_.unexpected_end, output));
-        if (!have_consumers_joined())
+        }
+        if (!have_consumers_joined()) {
             return invalid_run("A consumer of the load did not join its group. Check the group's members, or "
                                "raise --start-timeout.");
-        if (observer_.clients().empty() && !topics_.other_clients.empty())
+        }
+        if (observer_.clients().empty() && !topics_.other_clients.empty()) {
             return invalid_run(fmt::format("The application never connected, or it shares its client.id with "
                                            "a client that was already there: {}.\n{}",
                                            fmt::join(topics_.other_clients, ", "), output));
-        if (observer_.clients().empty())
+        }
+        if (observer_.clients().empty()) {
             return invalid_run("The application never connected. Make it use $KAFKA_BOOTSTRAP_SERVERS, or "
                                "raise --start-timeout.\n" +
                                output);
+        }
         return invalid_run(fmt::format(
             "The application {}. Check its topics and the format of its input, or raise --start-timeout.\n{}",
             observer_.is_working()   ? "did not catch up with its input"
@@ -284,11 +292,13 @@ void ScenarioRun::define_variables() {
     const auto& brokers = session_.rows().brokers;
     PartitionOffsets ends = topics_.output.empty() ? input_start_ : output_start_;
     std::set<std::pair<bool, std::int32_t>> leaders; // Those of idle partitions come last.
-    for (const auto& [key, partition] : session_.rows().partitions)
-        if (key.topic == main_topic() && brokers.contains({partition.leader}))
+    for (const auto& [key, partition] : session_.rows().partitions) {
+        if (key.topic == main_topic() && brokers.contains({partition.leader})) {
             leaders.emplace(std::max(ends[key.partition], partition.high_watermark) <=
                                 ends_before_[key.partition],
                             partition.leader);
+        }
+    }
     const api::BrokerRow& broker =
         leaders.empty() ? brokers.begin()->second : brokers.at({leaders.begin()->second});
     steps_.define("BROKER", std::to_string(broker.id));
@@ -324,17 +334,19 @@ base::Result<> ScenarioRun::take_steps() {
         }
         taken.end = observer_.seconds();
         print_step(call_, i, taken);
-        if (taken.state == ScenarioState::failed)
+        if (taken.state == ScenarioState::failed) {
             return invalid_run(
                 fmt::format("Step {} did not complete: {}. {}", i + 1, step.name, taken.detail));
+        }
     }
     observer_.poll(true);
     if (const auto running = steps_.check_background(); !running) return running;
     if (has_skipped && !has_acted)
         return invalid_run("All faults were skipped. Give the application's command and topics.");
-    if (const std::string rule = observer_.unused_rule(); !rule.empty())
+    if (const std::string rule = observer_.unused_rule(); !rule.empty()) {
         return invalid_run(
             fmt::format("A fault never took effect, because no request triggered it: {}.", rule));
+    }
     return {};
 }
 
@@ -352,9 +364,10 @@ base::Result<std::string> ScenarioRun::take_step(const ScenarioStep& step) {
     needs_application_ = needed;
     if (const std::string_view prefix = "Wrote the record to "; done && done->starts_with(prefix))
         done->erase(0, prefix.size());
-    if (done && is_unreadable)
+    if (done && is_unreadable) {
         evidence_.bad_record +=
             (evidence_.bad_record.empty() ? "" : "\n") + (done->empty() ? step.name : *done);
+    }
     return done;
 }
 
@@ -506,18 +519,21 @@ base::Result<> ScenarioRun::audit_delivery() {
         if (!goes_on()) return invalid_run("The run ended before the records were compared.");
     }
     if (!read) return read;
-    if (found.inputs == 0 && !topics_.where.empty())
+    if (found.inputs == 0 && !topics_.where.empty()) {
         return invalid_run(
             fmt::format("No new record matches {} and has the field {}. Correct --where or --id-field.",
                         topics_.where, topics_.id_field));
-    if (found.inputs == 0 || !reader_.has_output_with_id())
+    }
+    if (found.inputs == 0 || !reader_.has_output_with_id()) {
         return invalid_run(fmt::format(
             "No new record of {} has the field {}. Name the field that identifies a record with --id-field.",
             found.inputs == 0 && has_input ? topics_.input : topics_.output, topics_.id_field));
-    if (found.repeated_inputs > std::max<std::int64_t>(3, found.inputs / 50))
+    }
+    if (found.repeated_inputs > std::max<std::int64_t>(3, found.inputs / 50)) {
         return invalid_run(fmt::format("{} of {} inputs repeat the {} of another, which could hide a loss. "
                                        "Name a unique field with --id-field.",
                                        found.repeated_inputs, found.inputs, topics_.id_field));
+    }
     evidence_.delivery = found;
     if (found.missing.count > 0)
         evidence_.first_missing = reader_.describe(topics_.input, found.missing.first);
@@ -550,9 +566,10 @@ void ScenarioRun::judge(bool is_complete) {
 }
 
 ScenarioResult ScenarioRun::run() {
-    if (!session_.rows().cluster.layout->broker_config.contains("broker.session.timeout.ms"))
+    if (!session_.rows().cluster.layout->broker_config.contains("broker.session.timeout.ms")) {
         result_.warning = "This cluster detects failures faster than Kafka, so an application that passes "
                           "here can fail on MSK. Start it with --timings kafka.";
+    }
     print_start(call_, result_);
     result_.reason = unmet_need();
     if (!result_.reason.empty()) {
@@ -562,9 +579,10 @@ ScenarioResult ScenarioRun::run() {
     base::Result<> done = warm_up();
     if (done) {
         done = take_steps();
-        if (const auto healed = heal(); !healed)
+        if (const auto healed = heal(); !healed) {
             done = invalid_run("The faults were not all healed. Run 'ripariumctl heal'. " +
                                healed.error().detail);
+        }
         print_event(call_, "checking", {}, "");
         if (done) done = wait_for_recovery();
         if (done) done = audit_delivery();

@@ -58,9 +58,10 @@ base::Result<std::string> judge_output(const ScenarioStep& step, int code, const
         if (code != 0 && (output + errors).find(expected) != std::string::npos) return tail(output + errors);
         return step_error(fmt::format("It did not fail with {}. {}", expected, tail(errors)));
     }
-    if (code != 0)
+    if (code != 0) {
         return step_error(
             fmt::format("It exited with code {}. {}", code, tail(errors.empty() ? output : errors)));
+    }
     if (!step.condition.filter && !step.shown) return tail(output.empty() ? errors : output);
     if (auto shown = match_json(step, output)) return tail(*shown);
     for (std::string& line : base::split(output, '\n'))
@@ -73,10 +74,11 @@ base::Result<std::string> judge_output(const ScenarioStep& step, int code, const
 } // namespace
 
 void catch_interrupts() {
-    for (const int signal : {SIGINT, SIGTERM, platform::sigquit, platform::sighup})
+    for (const int signal : {SIGINT, SIGTERM, platform::sigquit, platform::sighup}) {
         if (std::signal(signal, [](int) { has_been_interrupted = true; }) == SIG_IGN &&
             signal == platform::sighup)
             std::signal(signal, SIG_IGN);
+    }
 }
 
 bool is_interrupted() {
@@ -113,18 +115,20 @@ void StepRunner::define(const std::string& name, const std::string& value) {
 }
 
 std::string StepRunner::empty_variable(const ScenarioStep& step) const {
-    for (const std::string& word : step.words)
+    for (const std::string& word : step.words) {
         if (const auto found = variables_.find(value_part(word));
             found != variables_.end() && found->second.empty())
             return found->first;
+    }
     return {};
 }
 
 std::vector<std::string> StepRunner::expanded_words(const ScenarioStep& step) const {
     std::vector<std::string> words = step.words;
-    for (std::string& word : words)
+    for (std::string& word : words) {
         if (const auto found = variables_.find(value_part(word)); found != variables_.end())
             word.replace(word.size() - found->first.size(), word.npos, found->second);
+    }
     return words;
 }
 
@@ -185,9 +189,10 @@ base::Result<std::string> StepRunner::run(const ScenarioStep& step) {
 }
 
 base::Result<> StepRunner::check_background() const {
-    for (const Application& it : background_)
+    for (const Application& it : background_) {
         if (const std::string end = it.unexpected_end(); !end.empty() && !end.ends_with(" code 0"))
             return step_error(fmt::format("A background command {}. {}", end, it.output().substr(0, 1000)));
+    }
     return {};
 }
 

@@ -11,9 +11,10 @@ namespace ctl {
 TopicReader::TopicReader(const std::string& data_dir, const ApplicationTopics& topics)
     : selection_(parse_command_line({"topic", "list", "--data-dir", data_dir}).call) {
     if (topics.id_field != "key") id_path_ = serde::JsonPath::parse(topics.id_field);
-    if (!topics.where.empty())
+    if (!topics.where.empty()) {
         filter_ =
             std::make_shared<serde::Filter>(std::get<serde::Filter>(serde::Filter::parse(topics.where)));
+    }
 }
 
 TopicReader::~TopicReader() = default;
@@ -35,9 +36,10 @@ base::Result<PartitionOffsets> TopicReader::end_offsets(const std::string& topic
     if (topic.empty()) return ends;
     if (const auto connected = connect(); !connected) return connected.error();
     const auto listed = client_->wait((*client_)->list_offsets(topic, {}, client::latest));
-    if (!listed)
+    if (!listed) {
         return base::Error(listed.error(),
                            fmt::format("Cannot read the offsets of {}: {}", topic, listed.error().detail));
+    }
     for (const client::PartitionOffset& it : *listed) ends[it.partition] = it.offset;
     return ends;
 }
@@ -54,9 +56,10 @@ base::Result<> TopicReader::read(const std::string& topic, bool is_filtered,
     query.where = is_filtered ? filter_ : nullptr;
     query.on_record = use;
     client_->scan(std::move(query), [&](const client::ScanPage& page) {
-        if (page.failure)
+        if (page.failure) {
             result =
                 base::Error(*page.failure, fmt::format("Cannot read {}: {}", topic, page.failure->detail));
+        }
         if (is_interrupted()) result = base::Error(base::ErrorCategory::aborted, "The run was interrupted.");
         return result.has_value();
     });
@@ -96,10 +99,11 @@ base::Result<> TopicReader::read_inputs(const std::string& topic, PartitionOffse
                                         DeliveryAudit& audit) {
     return read(topic, true, [&](const client::ScanRecord& record) {
         if (record.offset < from[record.partition] || record.offset >= to[record.partition]) return;
-        if (const auto id = id_of(record))
+        if (const auto id = id_of(record)) {
             audit.add_input(*id,
                             record.key ? std::optional(base::as_text(record.key->bytes())) : std::nullopt,
                             {record.offset, record.partition});
+        }
     });
 }
 
@@ -125,9 +129,10 @@ std::string TopicReader::describe(const std::string& topic, RecordPlace place) {
     query.limit = 1;
     query.schemas = schemas_ = make_schema_resolver(selection_);
     client_->scan(std::move(query), [&](const client::ScanPage& page) {
-        for (const client::ScanRecord& record : page.records)
+        for (const client::ScanRecord& record : page.records) {
             text += fmt::format("\nKey: {}\nValue: {}", decode(record, true, 200).text,
                                 decode(record, false, 1000).text);
+        }
         return page.records.empty();
     });
     return text;

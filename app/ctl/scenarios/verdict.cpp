@@ -38,9 +38,10 @@ std::int64_t lost_without_acks_all(const ScenarioEvidence& seen) {
 
 CheckResult check_alive(const ScenarioEvidence& seen) {
     const CheckResult check{"alive", QT_TRANSLATE_NOOP("ui::ScenarioText", "The application stays alive")};
-    if (!seen.has_command)
+    if (!seen.has_command) {
         return concluded(check, ScenarioState::skipped,
                          QT_TRANSLATE_NOOP("ui::ScenarioText", "No command was given."));
+    }
     if (seen.unexpected_end.empty()) return check;
     const char* advice =
         !seen.bad_record.empty() ? bad_record_advice
@@ -59,9 +60,10 @@ CheckResult check_alive(const ScenarioEvidence& seen) {
 CheckResult check_progress(const ScenarioEvidence& seen) {
     const CheckResult check{"progress",
                             QT_TRANSLATE_NOOP("ui::ScenarioText", "The application keeps working")};
-    if (seen.stalled_step.empty())
+    if (seen.stalled_step.empty()) {
         return concluded(check, ScenarioState::passed,
                          fmt::format("client.id: {:.500}", fmt::to_string(fmt::join(seen.client_ids, ", "))));
+    }
     const char* advice =
         !seen.bad_record.empty() ? bad_record_advice
         : seen.is_throttled
@@ -83,12 +85,14 @@ CheckResult check_progress(const ScenarioEvidence& seen) {
 
 CheckResult check_lag(const ScenarioEvidence& seen) {
     const CheckResult check{"lag", QT_TRANSLATE_NOOP("ui::ScenarioText", "The lag returns to zero")};
-    if (!seen.final_lag)
+    if (!seen.final_lag) {
         return concluded(check, ScenarioState::skipped,
                          QT_TRANSLATE_NOOP("ui::ScenarioText", "No consumer group was running at the end."));
-    if (*seen.final_lag == 0)
+    }
+    if (*seen.final_lag == 0) {
         return concluded(check, ScenarioState::passed,
                          fmt::format("It took {:.1f} s.", seen.recovery_seconds));
+    }
     const char* advice =
         seen.bad_record.empty()
             ? QT_TRANSLATE_NOOP("ui::ScenarioText",
@@ -110,10 +114,11 @@ CheckResult check_loss(const ScenarioEvidence& seen) {
                             QT_TRANSLATE_NOOP("ui::ScenarioText", "No acknowledged record is lost")};
     const std::int64_t lost = seen.lost_committed + lost_without_acks_all(seen);
     if (lost == 0 && seen.weak_acks.empty()) return check;
-    if (lost == 0)
+    if (lost == 0) {
         return concluded(check, ScenarioState::passed,
                          fmt::format("But {} is written with acks={}, so a broker failure can lose records.",
                                      seen.weak_acks.begin()->first, seen.weak_acks.begin()->second));
+    }
     return concluded(
         check, ScenarioState::failed,
         fmt::format("The cluster lost {}.", pluralize(lost, "acknowledged record")),
@@ -131,15 +136,17 @@ const char* missing_advice(const ScenarioEvidence& seen) {
     if (!seen.bad_record.empty()) return bad_record_advice;
     if (seen.final_lag > 0)
         return QT_TRANSLATE_NOOP("ui::ScenarioText", "The application has not caught up. Fix its lag first.");
-    if (seen.was_restarted && !seen.was_killed)
+    if (seen.was_restarted && !seen.was_killed) {
         return QT_TRANSLATE_NOOP(
             "ui::ScenarioText",
             "It probably ignores failed sends, or ends with unsent records. Commit only after flush() has "
             "reported no error, and keep delivery.timeout.ms at 120000 or more.");
-    if (seen.was_killed)
+    }
+    if (seen.was_killed) {
         return QT_TRANSLATE_NOOP("ui::ScenarioText",
                                  "It probably commits offsets before their outputs are acknowledged. Set "
                                  "enable.auto.commit=false, and commit after flush() has reported no error.");
+    }
     return QT_TRANSLATE_NOOP(
         "ui::ScenarioText",
         "It probably ignores failed sends. Check the result of each send before you commit, and keep "
@@ -153,12 +160,13 @@ CheckResult check_delivery(const Scenario& scenario, const ScenarioEvidence& see
         "delivery", !is_exact   ? QT_TRANSLATE_NOOP("ui::ScenarioText", "Each input appears at least once")
                     : has_input ? QT_TRANSLATE_NOOP("ui::ScenarioText", "Each input appears exactly once")
                                 : QT_TRANSLATE_NOOP("ui::ScenarioText", "Each output appears only once")};
-    if (!seen.delivery)
+    if (!seen.delivery) {
         return concluded(
             check, ScenarioState::skipped,
             has_input && !scenario.topics.output.empty()
                 ? QT_TRANSLATE_NOOP("ui::ScenarioText", "The records were not compared.")
                 : QT_TRANSLATE_NOOP("ui::ScenarioText", "It needs --input-topic and --output-topic."));
+    }
     const DeliveryFindings& found = *seen.delivery;
     const std::string detail =
         fmt::format("{}: {} missing, {} duplicated.", pluralize(found.inputs, "record"), found.missing.count,
@@ -195,15 +203,18 @@ CheckResult check_order(const ScenarioEvidence& seen) {
 CheckResult check_rebalances(const ScenarioEvidence& seen, std::int64_t limit) {
     const CheckResult check{"rebalances",
                             QT_TRANSLATE_NOOP("ui::ScenarioText", "There is no rebalance storm")};
-    for (const auto& [group, times] : seen.rebalances)
-        for (auto first = times.begin(); first != times.end(); ++first)
-            if (const auto count = std::upper_bound(first, times.end(), *first + 60) - first; count > limit)
+    for (const auto& [group, times] : seen.rebalances) {
+        for (auto first = times.begin(); first != times.end(); ++first) {
+            if (const auto count = std::upper_bound(first, times.end(), *first + 60) - first; count > limit) {
                 return concluded(
                     check, ScenarioState::failed,
                     fmt::format("The group {} had {} within a minute.", group, pluralize(count, "rebalance")),
                     QT_TRANSLATE_NOOP("ui::ScenarioText",
                                       "Members keep leaving and joining. Keep one consumer open across "
                                       "errors, and raise max.poll.interval.ms or lower max.poll.records."));
+            }
+        }
+    }
     return check;
 }
 
@@ -211,7 +222,7 @@ CheckResult check_rebalances(const ScenarioEvidence& seen, std::int64_t limit) {
 CheckResult with_denial(CheckResult check, const ScenarioEvidence& seen) {
     if (check.state != ScenarioState::failed || !seen.denial) return check;
     check.detail.insert(0, denial_line(seen));
-    if (seen.bad_record.empty())
+    if (seen.bad_record.empty()) {
         check.advice =
             seen.denial->operation
                 ? QT_TRANSLATE_NOOP(
@@ -219,6 +230,7 @@ CheckResult with_denial(CheckResult check, const ScenarioEvidence& seen) {
                       "The cluster denied one of its requests. Allow it in the ACLs or the IAM policy.")
                 : QT_TRANSLATE_NOOP("ui::ScenarioText", "The cluster refused its login. Fetch a fresh token "
                                                         "or password for each login, not only at the start.");
+    }
     return check;
 }
 
@@ -249,10 +261,11 @@ std::vector<CheckResult> evaluate_checks(const Scenario& scenario, const Scenari
 }
 
 std::string missing_evidence(const Scenario& scenario, const ScenarioEvidence& evidence) {
-    if (!evidence.other_writer.empty())
+    if (!evidence.other_writer.empty()) {
         return fmt::format(
             "The client {} also writes to {}, so the faults and the outputs may be its own. Stop it first.",
             evidence.other_writer, scenario.topics.output);
+    }
     if (!evidence.only_fetched || evidence.final_lag || !scenario.checks.lag ||
         !scenario.checks.commands.empty())
         return {};

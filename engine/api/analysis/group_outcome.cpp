@@ -70,9 +70,10 @@ std::vector<GroupOutcome> affected_groups(const RowStore& rows, const Loss& loss
             if (predicted.outcome != Outcome::offline && predicted.leader != rows.partitions.at(place).leader)
                 ++result.moved;
         }
-        for (const GroupMember& member : group.members)
+        for (const GroupMember& member : group.members) {
             if (loss.kind == LossKind::az && az_of(rows, member) == loss.az)
                 result.lost.push_back(member.client_id);
+        }
         if (result.coordinator_moves || result.unread > 0 || result.moved > 0 || !result.lost.empty())
             hit.push_back(std::move(result));
     }

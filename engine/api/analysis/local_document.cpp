@@ -62,9 +62,10 @@ bool is_foreign_config(std::string_view key) {
 }
 
 std::string local_name(std::string name, std::string_view fallback) {
-    for (char& c : name)
+    for (char& c : name) {
         if (!(c >= 'a' && c <= 'z') && !(c >= 'A' && c <= 'Z') && !(c >= '0' && c <= '9') && c != '_')
             c = '-';
+    }
     return name.empty() ? std::string(fallback) : name.substr(0, local_name_limit);
 }
 
@@ -89,13 +90,15 @@ std::vector<AzLayout> local_azs(const std::vector<AzLayout>& racks, std::vector<
 }
 
 void fit_brokers(ClusterLayout& layout, std::vector<std::string>& notes) {
-    if (layout.broker_count() > local_broker_limit)
+    if (layout.broker_count() > local_broker_limit) {
         notes.push_back(fmt::format("A local cluster has at most {} brokers, not {}.", local_broker_limit,
                                     layout.broker_count()));
-    while (layout.broker_count() > local_broker_limit)
+    }
+    while (layout.broker_count() > local_broker_limit) {
         std::ranges::max_element(layout.azs, {}, [](const AzLayout& az) {
             return az.brokers.size();
         })->brokers.pop_back();
+    }
     std::set<std::int32_t> ids;
     for (const AzLayout& az : layout.azs)
         for (const BrokerLayout& broker : az.brokers) ids.insert(broker.id);
@@ -147,14 +150,17 @@ void adapt_topics(const ResourcesResponse& dump, LocalDocument& clone) {
         // These list the replicas of a reassignment in the source cluster.
         topic.config.erase("leader.replication.throttled.replicas");
         topic.config.erase("follower.replication.throttled.replicas");
-        if (const auto foreign = dump.foreign_configs.find(topic.name); foreign != dump.foreign_configs.end())
+        if (const auto foreign = dump.foreign_configs.find(topic.name);
+            foreign != dump.foreign_configs.end()) {
             for (const std::string& key : foreign->second)
                 if (topic.config.erase(key) > 0) dropped.insert(key);
+        }
     }
-    if (!dropped.empty())
+    if (!dropped.empty()) {
         clone.notes.push_back(
             fmt::format("These topic configs are not supported locally and were left out: {}.",
                         fmt::join(dropped, ", ")));
+    }
 }
 
 ComparedBrokers compared_brokers(const std::vector<AzLayout>& azs,
@@ -162,10 +168,11 @@ ComparedBrokers compared_brokers(const std::vector<AzLayout>& azs,
     ComparedBrokers brokers;
     brokers.is_document = is_document;
     for (const AzLayout& az : azs) brokers.count_by_az[local_name(az.name, "a")] += az.brokers.size();
-    for (const auto& setting : config)
+    for (const auto& setting : config) {
         if (is_portable_setting(setting.first) ||
             (setting.first == remote_storage_system_key && setting.second == "true"))
             brokers.config.insert(setting);
+    }
     return brokers;
 }
 
@@ -184,12 +191,13 @@ ComparedBrokers brokers_of(const ClusterLayout& layout) {
 std::string drop_foreign_configs(ClusterResources& resources) {
     if (!resources.topics) return {};
     std::set<std::string> dropped;
-    for (TopicSpec& topic : *resources.topics)
+    for (TopicSpec& topic : *resources.topics) {
         std::erase_if(topic.config, [&](const auto& setting) {
             if (!is_foreign_config(setting.first)) return false;
             dropped.insert(setting.first);
             return true;
         });
+    }
     if (dropped.empty()) return {};
     // The message has no location, but is made safe to print.
     return located_message(
@@ -205,14 +213,19 @@ LocalDocument document_of(const ResourcesResponse& dump, const std::string& name
     ClusterResources started = dump.resources;
     if (std::string ignored = drop_foreign_configs(started); !ignored.empty())
         result.notes.push_back(std::move(ignored));
-    if (started.topics)
-        for (const TopicSpec& topic : *started.topics)
-            if (const auto found = dump.foreign_configs.find(topic.name); found != dump.foreign_configs.end())
+    if (started.topics) {
+        for (const TopicSpec& topic : *started.topics) {
+            if (const auto found = dump.foreign_configs.find(topic.name);
+                found != dump.foreign_configs.end()) {
                 for (const std::string& key : found->second)
                     if (topic.config.contains(key)) foreign.insert(key);
-    if (!foreign.empty())
+            }
+        }
+    }
+    if (!foreign.empty()) {
         result.notes.push_back(fmt::format("To start the file locally, remove these topic configs: {}.",
                                            fmt::join(foreign, ", ")));
+    }
     return result;
 }
 
@@ -234,9 +247,10 @@ LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
     // Applying the schemas would give them new IDs, so the caller copies them if the clone has a registry.
     layout.features.set_enabled(schema_registry_setting, resources.schemas.has_value());
     resources.schemas.reset();
-    if (has_pipelines(resources))
+    if (has_pipelines(resources)) {
         clone.notes.push_back("The Lambda mappings and Firehose streams were left out, because they would "
                               "use the original's functions and buckets.");
+    }
     for (const PipelineSection& section : pipeline_sections) (resources.*section.list).reset();
     if (!dump.layout && resources.acls && !resources.acls->empty()) {
         layout.broker_config["super.users"] = "User:ANONYMOUS";

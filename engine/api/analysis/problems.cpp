@@ -250,12 +250,13 @@ void add_remote_store_problems(const RowStore& rows, std::vector<Problem>& probl
     Problem failing = remote_error_problem(rows, ProblemKind::remote_store_failing, Severity::warning,
                                            &RemoteLogState::store_error);
     for (const auto& [key, fault] : rows.faults) {
-        if (fault.kind == FaultKind::remote_store_slow)
+        if (fault.kind == FaultKind::remote_store_slow) {
             problems.push_back({.kind = ProblemKind::remote_store_slow,
                                 .severity = Severity::info,
                                 .since_ms = fault.since_ms,
                                 .fault = key,
                                 .total = fault.disk_delay_ms});
+        }
         if (fault.kind != FaultKind::remote_store_unavailable) continue;
         failing.fault = key;
         failing.since_ms = fault.since_ms;
@@ -280,31 +281,37 @@ void add_certificates(const SecurityRow& security, std::vector<Problem>& problem
 }
 
 void add_restart_and_key_problems(const ClusterRow& cluster, std::vector<Problem>& problems) {
-    if (!cluster.outdated.empty() && !cluster.maintenance)
+    if (!cluster.outdated.empty() && !cluster.maintenance) {
         problems.push_back(
             {.kind = ProblemKind::restart_due, .total = static_cast<std::int32_t>(cluster.outdated.size())});
+    }
     if (!cluster.security.at_rest) return;
-    for (const KeyRow& key : cluster.security.at_rest->keys)
-        if (key.use == KeyUse::disabled)
+    for (const KeyRow& key : cluster.security.at_rest->keys) {
+        if (key.use == KeyUse::disabled) {
             problems.push_back({.kind = ProblemKind::key_disabled,
                                 .severity = Severity::info,
                                 .total = static_cast<std::int32_t>(key.id)});
+        }
+    }
 }
 
 void add_access_problems(const ClusterRow& cluster, std::vector<Problem>& problems) {
-    for (const AccessWarning& warning : access_of(cluster).warnings)
+    for (const AccessWarning& warning : access_of(cluster).warnings) {
         problems.push_back(
             {.kind = ProblemKind::access_warning, .detail = access_warning_text(warning), .access = warning});
+    }
 }
 
 void add_service_problems(const ServiceStatus& service, std::vector<Problem>& problems) {
-    if (service.state == ServiceState::failed || service.state == ServiceState::not_installed)
+    if (service.state == ServiceState::failed || service.state == ServiceState::not_installed) {
         problems.push_back(
             {.kind = ProblemKind::service_unavailable, .detail = service.problem, .service = service.id});
-    if (!service.failing_jobs.empty())
+    }
+    if (!service.failing_jobs.empty()) {
         problems.push_back({.kind = ProblemKind::service_jobs_failing,
                             .total = static_cast<std::int32_t>(service.failing_jobs.size()),
                             .service = service.id});
+    }
 }
 
 /// Whether the node is down, or still catching up, only because a rolling restart has restarted it.
@@ -354,12 +361,13 @@ void add_client_problems(std::span<const Client> clients, std::vector<Problem>& 
         return std::pair(it->health.state, -it->health.since_ms);
     });
     const std::size_t listed = std::min(unhealthy.size(), max_client_problems);
-    for (const Client* client : std::span(unhealthy).first(listed))
+    for (const Client* client : std::span(unhealthy).first(listed)) {
         problems.push_back(
             {.kind = ProblemKind::client_unhealthy,
              .severity = client->health.state == ClientState::failing ? Severity::bad : Severity::warning,
              .since_ms = client->health.since_ms,
              .client = *client});
+    }
     if (listed > 0) problems.back().total = static_cast<std::int32_t>(unhealthy.size() - listed);
 }
 
@@ -387,9 +395,10 @@ std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> c
     for (const ServiceStatus& service : rows.cluster.features.statuses())
         add_service_problems(service, problems);
     // Only a notice: the cluster is slow, but its health is not affected.
-    if (const std::int32_t percent = rows.cluster.overload_percent; percent > 0)
+    if (const std::int32_t percent = rows.cluster.overload_percent; percent > 0) {
         problems.push_back(
             {.kind = ProblemKind::machine_overloaded, .severity = Severity::info, .total = percent});
+    }
     add_certificates(rows.cluster.security, problems);
     add_access_problems(rows.cluster, problems);
     for (Problem& problem : problems) {

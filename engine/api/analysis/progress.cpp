@@ -83,10 +83,12 @@ LagSum lag_of(const RowStore& rows, const Group& group, std::string_view topic) 
     if (group.details_unknown) sum.add(std::nullopt);
 
     std::set<PartitionKey> uncommitted;
-    for (const GroupMember& member : group.members)
-        for (const GroupMember::Partition& assigned : member.partitions)
+    for (const GroupMember& member : group.members) {
+        for (const GroupMember::Partition& assigned : member.partitions) {
             if (topic.empty() || assigned.topic == topic)
                 uncommitted.insert({assigned.topic, assigned.partition});
+        }
+    }
     for (const GroupOffset& place : group.offsets) uncommitted.erase({place.topic, place.partition});
 
     for (const PartitionKey& key : uncommitted)

@@ -17,9 +17,10 @@ bool is_down(NodeCondition condition) {
 Reach::Reach(const RowStore& rows) {
     for (const auto& [name, az] : rows.azs)
         if (az.cut || find_az_isolation_fault(rows, name)) isolated_azs_.insert(name);
-    for (const auto& [key, fault] : rows.faults)
+    for (const auto& [key, fault] : rows.faults) {
         if (fault.kind == FaultKind::link && (fault.link.cut || fault.link.loss >= 1))
             dead_links_.insert({fault.az, fault.to_az});
+    }
     // Without an active controller, no broker can register.
     const Quorum quorum = quorum_of(rows);
     const bool elects = quorum.elects() && (quorum.total == 0 || quorum.active);

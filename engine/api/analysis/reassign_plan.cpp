@@ -132,9 +132,10 @@ ReassignPlan plan_moves(const RowStore& rows, const PlanRequest& request, bool s
     };
     if (request.partitions.empty())
         for (const auto& [key, row] : rows.partitions) plan_partition(row);
-    for (const PartitionKey& key : request.partitions)
+    for (const PartitionKey& key : request.partitions) {
         if (const auto found = rows.partitions.find(key); found != rows.partitions.end())
             plan_partition(found->second);
+    }
     plan.after = planner.load();
     return plan;
 }

@@ -69,9 +69,10 @@ ResourceTable resource_table(const std::vector<Acl>& acls) {
 
 ResourceTable resource_table(const std::vector<Quota>& quotas) {
     ResourceTable table;
-    for (const Quota& quota : quotas)
+    for (const Quota& quota : quotas) {
         for (const auto& [key, limit] : quota.limits)
             table[quota_description(quota.owner)][key] = fmt::format("{}", limit);
+    }
     return table;
 }
 
@@ -94,10 +95,12 @@ std::vector<FieldChange> changed_fields(const ResourceFields& before, const Reso
             changes.push_back({field, old->second, value});
         }
     }
-    if (mode != DiffMode::keep_undeclared)
-        for (const auto& [field, value] : before)
+    if (mode != DiffMode::keep_undeclared) {
+        for (const auto& [field, value] : before) {
             if (!after.contains(field) && !is_count_field(field))
                 changes.push_back({field, value, std::nullopt});
+        }
+    }
     // A seed is not a property of a cluster, and is never taken back.
     std::erase_if(changes, [mode](const FieldChange& change) {
         return change.field == "seed" && (mode == DiffMode::compare || !change.after);
@@ -166,23 +169,26 @@ std::vector<ResourceChange> all_differences(const ClusterResources& before, cons
     append(ResourceType::quota, before.quotas, after.quotas);
     append(ResourceType::acl, before.acls, after.acls);
     if (mode != DiffMode::compare) return changes; // Features make their own plans.
-    for (const ComparedResource& resource : base::extensions<ComparedResource>())
+    for (const ComparedResource& resource : base::extensions<ComparedResource>()) {
         if (const auto old = resource.table(before), wanted = resource.table(after); old && wanted)
             append_differences(resource.type, *old, *wanted, mode, changes);
+    }
     return changes;
 }
 
 /// Returns why Kafka cannot make this change to an existing topic, or an empty string.
 std::string why_impossible(const std::string& topic, const FieldChange& change) {
-    if (change.field == "replication_factor")
+    if (change.field == "replication_factor") {
         return fmt::format("Topic {} has replication factor {}. Changing it to {} copies data, so reassign "
                            "its partitions first, or declare {}.",
                            topic, *change.before, *change.after, *change.before);
+    }
     if (change.field == "partitions" &&
-        whole_text_as<int>(*change.after) < whole_text_as<int>(*change.before))
+        whole_text_as<int>(*change.after) < whole_text_as<int>(*change.before)) {
         return fmt::format("Topic {0} has {1} partitions, and Kafka cannot reduce them to {2}. Declare {1}, "
                            "or delete the topic first.",
                            topic, *change.before, *change.after);
+    }
     return {};
 }
 
@@ -191,10 +197,12 @@ void name_password_variables(const std::vector<UserSpec>& users, std::vector<Res
     std::map<std::pair<std::string_view, std::string_view>, std::string_view> variables;
     for (const UserSpec& user : users)
         variables[{user.name, scram_mechanism_name(user.mechanism)}] = user.password_env;
-    for (ResourceChange& change : changes)
-        for (FieldChange& field : change.fields)
+    for (ResourceChange& change : changes) {
+        for (FieldChange& field : change.fields) {
             if (change.type == ResourceType::user && field.after)
                 field.after = fmt::format("(password from ${})", variables[{change.name, field.field}]);
+        }
+    }
 }
 
 template <auto List>
@@ -245,9 +253,10 @@ std::string acl_description(const Acl& acl) {
 
 std::string quota_description(const ClientQuotaEntity& entity) {
     std::string text;
-    for (auto part = entity.rbegin(); part != entity.rend(); ++part) // The user precedes the client ID.
+    for (auto part = entity.rbegin(); part != entity.rend(); ++part) { // The user precedes the client ID.
         text += fmt::format("{}{}={}", text.empty() ? "" : ", ", part->first,
                             part->second.value_or(std::string(default_quota_entity)));
+    }
     return text;
 }
 
@@ -274,9 +283,10 @@ bool deletes_something(const ResourceChange& change) {
 
 bool can_destroy(const ResourceChange& change) {
     if (change.action == ChangeAction::keep || change.action == ChangeAction::impossible) return false;
-    if (change.action == ChangeAction::create)
+    if (change.action == ChangeAction::create) {
         return change.type != ResourceType::topic && change.type != ResourceType::user &&
                change.type != ResourceType::schema && change.type != ResourceType::connector;
+    }
     if (change.type != ResourceType::topic || deletes_something(change)) return true;
 
     const auto is_safe = [](const FieldChange& it) {
@@ -335,9 +345,10 @@ std::vector<FieldChange> compare_brokers(const ComparedBrokers& left, const Comp
     const auto fields_of = [](const ComparedBrokers& side, const ComparedBrokers& other) {
         ResourceFields fields;
         for (const auto& [az, count] : side.count_by_az) fields["brokers." + az] = std::to_string(count);
-        for (const auto& [key, value] : side.config)
+        for (const auto& [key, value] : side.config) {
             if (!other.is_document || other.config.contains(key))
                 fields[std::string(config_field_prefix) + key] = value;
+        }
         return fields;
     };
     return changed_fields(fields_of(left, right), fields_of(right, left), DiffMode::compare);

@@ -33,11 +33,13 @@ bool ready_for_restart(const RowStore& rows, std::optional<std::int32_t> except_
         if (link.state.cut) return false;
     for (const auto& [key, broker] : rows.brokers)
         if (key.id != except_broker && !node_is_working(broker)) return false;
-    for (const auto& [key, partition] : rows.partitions)
-        for (const std::int32_t replica : partition.replicas)
+    for (const auto& [key, partition] : rows.partitions) {
+        for (const std::int32_t replica : partition.replicas) {
             if (replica != except_broker &&
                 (partition.leader < 0 || std::ranges::count(partition.isr, replica) == 0))
                 return false;
+        }
+    }
     return true;
 }
 

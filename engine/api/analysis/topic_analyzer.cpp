@@ -101,9 +101,10 @@ TopicStatistics TopicAnalyzer::statistics() const {
         result.records += partition.records;
         largest = std::max(largest, partition.records);
     }
-    if (result.records > 0)
+    if (result.records > 0) {
         result.skew = static_cast<double>(largest) * static_cast<double>(partitions_.size()) /
                       static_cast<double>(result.records);
+    }
     result.keys = key_sizes_.statistics();
     result.values = value_sizes_.statistics();
     result.distinct_keys = std::min(static_cast<std::int64_t>(sampled_keys_.size()) << sample_bits_,

@@ -78,10 +78,11 @@ Outcome current_outcome(const PartitionRow& row, const Reach& reach) {
 
 std::int32_t elect(const PartitionRow& row, const std::vector<std::int32_t>& isr, const Survivors& left) {
     const auto pick = [&](const std::vector<std::int32_t>& candidates) {
-        for (const std::int32_t id : row.replicas)
+        for (const std::int32_t id : row.replicas) {
             if (left.brokers.contains(id) &&
                 std::find(candidates.begin(), candidates.end(), id) != candidates.end())
                 return id;
+        }
         return -1;
     };
     const std::int32_t leader = pick(isr);

@@ -51,9 +51,10 @@ Impact AlterConfig::impact() const {
     if (validate_only) return {Effect::reads};
     if (owner.kind != ConfigResource::topic) return destructive(Risk::alter_configs, changes.size());
 
-    for (const auto& [key, value] : changes)
+    for (const auto& [key, value] : changes) {
         if (!value || !is_safe_topic_config(key))
             return destructive(Risk::alter_configs, changes.size(), {owner.name});
+    }
     return {Effect::changes};
 }
 

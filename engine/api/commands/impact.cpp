@@ -110,9 +110,10 @@ std::vector<std::string> names_to_confirm(const Impact& impact, const std::strin
 std::string impact_text(const Impact& impact) {
     if (impact.risk == Risk::unclean_election && impact.count == 0)
         return "This runs an unclean election in every offline partition, which can lose records.";
-    if (impact.risk == Risk::write_records && impact.count == 0)
+    if (impact.risk == Risk::write_records && impact.count == 0) {
         return "This writes all records of the input, which can replace or delete the values of existing "
                "keys.";
+    }
     return counted_impact_text(impact);
 }
 

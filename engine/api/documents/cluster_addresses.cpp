@@ -27,9 +27,10 @@ std::vector<std::pair<std::string, std::string>> own_addresses(const ClusterRow&
     constexpr std::array suffixes{"", ".tls", ".scram", ".sasl_plaintext", ".iam"};
     const std::string servers = "bootstrap.servers";
     if (cluster.external) add(servers, cluster.bootstrap);
-    for (const ListenerRow& listener : cluster.security.listeners)
+    for (const ListenerRow& listener : cluster.security.listeners) {
         for (const std::string& addresses : {listener.bootstrap, listener.public_bootstrap})
             add(servers + suffixes.at(static_cast<std::size_t>(listener.kind)), addresses);
+    }
     if (cluster.default_port.listening) add(servers, "localhost:9092");
     return all;
 }
@@ -51,9 +52,10 @@ std::vector<std::string> normalized_addresses(std::string_view list) {
 
 std::string with_address_placeholder(const ClusterRow& cluster, const std::string& value) {
     const std::vector<std::string> given = normalized_addresses(value);
-    for (const auto& [placeholder, addresses] : own_addresses(cluster))
+    for (const auto& [placeholder, addresses] : own_addresses(cluster)) {
         if (std::ranges::find_first_of(given, normalized_addresses(addresses)) != given.end())
             return placeholder;
+    }
     return value;
 }
 

@@ -34,9 +34,10 @@ bool is_layout_name_char(char c) {
 std::string name_problem(std::string_view subject, std::string_view name) {
     if (name.empty()) return fmt::format("{} needs a name.", subject);
     const auto bad = std::ranges::find_if_not(name, is_layout_name_char);
-    if (bad == name.end())
+    if (bad == name.end()) {
         return name.size() <= max_name ? ""
                                        : fmt::format("{} name has at most {} letters.", subject, max_name);
+    }
     // Include the UTF-8 continuation bytes, which begin with the bits 10.
     const auto next = std::find_if(bad + 1, name.end(), [](char c) { return (c & 0xC0) != 0x80; });
     const std::string letter = *bad == ' ' ? "a space" : fmt::format("“{}”", std::string_view(bad, next));
@@ -53,9 +54,10 @@ void add_az_problems(const ClusterLayout& layout, std::vector<LayoutProblem>& fo
             found.push_back({path + ".name", std::move(error)});
         if (!az_names.insert(az.name).second)
             found.push_back({path + ".name", fmt::format("Two AZs are called \"{}\".", az.name)});
-        if (az.brokers.empty())
+        if (az.brokers.empty()) {
             found.push_back(
                 {path + ".brokers", fmt::format("AZ {} has no broker: add one or remove the AZ.", az.name)});
+        }
         for (std::size_t b = 0; b < az.brokers.size(); ++b) {
             const BrokerLayout& broker = az.brokers[b];
             const std::string at = fmt::format("{}.brokers[{}]", path, b);
@@ -92,10 +94,11 @@ std::vector<std::string_view> preset_names() {
 
 base::Result<ClusterLayout> preset(std::string_view name) {
     const auto found = std::ranges::find(presets, name, &Preset::name);
-    if (found == presets.end())
+    if (found == presets.end()) {
         return base::Error{
             base::ErrorCategory::invalid_argument,
             fmt::format("There is no preset \"{}\". Presets: {}", name, fmt::join(preset_names(), ", "))};
+    }
     ClusterLayout layout;
     layout.name = std::string(name);
     layout.azs.resize(static_cast<std::size_t>(found->azs));
@@ -111,19 +114,22 @@ std::vector<LayoutProblem> problems_of(const ClusterLayout& layout) {
     std::vector<LayoutProblem> found;
     if (auto error = name_problem("A cluster", layout.name); !error.empty())
         found.push_back({"name", std::move(error)});
-    if (layout.azs.empty() || layout.azs.size() > max_azs)
+    if (layout.azs.empty() || layout.azs.size() > max_azs) {
         found.push_back({"azs", fmt::format("A cluster has 1 to {} availability zones, this one {}.", max_azs,
                                             layout.azs.size())});
+    }
     if (layout.plaintext_port == 0) found.push_back({"listeners.plaintext", "Port 0 cannot be listened on."});
-    if (std::ranges::count(violated_listener_rules(layout.listeners), ListenerRule::nothing_open) > 0)
+    if (std::ranges::count(violated_listener_rules(layout.listeners), ListenerRule::nothing_open) > 0) {
         found.push_back(
             {"listeners", "All listeners are disabled, so no client could connect. Enable at least one."});
+    }
     if (std::ranges::count(violated_listener_rules(layout.listeners),
-                           ListenerRule::network_needs_authentication) > 0)
+                           ListenerRule::network_needs_authentication) > 0) {
         found.push_back(
             {"listeners.reach",
              "Any client on the local network could read, write and delete records without authentication. "
              "Enable scram, or mtls without tls: only authenticated listeners are exposed to the network."});
+    }
     if (layout.address_range < 0 || layout.address_range > last_range)
         found.push_back({"addresses", "The address range must be between 127.1.0.0/16 and 127.254.0.0/16."});
     if (layout.broker_count() > max_brokers)

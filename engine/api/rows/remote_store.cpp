@@ -20,17 +20,19 @@ std::optional<LayoutProblem> remote_store_problem(const RemoteStoreConfig& store
         return LayoutProblem{fmt::format("tiered_storage.{}", key), message};
     };
     if (store.is_s3() ? store.location == "s3://"
-                      : !store.location.empty() && !store.location.starts_with('/'))
+                      : !store.location.empty() && !store.location.starts_with('/')) {
         return problem("location",
                        "The remote store must be s3://BUCKET/PREFIX or the absolute path of a folder.");
+    }
     for (const auto& [key, text] : {std::pair("location", &store.location),
                                     {"s3_endpoint", &store.s3_endpoint},
                                     {"s3_region", &store.s3_region},
                                     {"aws_profile", &store.aws_profile}}) {
         if (text->size() > 2048 ||
-            std::ranges::any_of(*text, [](unsigned char c) { return c < ' ' || c == 127; }))
+            std::ranges::any_of(*text, [](unsigned char c) { return c < ' ' || c == 127; })) {
             return problem(key,
                            "A setting of the remote store has at most 2048 bytes and no control characters.");
+        }
         if (!store.is_s3() && text != &store.location && !text->empty())
             return problem(key, "An endpoint, a region or a profile requires a remote store at s3://BUCKET.");
         if (store.is_s3() && text != &store.aws_profile && text->find(' ') != std::string::npos)
@@ -38,10 +40,11 @@ std::optional<LayoutProblem> remote_store_problem(const RemoteStoreConfig& store
     }
     const std::string& endpoint = store.s3_endpoint;
     const bool is_url = endpoint.starts_with("http://") || endpoint.starts_with("https://");
-    if (!endpoint.empty() && (!is_url || endpoint.find_first_of("@?#") != std::string::npos))
+    if (!endpoint.empty() && (!is_url || endpoint.find_first_of("@?#") != std::string::npos)) {
         return problem(
             "s3_endpoint",
             "The S3 endpoint must be a URL such as http://localhost:9000, without credentials or a query.");
+    }
     return std::nullopt;
 }
 
@@ -53,21 +56,23 @@ void follow_remote_storage_switch(ClusterLayout& layout) {
 
 void follow_tiered_topics(ClusterLayout& layout, const ClusterResources& resources) {
     if (layout.tiered_storage || !resources.topics) return;
-    for (const TopicSpec& topic : *resources.topics)
+    for (const TopicSpec& topic : *resources.topics) {
         if (const auto found = topic.config.find("remote.storage.enable");
             found != topic.config.end() && found->second == "true")
             layout.tiered_storage.emplace();
+    }
 }
 
 std::optional<LayoutProblem> tiered_storage_problem(const ClusterLayout& layout) {
     const bool tiered = layout.tiered_storage.has_value();
-    if (remote_storage_switch(layout) == !tiered)
+    if (remote_storage_switch(layout) == !tiered) {
         return LayoutProblem{
             "broker_config",
             tiered ? "remote.log.storage.system.enable cannot be false in a cluster with tiered storage. "
                      "Remove the setting, and turn tiering off for each topic instead."
                    : "remote.log.storage.system.enable requires a remote store. Enable tiered storage on the "
                      "Storage page, or run 'ripariumctl tiered-storage enable'."};
+    }
     return tiered ? remote_store_problem(*layout.tiered_storage) : std::nullopt;
 }
 

@@ -59,11 +59,12 @@ base::Result<AccountStore> load_account_store(const fs::path& account) {
 
     auto store = document ? read_store(std::move(*document))
                           : base::Error(base::ErrorCategory::invalid_argument, "It is not a JSON object.");
-    if (!store)
+    if (!store) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("{} is damaged: {} Nothing was changed. Repair "
                                        "the file, or open its clusters directly from the folder beside it.",
                                        file.string(), store.error().detail));
+    }
     confine_clusters(store->msk, account);
     return store;
 }
@@ -123,9 +124,10 @@ base::Result<std::vector<api::ApprovalStatus>> scan_account(const fs::path& acco
         found.push_back(store.status_of(emulator_approval(account)));
     if (!stored->connect.plugins.empty()) found.push_back(store.status_of(connectors_approval(account)));
     std::set<std::pair<std::string, std::string>> listed; // Functions with the same target share an approval.
-    for (const auto& [name, function] : stored->lambda.local_functions)
+    for (const auto& [name, function] : stored->lambda.local_functions) {
         if (listed.emplace(function.command, function.url).second)
             found.push_back(store.status_of(local_function_approval(account, function)));
+    }
     for (const auto& [arn, member] : stored->msk.clusters) {
         if (member.adopted) {
             found.push_back(store.status_of(adoption_approval(account, member)));

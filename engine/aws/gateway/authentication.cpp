@@ -21,9 +21,10 @@ namespace {
 /// Extracts a parameter from "AWS4-HMAC-SHA256 Credential=..., SignedHeaders=..., Signature=...".
 std::string authorization_parameter(const std::string& authorization, const std::string& name) {
     const std::size_t at = authorization.find(name + '=');
-    if (at == authorization.npos || !authorization.starts_with(iam::signature_algorithm))
+    if (at == authorization.npos || !authorization.starts_with(iam::signature_algorithm)) {
         forbid("IncompleteSignatureException",
                fmt::format("Authorization header requires '{}' parameter.", name));
+    }
     const std::size_t begin = at + name.size() + 1;
     return authorization.substr(begin, authorization.find_first_of(", ", begin) - begin);
 }
@@ -34,10 +35,11 @@ iam::Scope valid_scope(const std::string& credential) {
         return text.size() <= 32 &&
                text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == text.npos;
     };
-    if (!scope || !is_name(scope->region) || !is_name(base::lower_case(scope->service)))
+    if (!scope || !is_name(scope->region) || !is_name(base::lower_case(scope->service))) {
         forbid(
             "IncompleteSignatureException",
             "Credential must have exactly 5 slash-delimited elements, e.g. keyid/date/region/service/term.");
+    }
     return *scope;
 }
 
@@ -46,9 +48,10 @@ base::TimestampMs presigned_seconds(const iam::Pairs& query, const char* name, s
     const std::string text = iam::value_of(query, name);
     std::int64_t seconds = 0;
     std::from_chars(text.data(), text.data() + text.size(), seconds);
-    if (seconds < 1 || seconds > max)
+    if (seconds < 1 || seconds > max) {
         throw_api_error("AuthorizationQueryParametersError",
                         fmt::format("{} must be from 1 to {} seconds.", name, max));
+    }
     return seconds * 1000;
 }
 
@@ -123,9 +126,10 @@ void reject_web_pages(const HttpRequest& request, const Signature& signature) {
         (!signature.secret && !site.empty() && site != "none"))
         forbid("ForbiddenException", "This endpoint does not accept requests from web pages.");
     if (!signature.secret && signature.expires_at &&
-        !gets_fetch_metadata(http::header_value(request.headers, "host")))
+        !gets_fetch_metadata(http::header_value(request.headers, "host"))) {
         forbid("ForbiddenException",
                "A presigned URL with an unknown access key must have the host localhost or 127.0.0.1.");
+    }
 }
 
 const char* signature_error_type(const HttpRequest& request) {
@@ -137,17 +141,20 @@ void check_signing_time(const HttpRequest& request, const Signature& signature, 
     if (signature.expires_at && *signature.expires_at < now) forbid("AccessDenied", "Request has expired");
     if (signature.is_version_2) return;
     const auto at = base::parse_timestamp(signature.time);
-    if (!at)
+    if (!at) {
         forbid("IncompleteSignatureException",
                "Authorization header requires existence of a 'X-Amz-Date' header.");
-    if (*at < now - skew && !signature.expires_at)
+    }
+    if (*at < now - skew && !signature.expires_at) {
         forbid(signature_error_type(request),
                fmt::format("Signature expired: {} is now earlier than {} ({} - 5 min.)", signature.time,
                            base::amz_time(now - skew), base::amz_time(now)));
-    if (*at > now + skew)
+    }
+    if (*at > now + skew) {
         forbid(signature_error_type(request),
                fmt::format("Signature not yet current: {} is still later than {} ({} + 5 min.)",
                            signature.time, base::amz_time(now + skew), base::amz_time(now)));
+    }
 }
 
 } // namespace
@@ -166,29 +173,34 @@ Signature identify_caller(const HttpRequest& request, Call& call) {
     if (call.gateway.is_local() && !http::is_local_host_header(iam::value_of(request.headers, "host")))
         forbid("ForbiddenException", "Call this endpoint by its address, or as localhost.");
     Signature signature = read_signature(request);
-    if (signature.expires_at && signature.scope.service != "s3")
+    if (signature.expires_at && signature.scope.service != "s3") {
         forbid("ForbiddenException",
                "Presigned URLs are accepted only for S3. Sign the request in its Authorization header.");
+    }
     call.service = find_service(signature.scope.service);
     call.region = signature.scope.region;
     call.host = http::header_value(request.headers, "host");
     call.from = net::source_address(request.remote);
     const auto principal = call.gateway.identity_store().find_principal(signature.scope.access_key,
                                                                         signature.session_token, call.now);
-    if (!principal && principal.error() == iam::IdentityStore::AuthError::expired_token)
+    if (!principal && principal.error() == iam::IdentityStore::AuthError::expired_token) {
         forbid(form ? "ExpiredToken" : "ExpiredTokenException",
                "The security token included in the request is expired");
-    if (!principal && principal.error() == iam::IdentityStore::AuthError::revoked_token)
+    }
+    if (!principal && principal.error() == iam::IdentityStore::AuthError::revoked_token) {
         forbid(form ? "AccessDenied" : "AccessDeniedException",
                "The session was revoked with an explicit deny on aws:TokenIssueTime. Get new credentials.");
-    if (!principal)
+    }
+    if (!principal) {
         forbid(form ? "InvalidClientTokenId" : "UnrecognizedClientException",
                "The security token included in the request is invalid.");
-    if (!principal->secret && net::identify_peer(request.local, request.remote) != net::PeerKind::owner)
+    }
+    if (!principal->secret && net::identify_peer(request.local, request.remote) != net::PeerKind::owner) {
         forbid(form ? "InvalidClientTokenId" : "UnrecognizedClientException",
                "The security token included in the request is invalid. Unknown access keys are accepted only "
                "from the operating-system user who owns the account, and not from connectors or functions. "
                "Use the key of an IAM user.");
+    }
     signature.secret = principal->secret;
     reject_web_pages(request, signature);
     check_signing_time(request, signature, call.now);
@@ -199,26 +211,30 @@ Signature identify_caller(const HttpRequest& request, Call& call) {
 
 void verify_signature(const HttpRequest& request, const Signature& signature, std::string payload_hash) {
     if (!signature.secret) return;
-    if (signature.is_version_2)
+    if (signature.is_version_2) {
         throw_api_error(
             "InvalidRequest",
             "The authorization mechanism you have provided is not supported. Please use AWS4-HMAC-SHA256. "
             "In boto3, pass Config(signature_version=\"s3v4\").");
+    }
     const iam::SignedRequest part = to_signed_request(request, signature, std::move(payload_hash));
-    if (!iam::verify_signature(part, *signature.secret, signature.value))
+    if (!iam::verify_signature(part, *signature.secret, signature.value)) {
         forbid(signature_error_type(request),
                fmt::format("The request signature we calculated does not match the signature you "
                            "provided. Check your AWS Secret Access Key and signing method.\n\nThe Canonical "
                            "String for this "
                            "request should have been\n'{}'",
                            iam::canonical_request(part)));
+    }
     if (signature.scope.service != "s3") return;
     // Otherwise the holder of a presigned URL could add a header such as x-amz-copy-source.
-    for (const auto& [name, value] : request.headers)
+    for (const auto& [name, value] : request.headers) {
         if (name.starts_with("x-amz-") && name != "x-amz-content-sha256" &&
-            std::ranges::count(part.headers, name, &iam::Pairs::value_type::first) == 0)
+            std::ranges::count(part.headers, name, &iam::Pairs::value_type::first) == 0) {
             forbid("AccessDenied",
                    "There were headers present in the request which were not signed: " + name);
+        }
+    }
 }
 
 void authenticate(const HttpRequest& request, Call& call) {

@@ -115,10 +115,11 @@ std::string caller_denial(const Call& call, const std::string& cluster_arn, Reso
 
 void require_topic_actions(const Call& call, const std::vector<TopicAction>& actions) {
     require_cluster_action(call, ResourceType::cluster, AclOperation::unknown);
-    for (const TopicAction& action : actions)
+    for (const TopicAction& action : actions) {
         if ((action.if_given.empty() || call.in.contains(action.if_given)) &&
             (action.unless_given.empty() || !call.in.contains(action.unless_given)))
             require_cluster_action(call, ResourceType::topic, action.operation, call.text("topicName"));
+    }
 }
 
 } // namespace
@@ -147,13 +148,14 @@ void authorize(const Call& call) {
     if (permission.kind == Permission::Kind::none) return;
     // As on AWS without MFA. Otherwise a session could outlive its expiry by creating an access key.
     if (call.service->name == "iam" && call.has_session_token &&
-        iam::principal_arn(call.caller) == call.caller)
+        iam::principal_arn(call.caller) == call.caller) {
         throw ApiError{
             403,
             "InvalidClientTokenId",
             "The security token included in the request is invalid. Credentials from GetSessionToken "
             "cannot call IAM: use an access key or a role.",
             {}};
+    }
     if (permission.kind == Permission::Kind::topic_actions)
         return require_topic_actions(call, permission.topic_actions);
     const std::string action(permission.action);

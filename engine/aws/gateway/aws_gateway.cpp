@@ -76,11 +76,12 @@ base::Result<> AwsGateway::open() {
     if (const auto made = disk_.make_folder(options_.folder); !made) return made;
     platform::restrict_to_owner(options_.folder);
     auto lock = disk_.lock(options_.folder / ".lock");
-    if (!lock)
+    if (!lock) {
         return account_open_error(
             fmt::format("Another Riparium is serving the account in {}, or it cannot be written "
                         "to. Stop the other process, or choose another folder.",
                         options_.folder.string()));
+    }
     lock_ = std::move(*lock);
     connectors_use_ = local::ApprovalStore().begin_use(
         connectors_approval(options_.folder), connectors_fingerprint(options_.folder),
@@ -103,17 +104,19 @@ base::Result<> AwsGateway::open() {
     const std::string credentials =
         fmt::format("[default]\naws_access_key_id = {}\naws_secret_access_key = {}\n", key_id, secret_key);
     // A line break in a key could add credential_process, which makes the AWS CLI run a command.
-    if (std::ranges::count(credentials, '\n') != 3 || credentials.find('\r') != std::string::npos)
+    if (std::ranges::count(credentials, '\n') != 3 || credentials.find('\r') != std::string::npos) {
         return account_open_error(
             fmt::format("The root's access key in {} contains a line break. Remove iam.root.keys "
                         "from the file to get a new key.",
                         (options_.folder / store_file).string()));
+    }
     if (const auto written = platform::write_private_file(options_.folder / "credentials", credentials);
         !written)
         return written;
-    if (options_.listen && identity_store_.any_credentials)
+    if (options_.listen && identity_store_.any_credentials) {
         base::log::info("gateway",
                         "unknown access keys from this operating-system user act as the account root");
+    }
     loop_.post([this] { on_tick(); });
     loop_.start();
     return {};
@@ -130,10 +133,11 @@ base::Result<> AwsGateway::load_store() {
     if (store_.iam.root_keys.empty()) store_.iam.root_keys["AKIA" + random_id(16)] = random_id(40);
     if (store_.iam.session_key.empty()) store_.iam.session_key = random_id(52);
     if (const auto changed = store_.change_settings(options_.settings); !changed) return changed;
-    if (!is_local() && store_.iam.any_credentials)
+    if (!is_local() && store_.iam.any_credentials) {
         return account_open_error(
             "Unknown access keys cannot act as the root when the endpoint is reachable from "
             "other machines: switch \"any credentials\" off.");
+    }
     auto directory = updated_identities(store_);
     if (!directory) return account_open_error(fmt::format("{}: {}", file.string(), directory.error().detail));
     identity_store_ = std::move(*directory);
@@ -195,9 +199,10 @@ void AwsGateway::end_orphaned_sessions() {
 void AwsGateway::commit() {
     auto directory = updated_identities(store_);
     const auto saved = directory ? save() : directory.error();
-    if (!saved)
+    if (!saved) {
         throw ApiError{
             500, "InternalServerErrorException", "Nothing was changed: " + saved.error().detail, {}};
+    }
     identity_store_ = std::move(*directory);
     cluster_access_.clear();
 }
@@ -295,12 +300,13 @@ void AwsGateway::call_as_owner(const std::string& service, const std::string& op
         // The owner has no signature to name a region, so the first ARN that has one decides.
         call->region = text_at(in, "region", call->region);
         for (const char* member : {"clusterArn", "MSKSourceConfiguration.MSKClusterARN", "EventSourceArn",
-                                   "FunctionName", "Resource"})
+                                   "FunctionName", "Resource"}) {
             if (const std::string arn = text_at(in, member);
                 arn.starts_with("arn:") && !iam::region_of(arn).empty()) {
                 call->region = iam::region_of(arn);
                 break;
             }
+        }
         call->in = validate_input(in, call->operation->model->input, call->service->invalid);
         check_unsupported_parameters(*call, *call->service, *call->operation, call->in);
     } catch (const ApiError& error) {

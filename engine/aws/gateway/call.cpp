@@ -76,9 +76,10 @@ JsonObject Call::tags_of(const std::string& arn) const {
     if (owner == "acm-pca") return tags_in(store().acm_pca.authorities, arn);
     if (owner == "logs" && parts.size() > 6) return tags_in(store().logs.groups, parts[6]);
     const std::string type = parts[5].substr(0, parts[5].find('/')), name = arn.substr(arn.rfind('/') + 1);
-    if (owner == "cloudwatch")
+    if (owner == "cloudwatch") {
         return type == "dashboard" ? tags_in(store().cloudwatch.dashboards, name)
                                    : tags_in(store().cloudwatch.alarms, arn);
+    }
     if (owner == "iam") {
         if (type == "policy") return tags_in(store().iam.policy_details, name);
         if (type == "instance-profile") return tags_in(store().iam.instance_profiles, name);
@@ -102,9 +103,10 @@ std::string pagination_key(const Json& item) {
     for (const char* key :
          {"operationArn", "vpcConnectionArn", "replicatorArn", "clusterArn", "topicName", "AlarmName",
           "logGroupName", "ResourceId", "SchemaVersionId", "RegistryArn", "connectorOperationArn",
-          "connectorArn", "customPluginArn", "workerConfigurationArn", "arn", "Arn", "ARN"})
+          "connectorArn", "customPluginArn", "workerConfigurationArn", "arn", "Arn", "ARN"}) {
         if (item.is_object() && item.get_object().contains(key))
             return iam::hex_of(base::as_bytes(text_at(item.get_object(), key)));
+    }
     return {};
 }
 
@@ -152,7 +154,7 @@ JsonObject Call::send_command(ClusterRequests requests,
     };
     const auto gathered =
         std::make_shared<Gathered>(Gathered{ClusterResponses(requests.size()), requests.size()});
-    for (std::size_t i = 0; i < requests.size(); ++i)
+    for (std::size_t i = 0; i < requests.size(); ++i) {
         requests[i].first->send_command(
             std::move(requests[i].second),
             [self = shared_from_this(), gathered, i, then](const api::ResponseBody& what) {
@@ -160,6 +162,7 @@ JsonObject Call::send_command(ClusterRequests requests,
                 if (--gathered->missing == 0)
                     self->gateway.run(self, [&](Call& call) { return then(call, gathered->responses); });
             });
+    }
     is_deferred = true;
     return {};
 }
@@ -185,9 +188,10 @@ std::string encode_blob(std::string_view bytes) {
 
 std::string decode_blob(const Call& call, std::string_view parameter, std::string_view base64) {
     const auto bytes = base::from_base64(base64);
-    if (!bytes)
+    if (!bytes) {
         throw ApiError{400, std::string(call.service->invalid), fmt::format("{} must be base64.", parameter),
                        std::string(parameter)};
+    }
     return std::string(base::as_text(*bytes));
 }
 

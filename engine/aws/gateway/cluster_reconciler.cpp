@@ -47,10 +47,12 @@ void delete_cluster_data(const std::filesystem::path& folder, const std::stop_to
 JsonArray trusted_client_serials(const AcmPcaStore& store, const msk::Provisioned& cluster) {
     JsonArray serials;
     for (const std::string& listed :
-         cluster.authentication.certificate_authorities.value_or(std::vector<std::string>()))
-        if (const PrivateCa* authority = find_in(store.authorities, listed))
+         cluster.authentication.certificate_authorities.value_or(std::vector<std::string>())) {
+        if (const PrivateCa* authority = find_in(store.authorities, listed)) {
             for (const auto& [arn, certificate] : authority->certificates)
                 serials.emplace_back(arn.substr(arn.rfind('/') + 1));
+        }
+    }
     return serials;
 }
 
@@ -61,9 +63,10 @@ void update_stopped_cluster(const Cluster& cluster, JsonObject document, bool lo
     if (!stored || text_at(*stored, "account") != text_at(document, "account")) return;
 
     if (const auto written = local::write_account_file(cluster.folder, std::move(document));
-        !written && logs_failure)
+        !written && logs_failure) {
         base::log::warn("gateway", "{} keeps its previous access rules until it runs: {}", cluster.info.arn,
                         written.error().detail);
+    }
 }
 
 } // namespace
@@ -74,10 +77,11 @@ ClusterReconciler::ClusterReconciler(AwsGateway& gateway, std::string arn)
 ClusterReconciler::~ClusterReconciler() {
     if (session_) session_->set_wake({});
     if (!gateway_.loop().on_loop()) return; // The account is shutting down.
-    for (auto& [request_id, then] : pending_callbacks_)
+    for (auto& [request_id, then] : pending_callbacks_) {
         gateway_.loop().post([callback = std::move(then)] {
             callback(api::Failed{base::ErrorCategory::unavailable, "The cluster has been deleted."});
         });
+    }
 }
 
 Cluster& ClusterReconciler::entry() const {
@@ -108,9 +112,10 @@ void ClusterReconciler::merge_manual_changes(msk::ClusterInfo& info) const {
 }
 
 void ClusterReconciler::send_command(api::Command command, Callback then) {
-    if (!session_)
+    if (!session_) {
         return gateway_.loop().post(
             [then] { then(api::Failed{base::ErrorCategory::unavailable, "The cluster is not running."}); });
+    }
     pending_callbacks_[session_->submit(std::move(command))] = std::move(then);
 }
 
@@ -131,10 +136,11 @@ void ClusterReconciler::disconnect(const std::string& reason) {
     session_.reset();
     rows_ = {};
     forget_pushed_state();
-    for (auto& [request_id, then] : std::exchange(pending_callbacks_, {}))
+    for (auto& [request_id, then] : std::exchange(pending_callbacks_, {})) {
         gateway_.loop().post([callback = std::move(then), reason] {
             callback(api::Failed{base::ErrorCategory::unavailable, reason});
         });
+    }
 }
 
 void ClusterReconciler::forget_pushed_state() {
@@ -171,10 +177,11 @@ base::Result<> ClusterReconciler::join_account() {
         return joined;
     // Log delivery into the account's own folder needs no approval from the user.
     const msk::Provisioned provisioned = entry().info.provisioned.value_or(msk::Provisioned());
-    for (const msk::BrokerLogs& destinations : {provisioned.broker_logs(), provisioned.authorizer_logs()})
+    for (const msk::BrokerLogs& destinations : {provisioned.broker_logs(), provisioned.authorizer_logs()}) {
         if (const std::string logs = log_delivery_folder(gateway_.options().folder, destinations);
             !logs.empty())
             local::ApprovalStore().grant({api::ApprovalKind::log_folder, folder, logs});
+    }
     return local::write_account_file(folder, account_document());
 }
 
@@ -200,22 +207,24 @@ void ClusterReconciler::begin() {
     const HostRequest host_request{HostRequest::start, entry().document, entry().master_key};
     const std::filesystem::path folder = entry().folder;
     if (std::error_code error;
-        !entry().adopted && state != msk::ClusterState::deleting && exists(folder, error))
+        !entry().adopted && state != msk::ClusterState::deleting && exists(folder, error)) {
         if (const auto joined = join_account(); !joined)
             base::log::warn("gateway", "{}", joined.error().detail);
+    }
     const base::Result<> laid = creates ? create_files() : base::Result<>();
     const auto layout = laid ? local::load_document(entry().document) : laid.error();
     if (creates && !layout) finish(layout.error().detail);
     const bool should_run = layout && !entry().adopted && state != msk::ClusterState::deleting &&
                             state != msk::ClusterState::failed;
     runs_cluster_ = should_run && !gateway_.options().host;
-    if (runs_cluster_)
+    if (runs_cluster_) {
         set_session(std::make_unique<local::EmbeddedCluster>(
             *layout, local::EmbeddedOptions{.data_dir = folder,
                                             .document = host_request.document,
                                             .master_key = host_request.master_key}));
-    else
+    } else {
         set_session(local::attach_to(folder, true));
+    }
     deadline_ = gateway_.clock().now() + std::chrono::minutes(1);
     if (should_run && !runs_cluster_ && (gateway_.options().host_starts_all || entry().work))
         gateway_.options().host(host_request);
@@ -342,9 +351,10 @@ JsonObject ClusterReconciler::account_document() const {
                         {"tags", to_json(info.tags)},
                         {"serverless", info.serverless.has_value()},
                         {"threeCopies", msk::has_fixed_replication_factor(info)}};
-    if (!entry().adopted)
+    if (!entry().adopted) {
         document["ingress"] =
             to_json(ingress_policy(gateway_.store().ec2, info, gateway_.store().settings.strict));
+    }
     if (!entry().adopted && info.provisioned)
         document["clientCertificates"] = trusted_client_serials(gateway_.store().acm_pca, *info.provisioned);
     if (gateway_.store().settings.enforce) {
@@ -409,10 +419,11 @@ void ClusterReconciler::push_storage_limits(const std::shared_ptr<void>& hold) {
 /// Only the users that were created from secrets are removed with their secret.
 void ClusterReconciler::push_users(const std::shared_ptr<void>& hold) {
     std::map<std::string, std::string> wanted;
-    for (const std::string& arn : entry().secret_arns)
+    for (const std::string& arn : entry().secret_arns) {
         if (const Secret* secret = find_in(gateway_.store().secrets_manager.secrets, arn);
             secret && !secret->deleted)
             if (const auto login = secret->scram_credentials()) wanted[login->username] = login->password;
+    }
     const auto send = [&](const std::string& name, const std::string& password, api::Command command) {
         if (const auto previous = sent_users_.find(name);
             previous != sent_users_.end() && previous->second == password)

@@ -35,10 +35,12 @@ std::deque<api::Command> add_broker_commands(api::ClusterLayout layout, const ms
 
 std::deque<api::Command> storage_commands(const api::ClusterLayout& layout, const msk::Provisioned& wanted) {
     std::deque<api::Command> commands;
-    for (const api::AzLayout& az : layout.azs)
-        for (const api::BrokerLayout& broker : az.brokers)
+    for (const api::AzLayout& az : layout.azs) {
+        for (const api::BrokerLayout& broker : az.brokers) {
             if (broker.storage_bytes < msk::storage_bytes_of(wanted))
                 commands.emplace_back(api::GrowStorage{broker.id, msk::storage_bytes_of(wanted)});
+        }
+    }
     if (wanted.storage_mode == msk::StorageMode::tiered && !layout.tiered_storage)
         commands.emplace_back(api::EnableTieredStorage());
     return commands;
@@ -47,10 +49,12 @@ std::deque<api::Command> storage_commands(const api::ClusterLayout& layout, cons
 /// Creates the topics and ACLs of an imported template.
 std::deque<api::Command> imported_resource_commands(const api::RowStore& rows, const PendingWork& work) {
     std::deque<api::Command> commands;
-    for (const PendingTopic& topic : work.topics)
-        if (!rows.topics.contains({topic.name}))
+    for (const PendingTopic& topic : work.topics) {
+        if (!rows.topics.contains({topic.name})) {
             commands.emplace_back(
                 api::CreateTopic{topic.name, topic.partitions, topic.replication_factor, topic.configs});
+        }
+    }
     if (const auto acls = api::parse_acl_list(work.acls); acls && !acls->empty())
         commands.emplace_back(api::AddAcls{*acls});
     return commands;
@@ -80,10 +84,11 @@ std::deque<api::Command> ClusterReconciler::settings_commands(const msk::Propert
     std::deque<api::Command> commands{roll};
     // This config has been in the metadata log since the first start, where it overrides the static value.
     constexpr const char* minimum = "min.insync.replicas";
-    if (const auto changed = roll.changes.find(minimum); changed != roll.changes.end())
+    if (const auto changed = roll.changes.find(minimum); changed != roll.changes.end()) {
         commands.emplace_front(api::AlterConfig{
             roll.owner,
             {{minimum, changed->second.value_or(rows_.cluster.default_replication_factor > 2 ? "2" : "1")}}});
+    }
     return commands;
 }
 
@@ -113,11 +118,12 @@ std::deque<api::Command> ClusterReconciler::commands_for_stage(Stage stage) {
         if (plan != current) return {api::SwitchListeners{plan}};
     }
     if (stage == Stage::settings && work.settings) return settings_commands(*work.settings);
-    if (stage == Stage::watch && work.monitoring)
+    if (stage == Stage::watch && work.monitoring) {
         return {api::SetOpenMonitoring{wanted.has_open_monitoring()},
                 api::DeliverLogs{log_delivery_folder(gateway_.options().folder, wanted.broker_logs())},
                 api::DeliverLogs{log_delivery_folder(gateway_.options().folder, wanted.authorizer_logs()),
                                  api::LogKind::authorizer}};
+    }
     if (stage == Stage::restart && work.reboot_broker) {
         const api::NodeRef broker{api::NodeKind::broker, *work.reboot_broker};
         return {api::StopNode{broker}, api::StartNode{broker}};
@@ -152,21 +158,23 @@ void ClusterReconciler::advance_pending_work() {
     busy_ = true;
     const auto* topic = commands_.front().get_if<api::CreateTopic>();
     const std::string what = topic ? "The topic " + topic->name : "An ACL";
-    send_command(std::move(commands_.front()), [weak = weak_from_this(),
-                                                what](const api::ResponseBody& response) {
-        const auto self = weak.lock();
-        if (!self) return;
-        self->busy_ = false;
-        const auto* failed = response.get_if<api::Failed>();
-        if (failed && self->stage_ == Stage::watch && failed->is(base::ErrorCategory::network))
-            self->gateway_.add_note("UpdateMonitoring", failed->detail);
-        else if (failed && self->stage_ != Stage::contents)
-            self->finish(failed->detail);
-        else if (failed &&
-                 failed->code != kafka::ErrorCode::topic_already_exists) // The cluster is usable without it.
-            self->gateway_.add_note("ImportCluster",
-                                    fmt::format("{} was left out: {}", what, failed->detail));
-    });
+    send_command(
+        std::move(commands_.front()), [weak = weak_from_this(), what](const api::ResponseBody& response) {
+            const auto self = weak.lock();
+            if (!self) return;
+            self->busy_ = false;
+            const auto* failed = response.get_if<api::Failed>();
+            if (failed && self->stage_ == Stage::watch && failed->is(base::ErrorCategory::network)) {
+                self->gateway_.add_note("UpdateMonitoring", failed->detail);
+            } else if (failed && self->stage_ != Stage::contents) {
+                self->finish(failed->detail);
+            } else if (failed &&
+                       failed->code !=
+                           kafka::ErrorCode::topic_already_exists) { // The cluster is usable without it.
+                self->gateway_.add_note("ImportCluster",
+                                        fmt::format("{} was left out: {}", what, failed->detail));
+            }
+        });
     commands_.pop_front();
 }
 

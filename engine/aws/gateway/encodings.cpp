@@ -17,10 +17,11 @@ bool matches_route(std::string_view route, std::string_view line, JsonObject& la
     if (!line.starts_with(route.substr(0, open))) return false;
     line.remove_prefix(open);
     std::size_t end = std::min(line.find('/'), line.size());
-    if (line.starts_with("arn:") && line.substr(0, end).find("%2F") == line.npos)
+    if (line.starts_with("arn:") && line.substr(0, end).find("%2F") == line.npos) {
         for (int slashes = line.find("-operation/") < end || line.find(":vpc-connection/") < end ? 3 : 2;
              slashes > 0; --slashes)
             end = std::min(line.find('/', end + 1), line.size());
+    }
     const std::size_t close = route.find('}');
     labels[route.substr(open + 1, close - open - 1)] =
         base::as_utf8(iam::percent_decoded(line.substr(0, end)));
@@ -38,9 +39,10 @@ JsonObject parse_form(std::string_view form) {
 std::string to_xml(const Json& value, std::string_view item) {
     std::string xml;
     if (value.is_object()) {
-        for (const auto& member : value.get_object())
+        for (const auto& member : value.get_object()) {
             xml +=
                 fmt::format("<{0}>{1}</{0}>", std::string_view(member.key()), to_xml(member.value(), item));
+        }
     } else if (value.is_array()) {
         for (const Json& one : value.get_array())
             xml += fmt::format("<{0}>{1}</{0}>", item, to_xml(one, item));

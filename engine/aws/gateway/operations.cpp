@@ -49,15 +49,17 @@ aws::Timestamp stored_time(const std::string& text) {
 Cluster& cluster_by_arn(const Call& call, const std::string& arn, bool has_not_found) {
     if (Cluster* cluster = find_in(call.store().msk.clusters, arn)) return *cluster;
     const std::vector<std::string> parts = base::split(arn, ':');
-    if (parts.size() != 6 || parts[0] != "arn" || parts[2] != "kafka" || !parts[5].starts_with("cluster/"))
+    if (parts.size() != 6 || parts[0] != "arn" || parts[2] != "kafka" || !parts[5].starts_with("cluster/")) {
         throw_bad_request("clusterArn",
                           "One or more of the parameters are not valid: this is not a cluster ARN.");
-    if (parts[4] != iam::account_id)
+    }
+    if (parts[4] != iam::account_id) {
         throw ApiError{403,
                        "AccessDeniedException",
                        fmt::format("User: {} is not authorized to access {}: this account is {}.",
                                    call.caller, arn, iam::account_id),
                        {}};
+    }
     const std::string message = fmt::format("The cluster {} does not exist.", arn);
     if (has_not_found) throw_not_found("clusterArn", message);
     throw_bad_request("clusterArn", message);
@@ -65,9 +67,10 @@ Cluster& cluster_by_arn(const Call& call, const std::string& arn, bool has_not_f
 
 Cluster& cluster_of(const Call& call, const std::string& arn, bool has_not_found) {
     Cluster& cluster = cluster_by_arn(call, arn, has_not_found);
-    if (!cluster.adopted && !call.is_in_region(arn))
+    if (!cluster.adopted && !call.is_in_region(arn)) {
         throw_bad_request("clusterArn",
                           fmt::format("The cluster is not in {}, the region of this request.", call.region));
+    }
     return cluster;
 }
 
@@ -90,20 +93,21 @@ msk::ClusterInfo live_cluster_info(AwsGateway& gateway, const Cluster& cluster) 
         info.state = state;
         info.state_info = {code, std::move(message)};
     };
-    if (rows.cluster.state == api::ClusterState::failed)
+    if (rows.cluster.state == api::ClusterState::failed) {
         is(ClusterState::failed, "Riparium.StartFailed", rows.cluster.failure);
-    else if (!reconciler->is_running())
+    } else if (!reconciler->is_running()) {
         is(ClusterState::healing, "Riparium.Stopped", stopped);
-    else if (!rows.cluster.recoveries.empty())
+    } else if (!rows.cluster.recoveries.empty()) {
         is(ClusterState::healing, "Riparium.ReplacingBroker",
            api::recovery_message(rows.cluster.recoveries.front()));
-    else if (rows.cluster.maintenance)
+    } else if (rows.cluster.maintenance) {
         info.state = ClusterState::maintenance;
-    else if (const api::Quorum quorum = api::quorum_of(rows); !quorum.active || !quorum.elects())
+    } else if (const api::Quorum quorum = api::quorum_of(rows); !quorum.active || !quorum.elects()) {
         is(ClusterState::healing, "Riparium.NoController", "No controller is active.");
-    else if (const auto missing = reconciler->missing_broker())
+    } else if (const auto missing = reconciler->missing_broker()) {
         is(ClusterState::healing, "Riparium.BrokerMissing",
            fmt::format("Broker {} is not responding.", *missing));
+    }
     return info;
 }
 
@@ -111,11 +115,12 @@ ClusterReconciler& running_reconciler(const Call& call, const Cluster& cluster) 
     const msk::ClusterInfo info = live_cluster_info(call.gateway, cluster);
     ClusterReconciler* reconciler = call.gateway.reconciler(info.arn);
     if (!reconciler || !reconciler->is_running() || info.state == ClusterState::creating ||
-        info.state == ClusterState::deleting || info.state == ClusterState::failed)
+        info.state == ClusterState::deleting || info.state == ClusterState::failed) {
         throw_bad_request(
             "clusterArn",
             std::string(base::trimmed(fmt::format("You can't do this for a cluster in {} state. {}",
                                                   base::enum_name(info.state), info.state_info.message))));
+    }
     return *reconciler;
 }
 
@@ -230,13 +235,14 @@ msk::Properties broker_settings(msk::Properties defaults, const msk::Properties&
                                 const std::string& version) {
     const auto release = metadata::parse_kafka_release(version).value_or(metadata::KafkaRelease());
     for (const auto& [key, value] : configured) {
-        if (metadata::find_config(release, metadata::ConfigResourceType::broker, key))
+        if (metadata::find_config(release, metadata::ConfigResourceType::broker, key)) {
             defaults[key] = value;
-        else if (!version.empty() && !key.starts_with("zookeeper."))
+        } else if (!version.empty() && !key.starts_with("zookeeper.")) {
             throw_bad_request("configurationInfo",
                               fmt::format("Key '{}' is not supported by Apache Kafka {}. Remove it from the "
                                           "configuration, or choose another version.",
                                           key, version));
+        }
     }
     if (!version.empty()) defaults[std::string(metadata::kafka_version_key)] = version;
     return defaults;
@@ -253,11 +259,12 @@ msk::Properties upgraded_settings(msk::Properties settings, const std::string& v
 
 void check_kafka_version(const Call& call, const std::string& parameter, const std::string& version) {
     if (std::ranges::count(msk::kafka_versions(), version, &msk::KafkaVersion::name) > 0) return;
-    if (call.is_strict() || !msk::is_retired_version(version))
+    if (call.is_strict() || !msk::is_retired_version(version)) {
         throw_bad_request(
             parameter,
             fmt::format("Unsupported KafkaVersion [{}]. Call ListKafkaVersions for the valid values.",
                         version));
+    }
     call.add_note(
         fmt::format("Amazon MSK no longer offers Kafka {}. AWS would reject this request.", version));
 }
@@ -273,18 +280,21 @@ void check_current_version(std::string_view resource, const aws::Member<std::str
 
 void check_tags(const msk::Tags& tags) {
     if (tags.size() > 50) throw_bad_request("tags", "A resource can have at most 50 tags.");
-    for (const auto& [key, value] : tags)
-        if (key.empty() || key.size() > 128 || key.starts_with("aws:") || value.size() > 256)
+    for (const auto& [key, value] : tags) {
+        if (key.empty() || key.size() > 128 || key.starts_with("aws:") || value.size() > 256) {
             throw_bad_request("tags", "A tag key must have 1 to 128 characters and must not begin with aws:. "
                                       "A tag value can have at most 256 characters.");
+        }
+    }
 }
 
 void check_name(const std::string& parameter, const std::string& name) {
     const auto fits = [](unsigned char c) { return c == '-' || (c < 128 && std::isalnum(c) != 0); };
-    if (name.empty() || name.size() > 64 || name[0] == '-' || !std::ranges::all_of(name, fits))
+    if (name.empty() || name.size() > 64 || name[0] == '-' || !std::ranges::all_of(name, fits)) {
         throw_bad_request(
             parameter,
             "A name must have 1 to 64 letters, digits or hyphens, and must not begin with a hyphen.");
+    }
 }
 
 void check_partitions(const Call& call, const Cluster& cluster, std::string_view instance_type) {
@@ -294,14 +304,16 @@ void check_partitions(const Call& call, const Cluster& cluster, std::string_view
     std::map<std::int32_t, int> replicas;
     for (const auto& [key, partition] : reconciler->rows().partitions)
         for (const std::int32_t broker : partition.replicas) ++replicas[broker];
-    for (const auto& [broker, count] : replicas)
-        if (count > type->max_partitions)
+    for (const auto& [broker, count] : replicas) {
+        if (count > type->max_partitions) {
             throw_bad_request(
                 "clusterArn",
                 fmt::format(
                     "The number of partitions per broker is above the limit: broker {} has {}, and {} "
                     "can be updated with at most {}. Add more brokers and rearrange the partitions.",
                     broker, count, type->name, type->max_partitions));
+        }
+    }
 }
 
 } // namespace gateway

@@ -21,10 +21,11 @@ namespace {
 
 JsonObject json_body(const HttpRequest& request, const Call& call) {
     auto body = base::parse_object(request.body.empty() ? "{}" : request.body);
-    if (!body)
+    if (!body) {
         throw_api_error(call.service->accepts(Protocols::rest_json) ? "BadRequestException"
                                                                     : "SerializationException",
                         "The request body is not a JSON object.");
+    }
     return std::move(*body);
 }
 
@@ -35,12 +36,13 @@ JsonObject parse_rest_request(const HttpRequest& request, Call& call) {
         if (!matches_route(operation.model->route, line, labels)) continue;
         call.operation = &operation;
         JsonObject given = json_body(request, call);
-        for (const auto& [name, value] : query_of(request))
+        for (const auto& [name, value] : query_of(request)) {
             if (const Shape* member = operation.model->input.member(name);
                 member && member->type == Shape::Type::list)
                 make_array_at(given, name).emplace_back(base::as_utf8(value));
             else
                 given[name] = base::as_utf8(value);
+        }
         base::merge(given, labels);
         return given;
     }
@@ -77,11 +79,12 @@ JsonObject read_parameters(const HttpRequest& request, Call& call) {
         call.operation = &call.service->operation(base::as_utf8(target.substr(target.rfind('.') + 1)));
         given = json_body(request, call);
     }
-    if (!call.service->accepts(used))
+    if (!call.service->accepts(used)) {
         throw_api_error("UnknownOperationException",
                         fmt::format("{} uses AWS's {} protocol, but the request uses {}.",
                                     call.operation->name, protocol_names(call.service->protocols),
                                     protocol_names(used)));
+    }
     return given;
 }
 
@@ -118,11 +121,12 @@ void parse_call(const HttpRequest& request, Call& call) {
     const std::size_t max_bytes = iam::value_of(request.headers, "x-amz-target").starts_with("Firehose_")
                                       ? max_firehose_request_bytes
                                       : http::default_max_body_bytes;
-    if (request.too_large || request.body.size() > max_bytes)
+    if (request.too_large || request.body.size() > max_bytes) {
         throw ApiError{413,
                        "RequestEntityTooLargeException",
                        fmt::format("Request must be smaller than {} bytes.", max_bytes),
                        {}};
+    }
     authenticate(request, call);
     const JsonObject given = read_parameters(request, call);
     call.in = validate_input(given, call.operation->model->input, call.service->invalid);

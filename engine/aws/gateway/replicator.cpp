@@ -147,9 +147,10 @@ bool Replicator::may_copy(const ClusterPair& both, const api::TopicRow& topic) {
         !is_allowed(Side::target, type, {Needed::describe, Needed::write}, name))
         return false;
     const auto copy = both.target->rows().topics.find({name});
-    if (copy != both.target->rows().topics.end())
+    if (copy != both.target->rows().topics.end()) {
         return copy->second.partitions >= topic.partitions ||
                is_allowed(Side::target, type, {Needed::alter}, name);
+    }
     return is_allowed(Side::target, type, {Needed::create}, name) &&
            (!entry().replication.topics.copy_configs ||
             is_allowed(Side::source, type, {Needed::describe_configs}, topic.name));
@@ -208,9 +209,10 @@ void Replicator::run_next_step() {
         if (!is_copied(topic) || !may_copy(*both, topic)) continue;
         const auto copy = target.topics.find({name_at_target(topic.name)});
         if (copy == target.topics.end()) return create_target_topic(*both, topic);
-        if (copy->second.partitions < topic.partitions)
+        if (copy->second.partitions < topic.partitions) {
             return send_command(*both->target, api::AddPartitions{copy->second.name, topic.partitions},
                                 [](const api::ResponseBody&) {});
+        }
         for (auto it = source.partitions.lower_bound({topic.name, 0});
              it != source.partitions.end() && it->first.topic == topic.name; ++it) {
             const api::PartitionRow& row = it->second;
@@ -252,11 +254,12 @@ void Replicator::note_lost_records(const api::PartitionRow& row, const std::stri
     // The total starts again when the user dismisses the losses.
     const std::int64_t count = total > seen ? total - seen : total;
     const std::int64_t first = std::max(position_at(place), row.lost.end - count);
-    if (first < row.lost.end)
+    if (first < row.lost.end) {
         gateway_.add_note("Replicator",
                           fmt::format("Offsets {} to {} of {}-{} were lost at the source before they were "
                                       "replicated, as after a lost volume or an unclean leader election.",
                                       first, row.lost.end - 1, row.key.topic, row.key.partition));
+    }
     gateway_.save_progress();
 }
 
@@ -293,11 +296,12 @@ void Replicator::check_truncation(const ClusterPair& both, const api::PartitionR
                      }
                      if (!page.finished) return;
                      positions_[place] = at;
-                     if (at < position)
+                     if (at < position) {
                          gateway_.add_note("Replicator",
                                            fmt::format("{}-{} was truncated at the source after its records "
                                                        "were replicated. It is read again from offset {}.",
                                                        row.key.topic, row.key.partition, at));
+                     }
                      if (agrees || at == position)
                          truncation_checks_[place] = {row.leader_epoch, end < at ? row.high_watermark : -1};
                      if (end < at) backoff_until_ = gateway_.clock().now() + std::chrono::milliseconds(20);
@@ -349,23 +353,25 @@ void Replicator::read(const ClusterPair& both, const api::PartitionRow& partitio
                              api::ProduceRecord{name, record.partition, copy_of(record.key),
                                                 copy_of(record.value), record.headers, record.timestamp_ms,
                                                 compression_of(entry().replication.compression)});
-                         if (uses_identical_topic_names(entry()))
+                         if (uses_identical_topic_names(entry())) {
                              copy.headers.push_back(
                                  {origin_header, std::vector<base::Byte>(here.begin(), here.end())});
+                         }
                      }
                      if (page.finished && known >= 0 && offsets.empty()) epochs_[place] = known;
                      // Transaction markers may follow the last record.
-                     if (page.finished && known >= 0)
+                     if (page.finished && known >= 0) {
                          write(std::move(copies), std::move(offsets), std::move(epochs), place,
                                page.next.empty() ? std::max(next, end) : next);
+                     }
                  });
 }
 
 void Replicator::write(api::ProduceRecords records, std::vector<std::int64_t> offsets,
                        std::vector<std::int32_t> epochs, const std::string& place, std::int64_t next) {
-    if (records.records.empty())
+    if (records.records.empty()) {
         positions_[place] = next;
-    else if (const auto both = ends())
+    } else if (const auto both = ends()) {
         send_command(*both->target, std::move(records),
                      [this, place, next, offsets = std::move(offsets),
                       epochs = std::move(epochs)](const api::ResponseBody& response) {
@@ -375,6 +381,7 @@ void Replicator::write(api::ProduceRecords records, std::vector<std::int64_t> of
                          if (done > 0) epochs_[place] = epochs[done - 1];
                          syncs_[place].record_copied(std::span(offsets).first(done), written.offset);
                      });
+    }
 }
 
 void Replicator::send_command(ClusterReconciler& reconciler, api::Command command,

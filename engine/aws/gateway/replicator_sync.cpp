@@ -24,14 +24,18 @@ bool Replicator::run_sync_task(const ClusterPair& both) {
     if (const base::Instant now = gateway_.clock().now(); sync_tasks_.empty() && now >= next_sync_) {
         const TopicReplication& how = entry().replication.topics;
         if (how.copy_acls) sync_tasks_.emplace_back([this](const ClusterPair& ends) { copy_acls(ends); });
-        for (const auto& [key, topic] : both.source->rows().topics)
-            if (is_copied(topic) && how.copy_configs)
+        for (const auto& [key, topic] : both.source->rows().topics) {
+            if (is_copied(topic) && how.copy_configs) {
                 sync_tasks_.emplace_back(
                     [this, name = topic.name](const ClusterPair& ends) { copy_settings(ends, name); });
-        for (const auto& [key, group] : both.source->rows().groups)
-            if (is_copied(group))
+            }
+        }
+        for (const auto& [key, group] : both.source->rows().groups) {
+            if (is_copied(group)) {
                 sync_tasks_.emplace_back(
                     [this, id = group.id](const ClusterPair& ends) { copy_offsets(ends, id); });
+            }
+        }
     }
     while (!sync_tasks_.empty() && !busy_) {
         const auto task = std::move(sync_tasks_.front());
@@ -53,11 +57,12 @@ std::map<std::string, std::string> Replicator::copied_settings(const api::Respon
         target = metadata::release_of(metadata::StaticConfig(config.begin(), config.end()));
     }
     // The target would reject the whole topic for a key that its Kafka version lacks.
-    for (const api::ConfigEntry& setting : described.get<api::ConfigResponse>().entries)
+    for (const api::ConfigEntry& setting : described.get<api::ConfigResponse>().entries) {
         if (setting.source == api::ConfigSource::topic && setting.value &&
             replication::is_replicated_config(setting.name) &&
             metadata::find_config(target, metadata::ConfigResourceType::topic, setting.name))
             settings[setting.name] = *setting.value;
+    }
     // Turning tiering off is not copied, because that would delete the target's remote records.
     std::erase_if(settings, [&](const auto& setting) {
         if (setting.first == "remote.storage.enable")
@@ -88,9 +93,10 @@ void Replicator::mark_seen(const std::string& subject, const std::vector<std::st
 
 void Replicator::mark_own_write(const std::string& item) {
     if (!name_at_target({}).empty()) return; // Prefixed topics are never copied back.
-    for (auto& [arn, other] : gateway_.store().msk.replicators)
+    for (auto& [arn, other] : gateway_.store().msk.replicators) {
         if (other.source_alias == entry().target_alias && other.target_alias == entry().source_alias)
             other.reverse_writes.insert(item);
+    }
 }
 
 void Replicator::copy_settings(const ClusterPair& both, const std::string& topic) {
@@ -103,19 +109,21 @@ void Replicator::copy_settings(const ClusterPair& both, const std::string& topic
                  [this, topic, copy](const api::ResponseBody& original) {
                      api::AlterConfig alter{.owner = copy};
                      std::vector<std::string> items;
-                     for (const auto& setting : copied_settings(original))
+                     for (const auto& setting : copied_settings(original)) {
                          if (is_new_at_source(topic, items.emplace_back(config_item(topic, setting)))) {
                              alter.changes[setting.first] = setting.second;
                              mark_own_write(items.back());
                          }
+                     }
                      if (alter.changes.empty()) return mark_seen(topic, items);
                      if (!is_allowed(Side::target, wire::ResourceType::topic,
                                      {wire::AclOperation::alter_configs}, copy.name))
                          return;
-                     if (const auto still = ends())
+                     if (const auto still = ends()) {
                          send_command(*still->target, alter, [this, topic, items](const api::ResponseBody&) {
                              mark_seen(topic, items);
                          });
+                     }
                  });
 }
 

@@ -24,13 +24,15 @@ std::string permission_error(const Permission& permission, const Shape& input) {
         return "declares no IAM action of the form service:Action";
     std::vector<std::string_view> members;
     if (permission.resource.type != Resource::Type::any) members.push_back(permission.resource.member);
-    for (const TopicAction& action : permission.topic_actions)
+    for (const TopicAction& action : permission.topic_actions) {
         for (const std::string_view member :
              {std::string_view("topicName"), action.if_given, action.unless_given})
             if (!member.empty()) members.push_back(member);
-    for (const std::string_view member : members)
+    }
+    for (const std::string_view member : members) {
         if (!input.member(member))
             return fmt::format("is authorized by the member \"{}\", which its input lacks", member);
+    }
     return {};
 }
 
@@ -84,13 +86,15 @@ std::vector<Service> declared_services() {
 
 std::vector<std::string> declaration_errors(const Service& service, const ServiceModel& model) {
     std::vector<std::string> errors;
-    for (const Operation& operation : service.operations)
+    for (const Operation& operation : service.operations) {
         if (const std::string error = row_error(operation, model); !error.empty())
             errors.push_back(fmt::format("{} {} {}.", service.name, operation.name, error));
-    for (const auto& entry : model.operations)
+    }
+    for (const auto& entry : model.operations) {
         if (const auto rows = std::ranges::count(service.operations, entry.first, &Operation::name);
             rows != 1)
             errors.push_back(fmt::format("{} {} has {} rows in the table.", service.name, entry.first, rows));
+    }
     return errors;
 }
 

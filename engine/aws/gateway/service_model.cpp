@@ -34,9 +34,10 @@ base::Result<ServiceModel> ServiceModel::parse(std::string_view json) {
         const std::string operation_name = entry.key();
         const base::JsonObject& operation = base::object_at(all, operation_name);
         auto input = parse_structure(base::object_at(operation, "members"));
-        if (!input)
+        if (!input) {
             return base::Error(input.error(),
                                fmt::format("{} {}: {}", model.name, operation_name, input.error().detail));
+        }
         model.operations[operation_name] = {base::text_at(operation, "route"),
                                             static_cast<int>(base::number_at(operation, "status", 200)),
                                             std::move(*input)};
@@ -49,9 +50,10 @@ std::optional<WireFormat> wire_format_of(std::string_view service, std::string_v
         if (json.find(operation) == json.npos) continue; // Parsing compiles every pattern of a model.
         const auto model = ServiceModel::parse(json);
         if (!model || model->name != service) continue;
-        if (const auto found = model->operations.find(operation); found != model->operations.end())
+        if (const auto found = model->operations.find(operation); found != model->operations.end()) {
             return WireFormat{found->second.route,
                               includes(Protocols::aws_query | Protocols::ec2_query, model->protocols)};
+        }
     }
     return std::nullopt;
 }

@@ -9,12 +9,13 @@ namespace gateway {
 
 /// Throws an ApiError of `error_type` with status 400 if `topic` is a service topic.
 inline void reject_service_topic(const std::string& topic, const char* error_type) {
-    if (base::is_service_topic(topic))
+    if (base::is_service_topic(topic)) {
         throw ApiError{400,
                        error_type,
                        "The topic " + topic +
                            " is reserved for one of Riparium's services. Choose another topic.",
                        {}};
+    }
 }
 
 } // namespace gateway

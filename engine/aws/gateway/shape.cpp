@@ -23,9 +23,10 @@ base::Result<Shape> parse_shape(std::string_view name, const JsonObject& source)
         return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("The member {} {}.", name, what));
     };
-    for (const auto& entry : source)
+    for (const auto& entry : source) {
         if (const std::string_view key = entry.key(); std::ranges::count(keys, key) == 0)
             return bad_shape(fmt::format("has the unknown key \"{}\"", key));
+    }
     const auto type = base::parse_enum<Shape::Type>(types, text_at(source, "type"));
     if (!type) return bad_shape("has no known type");
 

@@ -88,10 +88,11 @@ bool is_kraft(std::string_view version) {
 std::vector<std::string> upgrade_versions(std::string_view version, bool express) {
     std::vector<std::string> later;
     if (version == "2.8.2.tiered") version = "3.6"; // The versions in between lack tiered storage.
-    for (const KafkaVersion& one : kafka_versions())
+    for (const KafkaVersion& one : kafka_versions()) {
         if (one.name > version && is_kraft(one.name) == is_kraft(version) &&
             (express || one.name <= newest_standard_version))
             later.emplace_back(one.name);
+    }
     return later;
 }
 
@@ -131,9 +132,10 @@ base::Result<Properties> parse_properties(std::string_view text) {
         const std::string_view line = base::trimmed(whole);
         if (line.empty() || line[0] == '#' || line[0] == '!') continue;
         const std::size_t equals = line.find_first_of("=:");
-        if (equals == line.npos || equals == 0)
+        if (equals == line.npos || equals == 0) {
             return base::Error(base::ErrorCategory::invalid_config,
                                fmt::format("Line {} is not key=value.", number));
+        }
         properties[std::string(base::trimmed(line.substr(0, equals)))] =
             base::trimmed(line.substr(equals + 1));
     }

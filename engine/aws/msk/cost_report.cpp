@@ -29,9 +29,10 @@ JsonObject cost_comparison_json(const Usage& usage, const Rates& rates) {
                    {"bytesOut", usage.bytes_out}};
     for (const CostOption& option : compare_monthly_costs(usage, rates))
         out[option.name] = estimate_json(option.lines);
-    for (const auto& [name, its] : {std::pair("provisioned", &standard), {"express", &express}})
+    for (const auto& [name, its] : {std::pair("provisioned", &standard), {"express", &express}}) {
         base::merge(out[name].as_object(), {{"instanceType", its->instance_type},
                                             {"brokers", static_cast<std::int64_t>(its->brokers)}});
+    }
     return out;
 }
 
@@ -131,15 +132,17 @@ base::Result<Usage> usage_of(const std::optional<Provisioned>& provisioned, cons
         if (const auto mib = provisioned->provisioned_mib()) usage.provisioned_mib = double(*mib);
     }
     if (!what_if.instance_type.empty()) usage.instance_type = what_if.instance_type;
-    if (!find_broker_type(usage.instance_type))
+    if (!find_broker_type(usage.instance_type)) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("Unknown broker type: {}. Use one such as kafka.m7g.large or express.m7g.large.",
                         usage.instance_type));
+    }
     // A lower replication factor needs proportionally less storage.
-    if (what_if.replication_factor > 0)
+    if (what_if.replication_factor > 0) {
         usage.volume_gib *=
             double(what_if.replication_factor) / std::max(1, rows.cluster.default_replication_factor);
+    }
     usage.follower_fetching = what_if.follower_fetching;
     for (const auto& [key, topic] : rows.topics) {
         if (topic.internal) continue;
@@ -159,9 +162,10 @@ std::vector<api::ReadSeries> traffic_queries(std::int64_t until_s, std::int32_t 
                                "MessagesInPerSec", "RemoteFetchBytesPerSec"})
         queries.push_back({{metric, api::Dimension::none}, until_s, span_s, std::max(1, span_s / 120)});
     // Sums, because an average ignores the time before a topic existed.
-    for (const api::Dimension by : {api::Dimension::none, api::Dimension::topic})
+    for (const api::Dimension by : {api::Dimension::none, api::Dimension::topic}) {
         queries.push_back(
             {{"BytesInPerSec", by}, until_s, span_s, queries.front().step_s, api::Statistic::sum});
+    }
     return queries;
 }
 
@@ -179,18 +183,20 @@ JsonObject cost_report(Usage usage, const Rates& rates, const std::vector<api::S
     if (const double rate = mean_of(records, passed); rate > 0) usage.record_bytes = usage.bytes_in / rate;
     usage.stored_bytes = std::max(usage.stored_bytes, usage.bytes_in * usage.retention_s);
     usage.remote_bytes_out = mean_of(retrieved, passed);
-    for (TieredTopic& topic : usage.tiered_topics)
+    for (TieredTopic& topic : usage.tiered_topics) {
         project_tiers(topic, usage.bytes_in * traffic_share(topic.name, responses.back(),
                                                             sum_of_samples(written_sums), usage.topics));
+    }
     JsonObject out = cost_comparison_json(usage, rates);
     if (!usage.tiered_topics.empty()) out["tieredStorage"] = tiered_saving_json(usage, rates);
     for (std::size_t at = 0; at < std::min(written.size(), read.size()); ++at) {
         usage.bytes_in = written[at];
         usage.bytes_out = read[at];
         const bool ran = !std::isnan(usage.bytes_in + usage.bytes_out);
-        for (const CostOption& option : compare_monthly_costs(usage, rates))
+        for (const CostOption& option : compare_monthly_costs(usage, rates)) {
             base::make_array_at(out[option.name].as_object(), "curve")
                 .push_back(ran ? amount(total_of(option.lines)) : Json());
+        }
     }
     base::merge(out, {{"replicationBytes", mean_of(replicated, passed)},
                       {"instanceType", usage.instance_type},
@@ -201,9 +207,10 @@ JsonObject cost_report(Usage usage, const Rates& rates, const std::vector<api::S
 
 JsonObject estimate_json(const std::vector<CostLine>& lines) {
     JsonArray all;
-    for (const CostLine& line : lines)
+    for (const CostLine& line : lines) {
         all.push_back(
             JsonObject{{"item", line.item}, {"quantity", line.quantity}, {"rate", amount(line.rate)}});
+    }
     return {{"lines", all}, {"total", amount(total_of(lines))}};
 }
 

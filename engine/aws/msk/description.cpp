@@ -48,39 +48,46 @@ std::optional<ValidationError> validate_brokers(const Provisioned& it) {
     if (zones < 2 || zones > 3)
         return ValidationError{"clientSubnets", "Specify either two or three client subnets."};
     const std::int64_t brokers = it.broker_count, max_brokers = 30;
-    if (brokers < 1 || brokers % zones != 0)
+    if (brokers < 1 || brokers % zones != 0) {
         return ValidationError{"numberOfBrokerNodes",
                                "The target number of broker nodes must be a multiple of the number "
                                "of Availability Zones in the Client subnets parameter."};
-    if (brokers > max_brokers)
+    }
+    if (brokers > max_brokers) {
         return ValidationError{"numberOfBrokerNodes",
                                fmt::format("A Riparium cluster can have at most {} brokers.", max_brokers)};
-    if (type->is_express() && (zones != 3 || version < "3.6" || it.volume_gib))
+    }
+    if (type->is_express() && (zones != 3 || version < "3.6" || it.volume_gib)) {
         return ValidationError{
             "instanceType",
             "Express brokers need three subnets and Kafka 3.6 or later, and do not accept storageInfo."};
-    if (!type->is_express() && version > newest_standard_version)
+    }
+    if (!type->is_express() && version > newest_standard_version) {
         return ValidationError{
             "instanceType",
             fmt::format("Standard instance types are not supported for Kafka version {}. Use an Express "
                         "broker such as express.m7g.large.",
                         version)};
+    }
     if (const auto mib = it.provisioned_mib()) {
-        if (type->write_mib <= 250)
+        if (type->write_mib <= 250) {
             return ValidationError{"provisionedThroughput",
                                    "Provisioned throughput needs kafka.m5.4xlarge, kafka.m7g.2xlarge, "
                                    "kafka.m8g.2xlarge or a larger broker."};
-        if (*mib < 250 || double(*mib) > type->write_mib || it.volume_gib.value_or(0) < 10)
+        }
+        if (*mib < 250 || double(*mib) > type->write_mib || it.volume_gib.value_or(0) < 10) {
             return ValidationError{"provisionedThroughput",
                                    fmt::format("Provisioned throughput must be between 250 and {} MiB/s for "
                                                "this instance type, and needs a volume of at least 10 GiB.",
                                                type->write_mib)};
+        }
     }
     if (it.storage_mode == StorageMode::tiered && (type->is_express() || type->name == "kafka.t3.small" ||
-                                                   (version < "3.6" && version != "2.8.2.tiered")))
+                                                   (version < "3.6" && version != "2.8.2.tiered"))) {
         return ValidationError{"storageMode",
                                "Tiered storage needs Standard brokers larger than kafka.t3.small, and Kafka "
                                "2.8.2.tiered, 3.6 or later."};
+    }
     return std::nullopt;
 }
 
@@ -112,10 +119,11 @@ std::optional<ValidationError> validate_security(const Provisioned& provisioned,
         return error_for_rule(api::ListenerRule::nothing_open);
     if (has_authentication(it) && clients == ClientBroker::plaintext)
         return error_for_rule(api::ListenerRule::no_login_without_encryption);
-    if (has_sasl(it) && clients == ClientBroker::tls_plaintext && !accepts_unauthenticated(it))
+    if (has_sasl(it) && clients == ClientBroker::tls_plaintext && !accepts_unauthenticated(it)) {
         return ValidationError{"clientAuthentication",
                                "You must enable unauthenticated traffic explicitly to use "
                                "client-authentication using SASL over TLS_PLAINTEXT."};
+    }
     const auto broken = api::violated_listener_rules(listeners_of(provisioned), allow_without_acl);
     if (broken.empty()) return std::nullopt;
     return error_for_rule(broken.front());
@@ -191,9 +199,10 @@ api::ListenerPlan listeners_of(const Provisioned& provisioned) {
     api::ListenerPlan plan;
     plan.plaintext = clients != ClientBroker::tls;
     plan.tls = clients != ClientBroker::plaintext && (unauthenticated || certificates);
-    if (certificates)
+    if (certificates) {
         plan.certificate =
             unauthenticated ? api::ClientCertificate::accepted : api::ClientCertificate::required;
+    }
     plan.scram = authentication.scram == true;
     plan.iam = authentication.iam == true;
     plan.in_cluster_tls = provisioned.encryption.in_cluster;
@@ -228,9 +237,10 @@ api::ClusterLayout layout_of(const ClusterInfo& info) {
     layout.name = info.name;
     for (const std::string& zone : provisioned.zone_ids) layout.azs.push_back({zone, {}});
     const std::int64_t brokers = std::min<std::int64_t>(provisioned.broker_count, 100);
-    for (std::int32_t i = 0; i < brokers && !layout.azs.empty(); ++i)
+    for (std::int32_t i = 0; i < brokers && !layout.azs.empty(); ++i) {
         layout.azs[std::size_t(i) % layout.azs.size()].brokers.push_back(
             {i + 1, storage_bytes_of(provisioned)});
+    }
     layout.listeners = listeners_of(provisioned);
     layout.broker_config = default_settings(info);
     if (provisioned.storage_mode == StorageMode::tiered) layout.tiered_storage.emplace();
@@ -262,9 +272,10 @@ Throughput throughput_of(const ClusterInfo& info) {
     if (!type) return {};
     double in = type->write_mib;
     // Volumes also store the replicas of what clients write in every other AZ.
-    if (!type->is_express())
+    if (!type->is_express()) {
         in = std::min(in, double(provisioned.provisioned_mib().value_or(250))) /
              double(std::max<std::size_t>(1, provisioned.subnets.size()));
+    }
     constexpr double mib = 1 << 20;
     return {static_cast<std::int64_t>(in * mib), static_cast<std::int64_t>(type->read_mib * mib),
             type->is_express() ? 15'000'000 : 0};

@@ -31,9 +31,10 @@ std::string literal(const Json& value, bool python, std::size_t indent = 0) {
         return fmt::format("[{}]", fmt::join(parts, ", "));
     }
     if (!value.is_object() || value.get_object().empty()) return base::json_text(value);
-    for (const auto& one : value.get_object())
+    for (const auto& one : value.get_object()) {
         parts.push_back(fmt::format("{:{}}{}: {}", "", indent + 4, base::json_text(Json(one.key())),
                                     literal(one.value(), python, indent + 4)));
+    }
     return fmt::format("{{\n{}\n{}}}", fmt::join(parts, ",\n"), std::string(indent, ' '));
 }
 
@@ -72,7 +73,7 @@ std::string cli_text(const ExportModel& it) {
                         "ClusterInfo.State --output text; }}\n"
                         "while [ \"$(state)\" = CREATING ]; do sleep 5; done\n\n",
                         escape_here_document(literal(pascal_case(request), false)));
-    for (const ExportModel::Topic& topic : it.topics)
+    for (const ExportModel::Topic& topic : it.topics) {
         text += fmt::format("aws kafka create-topic --cluster-arn \"$cluster\" --topic-name {} "
                             "--partition-count {} --replication-factor {}{}\n",
                             base::shell_quoted(topic.name), topic.partitions, topic.replication_factor,
@@ -80,8 +81,9 @@ std::string cli_text(const ExportModel& it) {
                                 ? ""
                                 : fmt::format(" \\\n    --configs \"$(printf %s {} | base64 -w0)\"",
                                               base::shell_quoted(print_properties(topic.configs))));
+    }
     if (!it.users.empty()) text += "\nkey=$(aws kms create-key --query KeyMetadata.Arn --output text)\n";
-    for (std::size_t i = 0; i < it.users.size(); ++i)
+    for (std::size_t i = 0; i < it.users.size(); ++i) {
         text +=
             fmt::format("secret=$(aws secretsmanager create-secret --name {} --kms-key-id \"$key\" "
                         "--query ARN --output text \\\n"
@@ -91,6 +93,7 @@ std::string cli_text(const ExportModel& it) {
                         base::shell_quoted(fmt::format("AmazonMSK_{}_{}", name, identifier(it.users[i], i))),
                         base::shell_quoted(fmt::format(R"({{"username": {}, "password": ")",
                                                        base::json_text(Json(it.users[i])))));
+    }
     if (!it.acls.empty()) text += "\n# From a machine that reaches the brokers:\n";
     for (const std::string& command : acl_commands(it)) text += "# " + command + '\n';
     return text;
@@ -119,7 +122,7 @@ std::string boto3_text(const ExportModel& it) {
         "while kafka.describe_cluster_v2(ClusterArn=cluster)[\"ClusterInfo\"][\"State\"] == \"CREATING\":\n"
         "    time.sleep(5)\n\n",
         literal(pascal_case(request), true));
-    for (const ExportModel::Topic& topic : it.topics)
+    for (const ExportModel::Topic& topic : it.topics) {
         text += fmt::format(
             "kafka.create_topic(ClusterArn=cluster, TopicName={}, PartitionCount={}, "
             "ReplicationFactor={}{})\n",
@@ -128,14 +131,16 @@ std::string boto3_text(const ExportModel& it) {
                 ? ""
                 : fmt::format(",\n                   Configs=base64.b64encode({}.encode()).decode()",
                               quoted(print_properties(topic.configs))));
+    }
     if (!it.users.empty()) text += "\nkey = boto3.client(\"kms\").create_key()[\"KeyMetadata\"][\"Arn\"]\n";
-    for (std::size_t i = 0; i < it.users.size(); ++i)
+    for (std::size_t i = 0; i < it.users.size(); ++i) {
         text += fmt::format(
             "secret = boto3.client(\"secretsmanager\").create_secret(\n    Name={}, KmsKeyId=key,\n"
             "    SecretString=json.dumps({{\"username\": {}, \"password\": "
             "secrets.token_urlsafe()}}))[\"ARN\"]\n"
             "kafka.batch_associate_scram_secret(ClusterArn=cluster, SecretArnList=[secret])\n",
             quoted(fmt::format("AmazonMSK_{}_{}", name, identifier(it.users[i], i))), quoted(it.users[i]));
+    }
     if (!it.acls.empty()) text += "\n# From a machine that reaches the brokers:\n";
     for (const std::string& command : acl_commands(it)) text += "# " + command + '\n';
     return text;
@@ -204,9 +209,10 @@ std::string export_text(Tool tool, const ExportModel& model) {
             "aws_msk_cluster cannot set authorizer logs. Set them with aws kafka update-monitoring.");
     }
     if (std::ranges::any_of(base::object_at(it.request, "provisioned.loggingInfo.brokerLogs"), is_used) ||
-        std::ranges::any_of(base::object_at(it.request, "provisioned.loggingInfo.authorizerLogs"), is_used))
+        std::ranges::any_of(base::object_at(it.request, "provisioned.loggingInfo.authorizerLogs"), is_used)) {
         remarks.emplace_back("The log group, bucket or stream that brokers deliver their logs to is not "
                              "created here. It must already exist.");
+    }
     if (it.request.contains("serverless") && tool != Tool::terraform && !it.topics.empty()) {
         remarks.emplace_back("The MSK API cannot create topics on Serverless. Run this on a machine that can "
                              "connect to the brokers:");

@@ -60,13 +60,15 @@ JsonObject cluster_resource(const ExportModel& it) {
     }
     base::merge(properties, base::object_at(request, "Provisioned"));
     if (const Json* volume =
-            base::value_at(request, "Provisioned.BrokerNodeGroupInfo.StorageInfo.EbsStorageInfo"))
+            base::value_at(request, "Provisioned.BrokerNodeGroupInfo.StorageInfo.EbsStorageInfo")) {
         base::make_at(properties, "BrokerNodeGroupInfo.StorageInfo") =
             intrinsic_function("EBSStorageInfo", *volume);
-    if (!it.settings.empty())
+    }
+    if (!it.settings.empty()) {
         properties["ConfigurationInfo"] = {
             {"Arn", intrinsic_function("Ref", "Configuration")},
             {"Revision", intrinsic_function("Fn::GetAtt", "Configuration.LatestRevision.Revision")}};
+    }
     return resource("AWS::MSK::Cluster", std::move(properties));
 }
 
@@ -101,10 +103,11 @@ std::string cloudformation_text(const ExportModel& it) {
     base::make_at(whole, "Parameters.SecurityGroups.Type") = "List<AWS::EC2::SecurityGroup::Id>";
     if (uses_mutual_tls(it)) base::make_at(whole, "Parameters.Authorities.Type") = "CommaDelimitedList";
     JsonObject& resources = base::make_object_at(whole, "Resources");
-    if (!it.settings.empty())
+    if (!it.settings.empty()) {
         resources["Configuration"] =
             resource("AWS::MSK::Configuration", {{"Name", base::text_at(it.request, "clusterName")},
                                                  {"ServerProperties", print_properties(it.settings)}});
+    }
     resources["Cluster"] = cluster_resource(it);
     for (std::size_t i = 0; i < it.topics.size(); ++i) {
         const ExportModel::Topic& topic = it.topics[i];

@@ -36,9 +36,10 @@ std::string cluster_block(const ExportModel& it) {
         return resource_block("aws_msk_serverless_cluster", "main", body);
     }
     base::merge(body, to_terraform(base::object_at(request, "provisioned")));
-    if (!it.settings.empty())
+    if (!it.settings.empty()) {
         body["configuration_info"] = {{"arn", expression("aws_msk_configuration.main.arn")},
                                       {"revision", expression("aws_msk_configuration.main.latest_revision")}};
+    }
     return resource_block("aws_msk_cluster", "main", body);
 }
 
@@ -88,17 +89,20 @@ std::string terraform_topic_block(const ExportModel& it, std::size_t index) {
 
 std::string terraform_text(const ExportModel& it) {
     std::string text;
-    if ((!it.topics.empty() && it.request.contains("serverless")) || !it.acls.empty())
+    if ((!it.topics.empty() && it.request.contains("serverless")) || !it.acls.empty()) {
         text += "# The kafka_* resources use the Kafka protocol. Configure the broker connection of "
                 "the provider \"kafka\".\n"
                 "terraform {\n  required_providers {\n    kafka = { source = \"Mongey/kafka\" }\n  }\n}\n\n";
-    for (const std::string_view name : {"subnets", "security_groups", "authorities"})
+    }
+    for (const std::string_view name : {"subnets", "security_groups", "authorities"}) {
         if (name != "authorities" || uses_mutual_tls(it))
             text += hcl_block(fmt::format(R"(variable "{}")", name), {{"type", expression("list(string)")}});
-    if (!it.settings.empty())
+    }
+    if (!it.settings.empty()) {
         text += resource_block("aws_msk_configuration", "main",
                                {{"name", base::text_at(it.request, "clusterName")},
                                 {"server_properties", print_properties(it.settings)}});
+    }
     text += cluster_block(it);
     if (!it.users.empty()) text += user_blocks(it);
     for (std::size_t i = 0; i < it.topics.size(); ++i) text += terraform_topic_block(it, i);

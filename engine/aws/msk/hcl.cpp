@@ -200,11 +200,12 @@ std::string hcl_body(const base::JsonObject& body, std::size_t indent) {
     std::string arguments, blocks;
     for (const auto& member : body) {
         const std::string_view key = member.key();
-        if (is_block(member))
+        if (is_block(member)) {
             blocks += fmt::format("{0}{1} {{\n{2}{0}}}\n", pad, key,
                                   hcl_body(member.value().get_object(), indent + 2));
-        else
+        } else {
             arguments += fmt::format("{}{:{}} = {}\n", pad, key, width, hcl_value(member.value()));
+        }
     }
     return arguments + blocks;
 }

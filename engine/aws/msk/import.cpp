@@ -25,9 +25,10 @@ base::Error import_error(std::string message) {
 /// Returns the defaults of parameters or variables, keyed by `prefix` plus name.
 JsonObject defaults_of(const JsonObject& declared, const char* key, const std::string& prefix) {
     JsonObject known;
-    for (const auto& one : declared)
+    for (const auto& one : declared) {
         if (const Json* value = one.value().is_object() ? one.value().get_object().if_contains(key) : nullptr)
             known[prefix + std::string(one.key())] = *value;
+    }
     return known;
 }
 
@@ -62,14 +63,16 @@ void import_topic(Imported& imported, std::string_view label, int line, const Js
     if (topic.name.empty())
         return imported.warn(line, fmt::format("{} has no name: the topic was left out.", label));
     const std::optional<JsonObject> as_json = base::parse_object(text_at(it, "configs"));
-    for (const auto& one : as_json ? *as_json : object_at(it, "config"))
+    for (const auto& one : as_json ? *as_json : object_at(it, "config")) {
         topic.configs[one.key()] =
             one.value().is_string() ? std::string(one.value().get_string()) : base::json_text(one.value());
-    if (const auto lines = parse_properties(as_json ? std::string() : text_at(it, "configs")))
+    }
+    if (const auto lines = parse_properties(as_json ? std::string() : text_at(it, "configs"))) {
         topic.configs.insert(lines->begin(), lines->end());
-    else
+    } else {
         imported.warn(line, fmt::format("The settings of the topic {} were left out: {}", topic.name,
                                         lines.error().detail));
+    }
     imported.topic_lines[topic.name] = line;
     imported.topics.push_back(std::move(topic));
 }
@@ -121,10 +124,11 @@ void import_v1_cluster(Imported& imported, const JsonObject& flat, const SourceL
     if (const Json* version = base::value_at(flat, version_path)) provisioned["kafkaVersion"] = *version;
     const bool has_own_key = !base::text_at(provisioned, key_path).ends_with(default_key);
     if (provisioned.contains("encryptionInfo") &&
-        base::make_object_at(provisioned, "encryptionInfo").erase("encryptionAtRest") > 0 && has_own_key)
+        base::make_object_at(provisioned, "encryptionInfo").erase("encryptionAtRest") > 0 && has_own_key) {
         imported.warn(
             lines.line_of("encryptionAtRest"),
             "The KMS key for encryption at rest was not imported, so the volumes are not encrypted.");
+    }
     base::make_object_at(provisioned, "brokerNodeGroupInfo")
         .erase("connectivityInfo"); // An import must never enable public access.
 }
@@ -133,33 +137,37 @@ void import_v1_cluster(Imported& imported, const JsonObject& flat, const SourceL
 void import_acl_command(Imported& imported, int line, std::string_view command) {
     std::vector<std::string> words(1);
     bool quoted = false;
-    for (std::size_t at = 0; at < command.size(); ++at)
+    for (std::size_t at = 0; at < command.size(); ++at) {
         if (command[at] == '\'')
             quoted = !quoted;
         else if (command[at] == ' ' && !quoted)
             words.emplace_back();
         else
             words.back() += command[command[at] == '\\' && !quoted && at + 1 < command.size() ? ++at : at];
+    }
     JsonObject acl;
     for (std::size_t i = 0; i + 1 < words.size(); ++i) {
         const std::string &option = words[i], &value = words[i + 1];
-        if (option == "--allow-principal" || option == "--deny-principal")
+        if (option == "--allow-principal" || option == "--deny-principal") {
             base::merge(acl, {{"acl_principal", value},
                               {"acl_permission_type", option[2] == 'a' ? "ALLOW" : "DENY"}});
+        }
         if (option == "--allow-host" || option == "--deny-host") acl["acl_host"] = value;
         if (option == "--resource-pattern-type") acl["resource_pattern_type_filter"] = value;
-        if (option == "--operation")
+        if (option == "--operation") {
             acl["acl_operation"] = value == "DESCRIBECONFIGS"   ? "DESCRIBE_CONFIGS"
                                    : value == "ALTERCONFIGS"    ? "ALTER_CONFIGS"
                                    : value == "CLUSTERACTION"   ? "CLUSTER_ACTION"
                                    : value == "IDEMPOTENTWRITE" ? "IDEMPOTENT_WRITE"
                                                                 : value;
+        }
         if (option == "--topic" || option == "--group" || option == "--transactional-id" ||
-            option == "--cluster")
+            option == "--cluster") {
             base::merge(
                 acl,
                 {{"resource_type", option == "--transactional-id" ? "TRANSACTIONAL_ID" : option.substr(2)},
                  {"resource_name", option == "--cluster" ? api::cluster_resource : std::string_view(value)}});
+        }
     }
     import_terraform_acl(imported, command, line, acl);
 }
@@ -168,9 +176,10 @@ void import_acl_command(Imported& imported, int line, std::string_view command) 
 const JsonObject::value_type* find_referenced_configuration(Imported& imported, const JsonObject& all,
                                                             const std::string& reference) {
     if (const auto named = all.find(reference); named != all.end()) return &*named;
-    if (all.size() > 1)
+    if (all.size() > 1) {
         imported.warn(imported.cluster_lines.line,
                       "The cluster does not refer to any of the configurations, so none was imported.");
+    }
     return all.size() == 1 ? &*all.begin() : nullptr;
 }
 
@@ -192,9 +201,10 @@ std::string import_cloudformation(Imported& imported, const JsonObject& root, co
             import_v1_cluster(imported, resolve(entry.key(), properties), resources[entry.key()],
                               type != "AWS::MSK::Cluster");
             const JsonObject& arn = object_at(properties, "ConfigurationInfo.Arn");
-            for (const char* function : {"Ref", "Fn::GetAtt"})
+            for (const char* function : {"Ref", "Fn::GetAtt"}) {
                 if (const auto names = base::texts_at(arn, function); !names.empty())
                     configuration = names[0].substr(0, names[0].find('.'));
+            }
         } else if (type == "AWS::MSK::Topic") {
             import_topic(imported, entry.key(), resources[entry.key()].line,
                          resolve(entry.key(), properties));
@@ -226,18 +236,20 @@ std::string import_terraform(Imported& imported, const JsonObject& root, const S
                               "aws_msk_topic", "kafka_topic", "kafka_acl"})
         others.erase(taken);
     warn_unsupported_types(imported, others);
-    for (const std::string type : {"aws_msk_topic", "kafka_topic", "kafka_acl"})
+    for (const std::string type : {"aws_msk_topic", "kafka_topic", "kafka_acl"}) {
         for (const auto& one : object_at(root, "resource." + type)) {
             const std::string label = type + '.' + std::string(one.key());
             const SourceLines& own = resources[type][one.key()];
             const JsonObject* written = one.value().if_object();
             if (!written || written->contains("for_each") ||
-                (written->contains("count") && base::number_at(*written, "count", -1) != 1))
+                (written->contains("count") && base::number_at(*written, "count", -1) != 1)) {
                 imported.warn(own.line, label + " has for_each or count, and was left out.");
-            else
+            } else {
                 (type == "kafka_acl" ? import_terraform_acl : import_topic)(
                     imported, label, own.line, resolver.resource(label, one.value(), own));
+            }
         }
+    }
     const bool serverless = object_at(root, "resource.aws_msk_cluster").empty();
     const std::string cluster_type = serverless ? "aws_msk_serverless_cluster" : "aws_msk_cluster";
     const JsonObject& clusters = object_at(root, "resource." + cluster_type);
@@ -249,9 +261,10 @@ std::string import_terraform(Imported& imported, const JsonObject& root, const S
     for (const char* elsewhere : {"cluster_name", "tags", "configuration_info", "vpc_config", "depends_on",
                                   "lifecycle", "timeouts", "provider"})
         written.erase(elsewhere);
-    if (!serverless)
+    if (!serverless) {
         warn_about_names(imported, "These cluster properties were not imported, so MSK's defaults apply",
                          unsupported_terraform_paths(written, cluster_lines));
+    }
     flat["clusterName"] = text_at(cluster, "cluster_name");
     flat["tags"] = object_at(cluster, "tags");
     import_v1_cluster(imported, flat, cluster_lines, serverless);
@@ -274,7 +287,7 @@ void disable_unnamed_log_destinations(Imported& imported, JsonObject& logging) {
     constexpr std::pair<const char*, const char*> destinations[] = {
         {"cloudWatchLogs", "logGroup"}, {"firehose", "deliveryStream"}, {"s3", "bucket"}};
     base::make_object_at(logging, "brokerLogs"); // The API requires it.
-    for (const char* kind : {"brokerLogs", "authorizerLogs"})
+    for (const char* kind : {"brokerLogs", "authorizerLogs"}) {
         for (const auto& [destination, name] : destinations) {
             const std::string path = fmt::format("{}.{}", kind, destination);
             const JsonObject& settings = object_at(logging, path);
@@ -285,6 +298,7 @@ void disable_unnamed_log_destinations(Imported& imported, JsonObject& logging) {
             imported.warn(imported.cluster_lines.line_of(kind),
                           fmt::format("{} is disabled, because its {} is not known.", path, name));
         }
+    }
 }
 
 /// Fills in the required members of CreateClusterV2.
@@ -311,9 +325,10 @@ void fill_required_members(Imported& imported) {
     base::make_at(it, subnets_path) = subnets(named > 0 ? named : brokers % 3 == 0 ? 3 : 2);
     if (std::ranges::any_of(
             base::array_at(it, "brokerNodeGroupInfo.securityGroups"),
-            [](const base::Json& id) { return id.is_string() && id.get_string().starts_with("sg-"); }))
+            [](const base::Json& id) { return id.is_string() && id.get_string().starts_with("sg-"); })) {
         imported.warn(imported.cluster_lines.line_of("securityGroups"),
                       "The security groups and subnets were left out, so every local client can connect.");
+    }
     base::make_object_at(it, "brokerNodeGroupInfo").erase("securityGroups");
     base::make_at(it, instance_type_path) = text_at(it, instance_type_path, "kafka.m5.large");
     it["kafkaVersion"] = text_at(it, "kafkaVersion", newest_standard_version);
@@ -343,24 +358,28 @@ base::Result<Imported> import_text(std::string_view text) {
             properties = import_cloudformation(imported, root.get_object(), lines);
             JsonObject info = object_at(camel_case(root).get_object(), "clusterInfo");
             base::merge(info, JsonObject(object_at(info, "provisioned")));
-            if (!info.empty())
+            if (!info.empty()) {
                 import_v1_cluster(imported, info, lines["ClusterInfo"]["clusterInfo"],
                                   info.contains("serverless"));
+            }
         }
     }
-    if (imported.request.empty())
+    if (imported.request.empty()) {
         return import_error(
             "The file contains no cluster. Expected ClusterInfo, AWS::MSK::Cluster or aws_msk_cluster.");
+    }
     auto settings = parse_properties(properties);
-    if (!settings)
+    if (!settings) {
         return import_error(
             at_line(imported.settings_line, "Invalid server properties: " + settings.error().detail));
+    }
     imported.settings = std::move(*settings);
     fill_required_members(imported);
     if (const std::size_t at = text.find("--create --topic");
-        imported.request.contains("serverless") && at != text.npos)
+        imported.request.contains("serverless") && at != text.npos) {
         imported.warn(1 + static_cast<int>(std::ranges::count(text.substr(0, at), '\n')),
                       "The topics appear only as commands in comments, so they were not created.");
+    }
     const std::int64_t brokers =
         base::number_at(imported.request, "provisioned.numberOfBrokerNodes", INT16_MAX);
     std::erase_if(imported.topics, [&](const ExportModel::Topic& topic) {

@@ -93,17 +93,19 @@ std::optional<std::string> expression_code(const base::Json& value) {
 
 base::JsonObject to_terraform(const base::JsonObject& provisioned) {
     base::JsonObject resource;
-    for (const auto& [api, terraform] : terraform_paths)
+    for (const auto& [api, terraform] : terraform_paths) {
         if (const base::Json* value = base::value_at(provisioned, api))
             base::make_at(resource, terraform) = *value;
+    }
     return resource;
 }
 
 base::JsonObject from_terraform(const base::JsonObject& resource) {
     base::JsonObject provisioned;
-    for (const auto& [api, terraform] : terraform_paths)
+    for (const auto& [api, terraform] : terraform_paths) {
         if (const base::Json* value = base::value_at(resource, terraform))
             base::make_at(provisioned, api) = *value;
+    }
     if (const base::Json* size = base::value_at(resource, legacy_volume_size_path))
         base::make_at(provisioned, volume_size_path) = *size;
     return provisioned;
@@ -118,11 +120,12 @@ std::map<std::string, int> unsupported_terraform_paths(const base::JsonObject& r
         const auto is_in_it = [&](const auto& known) { return known.second.starts_with(path + '.'); };
         if (path == legacy_volume_size_path || std::ranges::any_of(terraform_paths, is_it)) continue;
         if (member.value().is_object() &&
-            (path == "dynamic" || std::ranges::any_of(terraform_paths, is_in_it)))
+            (path == "dynamic" || std::ranges::any_of(terraform_paths, is_in_it))) {
             unread.merge(
                 unsupported_terraform_paths(member.value().get_object(), lines[member.key()], path + '.'));
-        else
+        } else {
             unread.emplace(path, lines[member.key()].line);
+        }
     }
     return unread;
 }

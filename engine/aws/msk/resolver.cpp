@@ -68,21 +68,23 @@ Json Resolver::resolved(const Json& value, std::string_view key, const SourceLin
         return value;
     } else if (!function.starts_with("Fn::")) {
         base::JsonObject& object = known.emplace_object();
-        for (const auto& member : *members)
+        for (const auto& member : *members) {
             if (const Json one = resolved(member.value(), member.key(), lines[member.key()], depth);
                 !one.is_null())
                 object[member.key()] = one;
+        }
     }
     constexpr std::size_t max_guesses = 1000;
     if (!known.is_null() || depth > 0 || warnings_.size() >= max_guesses) return known;
     // No warning for AWS resource IDs, which have no local meaning.
     if (const std::string what = base::lower_case(key); what.find("subnet") == what.npos &&
                                                         what.find("group") == what.npos &&
-                                                        what.find("arn") == what.npos && what != "revision")
+                                                        what.find("arn") == what.npos && what != "revision") {
         warnings_.push_back(at_line(
             lines.line,
             fmt::format("{}: {} = {} is computed or has no default, and was left out.", label_, key,
                         value.is_string() ? std::string(value.get_string()) : base::json_text(value))));
+    }
     return known;
 }
 

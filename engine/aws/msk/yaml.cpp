@@ -42,10 +42,11 @@ base::Result<> convert_template(const serde::DocumentNode& node, base::Json& val
 }
 
 void record_lines(const serde::DocumentNode& node, SourceLines& lines) {
-    for (const serde::DocumentNode& child : node.children)
+    for (const serde::DocumentNode& child : node.children) {
         record_lines(child, node.kind == serde::DocumentNode::Kind::map
                                 ? lines.members.try_emplace(child.key, SourceLines{child.line}).first->second
                                 : lines);
+    }
 }
 
 } // namespace

@@ -47,9 +47,10 @@ StreamProcessing StreamProcessing::of(const firehose::ProcessingConfiguration& c
     if (!*configuration.enabled) return found;
     for (const firehose::Processor& processor : *configuration.processors) {
         if (*processor.type == newline_processor) found.newlines = true;
-        for (const firehose::ProcessorParameter& parameter : *processor.parameters)
+        for (const firehose::ProcessorParameter& parameter : *processor.parameters) {
             if (*processor.type == lambda_processor && *parameter.parameter_name == lambda_arn_parameter)
                 found.function_arn = *parameter.parameter_value;
+        }
     }
     return found;
 }
@@ -60,20 +61,24 @@ StreamProcessing::configuration(const firehose::ProcessingConfiguration& current
     if (*current.enabled) processors = *current.processors;
     // Both processors are added if they are missing, and then removed if they are not wanted.
     const StreamProcessing before = of(current);
-    if (before.function_arn.empty())
+    if (before.function_arn.empty()) {
         processors.insert(processors.begin(), {.type = lambda_processor})
             ->parameters.edit()
             .push_back({.parameter_name = lambda_arn_parameter});
+    }
     if (!before.newlines) processors.push_back({.type = newline_processor});
     std::erase_if(processors, [this](const firehose::Processor& it) {
         return (*it.type == lambda_processor && function_arn.empty()) ||
                (*it.type == newline_processor && !newlines);
     });
-    for (firehose::Processor& processor : processors)
-        if (*processor.type == lambda_processor)
-            for (firehose::ProcessorParameter& parameter : processor.parameters.edit())
+    for (firehose::Processor& processor : processors) {
+        if (*processor.type == lambda_processor) {
+            for (firehose::ProcessorParameter& parameter : processor.parameters.edit()) {
                 if (*parameter.parameter_name == lambda_arn_parameter)
                     parameter.parameter_value = function_arn;
+            }
+        }
+    }
     return {.enabled = !processors.empty(), .processors = processors};
 }
 

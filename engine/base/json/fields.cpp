@@ -23,9 +23,10 @@ bool JsonFields::Location::require(bool holds, std::string_view expected) const 
     if (holds || error) return holds;
     constexpr std::size_t max_name_length = 200;
     std::string path;
-    for (const Location* at = this; at; at = at->parent)
+    for (const Location* at = this; at; at = at->parent) {
         if (!at->name.empty())
             path = fmt::format("{}{}{}", at->name.substr(0, max_name_length), path.empty() ? "" : ".", path);
+    }
     // The keys of a map are untrusted, and the message may be printed on a terminal.
     std::ranges::replace_if(path, [](char c) { return c < ' ' || c > '~'; }, '?');
     error = Error(ErrorCategory::invalid_argument,

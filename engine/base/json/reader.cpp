@@ -20,10 +20,12 @@ const json::object& JsonReader::object(const json::value& value, const std::stri
         fail(path, "an object is expected here.");
         return none;
     }
-    for (const auto& [key, member] : value.as_object())
-        if (known.size() > 0 && std::ranges::find(known, std::string_view(key)) == known.end())
+    for (const auto& [key, member] : value.as_object()) {
+        if (known.size() > 0 && std::ranges::find(known, std::string_view(key)) == known.end()) {
             fail(path == "document" ? std::string(key) : path + "." + std::string(key),
                  "unknown key. Check the spelling.");
+        }
+    }
     return value.as_object();
 }
 const json::array& JsonReader::array(const json::object& object, const std::string& key,

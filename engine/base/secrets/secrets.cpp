@@ -125,7 +125,7 @@ std::string mask(std::string_view text, const std::vector<std::string_view>& par
     for (const std::string_view it : parts)
         std::fill_n(hidden.begin() + (it.data() - text.data()), it.size(), true);
     const auto in_word = [&](std::size_t at) { return at < text.size() && is_alphanumeric(text[at]); };
-    for (const std::string_view secret : known)
+    for (const std::string_view secret : known) {
         for (std::size_t at = 0; !secret.empty() && at < text.size();) {
             // Unlike string_view::find, memmem takes linear time.
             const void* match = memmem(text.data() + at, text.size() - at, secret.data(), secret.size());
@@ -135,6 +135,7 @@ std::string mask(std::string_view text, const std::vector<std::string_view>& par
             if (is_match) std::fill_n(&hidden[at], secret.size(), true);
             at += is_match ? secret.size() : 1;
         }
+    }
     std::string masked;
     for (std::size_t at = 0; at < text.size(); ++at) {
         if (!hidden[at])
@@ -211,9 +212,10 @@ std::string mask_secrets(std::string_view text, const std::vector<std::string>& 
 
 std::string mask_message(std::string_view text) {
     std::vector<std::string_view> passwords;
-    for (std::size_t at = text.find("://"); at != secret_scan::npos; at = text.find("://", at + 1))
+    for (std::size_t at = text.find("://"); at != secret_scan::npos; at = text.find("://", at + 1)) {
         if (const auto password = secret_scan::login_password(text.substr(at + 3), ':'); !password.empty())
             passwords.push_back(password);
+    }
     std::vector<std::string_view> values = secret_scan::registered_secrets();
     std::erase_if(values, may_be_ordinary_word);
     return secret_scan::mask(text, passwords, values);

@@ -15,9 +15,10 @@ base::Result<std::shared_ptr<ConnectClient>> connect_client(const api::Context& 
     using ClientPtr = std::shared_ptr<ConnectClient>;
     const bool has_url = !connect_url(context).empty();
     if (!aws_sdk::setting(context.properties, "msk.connect.region").empty()) {
-        if (has_url)
+        if (has_url) {
             return contexts::config_error(
                 "connect.url and msk.connect.region are both set. Remove one of them.");
+        }
         const auto aws = contexts::aws_service(context, "kafkaconnect", "msk.connect.");
         if (!aws) return aws.error();
         return ClientPtr(

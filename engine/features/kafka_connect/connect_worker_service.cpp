@@ -26,9 +26,10 @@ bool has_config_topic_files(const std::filesystem::path& data_dir) {
 
 std::vector<std::filesystem::path> config_topic_folders(local::ClusterContext& cluster) {
     std::vector<std::filesystem::path> folders;
-    for (const std::int32_t broker : local::broker_folders(cluster.posix_disk, cluster.data_dir.path()))
+    for (const std::int32_t broker : local::broker_folders(cluster.posix_disk, cluster.data_dir.path())) {
         folders.push_back(cluster.data_dir.path() /
                           fmt::format("broker-{}/{}-0", broker, base::connect_config_topic));
+    }
     return folders;
 }
 
@@ -88,10 +89,11 @@ void ConnectWorkerService::register_commands(router::CommandRouter& router) {
 // ---- Commands
 
 base::Result<> ConnectWorkerService::enable(std::int32_t workers) {
-    if (workers < 0 || workers > api::max_service_processes)
+    if (workers < 0 || workers > api::max_service_processes) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("Kafka Connect runs with at most {} workers.", api::max_service_processes));
+    }
     const auto saved = cluster_.change_layout([&](api::ClusterLayout& layout) {
         layout.features.set_count(api::connect_workers_setting, workers);
     });
@@ -112,10 +114,11 @@ base::Result<> ConnectWorkerService::put_group(api::WorkerGroupSpec spec) {
 }
 
 void ConnectWorkerService::delete_group(api::RequestId request_id, const api::DeleteWorkerGroup& command) {
-    if (command.name.empty())
+    if (command.name.empty()) {
         return cluster_.responder.fail(
             request_id, base::ErrorCategory::invalid_argument,
             "The default worker group cannot be deleted. Disable Kafka Connect instead.");
+    }
     named_groups_.erase(command.name);
     const auto has_ended = [this, name = command.name, version = submit_plan()] {
         return status_.version >= version && (!status_.find(name) || named_groups_.contains(name));
@@ -161,9 +164,10 @@ void ConnectWorkerService::drain(std::function<void()> done) {
 
 void ConnectWorkerService::on_stopped() {
     pool_.reset();
-    if (std::exchange(connectors_use_, {}).joinable())
+    if (std::exchange(connectors_use_, {}).joinable()) {
         local::ApprovalStore().pin(local::connectors_approval(cluster_.data_dir.path()),
                                    connectors_fingerprint(cluster_));
+    }
     access_.clear();
     status_ = {};
     update_row();
@@ -232,10 +236,11 @@ void ConnectWorkerService::revoke_unused_logins() {
 std::uint64_t ConnectWorkerService::submit_plan() {
     if (active_) revoke_unused_logins();
     if (!pool_ && !wants_default_group() && named_groups_.empty()) return 0;
-    if (std::error_code ignored; !pool_)
+    if (std::error_code ignored; !pool_) {
         pool_.emplace(components::default_cache_folder(),
                       absolute(cluster_.data_dir.path(), ignored) / workers_folder, log_,
                       [this] { cluster_.control.post([this] { publish(); }); });
+    }
     return pool_->update(make_plan());
 }
 
@@ -262,10 +267,11 @@ void ConnectWorkerService::update_row() {
 void ConnectWorkerService::publish() {
     if (!pool_) return;
     const PoolStatus previous = std::exchange(status_, pool_->status());
-    for (const api::WorkerGroupStatus& group : status_.groups)
+    for (const api::WorkerGroupStatus& group : status_.groups) {
         if (const auto* known = previous.find(group.name);
             !group.problem.empty() && (!known || known->problem != group.problem))
             base::log::warn("cluster", "{}", group.problem);
+    }
     const api::ConnectRow before = cluster_.row.features.get<api::ConnectRow>();
     update_row();
     if (cluster_.row.features.get<api::ConnectRow>() != before) cluster_.publish_row();
@@ -274,10 +280,12 @@ void ConnectWorkerService::publish() {
 
 std::vector<net::Endpoint> ConnectWorkerService::running_default_workers() const {
     std::vector<net::Endpoint> endpoints;
-    if (const api::WorkerGroupStatus* group = status_.find(""))
-        for (const api::WorkerStatus& worker : group->workers)
+    if (const api::WorkerGroupStatus* group = status_.find("")) {
+        for (const api::WorkerStatus& worker : group->workers) {
             if (worker.state == api::WorkerStatus::State::running)
                 endpoints.push_back(net::Endpoint::parse(worker.id).value());
+        }
+    }
     return endpoints;
 }
 

@@ -18,25 +18,29 @@ api::ConnectorSpec read_connector(const local::DocumentField& item) {
     if (!spec.config.contains("connector.class")) item["config"].fail("the key connector.class is missing.");
     if (const auto name = spec.config.extract("name"); name && name.mapped() != spec.name)
         item["config"]["name"].fail("this differs from the connector's name. Remove it.");
-    for (const auto& [key, value] : spec.config)
-        if (base::is_secret(key, value))
+    for (const auto& [key, value] : spec.config) {
+        if (base::is_secret(key, value)) {
             item["config"][key].fail("a secret must not be written into the file. Name an environment "
                                      "variable for this key in config_env instead.");
-    if (const auto variables = item["config_env"])
+        }
+    }
+    if (const auto variables = item["config_env"]) {
         for (const local::DocumentField& field : variables.members()) {
             if (spec.config.contains(field.key()))
                 field.fail("this key is also in config. Remove one of them.");
             spec.config_env[field.key()] = local::read_secret_variable(field);
         }
+    }
     return spec;
 }
 
 void read_connectors(const local::DocumentField& section, api::ClusterResources& resources) {
     auto& specs = resources.connectors.emplace();
-    for (const local::DocumentField& item : section.items())
+    for (const local::DocumentField& item : section.items()) {
         if (!local::record_locations(resources, api::ResourceType::connector,
                                      specs.emplace_back(read_connector(item)).name, item, {}))
             item["name"].fail("this connector is declared twice. Remove one of them.");
+    }
 }
 
 void write_connectors(const api::ClusterResources& resources, serde::DocumentNode& root) {
@@ -56,10 +60,12 @@ void write_connectors(const api::ClusterResources& resources, serde::DocumentNod
 }
 
 base::Result<> load_connector_secrets(const std::filesystem::path&, api::ClusterResources& resources) {
-    if (resources.connectors)
-        for (api::ConnectorSpec& spec : *resources.connectors)
+    if (resources.connectors) {
+        for (api::ConnectorSpec& spec : *resources.connectors) {
             for (const auto& [key, variable] : spec.config_env)
                 if (const char* secret = std::getenv(variable.c_str())) spec.secrets[key] = secret;
+        }
+    }
     return {};
 }
 

@@ -73,12 +73,14 @@ void PluginService::cancel() {
     if (changes_.front().source) installer_.request_stop();
     const std::vector<Change> waiting(changes_.begin() + 1, changes_.end());
     changes_.erase(changes_.begin() + 1, changes_.end());
-    for (const Change& change : waiting)
-        if (change.source)
+    for (const Change& change : waiting) {
+        if (change.source) {
             cluster_.responder.fail(change.request_id, base::ErrorCategory::other,
                                     "The installation was cancelled.");
-        else
+        } else {
             changes_.push_back(change);
+        }
+    }
 }
 
 } // namespace kafka_connect

@@ -17,11 +17,12 @@ void RestRelay::listen(std::string& url, std::vector<std::string>& other_urls, s
 
     if (main_) url = fmt::format("http://{}:{}", host, port_);
     if (localhost_) other_urls.push_back(fmt::format("http://localhost:{}", service_.port));
-    if (problem.empty() && (port_ != service_.port || (also_on_localhost && !localhost_)))
+    if (problem.empty() && (port_ != service_.port || (also_on_localhost && !localhost_))) {
         problem = fmt::format("Another program listens on {}:{}. Use {} for {}, or stop that "
                               "program and restart the cluster.",
                               port_ == service_.port ? "localhost" : host, service_.port,
                               main_ ? url : "a server's own address", service_.name);
+    }
 }
 
 void RestRelay::close() {

@@ -80,9 +80,10 @@ bool WorkerAccess::revoke_if_disabled(bool is_enabled, bool has_processes) {
     if (std::error_code ignored; !exists(secrets.folder() / (principal_ + ".pem"), ignored)) return true;
 
     const auto revoked = secrets.revoke_and_delete_node(principal_);
-    if (!revoked && !has_warned_)
+    if (!revoked && !has_warned_) {
         base::log::warn("security", "The certificate of {} is not revoked: {}", principal_,
                         revoked.error().detail);
+    }
     has_warned_ = !revoked;
     return true;
 }
@@ -94,14 +95,16 @@ base::Result<KafkaAccess> WorkerAccess::access_for(Listener listener) {
     const std::string_view name = broker_listener_for(listener, cluster_.layout);
     KafkaAccess access{local::bootstrap_of(cluster_.plan.brokers, name), {}, {}, listener == Listener::iam};
     access.cluster_id = cluster_.cluster_id.text();
-    if (access.bootstrap.empty())
+    if (access.bootstrap.empty()) {
         return base::Error(kafka::ErrorCode::listener_not_found,
                            fmt::format("The workers need the cluster's {} listener. Enable it.", name));
+    }
     if (listener == Listener::tls &&
-        cluster_.layout.listeners.certificate == api::ClientCertificate::required)
+        cluster_.layout.listeners.certificate == api::ClientCertificate::required) {
         return base::Error(kafka::ErrorCode::listener_not_found,
                            "The TLS listener requires a client certificate, which MSK Connect does not have. "
                            "Use IAM, or allow unauthenticated access.");
+    }
     local::Secrets secrets(cluster_.data_dir.path(), cluster_.clock);
     std::error_code ignored;
     const auto secrets_time = last_write_time(secrets.folder(), ignored);
@@ -109,11 +112,12 @@ base::Result<KafkaAccess> WorkerAccess::access_for(Listener listener) {
         if (cached->second.secrets_time == secrets_time) return cached->second.access;
         access.bootstrap = cached->second.access.bootstrap;
     }
-    if (name != node::plaintext_listener)
+    if (name != node::plaintext_listener) {
         if (const auto read =
                 read_worker_certificates(secrets, listener == Listener::automatic ? principal_ : "", access);
             !read)
             return read.error();
+    }
     cached_[listener] = {access, secrets_time};
     return access;
 }

@@ -66,10 +66,11 @@ AwsResult<http::ClientResponse> AwsClient::send(std::string_view service, http::
     };
     auto response = send_to(region_);
     // S3 names the bucket's region if the request went to another one.
-    if (response && (response->status == 301 || response->status == 400))
+    if (response && (response->status == 301 || response->status == 400)) {
         if (const std::string home(http::header_value(response->headers, "x-amz-bucket-region"));
             !home.empty() && home != region_)
             response = send_to(home);
+    }
     if (!response)
         return AwsError{0, {}, fmt::format("The AWS emulator is unavailable: {}.", response.error().detail)};
     if (response->status / 100 != 2) return error_of_upstream(*response);

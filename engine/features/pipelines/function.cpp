@@ -96,13 +96,14 @@ AwsResult<Invocation> invoke_command(const AwsClient& aws, const FunctionTarget&
     if (!result) return AwsError{0, {}, result.error().detail};
     invocation.log = function_log_tail(result->error_output);
     invocation.payload = std::move(result->output);
-    if (result->timed_out)
+    if (result->timed_out) {
         fail_with_timeout(invocation, target);
-    else if (result->output_truncated)
+    } else if (result->output_truncated) {
         fail_with_large_response(invocation);
-    else if (result->exit_code != 0)
+    } else if (result->exit_code != 0) {
         fail_invocation(invocation, "Runtime.ExitError",
                         fmt::format("Runtime exited with error: exit status {}", result->exit_code));
+    }
     return invocation;
 }
 
@@ -184,10 +185,11 @@ std::string new_request_id() {
 AwsResult<Invocation> invoke_function(const AwsClient& aws, const FunctionTarget& target, std::string event,
                                       const std::stop_token& stop) {
     if (!target.blocked.empty()) return AwsError{403, "AccessDeniedException", target.blocked};
-    if (event.size() > max_payload_bytes)
+    if (event.size() > max_payload_bytes) {
         return AwsError{413, "RequestEntityTooLargeException",
                         fmt::format("Request must be smaller than {} bytes for the InvokeFunction operation.",
                                     max_payload_bytes)};
+    }
     if (!target.command.empty()) return invoke_command(aws, target, event, stop);
     if (!target.url.empty()) return invoke_url(target, std::move(event), stop);
     return invoke_in_emulator(aws, target, std::move(event), stop);

@@ -191,16 +191,18 @@ public:
         if (last_check_succeeded_ && !is_empty) check_topics();
         if (topic_deleted_) return {};
 
-        if (options_.losses)
+        if (options_.losses) {
             for (const SourceLoss& loss : result.losses)
                 options_.losses->add(base::SystemClock().wall_ms(), loss);
+        }
         return result;
     }
 
     void commit(const Offsets& offsets) override {
-        for (const auto& [id, offset] : offsets)
+        for (const auto& [id, offset] : offsets) {
             if (const auto found = partitions_.find(id); found != partitions_.end())
                 found->second.progress.set_processed(offset);
+        }
         send_commit();
     }
 
@@ -455,18 +457,20 @@ private:
             lookup_.commits(options_.group, std::chrono::milliseconds(2 * offset_lookup_timeout_ms));
         if (!commits) return commits.error();
 
-        for (const auto& [id, commit] : *commits)
+        for (const auto& [id, commit] : *commits) {
             if (const auto found = stored.find(id); found != stored.end() && lacks_epoch(*found))
                 found->second = {commit.offset, commit.leader_epoch};
+        }
         return {};
     }
 
     /// Accepts the assignment. After a failure, the member keeps its place and the next period tries again.
     void start_partitions() {
         const auto list = partition_list(*unstarted_);
-        if (list->cnt > 0)
+        if (list->cnt > 0) {
             if (const auto error = rd_kafka_committed(consumer_.get(), list.get(), offset_lookup_timeout_ms))
                 return on_error(error, rd_kafka_err2str(error));
+        }
         if (offsets_of(*list).size() != unstarted_->size()) {
             problem_ = {SourceProblem::Kind::connection, "The starting offsets cannot be read."};
             return;
@@ -516,10 +520,11 @@ private:
         if (has_unsaved_losses()) return;
 
         Offsets changed;
-        for (const auto& [id, partition] : partitions_)
+        for (const auto& [id, partition] : partitions_) {
             if (const StoredPosition position = partition.progress.committable();
                 position.offset >= 0 && position != partition.committed)
                 changed[id] = position.offset;
+        }
         if (changed.empty()) return;
         const auto list = partition_list(changed);
         for (int i = 0; i < list->cnt; ++i) {
@@ -544,10 +549,12 @@ private:
         commit_failed_ = error != RD_KAFKA_RESP_ERR_NO_ERROR;
         if (source_problem_kind(error) == SourceProblem::Kind::authorization)
             on_error(error, rd_kafka_err2str(error));
-        for (const auto& [id, offset] : committed)
-            if (const auto found = partitions_.find(id); found != partitions_.end())
+        for (const auto& [id, offset] : committed) {
+            if (const auto found = partitions_.find(id); found != partitions_.end()) {
                 found->second.committed =
                     offset == found->second.sent.offset ? found->second.sent : StoredPosition();
+            }
+        }
     }
 
     /// The protocol is eager, so a revocation takes all partitions.

@@ -19,9 +19,10 @@ api::ResponseBody await_account(const std::string& account, local::AccountReques
     };
     local::send_to_account(account, std::move(request));
     try {
-        while (!stop.stop_requested())
+        while (!stop.stop_requested()) {
             if (response.wait_for(std::chrono::milliseconds(50)) == std::future_status::ready)
                 return response.get();
+        }
     } catch (const std::future_error&) { // The request was dropped.
     }
     return api::Failed{base::ErrorCategory::aborted,

@@ -90,9 +90,10 @@ struct TopicLookup::State {
         auto outcome = std::make_shared<std::optional<base::Result<T>>>();
         boost::asio::co_spawn(context, std::move(operation),
                               [outcome](const std::exception_ptr& thrown, base::Result<T> result) {
-                                  if (thrown)
+                                  if (thrown) {
                                       result = base::Error(base::ErrorCategory::other,
                                                            "An unexpected error occurred.");
+                                  }
                                   outcome->emplace(std::move(result));
                               });
         return outcome;

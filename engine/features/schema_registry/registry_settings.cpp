@@ -51,9 +51,10 @@ base::Result<RegistryPtr> registry_client(const api::Context& context) {
     const auto kind = describe_registry(context).kind;
     if (kind == api::SchemaRegistryRow::Kind::none) return RegistryPtr();
     if (kind == api::SchemaRegistryRow::Kind::glue) return glue_registry(context);
-    if (!aws_sdk::setting(context.properties, "glue.registry.name").empty())
+    if (!aws_sdk::setting(context.properties, "glue.registry.name").empty()) {
         return contexts::config_error(
             "schema.registry.url and glue.registry.name are both set. Remove one of them.");
+    }
     return confluent_registry(context);
 }
 

@@ -114,9 +114,10 @@ base::Result<> SchemaRegistryService::configure_access(const std::string& host) 
                                   base::SecurityProtocol::ssl,
                                   {cluster_.public_host, 0},
                                   nullptr});
-    for (const node::Listener& listener : cluster_.plan.brokers.front().listeners)
+    for (const node::Listener& listener : cluster_.plan.brokers.front().listeners) {
         if (listener.advertised) // Only for the names in the certificate.
             identity.listeners.emplace_back(listener).protocol = base::SecurityProtocol::plaintext;
+    }
     const auto certificates = accepts_only_certificates(plan_) ? net::ClientCertificate::required
                               : plan_.tls && access_.users     ? net::ClientCertificate::requested
                                                                : net::ClientCertificate::none;
@@ -177,17 +178,19 @@ void SchemaRegistryService::open_listeners() {
         if (alone.allows_unauthenticated() || !plan_.allows_unauthenticated())
             addresses.insert(listener.addresses.begin(), listener.addresses.end());
     }
-    for (const std::string& address : addresses)
+    for (const std::string& address : addresses) {
         if (const auto opened = listen({address, default_port}); !opened)
             listener_problem_ = opened.error().detail;
+    }
     if (cluster_.public_host.empty() ||
         (plan_.reach == api::ListenerReach::network && plan_.allows_unauthenticated()))
         return;
     const auto port =
         static_cast<std::uint16_t>(local::first_public_port(cluster_.plan.brokers.front().endpoint) + 1);
-    if (const auto opened = listen({cluster_.public_host, port}); !opened)
+    if (const auto opened = listen({cluster_.public_host, port}); !opened) {
         listener_problem_ =
             opened.error().detail + " The schema registry is reachable from this machine only.";
+    }
 }
 
 base::Result<> SchemaRegistryService::listen(const net::Endpoint& endpoint) {
@@ -206,9 +209,10 @@ void SchemaRegistryService::follow_default_port() {
     if (open == listeners_.begin()) return; // There is no listener, or this is the main one.
     if (cluster_.row.default_port.listening && !access_.tls) {
         if (open != listeners_.end() || localhost_attempts_ == max_attempts) return;
-        if (const auto opened = listen(localhost); !opened && ++localhost_attempts_ == max_attempts)
+        if (const auto opened = listen(localhost); !opened && ++localhost_attempts_ == max_attempts) {
             base::log::warn("cluster", "{} Use {} for the schema registry.", opened.error().detail,
                             listeners_.front().url);
+        }
         return;
     }
     localhost_attempts_ = 0;
@@ -221,10 +225,11 @@ std::string SchemaRegistryService::current_problem() const {
     const StoreStatus status = server_->store().status();
     if (!status.unavailable.empty()) return status.unavailable;
     if (const auto topic = cluster_.state.topic_row(registry_topic);
-        topic && topic->records > 0 && topic->cleanup_policy != "compact")
+        topic && topic->records > 0 && topic->cleanup_policy != "compact") {
         return fmt::format(
             "The topic _schemas has cleanup.policy={}, so retention will delete schemas. Set it to compact.",
             topic->cleanup_policy);
+    }
     return status.damage.empty() ? listener_problem_ : status.damage;
 }
 
@@ -237,9 +242,10 @@ void SchemaRegistryService::update_row() {
     if (!server_) return;
     for (const Listener& listener : listeners_)
         (row.url.empty() ? row.url : row.other_urls.emplace_back()) = listener.url;
-    if (!access_.published_hosts.empty() && listeners_.size() > 1)
+    if (!access_.published_hosts.empty() && listeners_.size() > 1) {
         row.other_urls.push_back(fmt::format("{}://{}:{}", access_.tls ? "https" : "http",
                                              access_.published_hosts.front(), default_port));
+    }
     row.authentication = access_.users ? api::Authentication::password : api::Authentication::none;
     if (accepts_only_certificates(plan_)) row.authentication = api::Authentication::certificate;
     row.problem = current_problem();

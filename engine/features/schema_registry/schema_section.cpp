@@ -38,12 +38,13 @@ api::SchemaSpec read_schema(const local::DocumentField& item) {
     if (const auto field = item["compatibility"])
         spec.compatibility = read_schema_enum<serde::CompatibilityLevel>(field);
     if (const auto field = item["validate_new_schemas"]) spec.validate_new_schemas = field.boolean();
-    if (const auto field = item["references"])
+    if (const auto field = item["references"]) {
         for (const local::DocumentField& it : field.items()) {
             it.expect_keys({"name", "subject", "version"});
             spec.definition.references.push_back(
                 {it["name"].text(), it["subject"].text(), read_schema_version(it, serde::latest_version)});
         }
+    }
     return spec;
 }
 
@@ -60,9 +61,10 @@ void read_schemas(const local::DocumentField& section, api::ClusterResources& re
         if (spec.compatibility &&
             levels.emplace(spec.subject, *spec.compatibility).first->second != spec.compatibility)
             item["compatibility"].fail("this subject already has another level. Remove one of them.");
-        for (const std::string& field : {std::string(), std::to_string(specs.size() - 1)})
+        for (const std::string& field : {std::string(), std::to_string(specs.size() - 1)}) {
             resources.locations[api::location_key(api::ResourceType::schema, spec.subject, field)] =
                 item.location();
+        }
     }
 }
 
@@ -101,9 +103,10 @@ base::Error schema_error(const api::ClusterResources& resources, std::size_t ind
 base::Result<> validate_schemas(const api::ClusterResources& resources) {
     const SchemaGraph graph(*resources.schemas);
     const auto order = graph.registration_order();
-    if (!order)
+    if (!order) {
         return base::Error(order.error(), api::located_message(resources, api::ResourceType::schema, {}, {},
                                                                order.error().detail));
+    }
     // A schema is parsed again for each of its referrers.
     constexpr std::size_t max_parsed_bytes = 64 << 20;
     std::size_t bytes = 0;
@@ -118,17 +121,19 @@ base::Result<> validate_schemas(const api::ClusterResources& resources) {
         if (spec.validate_new_schemas == false) unvalidated.insert(spec.subject);
     for (const std::size_t index : *order) {
         const auto source = resolve_references((*resources.schemas)[index].definition, lookup);
-        if (bytes > max_parsed_bytes)
+        if (bytes > max_parsed_bytes) {
             return schema_error(resources, index,
                                 "the references add up to more than 64 MiB. Divide the file.");
+        }
         if (!source) continue; // The plan resolves it with the registry.
         // A numbered version comes from a dump, so a registry has accepted it.
         const api::SchemaSpec& spec = (*resources.schemas)[index];
         const auto parse = spec.version || unvalidated.contains(spec.subject) ? serde::parse_registered_schema
                                                                               : serde::parse_schema;
-        if (const auto parsed = parse(*source); !parsed)
+        if (const auto parsed = parse(*source); !parsed) {
             return schema_error(resources, index,
                                 "the schema is invalid: " + serde::describe(parsed.error()));
+        }
     }
     return {};
 }
@@ -150,9 +155,10 @@ base::Result<> load_schemas(const std::filesystem::path& document, api::ClusterR
         const auto file = local::resolve_named_file(document, spec.file, "a schema file");
         if (!file) return schema_error(resources, i, file.error().detail);
         spec.file = file->string();
-        if (!schema_type_of_file(spec.file) || !std::filesystem::is_regular_file(*file, error))
+        if (!schema_type_of_file(spec.file) || !std::filesystem::is_regular_file(*file, error)) {
             return schema_error(resources, i,
                                 "a schema file must be a regular file that ends in .avsc, .proto or .json.");
+        }
         const auto content = platform::read_file(disk, *file, serde::max_document_bytes);
         if (!content) return schema_error(resources, i, content.error().detail);
         spec.definition.text = base::as_text(*content);
@@ -160,10 +166,12 @@ base::Result<> load_schemas(const std::filesystem::path& document, api::ClusterR
         if (bytes > max_total_bytes)
             return schema_error(resources, i, "the schema files add up to more than 16 MiB.");
         // Almost any JSON object is a valid JSON Schema, including a file of credentials.
-        if (spec.definition.type == serde::SchemaType::json && !has_json_schema_keyword(spec.definition.text))
+        if (spec.definition.type == serde::SchemaType::json &&
+            !has_json_schema_keyword(spec.definition.text)) {
             return schema_error(resources, i,
                                 "the file does not look like a JSON Schema. It must be a JSON object with a "
                                 "keyword such as $schema or properties.");
+        }
     }
     return validate_schemas(resources);
 }
@@ -197,9 +205,10 @@ api::ResourceTable compared_fields(const std::vector<api::SchemaSpec>& schemas) 
     api::ResourceTable table;
     for (const api::SchemaSpec& spec : schemas) {
         api::ResourceFields& fields = table[spec.subject];
-        if (spec.compatibility || fields.empty())
+        if (spec.compatibility || fields.empty()) {
             fields["compatibility"] =
                 serde::name_of(spec.compatibility.value_or(serde::CompatibilityLevel::backward));
+        }
         if (spec.validate_new_schemas == false) fields["validate_new_schemas"] = "false";
         if (&spec != &schemas[*graph.find({{}, spec.subject, serde::latest_version})]) continue;
         fields["type"] = serde::name_of(spec.definition.type);

@@ -57,10 +57,11 @@ std::string ExternalSql::unstarted_command_topic() const {
 
 base::Result<> ExternalSql::enable(std::int32_t servers) {
     if (const auto valid = validate_server_count(servers); !valid) return valid;
-    if (settings_ && settings_->ksqldb)
+    if (settings_ && settings_->ksqldb) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "This context names a ksqlDB server, which Riparium does not start or stop. "
                            "Change that in the connection settings.");
+    }
     chosen_servers_ = servers;
     is_needed_ = true;
     servers_.retry();
@@ -84,10 +85,11 @@ base::Result<PoolPlan> ExternalSql::make_plan() const {
 
 base::Error ExternalSql::why_off() const {
     const api::Context& context = options_.context;
-    if (context.read_only)
+    if (context.read_only) {
         return {base::ErrorCategory::not_supported,
                 "A SQL server creates topics and runs the stored queries, so none runs for a read-only "
                 "connection. Allow writes, or name a ksqlDB server in the context."};
+    }
     return {base::ErrorCategory::not_supported,
             context.name.empty()
                 ? "This connection has no SQL server. Run one on this machine with -X sql.servers=1, or name "

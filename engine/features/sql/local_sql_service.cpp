@@ -95,9 +95,10 @@ ServerConfig LocalSqlService::make_config(const kafka_connect::KafkaAccess& acce
     const api::SchemaRegistryRow& registry = cluster_.row.features.get<api::SchemaRegistryRow>();
     if (!registry.url.empty() && config.properties.emplace("ksql.schema.registry.url", registry.url).second) {
         config.add_tls("ksql.schema.registry.", access.trusted_pem, certificates, key);
-        if (registry.basic_auth)
+        if (registry.basic_auth) {
             config.add_secret("ksql.schema.registry.basic.auth.user.info",
                               registry_.helper_user_info(access_.principal()));
+        }
     }
     return config;
 }

@@ -27,10 +27,12 @@ void read_sql(const local::DocumentField& section, api::ClusterResources& resour
 void write_sql(const api::ClusterResources& resources, serde::DocumentNode& root) {
     if (!resources.sql) return;
     serde::DocumentNode& list = root.add("sql", serde::DocumentNode::Kind::list);
-    for (const api::SqlScriptSpec& script : *resources.sql)
-        if (!script.text.empty())
+    for (const api::SqlScriptSpec& script : *resources.sql) {
+        if (!script.text.empty()) {
             list.add({}, serde::DocumentNode::Kind::map)
                 .add("text", serde::DocumentNode::Kind::string, script.text);
+        }
+    }
 }
 
 base::Result<> load_sql_scripts(const std::filesystem::path& document, api::ClusterResources& resources) {
@@ -72,8 +74,8 @@ local::ResourceSection document_section() {
 
 api::ResourceTable compared_fields(const std::vector<api::SqlScriptSpec>& scripts) {
     api::ResourceTable table;
-    if (const auto declared = api::sql_declarations({.sql = scripts}))
-        for (const api::SqlDeclaration& it : *declared)
+    if (const auto declared = api::sql_declarations({.sql = scripts})) {
+        for (const api::SqlDeclaration& it : *declared) {
             if (it.outline.kind == api::SqlOutline::Kind::source ||
                 it.outline.kind == api::SqlOutline::Kind::insert_query) {
                 api::ResourceFields& fields = table[it.outline.label()];
@@ -82,6 +84,8 @@ api::ResourceTable compared_fields(const std::vector<api::SqlScriptSpec>& script
                     fields.insert(it.command.properties.begin(), it.command.properties.end());
                 fields.erase(api::sql_offset_reset); // It only matters when a query starts.
             }
+        }
+    }
     return table;
 }
 

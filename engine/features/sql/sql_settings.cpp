@@ -133,15 +133,17 @@ base::Result<SqlSettings> sql_settings(const api::Context& context) {
     const std::string count = aws_sdk::setting(context.properties, "sql.servers");
     const char* const end = count.data() + count.size();
     if (count.size() > 2 || std::from_chars(count.data(), end, settings.servers).ptr != end ||
-        !validate_server_count(settings.servers))
+        !validate_server_count(settings.servers)) {
         return contexts::config_error(
             fmt::format("sql.servers must be a number from 0 to {}.", api::max_service_processes));
+    }
     settings.url = contexts::url_without_credentials(aws_sdk::setting(context.properties, "ksql.url"));
     if (settings.url.empty()) {
         const Settings user = platform::current_environment();
-        if (!components::is_plain_name(sql_service_id(context, user)))
+        if (!components::is_plain_name(sql_service_id(context, user))) {
             return contexts::config_error(
                 "sql.service.id must consist of letters, digits, '.', '_' and '-'.");
+        }
         settings.config = sql_server_config(context, user);
         if (settings.servers > 0 && !settings.config) return settings.config.error();
         return settings;

@@ -337,9 +337,10 @@ base::Result<std::string> revocation_list(const Identity& authority, std::span<c
         X509_CRL_set1_nextUpdate(list.get(), X509_get0_notAfter(signer->certificate.get())) != 1 ||
         X509_CRL_add1_ext_i2d(list.get(), NID_crl_number, number.get(), 0, 0) != 1)
         return openssl_error("a revocation list");
-    for (const std::string& serial : serials)
+    for (const std::string& serial : serials) {
         if (!revoke(*list, serial, *when))
             return invalid_input(fmt::format("\"{}\" is no serial number", serial));
+    }
     X509_CRL_sort(list.get());
     if (X509_CRL_sign(list.get(), signer->key.get(), digest_for(*signer->key)) == 0)
         return openssl_error("a signature");
@@ -364,18 +365,21 @@ base::Result<> check_identity(const Identity& identity, base::TimestampMs now) {
     const auto certificates = read_certificates(identity.certificates);
     if (certificates.empty()) return invalid_input("The certificate is not in PEM format");
     const Key key = read_key(identity.key);
-    if (!key)
+    if (!key) {
         return invalid_input(
             "The key is not in PEM format or is encrypted (decrypt it with `openssl pkey -in FILE`)");
+    }
     const CertificateInfo info = describe(*certificates[0]);
     if (X509_check_private_key(certificates[0].get(), key.get()) != 1)
         return invalid_input(fmt::format("The key does not match the certificate of {}", info.subject));
-    if (now >= info.period.until)
+    if (now >= info.period.until) {
         return invalid_input(
             fmt::format("The certificate of {} expired on {}", info.subject, format_time(info.period.until)));
-    if (now < info.period.from)
+    }
+    if (now < info.period.from) {
         return invalid_input(fmt::format("The certificate of {} is not valid before {}", info.subject,
                                          format_time(info.period.from)));
+    }
     return {};
 }
 

@@ -125,9 +125,10 @@ private:
         const X509_ALGOR& function = *pbes2->keyfunc;
         if (OBJ_obj2nid(function.algorithm) == NID_id_scrypt) {
             if (const auto scrypt =
-                    parameters<SCRYPT_PARAMS, SCRYPT_PARAMS_free>(function, ASN1_ITEM_rptr(SCRYPT_PARAMS)))
+                    parameters<SCRYPT_PARAMS, SCRYPT_PARAMS_free>(function, ASN1_ITEM_rptr(SCRYPT_PARAMS))) {
                 total_ += count(scrypt->costParameter) * count(scrypt->blockSize) *
                           count(scrypt->parallelizationParameter);
+            }
         } else if (const auto pbkdf2 =
                        parameters<PBKDF2PARAM, PBKDF2PARAM_free>(function, ASN1_ITEM_rptr(PBKDF2PARAM))) {
             total_ += count(pbkdf2->iter);

@@ -90,9 +90,10 @@ base::Result<SecretKey> SecretKey::parse(std::string_view text) {
     while (!text.empty() && (text.back() == '\n' || text.back() == '\r' || text.back() == ' '))
         text.remove_suffix(1);
     auto bytes = parse_hex_bytes(text);
-    if (!bytes || bytes->size() != size)
+    if (!bytes || bytes->size() != size) {
         return base::Error(ErrorCategory::invalid_argument,
                            "Invalid master key: expected 64 hexadecimal digits");
+    }
     SecretKey key;
     std::ranges::copy(*bytes, key.bytes_.begin());
     OPENSSL_cleanse(bytes->data(), bytes->size());
@@ -200,20 +201,22 @@ base::Result<Keyring> Keyring::parse(std::string_view text, const SecretKey& mas
     const json::value whole = json::parse(json::string_view(text), error);
     if (error || !whole.is_object()) return corrupt_keyring();
     const json::object& object = whole.as_object();
-    if (const json::value* version = object.if_contains("version"); version && *version != keyring_version)
+    if (const json::value* version = object.if_contains("version"); version && *version != keyring_version) {
         return base::Error(
             ErrorCategory::not_supported,
             "The keyring was written by a newer Riparium. Nothing was changed. Update Riparium");
+    }
 
     const json::value *name = object.if_contains("master"), *keys = object.if_contains("keys"),
                       *current = object.if_contains("current");
     if (!name || !keys || !current || !name->is_string() || !keys->is_array() || !current->is_int64())
         return corrupt_keyring();
-    if (std::string_view(name->as_string()) != master_fingerprint(master))
+    if (std::string_view(name->as_string()) != master_fingerprint(master)) {
         return base::Error(
             ErrorCategory::invalid_argument,
             fmt::format("This master key ({}) does not match the keyring's ({}). Nothing was changed",
                         master_fingerprint(master), std::string_view(name->as_string())));
+    }
     Keyring ring(master);
     const json::value* enforced = object.if_contains("enforced");
     ring.enforced_ = enforced && *enforced == true;
@@ -290,10 +293,11 @@ base::Result<> Keyring::enable(std::uint32_t id) {
 base::Result<> Keyring::schedule_deletion(std::uint32_t id, base::TimestampMs now, int days) {
     constexpr int min_days = 7, max_days = 30;
     constexpr base::TimestampMs day = 86'400'000;
-    if (days < min_days || days > max_days)
+    if (days < min_days || days > max_days) {
         return base::Error(
             ErrorCategory::invalid_argument,
             fmt::format("The waiting period must be {} to {} days, not {}", min_days, max_days, days));
+    }
     const auto entry = find_non_current(id);
     if (!entry) return entry.error();
     (*entry)->metadata.state = KeyState::pending_deletion;

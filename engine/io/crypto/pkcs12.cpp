@@ -49,9 +49,10 @@ base::Result<std::vector<base::Byte>> key_store(const Identity& identity, const 
                                                 const std::string& password) {
     const auto certificates = read_certificates(identity.certificates);
     const Key key = read_key(identity.key);
-    if (certificates.empty() || !key)
+    if (certificates.empty() || !key) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "The certificate or its key is not in PEM format");
+    }
     const Chain chain = chain_of(certificates);
     const Store store(PKCS12_create(password.c_str(), alias.c_str(), key.get(), certificates[0].get(),
                                     chain.get(), NID_aes_256_cbc, NID_aes_256_cbc, store_iterations,
@@ -61,9 +62,10 @@ base::Result<std::vector<base::Byte>> key_store(const Identity& identity, const 
 
 base::Result<std::vector<base::Byte>> trust_store(std::string_view authorities, const std::string& password) {
     const auto certificates = read_certificates(authorities);
-    if (certificates.empty())
+    if (certificates.empty()) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "No PEM certificate was found for the truststore");
+    }
     STACK_OF(PKCS12_SAFEBAG)* bags = nullptr;
     int number = 0;
     for (const Certificate& certificate : certificates) {

@@ -405,7 +405,7 @@ TransferSet::Finished post_to_callback(net::Loop& loop,
 Response response_of(ClientResponse header) {
     Response response{.status = header.status};
     const bool is_chunked = !header_value(header.headers, "transfer-encoding").empty();
-    for (auto& [name, value] : header.headers)
+    for (auto& [name, value] : header.headers) {
         if (name == "content-type")
             response.content_type = value;
         else if (name == "content-length" && !is_chunked)
@@ -413,6 +413,7 @@ Response response_of(ClientResponse header) {
         else if (name != "content-length" && name != "transfer-encoding" && name != "connection" &&
                  name != "keep-alive")
             response.headers.emplace_back(std::move(name), std::move(value));
+    }
     return response;
 }
 
@@ -461,13 +462,14 @@ private:
         platform::set_thread_name("http-client");
         const std::stop_callback on_stop(stop, [this] { transfers_.wake(); });
         while (!stop.stop_requested()) {
-            for (Task& task : take_queue())
+            for (Task& task : take_queue()) {
                 if (task.kind == Task::start)
                     transfers_.add(task.id, std::move(task.request), std::move(task.pipe));
                 else if (task.kind == Task::resume)
                     transfers_.resume(task.id);
                 else
                     transfers_.remove(task.id);
+            }
             transfers_.poll();
         }
     }
@@ -532,10 +534,11 @@ private:
     void respond(std::optional<ClientResponse> header) {
         client_.streams_.erase(id_);
         const auto callback = std::exchange(callback_, {});
-        if (!header)
+        if (!header) {
             return callback(*outcome_
                                 ? base::Error(base::ErrorCategory::network, "the response has no header")
                                 : outcome_->error());
+        }
         Response response = response_of(std::move(*header));
         response.stream = [self = shared_from_this()](ChunkCallback reader) {
             self->reader_ = std::move(reader);

@@ -225,9 +225,10 @@ private:
         Exchange& exchange = *exchange_;
         if (!parse(true)) return start_response(plain_response(400, "Malformed HTTP request."));
         const bool done = exchange.parser.is_header_done();
-        if (exchange.header_bytes + (done ? 0 : input_.size()) > options_.max_header_bytes)
+        if (exchange.header_bytes + (done ? 0 : input_.size()) > options_.max_header_bytes) {
             return start_response(plain_response(
                 431, fmt::format("The request header must be at most {} bytes.", options_.max_header_bytes)));
+        }
         if (!done) return input_ended_ ? close() : void();
 
         const auto& message = exchange.parser.get();
@@ -303,9 +304,10 @@ private:
             exchange.read_error = stream_error("The request body is malformed.");
         std::string chunk = std::exchange(exchange.parser.get().body(), {});
         exchange.streamed_bytes += chunk.size();
-        if (exchange.streamed_bytes > options_.max_streamed_body_bytes)
+        if (exchange.streamed_bytes > options_.max_streamed_body_bytes) {
             exchange.read_error = stream_error(
                 fmt::format("The request body must be at most {} bytes.", options_.max_streamed_body_bytes));
+        }
         if (!exchange.read_error && chunk.empty() && !exchange.parser.is_done()) {
             if (!input_ended_) return send_continue();
             exchange.read_error = stream_error("The client disconnected before the end of the request body.");
@@ -324,9 +326,10 @@ private:
         // The responder owns the reservation, because a handler keeps the body even if the client has left.
         const auto reserved =
             std::make_shared<std::shared_ptr<void>>(reserve_for_handler(request.body.size()));
-        if (!*reserved)
+        if (!*reserved) {
             return start_response(
                 plain_response(503, "Too many large requests are waiting. Try again later."));
+        }
         exchange_->phase = Phase::handler;
         const auto responder =
             [reserved, deliver = during_exchange(&Connection::respond)](std::optional<Response> response) {
@@ -356,9 +359,10 @@ private:
                                std::string_view(beast_http::obsolete_reason(
                                    beast_http::int_to_status(static_cast<unsigned>(response.status)))));
         if (!response.content_type.empty()) append_header(output_, "Content-Type", response.content_type);
-        if (has_body && (!response.stream || response.content_length))
+        if (has_body && (!response.stream || response.content_length)) {
             append_header(output_, "Content-Length",
                           std::to_string(response.content_length.value_or(response.body.size())));
+        }
         if (has_body && exchange.chunked_response) append_header(output_, "Transfer-Encoding", "chunked");
         if (!exchange.keep_alive) append_header(output_, "Connection", "close");
         for (const auto& [name, value] : response.headers) append_header(output_, name, value);
@@ -421,9 +425,10 @@ private:
         if (!tls_) return void(input_ += received);
         tls_->feed(base::as_bytes(received));
         std::array<base::Byte, net::max_tls_record_bytes> plaintext;
-        if (tls_->do_handshake())
+        if (tls_->do_handshake()) {
             while (const std::size_t size = tls_->read(plaintext))
                 input_ += base::as_text({plaintext.data(), size});
+        }
         input_ended_ |= tls_->ended() || tls_->problem() != net::TlsProblem::none;
     }
 
@@ -537,9 +542,10 @@ base::Result<std::unique_ptr<Server>> Server::open(net::Loop& loop, const net::E
     server->listener_ = std::make_shared<Listener>(loop, std::move(router), std::move(options));
     error_code error;
     server->listener_->acceptors = net::open_acceptors(loop.context(), at, error);
-    if (error)
+    if (error) {
         return base::Error(base::ErrorCategory::network,
                            fmt::format("{} cannot be opened: {}.", at.text(), error.message()));
+    }
     for (tcp::acceptor& acceptor : server->listener_->acceptors) server->listener_->accept(acceptor);
     return server;
 }

@@ -89,9 +89,10 @@ AddressPlan plan_in_range(const std::vector<AddressRequest>& requests, std::int3
 
 std::optional<Endpoint> first_endpoint_in_use(const AddressPlan& plan,
                                               const std::function<bool(const Endpoint&)>& can_bind_there) {
-    for (const auto& node : plan.endpoints)
+    for (const auto& node : plan.endpoints) {
         for (const Endpoint& endpoint : node)
             if (!can_bind_there(endpoint)) return endpoint;
+    }
     return {};
 }
 

@@ -226,9 +226,10 @@ void Channel::reject_invalid_frame() {
     const std::string_view foreign = foreign_protocol(bytes);
     const std::int32_t max_size =
         admitted_ ? owner_->config.max_frame : owner_->config.max_frame_before_login;
-    if (foreign.empty())
+    if (foreign.empty()) {
         return close(fmt::format("it announced a request of {} bytes (at most {})",
                                  base::load_be<std::int32_t>(bytes.data()), max_size));
+    }
     const RefusalKind kind =
         bytes[0] == tls_handshake ? RefusalKind::tls_to_plaintext : RefusalKind::foreign_protocol;
     const std::string why =

@@ -185,26 +185,27 @@ void Listener::State::poll_deferred() {
 }
 
 bool Listener::State::admit_connection(const Endpoint& remote, bool peer_is_in_cluster) {
-    if (!peer_is_in_cluster && config.rules && !config.rules->admit(remote.host, config.endpoint.port))
+    if (!peer_is_in_cluster && config.rules && !config.rules->admit(remote.host, config.endpoint.port)) {
         report_refusal({remote,
                         config.name,
                         RefusalKind::network_rule,
                         {},
                         fmt::format("no network rule allows this address on port {}", config.endpoint.port)});
-    else if (!peer_is_in_cluster && channels.size() >= config.max_connections)
+    } else if (!peer_is_in_cluster && channels.size() >= config.max_connections) {
         report_refusal({remote,
                         config.name,
                         RefusalKind::too_many,
                         {},
                         fmt::format("the connection limit is reached ({} open)", channels.size())});
-    else if (!peer_is_in_cluster && config.caps && !config.caps->enter(remote.host))
+    } else if (!peer_is_in_cluster && config.caps && !config.caps->enter(remote.host)) {
         report_refusal({remote,
                         config.name,
                         RefusalKind::too_many,
                         {},
                         "the connection limit for this address or broker is reached"});
-    else
+    } else {
         return true;
+    }
     return false;
 }
 
@@ -234,12 +235,14 @@ void Listener::State::report_dropped_attempts(std::uint32_t dropped_before) {
     if (closed || !port_closed) return drop_check.cancel();
     const std::uint32_t dropped = platform::dropped_packets(acceptor.native_handle());
     // The kernel does not tell who connected, but only local programs can reach a filtered socket.
-    if (dropped != dropped_before && !cut_off && !paused)
+    if (dropped != dropped_before && !cut_off && !paused) {
         if (std::string missing =
                 config.rules->security_groups.missing_local_rule(config.security_group_port);
-            !missing.empty())
+            !missing.empty()) {
             report_refusal(
                 {{"127.0.0.1", 0}, config.name, RefusalKind::security_group, {}, std::move(missing)});
+        }
+    }
     drop_check.set_after(std::chrono::seconds(1), [this, dropped] { report_dropped_attempts(dropped); });
 }
 
@@ -251,9 +254,10 @@ void Listener::State::report_refusal(const Refusal& refusal) {
 }
 
 void Listener::State::back_off() {
-    if (retry_delay.count() == 0)
+    if (retry_delay.count() == 0) {
         base::log::warn("net", "{} {} cannot accept connections for now: too many files are open",
                         config.name, config.endpoint.text());
+    }
     retry_delay = std::clamp(retry_delay * 2, initial_accept_retry_delay, max_retry_delay);
     retry.set_after(retry_delay, [this] { accept(); });
 }

@@ -102,10 +102,12 @@ Result<> NetworkRules::set(const std::optional<std::vector<NetworkRule>>& rules)
         entries.push_back(std::move(*entry));
     }
     const std::lock_guard lock(mutex_);
-    for (Entry& entry : entries) // Unchanged rules keep their counters.
-        if (entries_)
+    for (Entry& entry : entries) { // Unchanged rules keep their counters.
+        if (entries_) {
             for (const Entry& before : *entries_)
                 if (before.count.rule == entry.count.rule) entry.count.admitted = before.count.admitted;
+        }
+    }
     if (rules)
         entries_ = std::move(entries);
     else

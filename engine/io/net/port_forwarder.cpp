@@ -163,11 +163,12 @@ PortForwarder::open(Loop& loop, std::uint16_t port, Targets targets, const Forwa
     for (auto& acceptor :
          open_acceptors(loop.context(), {on_localhost ? "127.0.0.1" : options.host, port}, error))
         state->ports.emplace_back(std::move(acceptor));
-    if (error)
+    if (error) {
         return base::Error(error == boost::asio::error::address_in_use ? base::ErrorCategory::network
                                                                        : base::ErrorCategory::other,
                            fmt::format("Cannot listen on {}:{} ({}).",
                                        on_localhost ? "localhost" : options.host, port, error.message()));
+    }
     for (State::Port& each : state->ports) state->accept(each);
     return std::unique_ptr<PortForwarder>(new PortForwarder(std::move(state)));
 }

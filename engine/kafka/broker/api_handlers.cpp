@@ -157,10 +157,11 @@ void handle_api_versions(BrokerContext& broker, node::Request request) {
                                                : metadata::release_of(broker.config().settings);
     auto result = node::build_api_versions(broker_apis(release), request);
     if (result.handled) return;
-    if (result.response.error_code == 0)
+    if (result.response.error_code == 0) {
         broker.accounting().clients().record_software(request.connection(), request.header(),
                                                       result.request_body.client_software_name,
                                                       result.request_body.client_software_version);
+    }
     if (result.response.error_code == 0)
         add_features(broker.image(), release, request.version(), result.response);
     request.reply(result.response);

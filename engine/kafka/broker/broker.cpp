@@ -276,10 +276,11 @@ void Broker::on_done(const net::Connection& connection, const net::RequestTiming
 }
 
 void Broker::dispatch(net::Exchange exchange, base::Buffer frame) {
-    if (config_.account->rate_limit(node::Rate::requests) > 0 && exchange.connection().az() == net::outside)
+    if (config_.account->rate_limit(node::Rate::requests) > 0 && exchange.connection().az() == net::outside) {
         if (const base::Duration wait = capacity_.use(node::Rate::requests, 1, services_.loop.turn_time());
             wait > base::Duration::zero())
             exchange.connection().mute_for(wait);
+    }
     if (quotas_ && quotas_->any()) return dispatch_timed(std::move(exchange), std::move(frame));
     call_handler(std::move(exchange), std::move(frame));
 }
@@ -308,9 +309,10 @@ std::int32_t Broker::charge_quota(net::Connection& connection, const std::option
     base::Duration wait = std::max(
         at_least, quotas_->use(kind, connection.caller.principal.name, client_id.value_or(""), amount, now));
     if (const bool writes = kind == metadata::producer_byte_rate;
-        writes || kind == metadata::consumer_byte_rate)
+        writes || kind == metadata::consumer_byte_rate) {
         wait = std::max(wait, capacity_.use(writes ? node::Rate::in : node::Rate::out,
                                             static_cast<std::int64_t>(amount), now));
+    }
     if (wait <= base::Duration::zero()) return 0;
     connection.mute_for(wait);
     Clients::record_throttle(connection, kind, wait, now);

@@ -16,9 +16,10 @@ void Broker::state_changed(api::NodeState state) {
     if (state_ == api::NodeState::stopping) return; // Being fenced is part of a controlled shutdown.
     state_ = state;
     // Report the led partitions again, because the observer ranks an online broker's reports higher.
-    if (state == api::NodeState::online)
+    if (state == api::NodeState::online) {
         for (const auto& [key, partition] : partitions_)
             if (partition->leads()) reporter_->mark_dirty(*partition);
+    }
     reporter_->flush();
     serve_early_requests();
     if (state != api::NodeState::online) return;
@@ -42,9 +43,10 @@ void Broker::metadata_changed(const metadata::ImageDelta& delta) {
         drop_topic(removed);
         coordinators_->topic_deleted(removed.name, removed.id);
     }
-    for (const auto& [id, indexes] : delta.changed_partitions)
+    for (const auto& [id, indexes] : delta.changed_partitions) {
         if (const metadata::TopicInfo* topic = image().topic(id))
             for (const base::PartitionIndex index : indexes) apply_partition(*topic, index.value);
+    }
     for (const auto& resource : delta.changed_configs) apply_config(resource);
     topic_configs_.clear();
     delayed_metadata_->metadata_changed();
@@ -70,9 +72,10 @@ void Broker::apply_brokers(const std::set<BrokerId>& changed) {
 
 const metadata::EffectiveTopicConfig& Broker::config_of(const std::string& topic) {
     const auto [at, fresh] = topic_configs_.try_emplace(topic);
-    if (fresh)
+    if (fresh) {
         at->second = metadata::effective_topic_config(
             metadata::config_layers(image(), config_.id, config_.settings, topic));
+    }
     return at->second;
 }
 
@@ -245,9 +248,10 @@ void Broker::mark_stray(const storage::TopicPartition& name, FoundLog found) {
 }
 
 void Broker::drop_topic(const metadata::ImageDelta::RemovedTopic& topic) {
-    for (std::int32_t index = 0; index < topic.partitions; ++index)
+    for (std::int32_t index = 0; index < topic.partitions; ++index) {
         if (const auto found = partitions_.find({topic.id, index}); found != partitions_.end())
             drop_partition(found);
+    }
 }
 
 void Broker::drop_partition(Partitions::iterator at) {

@@ -59,23 +59,26 @@ base::Instant Broker::append_fetched(Partition& partition, const replica::FetchS
         on_write_failed(partition.log(), base::Error(done.code, done.detail));
         return base::Instant::max(); // on_disk_changed() resumes fetching.
     }
-    if (!done.detail.empty())
+    if (!done.detail.empty()) {
         base::log::warn("broker", "{} from broker {}: {}", partition.name().text(),
                         partition.assignment().leader.value, done.detail);
+    }
     if (partition.awaits_sync() && !done.truncated) return base::Instant::max(); // See sync_before_commit().
     const base::Instant throttled = throttled_until(*this, partition, done.bytes);
     // The truncation may have removed only an empty epoch, in which case no records were lost.
     if (!done.truncated || done.truncated_to == end)
         return std::max(throttled, partition.follower()->fetch_at());
-    if (held_records)
+    if (held_records) {
         services_.observer.event(
             api::ReplicaTruncated{partition.name().topic, partition.name().partition.value, config_.id.value,
                                   end.value, done.truncated_to.value, partition.leader_epoch().value});
+    }
     fetch_->on_partition_changed(partition.key());
-    if (truncated_partitions_.empty())
+    if (truncated_partitions_.empty()) {
         services_.loop.at_turn_end(net::TurnEnd::publish, [this, alive = std::weak_ptr(alive_)] {
             if (!alive.expired() && log_manager_) checkpoint_truncated();
         });
+    }
     truncated_partitions_.push_back(partition.key());
     return base::Instant::max();
 }

@@ -47,10 +47,11 @@ void Clients::connect(net::Connection& connection, api::ClientName name) {
     name.listener = connection.listener();
     name.principal = connection.caller.principal.text();
     std::shared_ptr<Client>& client = clients_[name];
-    if (!client)
+    if (!client) {
         client = std::make_shared<Client>(Client{.name = std::move(name),
                                                  .principal = connection.caller.principal,
                                                  .reading = {.since = std::chrono::steady_clock::now()}});
+    }
     record_close(connection);
     connection.user = client;
     if (connection.open()) client->connections.insert(&connection);
@@ -104,10 +105,11 @@ void Clients::record_metadata(const net::Connection& connection, const wire::Met
     if (!client || response.topics.empty()) return;
     client->reading.known_brokers.clear();
     for (const auto& broker : response.brokers) client->reading.known_brokers.push_back(broker.node_id);
-    for (const auto& topic : response.topics)
+    for (const auto& topic : response.topics) {
         if (topic.name && topic.name->size() <= metrics::ClientSample::max_name_bytes &&
             static_cast<kafka::ErrorCode>(topic.error_code) == kafka::ErrorCode::unknown_topic_or_partition)
             client->reading.unknown_topic = *topic.name;
+    }
 }
 
 void Clients::record_flow(const net::Connection& connection, Direction direction,
@@ -142,9 +144,10 @@ void Clients::read(base::Instant now, const std::function<void(const Client&)>& 
             reading.connections += !peer.closed;
             (peer.closed ? reading.gave_up : reading.waits) |= peer.has_request;
         }
-        if (client->wait_until + throttle_gap_tolerance > now)
+        if (client->wait_until + throttle_gap_tolerance > now) {
             reading.throttle_ms =
                 static_cast<std::int32_t>(std::chrono::ceil<std::chrono::milliseconds>(client->wait).count());
+        }
         const bool logs_in = name.listener.starts_with("SASL") && client->principal == base::Principal();
         if (!logs_in && (reading.connections > 0 || reading.requests > 0 || reading.gave_up)) visit(*client);
         reading = {.since = reading.since};

@@ -64,11 +64,12 @@ void JwksCache::on_keys_fetched(const base::Result<std::string>& keys) {
     const auto document = keys ? base::parse_object(*keys) : std::nullopt;
     const bool is_key_set = usable || (document && document->contains("keys"));
     if (is_key_set) keys_ = *keys;
-    if (!usable)
+    if (!usable) {
         base::log::warn("security", "{}: {}",
                         is_key_set ? "every OAUTHBEARER token is now rejected"
                                    : "could not refresh the JWKS, keeping the cached keys",
                         usable.error().detail);
+    }
 
     for (const KeysCallback& callback : std::exchange(waiting_, {})) callback(keys_);
 }

@@ -250,10 +250,12 @@ void Logins::refuse(Session& session, net::Connection& connection, const securit
                      refusal.user, refusal.client_message);
     api::AccessRefused event = login_failure(connection, login_failure_cause(refusal.problem), refusal.user,
                                              refusal.why.empty() ? refusal.client_message : refusal.why);
-    for (const auto other : {security::ScramMechanism::sha256, security::ScramMechanism::sha512})
-        if (event.cause == api::RefusalCause::user_unknown && user(other, refusal.user))
+    for (const auto other : {security::ScramMechanism::sha256, security::ScramMechanism::sha512}) {
+        if (event.cause == api::RefusalCause::user_unknown && user(other, refusal.user)) {
             event = login_failure(connection, api::RefusalCause::mechanism_other, refusal.user,
                                   security::name_of(other));
+        }
+    }
     broker_.refusals().publish(std::move(event));
     constexpr auto extra_mute_time = std::chrono::seconds(10); // Read nothing more from this connection.
     connection.mute_for(wait + extra_mute_time);
@@ -285,10 +287,11 @@ std::optional<security::TokenAccount> Logins::token(ScramMechanism mechanism, co
                   [&](const auto& entry) { return !tokens.contains(entry.first.second); });
     const auto [at, fresh] = token_credentials_.try_emplace({mechanism, id});
     constexpr std::size_t salt_size = 24;
-    if (fresh)
+    if (fresh) {
         at->second =
             security::scram_credential(mechanism, base::to_base64(token_secret_of_(id)),
                                        net::secure_random(salt_size), security::min_scram_iterations);
+    }
     return security::TokenAccount{*owner, found->second.expiration_timestamp, at->second};
 }
 

@@ -73,10 +73,11 @@ void Meter::on_request_done(const net::Connection& connection, const net::Reques
     metrics::RequestTimes*& times = fetches && !of_client
                                         ? request_times_.back()
                                         : request_times_.at(static_cast<std::size_t>(timing.kind));
-    if (!times)
+    if (!times) {
         times = &sample_.requests[!fetches    ? wire::api_name(timing.kind)
                                   : of_client ? "FetchConsumer"
                                               : "FetchFollower"];
+    }
     const api::LatencySplit split = latency_split_of(timing);
     metrics::Histogram* part = times->parts.data();
     for (const std::int64_t ns :
@@ -84,9 +85,10 @@ void Meter::on_request_done(const net::Connection& connection, const net::Reques
         part++->add(ns);
     count(Counter::network_in, static_cast<std::int64_t>(timing.request_bytes));
     count(Counter::network_out, static_cast<std::int64_t>(timing.response_bytes));
-    if (of_client)
+    if (of_client) {
         count(Counter::client_traffic,
               static_cast<std::int64_t>(timing.request_bytes + timing.response_bytes));
+    }
 }
 
 void Meter::record_throttle(std::string_view quota, double amount, std::int32_t wait_ms) {

@@ -31,9 +31,10 @@ node::PartitionReport describe(Partition& partition, base::Instant now, base::In
     if (partition.last_record_ms() >= 0) report.last_record_ms = partition.last_record_ms();
     report.leader_epoch = partition.leader_epoch().value;
     report.epoch_start = partition.leader()->epoch_start().value;
-    if (const storage::Log* log = partition.log())
+    if (const storage::Log* log = partition.log()) {
         for (const auto& [epoch, start] : log->epochs())
             if (epoch.value > 0) report.epoch_starts[epoch.value] = start.value;
+    }
     if (report.leader_epoch > 0) report.epoch_starts.try_emplace(report.leader_epoch, report.epoch_start);
 
     for (const replica::Progress& follower : partition.leader()->progress(liveness_now)) {
@@ -158,9 +159,10 @@ void Reporter::publish_leader_change(const Partition& partition, base::BrokerId 
 void Reporter::publish_isr_change(const Partition& partition, const metadata::Replicas& before,
                                   const metadata::PartitionInfo& info) {
     auto reason = info.recovering ? api::IsrChangeReason::unclean_election : api::IsrChangeReason::caught_up;
-    for (const base::BrokerId id : before)
+    for (const base::BrokerId id : before) {
         if (!info.recovering && !contains(info.isr, id))
             reason = isr_shrink_reason(broker_.image(), id, info);
+    }
     broker_.meter().count(info.isr.size() < before.size() ? metrics::Counter::isr_shrinks
                                                           : metrics::Counter::isr_expands);
     observer_.event(api::IsrChanged{partition.name().topic, partition.name().partition.value,

@@ -48,9 +48,10 @@ void RequestInterceptor::hold(std::list<Delayed>::iterator it, std::shared_ptr<c
         const bool open = it->exchange.connection().open(),
                    lifted = is_idle() || std::ranges::count(capture_config_->rules, rule) == 0;
         if (open && !lifted && std::chrono::steady_clock::now() < until) return hold(it, rule, until);
-        if (open)
+        if (open) {
             inject_fault(lifted ? api::FaultRule() : rule->rule, std::move(it->exchange),
                          std::move(it->frame));
+        }
         delayed_.erase(it);
     });
     // Keep later requests from overtaking it.

@@ -32,9 +32,10 @@ std::map<TopicAndIndex, const wire::Field*> partitions_in(const wire::Field& fra
         std::vector<std::string> name;
         add_topics({.name = "topics", .kind = wire::FieldKind::array, .children = {topic}}, names, 1, name);
         if (name.empty()) continue;
-        for (const wire::Field& partition : topic.children.back().children)
+        for (const wire::Field& partition : topic.children.back().children) {
             if (!partition.children.empty())
                 found[{name[0], integer_child(partition, partition.children[0].name)}] = &partition;
+        }
     }
     return found;
 }

@@ -21,9 +21,10 @@ void for_each_stored_field(api::Exchange& it, bool all, Take take) {
     const auto each = [&](auto&... parts) { (take(parts), ...); };
     std::apply(each, fixed_size_fields(it));
     take(it.client.id);
-    if (all)
+    if (all) {
         each(it.client.software, it.client.version, it.client.listener, it.client.principal, it.from, it.to,
              it.request.bytes, it.response.bytes);
+    }
 }
 
 template <class Part>
@@ -100,7 +101,7 @@ std::vector<Ring::Packed> Ring::since(std::uint64_t after) const {
                                     blocks_.end());
     lock.unlock();
     std::vector<Packed> found;
-    for (const Block& block : blocks)
+    for (const Block& block : blocks) {
         for (std::size_t at = 0, size = 0; at < block.used; at += sizeof size + size) {
             const base::Byte* head = block.bytes.data() + at;
             std::uint64_t number = 0;
@@ -108,6 +109,7 @@ std::vector<Ring::Packed> Ring::since(std::uint64_t after) const {
             unpack_field(head, number);
             if (number > after) found.push_back({block.bytes.slice(at + sizeof size, size)});
         }
+    }
     return found;
 }
 

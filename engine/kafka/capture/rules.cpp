@@ -101,9 +101,10 @@ std::optional<std::int16_t> find_api_key(std::string_view name) {
 
 std::vector<kafka::ErrorCode> error_codes() {
     std::vector<kafka::ErrorCode> all{kafka::ErrorCode::unknown_server_error};
-    for (std::int16_t number = 1; number < 256; ++number)
+    for (std::int16_t number = 1; number < 256; ++number) {
         if (const auto code = static_cast<kafka::ErrorCode>(number); kafka::name(code) != kafka::name(all[0]))
             all.push_back(code);
+    }
     return all;
 }
 
@@ -143,9 +144,10 @@ std::string problem_of(const api::FaultRule& rule) {
     if (!refuses && !closes && rule.delay_ms == 0)
         return "A rule needs an action: a delay, an error, closing the connection or dropping the response.";
     if (refuses && closes) return "A rule cannot both close the connection and return an error. Choose one.";
-    if (refuses && !supports_error_injection(rule.api))
+    if (refuses && !supports_error_injection(rule.api)) {
         return fmt::format("{} supports delays and disconnects, but not injected errors.",
                            wire::api_name(rule.api));
+    }
     if (!rule.topic.empty() && !request_has_topics(rule.api))
         return fmt::format("{} requests have no topic to filter by.", wire::api_name(rule.api));
     if (rule.delay_ms < 0 || rule.delay_ms > 600'000) return "The delay must be at most ten minutes.";

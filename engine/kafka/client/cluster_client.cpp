@@ -160,9 +160,10 @@ ClusterClient::State::refresh_metadata(std::optional<std::vector<std::string>> n
     const auto done = co_await send_to_any_broker(request, response, options.metadata_timeout);
     if (!done) co_return done.error();
     if (response.error_code != 0) co_return broker_error(response.error_code);
-    if (response.brokers.size() > max_brokers)
+    if (response.brokers.size() > max_brokers) {
         co_return base::Error(kafka::ErrorCode::unknown_server_error,
                               fmt::format("the cluster lists more than {} brokers", max_brokers));
+    }
     Metadata found;
     found.cluster_id = printable(response.cluster_id.value_or(""));
     if (options.connection.cluster_id.empty()) options.connection.cluster_id = found.cluster_id;
@@ -298,14 +299,15 @@ Awaitable<base::Result<>> request_offsets(std::shared_ptr<ClusterClient::State> 
     constexpr std::int16_t first_version_with_max_timestamp = 7;
     const auto version = (*connection)->version_for(wire::ListOffsetsRequest::api);
     if (version && *version < first_version_with_max_timestamp &&
-        request.topics[0].partitions[0].timestamp == max_timestamp)
+        request.topics[0].partitions[0].timestamp == max_timestamp) {
         co_return base::Error(kafka::ErrorCode::unsupported_version,
                               "looking up the largest timestamp needs Kafka 3.0 or later");
+    }
     wire::ListOffsetsResponse response;
     const auto done = co_await (*connection)->call(request, response);
     if (!done) co_return done.error();
     base::Result<> outcome;
-    for (const auto& topic : response.topics)
+    for (const auto& topic : response.topics) {
         for (const auto& entry : topic.partitions) {
             if (entry.error_code != 0) {
                 outcome = broker_error(entry.error_code);
@@ -318,6 +320,7 @@ Awaitable<base::Result<>> request_offsets(std::shared_ptr<ClusterClient::State> 
             offset.timestamp = std::max(base::no_timestamp, entry.timestamp);
             offset.leader_epoch = entry.leader_epoch;
         }
+    }
     co_return outcome;
 }
 
@@ -367,11 +370,12 @@ ClusterClient::State::list_offsets(std::string topic_name, std::vector<std::int3
         co_await retrying.pause();
     }
     std::vector<PartitionOffset> offsets;
-    for (const std::int32_t partition : partitions)
+    for (const std::int32_t partition : partitions) {
         if (found.contains(partition))
             offsets.push_back(found[partition]);
         else
             offline->push_back(partition);
+    }
     co_return offsets;
 }
 

@@ -66,9 +66,10 @@ std::shared_ptr<ConnectionAttempt> join_attempt(ClusterClient::State& state, con
     const auto attempt = at->second;
     attempt->endpoint = endpoint;
     attempt->waiters.push_back(waiter);
-    if (is_new)
+    if (is_new) {
         boost::asio::co_spawn(state.context, run_attempt(state.shared_from_this(), attempt, pool),
                               boost::asio::detached);
+    }
     return attempt;
 }
 

@@ -162,9 +162,10 @@ Awaitable<base::Result<>> Connection::State::open_tunnel() {
     const std::string method = co_await socks_exchange(socket, greeting, 2);
     if (method.empty() || method[0] != socks_version)
         co_return dial_error(SetupProblem::foreign_protocol, "it does not respond as a SOCKS5 proxy");
-    if (method[1] != socks_no_authentication)
+    if (method[1] != socks_no_authentication) {
         co_return dial_error(SetupProblem::foreign_protocol,
                              "it requires authentication, which is not supported");
+    }
 
     // The reply has a version, a status, a reserved byte, an address type, an address and a port.
     const std::string request = socks_connect_request(endpoint);

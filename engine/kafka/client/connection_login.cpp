@@ -34,9 +34,10 @@ Awaitable<void> renew_session(std::shared_ptr<Connection::State> state) {
     const auto renewed = co_await state->log_in(state->options.request_timeout);
     state->renewing = false;
     // A new connection may succeed, because a broker refuses to change the principal of an existing one.
-    if (!renewed)
+    if (!renewed) {
         co_return state->fail(
             network_error(state->endpoint, "re-authentication failed: " + renewed.error().detail));
+    }
     for (base::Buffers& frame : std::exchange(state->held_frames, {})) state->send_frame(std::move(frame));
 }
 
@@ -68,14 +69,16 @@ Awaitable<base::Result<>> Connection::State::select_mechanism(std::string mechan
     const auto shaken = co_await exchange(handshake, offer, handshake_with_headers, timeout);
     if (!shaken) co_return shaken.error();
     setup.offered_mechanisms.clear();
-    for (const std::string& name : offer.mechanisms)
+    for (const std::string& name : offer.mechanisms) {
         if (setup.offered_mechanisms.size() < max_offered_mechanisms)
             setup.offered_mechanisms.push_back(printable(name));
+    }
     const auto code = static_cast<kafka::ErrorCode>(offer.error_code);
-    if (code == kafka::ErrorCode::unsupported_sasl_mechanism)
+    if (code == kafka::ErrorCode::unsupported_sasl_mechanism) {
         co_return base::Error(code,
                               fmt::format("SASL mechanism {} is not enabled on the broker; it supports {}",
                                           mechanism, fmt::join(setup.offered_mechanisms, ", ")));
+    }
     if (code == kafka::ErrorCode::illegal_sasl_state)
         co_return base::Error(code, endpoint.text() + ": this listener does not use SASL");
     if (code != kafka::ErrorCode::none) co_return broker_error(offer.error_code);

@@ -31,9 +31,10 @@ Awaitable<base::Result<>> Connection::State::do_handshake() {
         if (done) break;
         auto [read_error, received_bytes] =
             co_await socket.async_read_some(asio::buffer(room.data(), room.size()), net::awaiting);
-        if (read_error)
+        if (read_error) {
             co_return setup_error(SetupProblem::closed,
                                   "the other side ended the TLS handshake; is this a TLS listener?");
+        }
         bytes_in += received_bytes;
         tls->feed(room.first(received_bytes));
     }

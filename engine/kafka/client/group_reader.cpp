@@ -87,9 +87,10 @@ Awaitable<base::Result<>> GroupReader::State::read(TopicPartitions assignment) {
     if (!committed) co_return committed.error();
     std::shared_ptr<Scan> scan;
     reading = !assignment.empty(); // there may be more members than partitions
-    if (reading)
+    if (reading) {
         scan = Scan::start(client, query_for(assignment, *committed),
                            [self](ScanPage page) { self->consume_page(std::move(page)); });
+    }
     heartbeating = true;
     boost::asio::co_spawn(beat.get_executor(), heartbeat_loop(), [self](const std::exception_ptr&) {
         self->heartbeating = false;
@@ -122,9 +123,10 @@ void GroupReader::State::consume_page(ScanPage page) {
         reading = false;
         if (!failure) failure = std::move(page.failure);
         // Also skip the filtered records and transaction markers after the last match.
-        if (page.next.empty() && !page.cancelled && !failure && !stopping)
+        if (page.next.empty() && !page.cancelled && !failure && !stopping) {
             for (const ScanCursor& end : page.ends)
                 uncommitted_offsets[end.partition] = {end.partition, end.offset, end.leader_epoch};
+        }
     }
     changed.cancel();
 }

@@ -20,10 +20,11 @@ std::int64_t PositionCheck::resume_offset(std::int64_t offset) const {
 
 std::string describe_position_change(const std::string& topic, const LogPosition& position,
                                      std::int64_t resume_offset) {
-    if (resume_offset > position.offset)
+    if (resume_offset > position.offset) {
         return fmt::format(
             "Offsets {} to {} of {}-{} were deleted before they were read. Check the topic's retention.",
             position.offset, resume_offset - 1, topic, position.partition);
+    }
 
     return fmt::format(
         "The log of {}-{} was truncated below offset {}, as after a lost volume or an unclean leader "

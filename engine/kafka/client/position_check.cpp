@@ -37,7 +37,7 @@ wire::OffsetForLeaderEpochRequest epoch_request(const EpochRound& round) {
 base::Result<> collect_epoch_ends(EpochRound unanswered, const wire::OffsetForLeaderEpochResponse& response,
                                   EpochEnds& ends) {
     base::Result<> outcome;
-    for (const auto& result : response.topics)
+    for (const auto& result : response.topics) {
         for (const auto& entry : result.partitions) {
             const auto asked = unanswered.extract({result.topic, entry.partition});
             if (!asked) continue;
@@ -47,6 +47,7 @@ base::Result<> collect_epoch_ends(EpochRound unanswered, const wire::OffsetForLe
             else
                 outcome = broker_error(entry.error_code);
         }
+    }
 
     if (outcome && !unanswered.empty())
         return missing_in_response("every partition of " + unanswered.begin()->second.topic);

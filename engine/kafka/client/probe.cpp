@@ -94,9 +94,10 @@ std::vector<Probe::Attempt> Probe::connect(const std::vector<net::Endpoint>& end
         return std::ranges::all_of(outcomes, [](const auto& outcome) { return outcome.has_value(); });
     };
     const auto is_decided = [&] {
-        if (on_progress)
+        if (on_progress) {
             for (const Attempt& attempt : attempts)
                 on_progress(attempt.endpoint, attempt.connection->setup());
+        }
         const auto succeeded = [](const auto& outcome) { return outcome && outcome->has_value(); };
         return all_ended() || (until == Until::first_success && std::ranges::any_of(outcomes, succeeded));
     };

@@ -91,10 +91,11 @@ std::int32_t choose_partition(const ProducerRecord& record, const Topic& topic, 
 
 base::Error produce_error(const wire::ProduceResponse::PartitionProduceResponse& response) {
     base::Error error = broker_error(response.error_code, response.error_message);
-    for (const auto& record : response.record_errors)
+    for (const auto& record : response.record_errors) {
         if (const auto& why = record.batch_index_error_message;
             why && error.detail.find(*why) == std::string::npos)
             error.detail += ": " + *why;
+    }
     return error;
 }
 
@@ -242,9 +243,10 @@ Awaitable<base::Result<Topic>> resolve_produce_topic(std::shared_ptr<ClusterClie
             state->invalidate_topic(name);
     }
     auto topic = co_await state->topic(name);
-    if (topic && topic->partitions.empty())
+    if (topic && topic->partitions.empty()) {
         co_return base::Error(kafka::ErrorCode::leader_not_available,
                               fmt::format("topic {} has no partitions yet", name));
+    }
     co_return std::move(topic);
 }
 

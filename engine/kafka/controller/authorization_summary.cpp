@@ -48,9 +48,10 @@ api::AuthorizationSummary summarize_authorization(const metadata::ClusterImage& 
         if (principal == "User:ANONYMOUS") summary.anonymous = std::max(summary.anonymous, grant_of_acl(acl));
     }
 
-    for (const auto& [id, broker] : image.brokers())
+    for (const auto& [id, broker] : image.brokers()) {
         summary.accepts_unsigned_tokens |=
             accepts_unsigned_tokens(metadata::config_layers(image, id, settings));
+    }
     return summary;
 }
 

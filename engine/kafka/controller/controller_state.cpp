@@ -34,9 +34,10 @@ node::AccessControl& Controller::access() {
 Result<> Controller::load() {
     const auto segment = config_.settings.find("metadata.log.segment.bytes"); // unset: Kafka's default
     std::int32_t segment_bytes = node::MetadataLog::default_segment_bytes;
-    if (segment != config_.settings.end())
+    if (segment != config_.settings.end()) {
         std::from_chars(segment->second.data(), segment->second.data() + segment->second.size(),
                         segment_bytes);
+    }
     if (const auto opened = log_.open(*log_dir_, segment_bytes); !opened) return opened;
     if (const auto opened = snapshots_.open(log_dir_->folder_of(node::metadata_partition())); !opened)
         return opened;
@@ -123,19 +124,21 @@ void Controller::write_snapshot_of(node::SnapshotId id) {
 void Controller::on_snapshot_written(node::SnapshotId id, const Result<>& written) {
     const base::log::NodeScope node(config_.name);
     snapshotting_ = false;
-    if (!written)
+    if (!written) {
         return base::log::warn("broker", "could not write a snapshot of the metadata log: {}",
                                written.error().detail);
+    }
     snapshots_.added(id);
     // Keep the previous snapshot and the log after it, so that a slightly lagging follower needs no snapshot.
     const Offset keep = snapshots_.previous().value_or(node::SnapshotId{log_.start(), id.epoch}).end;
     if (keep > log_.start()) {
         auto work = log_.delete_below(keep);
-        if (!work)
+        if (!work) {
             base::log::warn("broker", "could not delete old segments of the metadata log: {}",
                             work.error().detail);
-        else if (*work)
+        } else if (*work) {
             services_.disk_pool.run(std::move(*work));
+        }
         if (auto forgotten = snapshots_.forget_before(keep)) services_.disk_pool.run(std::move(forgotten));
     }
     bytes_at_snapshot_ = log_.size();

@@ -22,12 +22,13 @@ node::TopicReport describe(const metadata::ClusterImage& image, const metadata::
     node::TopicReport report;
     report.name = topic.name;
     report.id = topic.id;
-    for (const auto& partition : topic.partitions)
+    for (const auto& partition : topic.partitions) {
         report.partitions.push_back(
             {partition.leader.value, partition.leader_epoch.value, metadata::to_wire_ids(partition.replicas),
              metadata::to_wire_ids(partition.isr), partition.partition_epoch,
              metadata::to_wire_ids(partition.adding), metadata::to_wire_ids(partition.removing),
              metadata::to_wire_ids(partition.elr)});
+    }
     const auto config = metadata::effective_topic_config(
         metadata::config_layers(image, base::no_broker, settings, topic.name));
     report.cleanup_policy =
@@ -82,20 +83,23 @@ node::BrokerStatusReport describe(const metadata::BrokerRegistration& broker,
     if (!broker.fenced || !why) return report;
     const bool expired = why->cause == metadata::TickResult::Cause::session_expired;
     report.reason = expired ? api::StateReason::session_expired : api::StateReason::connection_lost;
-    if (expired)
+    if (expired) {
         report.session_ms = static_cast<std::int32_t>(
             std::chrono::duration_cast<std::chrono::milliseconds>(why->session).count());
+    }
     return report;
 }
 
 void add_user(node::MetadataReport& report, const metadata::ClusterImage& image, const std::string& name) {
     security::ScramCredentials& credentials = report.users[name];
     credentials.clear();
-    for (const auto mechanism : {security::ScramMechanism::sha512, security::ScramMechanism::sha256})
+    for (const auto mechanism : {security::ScramMechanism::sha512, security::ScramMechanism::sha256}) {
         if (const auto* record =
-                metadata::scram_credential_of(image, name, static_cast<std::int8_t>(mechanism)))
+                metadata::scram_credential_of(image, name, static_cast<std::int8_t>(mechanism))) {
             credentials.push_back(
                 {mechanism, {record->salt, record->iterations, {record->stored_key, record->server_key}}});
+        }
+    }
 }
 
 } // namespace
@@ -167,10 +171,12 @@ void Controller::publish_reassignments(const metadata::ImageDelta& delta) {
 void Controller::publish_config_changes(const metadata::ImageDelta& delta) {
     using Type = metadata::ConfigResourceType;
     const metadata::ClusterImage& image = core_.image();
-    for (const metadata::TopicId& id : delta.grown_topics)
-        if (const auto* topic = image.topic(id))
+    for (const metadata::TopicId& id : delta.grown_topics) {
+        if (const auto* topic = image.topic(id)) {
             services_.observer.event(
                 api::PartitionsAdded{topic->name, static_cast<std::int32_t>(topic->partitions.size())});
+        }
+    }
     for (const auto& [resource, keys] : delta.changed_keys) {
         const auto* topic = image.topic(std::string_view(resource.name));
         const bool just_created = topic && delta.new_topics.contains(topic->id);
@@ -180,16 +186,18 @@ void Controller::publish_config_changes(const metadata::ImageDelta& delta) {
             auto value = reported_value(image, resource, key);
             auto warning = api::no_effect_warning(key);
             if (!warning && resource.type == Type::broker && !metadata::find_listener_config(key) &&
-                !metadata::find_config_before_kafka_4(Type::broker, key))
+                !metadata::find_config_before_kafka_4(Type::broker, key)) {
                 warning =
                     fmt::format("{:?} has no effect, because Apache Kafka has no such broker config.", key);
+            }
             if (warning && value) base::log::warn("config", "{}", *warning);
             if (resource.type == Type::topic && just_created && !warning) continue;
-            if (resource.type == Type::topic)
+            if (resource.type == Type::topic) {
                 services_.observer.event(api::TopicConfigChanged{resource.name, key, std::move(value)});
-            else if (resource.type == Type::broker)
+            } else if (resource.type == Type::broker) {
                 services_.observer.event(
                     api::BrokerConfigChanged{broker_of(resource), key, std::move(value)});
+            }
         }
     }
 }

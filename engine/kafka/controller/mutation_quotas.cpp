@@ -21,10 +21,11 @@ base::Duration MutationQuotas::take(const std::string& user, const std::string& 
         metadata::broker_integer("controller.quota.window.num", layers) *
         metadata::broker_integer("controller.quota.window.size.seconds", layers));
     const double burst = quota->limit * static_cast<double>(window.count());
-    if (buckets_.size() > bucket_prune_threshold)
+    if (buckets_.size() > bucket_prune_threshold) {
         std::erase_if(buckets_, [&](const auto& entry) { // These buckets would be full again.
             return entry.second.left >= 0 && now - entry.second.counted >= window;
         });
+    }
     const auto [at, first] =
         buckets_.try_emplace(quota->user + '\n' + quota->client_id, TokenBucket{burst, now});
     return at->second.take(quota->limit, burst, partitions, strict, now);

@@ -154,9 +154,10 @@ void QuorumLoop::install(raft::SnapshotId id, base::Buffer content) {
         // Only a snapshot that replays without error may replace the log.
         const auto ignore = [](const auto&, base::Offset, base::LeaderEpoch) { return Result<>(); };
         auto result = node::replay_snapshot(content, id, ignore);
-        if (result)
+        if (result) {
             result =
                 node::write_snapshot(self->services_.disk, self->snapshots_.folder(), id, content.bytes());
+        }
         self->services_.loop.post([installed, result = std::move(result)] { installed(result); });
     });
 }

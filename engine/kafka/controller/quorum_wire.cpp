@@ -160,9 +160,10 @@ Result<raft::Response> to_raft_response(const wire::FetchResponse& from) {
     to.epoch = LeaderEpoch(partition.current_leader.leader_epoch);
     to.high_watermark = Offset(partition.high_watermark);
     to.log_start = Offset(partition.log_start_offset);
-    if (partition.diverging_epoch.epoch >= 0)
+    if (partition.diverging_epoch.epoch >= 0) {
         to.diverging = {Offset(partition.diverging_epoch.end_offset),
                         LeaderEpoch(partition.diverging_epoch.epoch)};
+    }
     if (partition.snapshot_id.end_offset >= 0)
         to.snapshot = {Offset(partition.snapshot_id.end_offset), LeaderEpoch(partition.snapshot_id.epoch)};
     auto batches = batches_of(partition.records.parts);

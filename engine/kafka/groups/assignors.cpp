@@ -20,9 +20,10 @@ Assignment assign_range(std::vector<Subscriber> members, const TopicSizes& topic
         const auto count = static_cast<std::int32_t>(readers.size());
         const std::int32_t each = partitions / count, left_over = partitions % count;
         std::int32_t next = 0;
-        for (std::int32_t i = 0; i < count; ++i)
+        for (std::int32_t i = 0; i < count; ++i) {
             for (const std::int32_t end = next + each + (i < left_over ? 1 : 0); next < end; ++next)
                 assignment[readers[static_cast<std::size_t>(i)]->id][topic].insert(next);
+        }
     }
     return assignment;
 }
@@ -74,9 +75,10 @@ private:
                 assign_partition(members_[i], topic, partition);
             }
         }
-        for (std::int32_t partition = 0; partition < partitions; ++partition)
+        for (std::int32_t partition = 0; partition < partitions; ++partition) {
             if (!taken[static_cast<std::size_t>(partition)])
                 assign_partition(least_loaded(readers), topic, partition);
+        }
     }
 
     MemberLoad& least_loaded(const std::vector<std::size_t>& readers) {
@@ -87,9 +89,10 @@ private:
     /// Returns the most loaded member that has a partition of this topic.
     MemberLoad* most_loaded_with(const base::TopicId& topic) {
         MemberLoad* busiest = nullptr;
-        for (const std::size_t i : subscribers_by_topic_[topic])
+        for (const std::size_t i : subscribers_by_topic_[topic]) {
             if (members_[i].partitions.contains(topic) && (!busiest || members_[i].load > busiest->load))
                 busiest = &members_[i];
+        }
         return busiest;
     }
 

@@ -18,12 +18,13 @@ namespace {
 Owned owned_partitions_of(const wire::ConsumerProtocolSubscription& subscription, const Topics& topics) {
     Owned owned;
     auto& rows = owned.emplace();
-    for (const auto& named : subscription.owned_partitions)
+    for (const auto& named : subscription.owned_partitions) {
         if (const auto topic = topics.find(std::string_view(named.topic))) {
             auto& row = rows.emplace_back();
             row.topic_id = topic->id;
             row.partitions = named.partitions;
         }
+    }
     return owned;
 }
 

@@ -41,9 +41,10 @@ inline CoordinatorResponse with_result(CoordinatorResponse answer, kafka::ErrorC
     if (log_code == kafka::ErrorCode::none) return answer;
     const kafka::ErrorCode code = client_error_for_append(log_code);
     if (auto* commit = std::get_if<wire::OffsetCommitResponse>(&answer)) {
-        for (auto& topic : commit->topics)
+        for (auto& topic : commit->topics) {
             for (auto& partition : topic.partitions)
                 if (partition.error_code == 0) partition.error_code = to_wire(code);
+        }
     } else if (auto* offsets = std::get_if<wire::OffsetDeleteResponse>(&answer)) {
         offsets->error_code = to_wire(code);
         offsets->topics.clear();

@@ -149,9 +149,10 @@ void Coordinator::tick(const Now& now) {
 void Coordinator::resign() {
     for (auto& [id, writing] : writing_) {
         if (writing.on_resign) writing.on_resign();
-        if (writing.answer)
+        if (writing.answer) {
             respond(writing.answer->token,
                     with_result(std::move(writing.answer->response), ErrorCode::not_leader_or_follower));
+        }
     }
     writing_.clear();
     for (auto& [id, group] : groups_) {
@@ -181,9 +182,10 @@ void Coordinator::verify() const {
 void Coordinator::check_invariants() const {
     for (const auto& [id, group] : groups_) {
         group->check_invariants();
-        for (const auto& [member_id, member] : group->members())
+        for (const auto& [member_id, member] : group->members()) {
             RIPARIUM_ASSERT(!member.sync || group->state() == State::completing_rebalance,
                             "a SyncGroup is pending only in CompletingRebalance");
+        }
     }
 }
 

@@ -18,13 +18,16 @@ template <class Held>
 wire::ConsumerGroupDescribeResponse::Assignment named(const std::vector<const Held*>& all,
                                                       const Topics& topics) {
     std::map<base::TopicId, std::set<std::int32_t>> partitions;
-    for (const Held* held : all)
-        for (const auto& [topic, indexes] : *held)
-            for (const auto& index : indexes)
+    for (const Held* held : all) {
+        for (const auto& [topic, indexes] : *held) {
+            for (const auto& index : indexes) {
                 if constexpr (std::is_same_v<Held, Partitions>)
                     partitions[topic].insert(index);
                 else
                     partitions[topic].insert(index.first);
+            }
+        }
+    }
     wire::ConsumerGroupDescribeResponse::Assignment assignment;
     for (const auto& [id, indexes] : partitions) {
         const auto topic = topics.find(id);

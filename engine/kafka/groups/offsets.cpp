@@ -84,9 +84,10 @@ bool is_expired(const Group& group, const std::string& topic, const CommittedOff
 
 std::vector<OffsetKey> expired_offsets(const Group& group, base::TimestampMs now, std::int64_t retention_ms) {
     std::vector<OffsetKey> gone;
-    for (const auto& [topic, partitions] : group.offsets)
+    for (const auto& [topic, partitions] : group.offsets) {
         for (const auto& [index, committed] : partitions)
             if (is_expired(group, topic, committed, now, retention_ms)) gone.push_back({topic, index});
+    }
     return gone;
 }
 
@@ -200,10 +201,12 @@ void Coordinator::transaction_ended(std::int64_t producer, bool committed) {
         if (auto ended = group.pending_txn_offsets.extract(producer); !ended.empty()) {
             mark_changed(group.id());
             group.lost_offsets |= !committed;
-            if (committed || RIPARIUM_PLANTED(aborted_offsets_count))
-                for (const auto& [topic, partitions] : ended.mapped())
+            if (committed || RIPARIUM_PLANTED(aborted_offsets_count)) {
+                for (const auto& [topic, partitions] : ended.mapped()) {
                     for (const auto& [index, offset] : partitions)
                         apply_offset(group, {topic, index}, offset, std::nullopt);
+                }
+            }
         }
         at = group.is_unused() ? groups_.erase(at) : std::next(at);
     }

@@ -119,9 +119,10 @@ void Coordinator::record_cause(const Now& now, Group& group, const std::string& 
     participant.client_reason = reason.value_or("");
     if (cause == Cause::session_timeout && !member->awaits_first_join)
         participant.timeout_ms = member->session_timeout_ms;
-    if (cause == Cause::rebalance_timeout)
+    if (cause == Cause::rebalance_timeout) {
         participant.timeout_ms = static_cast<std::int32_t>(
             std::chrono::duration_cast<std::chrono::milliseconds>(group.rebalance_timeout()).count());
+    }
     group.trace->record_cause(std::move(participant));
 }
 

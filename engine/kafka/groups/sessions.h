@@ -56,7 +56,7 @@ struct MemberSessions {
 
     /// Moves the members whose timers have expired to `overdue`.
     void expire_timers(base::Instant now) {
-        for (auto* times : {&session_deadlines, &rebalance_deadlines})
+        for (auto* times : {&session_deadlines, &rebalance_deadlines}) {
             std::erase_if(*times, [&](const auto& entry) {
                 if (entry.second > now) return false;
                 overdue.insert(entry.first);
@@ -64,13 +64,15 @@ struct MemberSessions {
                     times == &session_deadlines ? Cause::session_timeout : Cause::rebalance_timeout;
                 return true;
             });
+        }
     }
 
     /// Makes `updated` the committed state. A member with a new revocation gets a new rebalance timeout.
     void commit(GroupState updated) {
-        for (const auto& [id, previous] : state.members())
+        for (const auto& [id, previous] : state.members()) {
             if (const auto* member = updated.member(id); member && member->revoking != previous.revoking)
                 rebalance_deadlines.erase(id);
+        }
         state = std::move(updated);
         const auto gone = [this](const auto& entry) { return !state.member(entry.first); };
         std::erase_if(session_deadlines, gone);

@@ -3,9 +3,10 @@
 namespace groups {
 
 void add_existing(SubscribedTopics& subscribed, const std::set<std::string>& names, const Topics& topics) {
-    for (const std::string& name : names)
+    for (const std::string& name : names) {
         if (const auto topic = topics.find(name))
             subscribed.try_emplace(subscribed.end(), topic->name, *topic);
+    }
 }
 
 std::int64_t hash_topic_metadata(const SubscribedTopics& subscribed) {

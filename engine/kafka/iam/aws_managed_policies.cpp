@@ -115,9 +115,10 @@ std::string summary_document(const PolicySummary& summary) {
 const std::vector<AwsManagedPolicy>& aws_managed_policies() {
     static const std::vector<AwsManagedPolicy> all = [] {
         std::vector<AwsManagedPolicy> made;
-        for (const PolicySummary& summary : policy_summaries)
+        for (const PolicySummary& summary : policy_summaries) {
             made.push_back(
                 {fmt::format("{}/{}", aws_policy_prefix, summary.path_and_name), summary_document(summary)});
+        }
         return made;
     }();
     return all;

@@ -44,9 +44,10 @@ std::optional<std::pair<std::uint32_t, unsigned>> parse_ipv4_cidr(std::string te
     const std::vector<std::string> parts = base::split(text, '.');
     std::array<unsigned char, 5> bytes{};
     if (parts.size() != bytes.size()) return std::nullopt;
-    for (std::size_t i = 0; i < bytes.size(); ++i)
+    for (std::size_t i = 0; i < bytes.size(); ++i) {
         if (std::from_chars(parts[i].data(), parts[i].data() + parts[i].size(), bytes[i]).ec != std::errc())
             return std::nullopt;
+    }
     return std::pair(base::load_be<std::uint32_t>(bytes.data()), std::min(unsigned{bytes[4]}, 32U));
 }
 

@@ -48,7 +48,7 @@ base::Result<IdentityStore> IdentityStore::from_json(const base::JsonObject& doc
     for (const std::string& key : base::texts_at(document, "deletedKeys")) directory.keys_[key] = {};
     for (const auto& session : object_at(document, "serviceSessions"))
         directory.service_keys_.insert(text_of(session.value()));
-    for (const bool users : {true, false})
+    for (const bool users : {true, false}) {
         for (const auto& entry : object_at(document, users ? "users" : "roles")) {
             if (!entry.value().is_object()) continue;
             const base::JsonObject& stored = entry.value().get_object();
@@ -66,9 +66,10 @@ base::Result<IdentityStore> IdentityStore::from_json(const base::JsonObject& doc
                 identity.boundary = boundary ? std::move(*boundary) : Policy();
             }
             base::JsonObject texts = object_at(stored, "policies");
-            for (const std::string& name : base::texts_at(stored, "attached"))
+            for (const std::string& name : base::texts_at(stored, "attached")) {
                 if (const std::string managed = managed_document(document, name); !managed.empty())
                     texts[name.starts_with("arn:") ? name : "policy/" + name] = managed;
+            }
             for (const auto& text : texts) {
                 auto policy = Policy::parse(text_of(text.value()), Policy::Kind::identity);
                 if (!policy) return policy.error();
@@ -79,6 +80,7 @@ base::Result<IdentityStore> IdentityStore::from_json(const base::JsonObject& doc
             if (!trust) return trust.error();
             identity.trust = std::move(*trust);
         }
+    }
     return directory;
 }
 
@@ -107,10 +109,12 @@ std::optional<IdentityStore::AuthError> IdentityStore::check_session(const std::
     if (issued == no_issue_time) return std::nullopt;
 
     const RequestContext session{.caller = arn, .token_issue_time = issued};
-    for (const auto& [name, policy] : identity->policies)
-        for (const Statement& statement : policy.statements)
+    for (const auto& [name, policy] : identity->policies) {
+        for (const Statement& statement : policy.statements) {
             if (statement.revokes_sessions() && statement.conditions.front().is_satisfied(session))
                 return AuthError::revoked_token;
+        }
+    }
     return std::nullopt;
 }
 

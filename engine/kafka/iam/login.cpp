@@ -21,9 +21,10 @@ std::optional<PresignedRequest> parse_json_payload(std::string_view text) {
     if (!object || base::text_at(*object, "version") != "2020_10_22") return std::nullopt;
     PresignedRequest presigned{base::text_at(*object, "host"), {}};
     for (const char* name : {"Action", "X-Amz-Algorithm", "X-Amz-Credential", "X-Amz-Date", "X-Amz-Expires",
-                             "X-Amz-Security-Token", "X-Amz-SignedHeaders", "X-Amz-Signature"})
+                             "X-Amz-Security-Token", "X-Amz-SignedHeaders", "X-Amz-Signature"}) {
         if (std::string value = base::text_at(*object, base::lower_case(name)); !value.empty())
             presigned.query.emplace_back(name, std::move(value));
+    }
     return presigned;
 }
 
@@ -106,15 +107,17 @@ private:
         const auto holder =
             access.directory.find_principal(scope->access_key, parameter("X-Amz-Security-Token"), now);
         if (!holder) return credentials_problem(holder.error(), scope->access_key);
-        if (!holder->secret && !context_.client_is_owner)
+        if (!holder->secret && !context_.client_is_owner) {
             return fmt::format("the access key {} is unknown, and unknown keys are accepted only from the "
                                "operating-system user who runs the cluster, not from connectors or functions",
                                scope->access_key);
+        }
         login.principal.name = holder->arn;
         const base::TimestampMs expires = *signed_at + seconds * 1000;
-        if (now < *signed_at - skew || now > expires)
+        if (now < *signed_at - skew || now > expires) {
             return fmt::format("it was signed at {} for {} s, and the broker's time is {}",
                                base::amz_time(*signed_at), seconds, base::amz_time(now));
+        }
         const std::string signature = parameter("X-Amz-Signature");
         SignedRequest request{
             .headers = {{"host", presigned.host}}, .time = parameter("X-Amz-Date"), .scope = *scope};

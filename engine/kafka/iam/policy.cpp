@@ -46,9 +46,10 @@ std::string read_conditions(const JsonObject& object, Statement& statement) {
 std::string read_statement(const JsonObject& object, Policy::Kind kind, Statement& statement) {
     constexpr std::string_view known[] = {"Sid",      "Effect",      "Action",    "NotAction",
                                           "Resource", "NotResource", "Condition", "Principal"};
-    for (const auto& member : object)
+    for (const auto& member : object) {
         if (std::ranges::count(known, std::string_view(member.key())) == 0)
             return fmt::format("Unknown field {}.", std::string_view(member.key()));
+    }
     const std::string effect = base::text_at(object, "Effect");
     if (effect != "Allow" && effect != "Deny") return "Effect must be Allow or Deny.";
     statement.allows = effect == "Allow";
@@ -62,15 +63,18 @@ std::string read_statement(const JsonObject& object, Policy::Kind kind, Statemen
     if (kind == Policy::Kind::trust && statement.resources.empty()) statement.resources = {"*"};
     if (statement.actions.empty()) return "Policy statement must contain actions.";
     if (statement.resources.empty()) return "Policy statement must contain resources.";
-    for (const std::string& action : statement.actions)
+    for (const std::string& action : statement.actions) {
         if (action != "*" && action.find(':') == action.npos)
             return fmt::format("Action {} must be prefaced by a vendor, e.g., kafka-cluster.", action);
-    for (const std::string& resource : statement.resources)
+    }
+    for (const std::string& resource : statement.resources) {
         if (resource != "*" && !resource.starts_with("arn:"))
             return fmt::format("Resource {} must be in ARN format or \"*\".", resource);
-    if (object.contains("Principal") == (kind == Policy::Kind::identity))
+    }
+    if (object.contains("Principal") == (kind == Policy::Kind::identity)) {
         return kind == Policy::Kind::identity ? "Policy document should not specify a principal."
                                               : "Missing required field Principal.";
+    }
     statement.principals = base::texts_at(object, "Principal");
     if (statement.principals.empty()) statement.principals = base::texts_at(object, "Principal.AWS");
     for (std::string& principal : statement.principals) principal = without_path(principal);
@@ -134,9 +138,10 @@ std::optional<std::string> RequestContext::value_of(std::string_view key) const 
     // Condition keys ignore case, but a resource may have tags that differ only in case.
     if (const auto* exact = tags->if_contains(key.substr(tag_key.size())); exact && exact->is_string())
         return std::string(exact->get_string());
-    for (const auto& tag : *tags)
+    for (const auto& tag : *tags) {
         if (base::lower_case(tag.key()) == name.substr(tag_key.size()) && tag.value().is_string())
             return std::string(tag.value().get_string());
+    }
     return std::nullopt;
 }
 

@@ -23,16 +23,18 @@ void lint_resources(const Statement& statement, std::vector<std::string>& advice
         const std::vector<std::string> parts = base::split(resource, ':');
         if (parts.size() < 6) continue;
         const auto slashes = std::ranges::count(parts[5], '/');
-        if (parts[2] == "kafka-cluster")
+        if (parts[2] == "kafka-cluster") {
             advice.push_back(fmt::format(
                 "{}: ARNs begin with arn:aws:kafka:, also for kafka-cluster: actions.", resource));
-        else if (parts[2] == "kafka" && !matches(parts[4], account_id))
+        } else if (parts[2] == "kafka" && !matches(parts[4], account_id)) {
             advice.push_back(
                 fmt::format("{} belongs to another account. This account is {}.", resource, account_id));
-        else if (parts[2] == "kafka" && parts[5].find('*') == std::string::npos &&
-                 slashes < (parts[5].starts_with("cluster") || parts[5].starts_with("configuration") ? 2 : 3))
+        } else if (parts[2] == "kafka" && parts[5].find('*') == std::string::npos &&
+                   slashes <
+                       (parts[5].starts_with("cluster") || parts[5].starts_with("configuration") ? 2 : 3)) {
             advice.push_back(fmt::format(
                 "{} is incomplete. The format is cluster/NAME/UUID or topic/NAME/UUID/TOPIC.", resource));
+        }
     }
 }
 
@@ -46,12 +48,13 @@ void lint_actions(const Statement& statement, std::vector<std::string>& advice) 
             return std::ranges::any_of(statement.resources,
                                        [&](const auto& it) { return can_match_resource_type(it, kind); });
         };
-        if (kinds.empty())
+        if (kinds.empty()) {
             advice.push_back(fmt::format("{}: there is no action {}.", statement.name, action));
-        else if (!statement.not_resource && std::ranges::none_of(kinds, is_named))
+        } else if (!statement.not_resource && std::ranges::none_of(kinds, is_named)) {
             advice.push_back(
                 fmt::format("{}: {} applies to a {}, but the statement has no resource of that type.",
                             statement.name, action, kinds.front()));
+        }
     }
 }
 
@@ -84,10 +87,12 @@ std::vector<std::string> lint_policy(const Policy& policy) {
     for (const Statement& statement : policy.statements) {
         lint_actions(statement, advice);
         lint_resources(statement, advice);
-        for (const Condition& condition : statement.conditions)
-            if (!RequestContext::is_known_key(condition.key) && !statement.revokes_sessions())
+        for (const Condition& condition : statement.conditions) {
+            if (!RequestContext::is_known_key(condition.key) && !statement.revokes_sessions()) {
                 advice.push_back(fmt::format("{}: Riparium does not support the condition key {}.",
                                              statement.name, condition.key));
+            }
+        }
     }
     // Report missing actions last, because they often result from a misspelling.
     const bool for_clients = std::ranges::any_of(cluster_actions(), allows, &ClusterAction::name);
@@ -101,16 +106,19 @@ std::vector<std::string> lint_policy(const Policy& policy) {
         {"ReadData", "AlterGroup"},
         {"AlterGroup", "DescribeGroup"},
         {"AlterTransactionalId", "DescribeTransactionalId"}};
-    for (const auto& [has, lacks] : needs)
+    for (const auto& [has, lacks] : needs) {
         if (allows(fmt::format("{}{}", cluster_action_prefix, has)) &&
-            !allows(fmt::format("{}{}", cluster_action_prefix, lacks)))
+            !allows(fmt::format("{}{}", cluster_action_prefix, lacks))) {
             advice.push_back(fmt::format("{} does not imply {}{}, which most such clients need.", has,
                                          cluster_action_prefix, lacks));
+        }
+    }
     if (allows("kafka-cluster:WriteData") && !allows("kafka-cluster:WriteDataIdempotently") &&
-        std::ranges::none_of(policy.statements, allows_writing_all_topics))
+        std::ranges::none_of(policy.statements, allows_writing_all_topics)) {
         advice.emplace_back(
             "Idempotent producers, which are Java's default, need kafka-cluster:WriteDataIdempotently "
             "on the cluster or WriteData on all topics.");
+    }
     return advice;
 }
 
@@ -121,15 +129,16 @@ std::string build_policy_template(PolicyTemplateKind use, std::string_view clust
         group = resource_arn(cluster_arn, wire::ResourceType::group, groups),
         transaction = resource_arn(cluster_arn, wire::ResourceType::transactional_id, "*");
     std::vector<std::string> statements;
-    if (use == PolicyTemplateKind::producer)
+    if (use == PolicyTemplateKind::producer) {
         statements = {statement_text({"Connect", "WriteDataIdempotently"}, {cluster}),
                       statement_text({"DescribeTopic", "WriteData"}, {topic})};
-    else if (use == PolicyTemplateKind::consumer)
+    } else if (use == PolicyTemplateKind::consumer) {
         statements = {statement_text({"Connect"}, {cluster}),
                       statement_text({"DescribeTopic", "ReadData"}, {topic}),
                       statement_text({"DescribeGroup", "AlterGroup"}, {group})};
-    else
+    } else {
         statements = {statement_text({"*"}, {cluster, topic, group, transaction})};
+    }
     return fmt::format("{{\n  \"Version\": \"2012-10-17\",\n  \"Statement\": [\n{}\n  ]\n}}\n",
                        fmt::join(statements, ",\n"));
 }

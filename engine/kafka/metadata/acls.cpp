@@ -111,13 +111,15 @@ base::Result<> check_acl(const AccessControlEntryRecord& acl) {
         return bad_acl(fmt::format("Invalid permissionType {}", acl.permission_type));
     if (acl.resource_name.empty()) return bad_acl("Invalid empty resource name");
     const bool of_cluster = static_cast<ResourceType>(acl.resource_type) == ResourceType::cluster;
-    if (of_cluster && acl.resource_name != wire::cluster_resource)
+    if (of_cluster && acl.resource_name != wire::cluster_resource) {
         return bad_acl(
             fmt::format("The only valid name for the CLUSTER resource is {}", wire::cluster_resource));
-    if (acl.principal.find(':') == std::string::npos)
+    }
+    if (acl.principal.find(':') == std::string::npos) {
         return bad_acl(fmt::format("Could not parse principal from `{}` (no colon is present separating the "
                                    "principal type from the principal name)",
                                    acl.principal));
+    }
     return {};
 }
 

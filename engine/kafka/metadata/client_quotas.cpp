@@ -25,29 +25,35 @@ base::Result<> check(const std::vector<Component>& components) {
     for (const Component& component : components) {
         if (component.entity_type.empty())
             return refuse(ErrorCode::invalid_request, "Unexpected empty entity type.");
-        if (!seen.insert(component.entity_type).second)
+        if (!seen.insert(component.entity_type).second) {
             return refuse(ErrorCode::invalid_request,
                           fmt::format("Entity type {} cannot appear more than once in the filter.",
                                       component.entity_type));
+        }
         if (component.entity_type != "user" && component.entity_type != "client-id" &&
-            component.entity_type != "ip")
+            component.entity_type != "ip") {
             return refuse(ErrorCode::unsupported_version,
                           fmt::format("Unsupported entity type {}.", component.entity_type));
+        }
         const auto match = static_cast<Match>(component.match_type);
-        if (match != Match::exact && match != Match::by_default && match != Match::any)
+        if (match != Match::exact && match != Match::by_default && match != Match::any) {
             return refuse(ErrorCode::invalid_request,
                           fmt::format("Unexpected match type {}.", component.match_type));
-        if (match == Match::exact && !component.match)
+        }
+        if (match == Match::exact && !component.match) {
             return refuse(ErrorCode::invalid_request,
                           "Request specified MATCH_TYPE_EXACT, but set match string to null.");
-        if (match != Match::exact && component.match)
+        }
+        if (match != Match::exact && component.match) {
             return refuse(ErrorCode::invalid_request,
                           "Request specified a match string that its match type does not take.");
+        }
     }
-    if (seen.contains("ip") && seen.size() > 1)
+    if (seen.contains("ip") && seen.size() > 1) {
         return refuse(ErrorCode::invalid_request,
                       "Invalid entity filter component combination, IP filter component should "
                       "not be used with user or clientId filter component.");
+    }
     return {};
 }
 

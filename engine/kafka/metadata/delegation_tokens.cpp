@@ -35,9 +35,10 @@ describe_delegation_tokens(const ClusterImage& image, const wire::DescribeDelega
         return response;
     }
     std::set<std::string> owners;
-    if (request.owners)
+    if (request.owners) {
         for (const auto& owner : *request.owners)
             owners.insert(owner.principal_type + ":" + owner.principal_name);
+    }
     for (const auto& [id, token] : image.tokens()) {
         if (request.owners && !matches_token_owners(token, owners)) continue;
         const bool is_own = token.requester == caller.principal || owns_or_renews(token, caller.principal);

@@ -85,9 +85,10 @@ void ClusterImage::enable_lookup() {
 
 bool leads_any_partition(const ClusterImage& image, BrokerId broker) {
     if (image.lookup() != nullptr) return image.lookup()->led_by(broker) > 0;
-    for (const auto& [name, topic] : image.topics())
+    for (const auto& [name, topic] : image.topics()) {
         for (const PartitionInfo& partition : topic.partitions)
             if (partition.leader == broker) return true;
+    }
     return false;
 }
 

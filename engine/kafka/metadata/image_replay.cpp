@@ -94,9 +94,10 @@ struct ClusterImage::Replay {
     }
     Done operator()(const UnregisterBrokerRecord& r) {
         const auto found = image.brokers_.find(BrokerId(r.broker_id));
-        if (found == image.brokers_.end() || found->second.epoch != r.broker_epoch)
+        if (found == image.brokers_.end() || found->second.epoch != r.broker_epoch) {
             return replay_error(
                 fmt::format("no broker {} with epoch {} to unregister", r.broker_id, r.broker_epoch));
+        }
         delta.changed_brokers.insert(found->first);
         image.brokers_.erase(found);
         return {};
@@ -149,9 +150,10 @@ struct ClusterImage::Replay {
     }
     Done operator()(const PartitionRecord& r) {
         const auto found = image.topics_by_id_.find(r.topic_id);
-        if (found == image.topics_by_id_.end())
+        if (found == image.topics_by_id_.end()) {
             return replay_error(
                 fmt::format("partition {} of unknown topic {}", r.partition_id, r.topic_id.text()));
+        }
         auto& partitions = found->second->partitions;
         // Kafka writes a topic's partitions in one batch but in any order, so the vector grows as needed.
         if (r.partition_id < 0 || r.partition_id >= max_partitions)
@@ -182,9 +184,10 @@ struct ClusterImage::Replay {
     Done operator()(const PartitionChangeRecord& r) {
         const auto found = image.topics_by_id_.find(r.topic_id);
         if (found == image.topics_by_id_.end() ||
-            image.partition(r.topic_id, PartitionIndex(r.partition_id)) == nullptr)
+            image.partition(r.topic_id, PartitionIndex(r.partition_id)) == nullptr) {
             return replay_error(
                 fmt::format("change of unknown partition {} of topic {}", r.partition_id, r.topic_id.text()));
+        }
         change_partition(*found->second, static_cast<std::size_t>(r.partition_id), r);
         delta.changed_partitions[r.topic_id].insert(PartitionIndex(r.partition_id));
         return {};
@@ -200,12 +203,14 @@ struct ClusterImage::Replay {
         collisions->second.erase(topic.name);
         if (collisions->second.empty()) image.colliding_.erase(collisions);
         image.partition_count_ -= topic.partitions.size();
-        if (image.lookup_)
+        if (image.lookup_) {
             for (std::size_t i = 0; i < topic.partitions.size(); ++i)
                 image.lookup_->remove(topic, i, topic.partitions[i]);
-        if (delta.new_topics.erase(r.topic_id) == 0)
+        }
+        if (delta.new_topics.erase(r.topic_id) == 0) {
             delta.removed_topics.push_back(
                 {topic.name, r.topic_id, static_cast<std::int32_t>(topic.partitions.size())});
+        }
         delta.changed_partitions.erase(r.topic_id);
         const auto by_name = image.topics_.find(topic.name);
         image.topics_by_id_.erase(found);
@@ -252,9 +257,10 @@ struct ClusterImage::Replay {
         return {};
     }
     Done operator()(const ProducerIdsRecord& r) {
-        if (r.next_producer_id < image.next_producer_id_)
+        if (r.next_producer_id < image.next_producer_id_) {
             return replay_error(fmt::format("the next producer id decreases from {} to {}",
                                             image.next_producer_id_, r.next_producer_id));
+        }
         image.next_producer_id_ = r.next_producer_id;
         image.producer_ids_ = r;
         delta.producer_ids_changed = true;

@@ -64,10 +64,11 @@ std::map<std::string, FeatureRange> supported_features(KafkaRelease release) {
 std::int16_t finalized_level(const ClusterImage& image, KafkaRelease own, std::string_view feature) {
     if (own.is_native()) return image.feature_level(feature);
     KafkaRelease oldest = own;
-    for (const auto& [id, broker] : image.brokers())
+    for (const auto& [id, broker] : image.brokers()) {
         if (const auto found = broker.features.find(std::string(kafka_version_key));
             found != broker.features.end())
             oldest.number = std::min(oldest.number, found->second.max);
+    }
     const auto supported = supported_features(oldest);
     const auto range = supported.find(std::string(feature));
     return range == supported.end() ? std::int16_t{0}

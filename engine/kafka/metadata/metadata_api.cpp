@@ -38,10 +38,11 @@ void describe_partition(const ClusterImage& image, const PartitionInfo& info, st
     out.partition_index = static_cast<std::int32_t>(index);
     out.leader_id = reachable ? info.leader.value : base::no_broker.value;
     out.leader_epoch = info.leader_epoch.value;
-    if (!reachable)
+    if (!reachable) {
         out.error_code =
             wire_error_code(leader != nullptr && knows_listener_error ? ErrorCode::listener_not_found
                                                                       : ErrorCode::leader_not_available);
+    }
     out.replica_nodes = to_wire_ids(info.replicas);
     out.isr_nodes = to_wire_ids(info.isr);
     out.offline_replicas = to_wire_ids(offline_replicas(image, info, listener));
@@ -101,9 +102,10 @@ private:
     void add_known_topic(const TopicInfo& info) {
         Topic& topic = add(ErrorCode::none, info.name, info.id);
         topic.partitions.resize(info.partitions.size());
-        for (std::size_t i = 0; i < info.partitions.size(); ++i)
+        for (std::size_t i = 0; i < info.partitions.size(); ++i) {
             describe_partition(image_, info.partitions[i], i, context_.listener, version_ >= 6,
                                topic.partitions[i]);
+        }
     }
 
     void add_requested_topics(const std::vector<RequestedTopic>& topics) {
@@ -255,9 +257,10 @@ describe_topic_partitions(const ClusterImage& image, const wire::DescribeTopicPa
     PageBuilder page(image, context,
                      std::max(1, std::min(context.page_limit, request.response_partition_limit)));
     if (request.topics.empty()) {
-        for (auto it = image.topics().lower_bound(from); it != image.topics().end(); ++it)
+        for (auto it = image.topics().lower_bound(from); it != image.topics().end(); ++it) {
             if (context.may(Operation::describe, it->first) && !page.add(it->first, first_of(it->first)))
                 break;
+        }
         return page.take();
     }
     std::set<std::string> names;

@@ -72,12 +72,14 @@ std::optional<std::string> PartitionLookup::difference(const ClusterImage& image
     if (!same(leaderless_, rebuilt.leaderless_)) return "partitions without a leader";
     if (!same(not_preferred_, rebuilt.not_preferred_)) return "partitions without their preferred leader";
     if (!same(reassigning_, rebuilt.reassigning_)) return "partitions in reassignment";
-    for (const auto* brokers : {&brokers_, &std::as_const(rebuilt).brokers_})
-        for (const auto& [id, unused] : *brokers)
+    for (const auto* brokers : {&brokers_, &std::as_const(rebuilt).brokers_}) {
+        for (const auto& [id, unused] : *brokers) {
             if (!same(in_isr_or_elr(id), rebuilt.in_isr_or_elr(id)) || led_by(id) != rebuilt.led_by(id) ||
                 preferring(id) != rebuilt.preferring(id) ||
                 preferring_but_not_led(id) != rebuilt.preferring_but_not_led(id))
                 return fmt::format("partitions of broker {}", id.value);
+        }
+    }
     return std::nullopt;
 }
 

@@ -52,12 +52,15 @@ std::vector<PartitionSet::Member> PartitionSet::sorted() const {
     std::ranges::sort(topics, {}, [](const auto& entry) -> const std::string& { return entry.first->name; });
     std::vector<Member> members;
     members.reserve(size_);
-    for (const auto& [topic, bits] : topics)
-        for (std::size_t word = 0; word < bits->words.size(); ++word)
-            for (std::uint64_t left = bits->words[word]; left != 0; left &= left - 1)
+    for (const auto& [topic, bits] : topics) {
+        for (std::size_t word = 0; word < bits->words.size(); ++word) {
+            for (std::uint64_t left = bits->words[word]; left != 0; left &= left - 1) {
                 members.emplace_back(
                     topic, base::PartitionIndex(static_cast<std::int32_t>(
                                word * word_bits + static_cast<std::size_t>(std::countr_zero(left)))));
+            }
+        }
+    }
     return members;
 }
 

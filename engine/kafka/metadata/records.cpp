@@ -101,14 +101,16 @@ base::Result<DecodedRecord> decode_record(base::Bytes value) {
 
     DecodedRecord decoded;
     using Indices = std::make_index_sequence<std::variant_size_v<MetadataRecord>>;
-    if (!make_record(*type, decoded.record, Indices{}))
+    if (!make_record(*type, decoded.record, Indices{})) {
         return base::Error{kafka::ErrorCode::unsupported_version,
                            fmt::format("metadata record type {} is from a newer version", *type)};
+    }
     wire::Message& message = as_message(decoded.record);
-    if (*version > static_cast<std::uint32_t>(message.info().versions.max))
+    if (*version > static_cast<std::uint32_t>(message.info().versions.max)) {
         return base::Error{
             kafka::ErrorCode::unsupported_version,
             fmt::format("version {} of {} is from a newer version", *version, record_name(decoded.record))};
+    }
     decoded.version = static_cast<std::int16_t>(*version);
 
     // No field of these records keeps a slice of the input, so the buffer need not own it.

@@ -38,9 +38,10 @@ describe_scram_credentials(const ClusterImage& image,
             info.mechanism = at->second.mechanism;
             info.iterations = at->second.iterations;
         }
-        if (user.credential_infos.empty())
+        if (user.credential_infos.empty()) {
             refuse(kafka::ErrorCode::resource_not_found,
                    "Attempt to describe a user credential that does not exist");
+        }
     }
     return response;
 }

@@ -97,11 +97,12 @@ std::vector<RecordToWrite> ClusterImage::snapshot_records() const {
         r.name = name;
         r.topic_id = topic.id;
         add(std::move(r));
-        for (std::size_t i = 0; i < topic.partitions.size(); ++i)
+        for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             add(partition_record(topic.id, PartitionIndex(static_cast<std::int32_t>(i)),
                                  topic.partitions[i]));
+        }
     }
-    for (const auto& [resource, values] : configs_)
+    for (const auto& [resource, values] : configs_) {
         for (const auto& [key, value] : values) {
             ConfigRecord r;
             r.resource_type = static_cast<std::int8_t>(resource.type);
@@ -110,6 +111,7 @@ std::vector<RecordToWrite> ClusterImage::snapshot_records() const {
             r.value = value;
             add(std::move(r));
         }
+    }
     for (const auto& [key, quota] : quotas_) add(quota);
     if (producer_ids_) add(*producer_ids_);
     for (const auto& [id, acl] : acls_.by_id()) add(acl);

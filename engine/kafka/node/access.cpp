@@ -43,9 +43,10 @@ Decision make_access_event(const Request& request, wire::AclOperation operation,
     if (const wire::ApiInfo* api = wire::api_info(request.key())) event.api = api->name;
     event.operation = static_cast<api::Operation>(operation);
     event.resource = to_api_pattern(type, std::string(name), wire::PatternType::literal);
-    if (const security::Acl* acl = verdict.acl)
+    if (const security::Acl* acl = verdict.acl) {
         event.acl = {to_api_pattern(acl->resource, acl->name, acl->pattern), acl->principal, acl->host,
                      static_cast<api::Operation>(acl->operation), verdict.allowed};
+    }
     return event;
 }
 
@@ -136,10 +137,11 @@ std::int32_t AccessControl::operations(const Request& request, wire::ResourceTyp
                                        std::string_view name) const {
     if (!is_by_iam(request.caller())) return authorizer_.operations(request.caller(), type, name);
     std::int32_t bits = 0;
-    for (const iam::ClusterAction& action : iam::cluster_actions())
+    for (const iam::ClusterAction& action : iam::cluster_actions()) {
         if (action.resource == type && action.operation != Operation::unknown &&
             allows(request.caller(), action.operation, type, name))
             bits |= 1 << static_cast<int>(action.operation);
+    }
     return bits;
 }
 
@@ -152,9 +154,10 @@ kafka::ErrorCode AccessControl::decide(const Request& request, Operation operati
     if (verdict.allowed) {
         const auto action_key = static_cast<std::size_t>(request.key()) << 16U |
                                 static_cast<std::size_t>(type) << 8U | static_cast<std::size_t>(operation);
-        if (grants_.should_report(caller, action_key, name))
+        if (grants_.should_report(caller, action_key, name)) {
             grants_.publish(caller,
                             make_access_event<api::AccessGranted>(request, operation, type, name, verdict));
+        }
         return kafka::ErrorCode::none;
     }
     if (!request.count_denial()) return authorization_error_for(type);
@@ -162,11 +165,14 @@ kafka::ErrorCode AccessControl::decide(const Request& request, Operation operati
     event.cause = verdict.acl ? api::RefusalCause::acl_denies : api::RefusalCause::acl_missing;
     // Clients stop at Describe, so they never meet a DENY ACL for the records, which an ALLOW ACL cannot
     // undo.
-    if (!verdict.acl && operation == Operation::describe && type == wire::ResourceType::topic)
-        for (const Operation later : {Operation::read, Operation::write})
-            if (authorizer_.decide(caller, later, type, name).acl)
+    if (!verdict.acl && operation == Operation::describe && type == wire::ResourceType::topic) {
+        for (const Operation later : {Operation::read, Operation::write}) {
+            if (authorizer_.decide(caller, later, type, name).acl) {
                 event.detail =
                     later == Operation::read ? "an ACL also denies Read" : "an ACL also denies Write";
+            }
+        }
+    }
     if (is_by_iam(caller)) explain_by_policies(*account_->access(), caller, clock_.wall_ms(), event);
     report_denial(request, std::move(event));
     return authorization_error_for(type);

@@ -111,9 +111,10 @@ void DiskPool::run(std::function<void()> job) {
         }
         return wake_.notify_one();
     }
-    if (const auto number = add_job(std::move(job)))
+    if (const auto number = add_job(std::move(job))) {
         run_delayed(*parent_, share_, std::chrono::steady_clock::now(),
                     [share = share_, number] { share->redeem(*number); });
+    }
 }
 
 void DiskPool::run_delayed(DiskPool& parent, const std::shared_ptr<Share>& share, base::Instant since,

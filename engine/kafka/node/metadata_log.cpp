@@ -61,12 +61,13 @@ Result<> MetadataLog::append(base::Buffer batch, LeaderEpoch epoch) {
 Result<base::Buffers> MetadataLog::encode(const std::vector<metadata::RecordToWrite>& records,
                                           Batching batching) const {
     constexpr std::size_t max_record_overhead = 21; // Lengths, attributes and deltas, as varints.
-    if (batching == Batching::user_operation && records.size() > max_records_per_user_operation)
+    if (batching == Batching::user_operation && records.size() > max_records_per_user_operation) {
         return Error(
             ErrorCode::policy_violation,
             fmt::format("The request makes {} metadata changes, and at most {} are allowed. Split it "
                         "into smaller requests.",
                         records.size(), max_records_per_user_operation));
+    }
     const base::TimestampMs now = clock_.wall_ms();
     base::Buffers batches;
     records::BatchBuilder builder;
@@ -77,12 +78,13 @@ Result<base::Buffers> MetadataLog::encode(const std::vector<metadata::RecordToWr
         };
         if (!fits() && batching == Batching::split && builder.count() > 0)
             batches.push_back(std::exchange(builder, records::BatchBuilder()).build());
-        if (!fits())
+        if (!fits()) {
             return Error(
                 ErrorCode::record_list_too_large,
                 fmt::format("The metadata changes of the request exceed the batch limit of {} bytes. "
                             "Split it into smaller requests.",
                             max_metadata_batch_bytes));
+        }
         builder.add(now, std::nullopt, base::Bytes(value));
     }
     if (builder.count() > 0) batches.push_back(std::move(builder).build());

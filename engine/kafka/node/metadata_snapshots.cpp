@@ -207,9 +207,10 @@ storage::DiskWork SnapshotStore::forget_before(Offset end) {
     });
     if (old.empty()) return {};
     return [old = std::move(old), disk = &disk_] {
-        for (const fs::path& path : old)
+        for (const fs::path& path : old) {
             if (auto removed = disk->remove(path); !removed)
                 base::log::warn("storage", "{}", removed.error().detail);
+        }
     };
 }
 

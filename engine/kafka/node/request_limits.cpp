@@ -62,10 +62,12 @@ wire::DecodeLimits request_limits(std::int16_t api_key) {
     static const auto by_key = [] {
         std::vector<wire::DecodeLimits> all(static_cast<std::size_t>(wire::api_table().back().api.key) + 1,
                                             wire::client_limits);
-        for (const wire::ApiInfo& info : wire::api_table())
-            for (const ElementLimit& limit : element_limits)
+        for (const wire::ApiInfo& info : wire::api_table()) {
+            for (const ElementLimit& limit : element_limits) {
                 if (limit.api == info.name)
                     all[static_cast<std::size_t>(info.api.key)].max_elements = limit.max_elements;
+            }
+        }
         return all;
     }();
     const auto index = static_cast<std::size_t>(api_key);

@@ -17,9 +17,10 @@ bool Volumes::set_used(base::BrokerId broker, std::int64_t bytes) {
 std::optional<base::BrokerId> Volumes::first_full(std::span<const base::BrokerId> brokers) const {
     if (!enforced()) return std::nullopt;
     const std::lock_guard lock(mutex_);
-    for (const base::BrokerId broker : brokers)
+    for (const base::BrokerId broker : brokers) {
         if (const auto found = volumes_.find(broker); found != volumes_.end() && found->second.is_full())
             return broker;
+    }
     return std::nullopt;
 }
 

@@ -156,9 +156,10 @@ void Quorum::schedule_wakeup(Instant now) {
     Instant at =
         std::min({leaving_ ? Instant::max() : election_deadline_, fetch_deadline_, check_quorum_deadline_});
     for (const auto& [id, call] : calls_) at = std::min(at, call.deadline);
-    for (const auto& [id, peer] : peers_)
+    for (const auto& [id, peer] : peers_) {
         if (!peer.call && peer.next_call > now && role_ != Role::follower && role_ != Role::unattached)
             at = std::min(at, peer.next_call);
+    }
     if (role_ == Role::follower && next_fetch_ > now) at = std::min(at, next_fetch_);
     Instant fetch_due = Instant::max();
     for (const WaitingFetch& fetch : waiting_) fetch_due = std::min(fetch_due, fetch.deadline);
@@ -198,18 +199,22 @@ void Quorum::poll_election(Instant now) {
         return become_unattached(now, epoch_);
     }
     if (!pre && expired) return become_prospective(now);
-    for (auto& [id, peer] : peers_)
-        if (!peer.vote && !peer.call && now >= peer.next_call)
+    for (auto& [id, peer] : peers_) {
+        if (!peer.vote && !peer.call && now >= peer.next_call) {
             call(now, id, VoteRequest{id, settings_.self, epoch_, log_.last(), pre},
                  settings_.request_timeout);
+        }
+    }
 }
 
 void Quorum::poll_resigned(Instant now) {
     if (now >= election_deadline_ && !leaving_) return become_unattached(now, epoch_);
-    for (auto& [id, peer] : peers_)
-        if (!peer.informed && !peer.call && now >= peer.next_call)
+    for (auto& [id, peer] : peers_) {
+        if (!peer.informed && !peer.call && now >= peer.next_call) {
             call(now, id, EndQuorumEpochRequest{settings_.self, epoch_, successors()},
                  settings_.request_timeout);
+        }
+    }
 }
 
 // ---- roles

@@ -100,9 +100,10 @@ void Quorum::update_progress(Instant now, const FetchRequest& request) {
     } else if (request.replica >= BrokerId(0) && request.replica != settings_.self) {
         Observer& observer = observers_[request.replica];
         observer.progress.id = request.replica;
-        if (valid)
+        if (valid) {
             track_catch_up(observer.progress, observer.last_fetch_at, observer.end_at_last_fetch, now,
                            request.offset, log_.end());
+        }
     }
 }
 

@@ -253,10 +253,11 @@ std::optional<Refusal> check_records(ValidBatch& valid, bool recompress, const P
     valid.max_timestamp = scan.max_timestamp();
     valid.offset_of_max_timestamp = scan.index_of_max();
     if (recompress || !scan.dense()) {
-        if (payload.size() > rules.rebuild_limit)
+        if (payload.size() > rules.rebuild_limit) {
             return over_limit(
                 fmt::format("the batch must be recompressed, and its {} bytes exceed the limit of {}",
                             payload.size(), rules.rebuild_limit));
+        }
         valid.batch = rebuild(header, std::move(payload), rules.compression.value_or(header.codec()), rules);
         valid.header = *parse_header(valid.batch.bytes());
     }

@@ -90,9 +90,10 @@ struct RecordSearch {
             auto reader = records::BatchReader::open(batches.slice(at->position));
             if (!reader) return reader.error();
             const base::LeaderEpoch epoch(at->header.partition_leader_epoch);
-            for (records::RecordView record; reader->next(record);)
+            for (records::RecordView record; reader->next(record);) {
                 if (record.offset >= from.value && record.offset < upto.value && accepts(record.timestamp))
                     found = storage::TimestampOffset{record.timestamp, Offset(record.offset), epoch};
+            }
             if (reader->error()) return *reader->error();
         }
         return {};

@@ -59,9 +59,10 @@ wire::FetchRequest FetchPlan::next() {
     if (epoch_ == 0) {
         for (auto& [key, entry] : partitions_) add_to_request(request, key, entry);
     } else {
-        for (const TopicPartitionId& key : changed_)
+        for (const TopicPartitionId& key : changed_) {
             if (const auto found = partitions_.find(key); found != partitions_.end() && found->second.changed)
                 add_to_request(request, key, found->second);
+        }
         for (const TopicPartitionId& key : forgotten_) {
             auto& topics = request.forgotten_topics_data;
             if (topics.empty() || topics.back().topic_id != key.topic)

@@ -147,9 +147,10 @@ FetchContext FetchSessions::begin(const wire::FetchRequest& request, std::int16_
         }
         for (const auto& topic : request.topics) {
             const base::TopicId id = by_id ? topic.topic_id : resolve(topic.topic);
-            for (const auto& fetch_params : topic.partitions)
+            for (const auto& fetch_params : topic.partitions) {
                 context.own.push_back(
                     {by_id ? std::string() : topic.topic, {id, fetch_params.partition}, fetch_params});
+            }
         }
         return context;
     }
@@ -198,11 +199,13 @@ void FetchSessions::update_partitions(Session& session, const wire::FetchRequest
 }
 
 void FetchSessions::forget(Session& session, const wire::FetchRequest& request, bool by_id) {
-    for (const auto& topic : request.forgotten_topics_data)
-        for (const std::int32_t partition : topic.partitions)
+    for (const auto& topic : request.forgotten_topics_data) {
+        for (const std::int32_t partition : topic.partitions) {
             if (const auto found = session.items.find(name_in(topic, partition, by_id));
                 found != session.items.end())
                 remove(session, found->second);
+        }
+    }
 }
 
 void FetchSessions::list(Session& session, Items::iterator item) {

@@ -127,9 +127,10 @@ Effects Leader::written(Offset log_end, Instant now) {
     RIPARIUM_ASSERT(log_end >= log_end_, "a leader's log only grows");
     // A follower at the previous log end was caught up until now. This also covers followers whose
     // incremental fetches omitted the idle partition.
-    if (log_end > log_end_)
+    if (log_end > log_end_) {
         for (Peer& peer : peers_)
             if (peer.log_end == log_end_) peer.caught_up = now;
+    }
     log_end_ = log_end;
     Effects effects;
     advance(effects, now);
@@ -372,9 +373,10 @@ std::vector<CompletedProduce> Leader::resign() {
 Instant Leader::next_isr_check() const {
     Instant next = Instant::max();
     if (proposal_) return next;
-    for (const Peer& peer : peers_)
+    for (const Peer& peer : peers_) {
         if (in_isr(peer.id) && peer.log_end != log_end_)
             next = std::min(next, peer.caught_up.value_or(Instant()) + lag_max_ + base::Duration(1));
+    }
     return next;
 }
 

@@ -69,9 +69,10 @@ base::Instant WaitingFetches::next_deadline() const {
 
 void WaitingFetches::check_invariants() const {
     RIPARIUM_ASSERT(by_deadline_.size() == fetches_.size(), "each waiting fetch has one deadline");
-    for (const auto& [tp, ids] : by_partition_)
+    for (const auto& [tp, ids] : by_partition_) {
         for (const FetchId id : ids)
             RIPARIUM_ASSERT(fetches_.contains(id), "a partition knows only waiting fetches");
+    }
 }
 
 } // namespace replica

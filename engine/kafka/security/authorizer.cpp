@@ -100,9 +100,10 @@ Verdict Authorizer::decide(const base::Caller& caller, AclOperation operation, R
         const Patterns<Acls>* rules = rules_of(principal, type);
         if (!rules) continue;
         rules->for_each_match(name, [&](const Acls& acls) {
-            for (const Acl* acl : acls)
+            for (const Acl* acl : acls) {
                 if (applies(*acl, caller.host, operation))
                     (acl->permission == AclPermission::allow ? allowing : denying) = acl;
+            }
         });
     }
     if (denying) return {false, DecisionReason::acl, denying};

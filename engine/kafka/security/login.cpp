@@ -52,11 +52,12 @@ kafka::ErrorCode SaslAuthenticator::begin(const std::string& mechanism, std::int
 
 SaslAuthenticator::Step SaslAuthenticator::step(base::Bytes message, const Moment& moment) {
     if (state_ != State::login) return fail({});
-    if (previous_mechanism_)
+    if (previous_mechanism_) {
         return fail({LoginProblem::identity_changed, login_->principal.name,
                      fmt::format("SASL mechanism '{}' requested by client is not supported for "
                                  "re-authentication of mechanism '{}'",
                                  mechanism_, *previous_mechanism_)});
+    }
     SaslResponse response = server_->respond(message, moment.wall_ms);
     if (response.refusal) return fail(std::move(*response.refusal));
     Step step;
@@ -81,10 +82,11 @@ SaslAuthenticator::Step SaslAuthenticator::step(base::Bytes message, const Momen
 SaslAuthenticator::Step SaslAuthenticator::fail(Refusal refusal) {
     state_ = State::failed;
     server_.reset();
-    if (refusal.client_message.empty())
+    if (refusal.client_message.empty()) {
         refusal.client_message =
             fmt::format("Authentication failed during {} due to invalid credentials with SASL mechanism {}",
                         login_ ? "re-authentication" : "authentication", mechanism_);
+    }
     Step step;
     step.refusal = std::move(refusal);
     return step;

@@ -41,10 +41,11 @@ public:
         if (user.empty() || password.empty()) return refuse_login(LoginProblem::malformed, user);
         if (const auto problem = check(user, password))
             return refuse_login(*problem, user, "Authentication failed: Invalid username or password");
-        if (!authzid.empty() && authzid != user)
+        if (!authzid.empty() && authzid != user) {
             return refuse_login(LoginProblem::authzid_mismatch, user,
                                 "Authentication failed: Client requested an authorization id that is "
                                 "different from username");
+        }
         SaslResponse accepted;
         accepted.login.emplace().principal.name = user;
         return accepted;

@@ -61,10 +61,11 @@ public:
             answer.reply = to_bytes(error_json);
             return answer;
         }
-        if (!shown->authzid.empty() && shown->authzid != token->user)
+        if (!shown->authzid.empty() && shown->authzid != token->user) {
             return refuse_login(LoginProblem::authzid_mismatch, token->user,
                                 "Authentication failed: Client requested an authorization id that is "
                                 "different from the token's principal name");
+        }
         answer.login.emplace().principal.name = token->user;
         answer.login->until = token->expires;
         return answer;

@@ -92,10 +92,11 @@ private:
         const auto first = read_client_first(text);
         if (!first) return refuse_login(LoginProblem::malformed);
         user_ = first->user;
-        if (!first->authzid.empty() && first->authzid != user_)
+        if (!first->authzid.empty() && first->authzid != user_) {
             return refuse_login(LoginProblem::authzid_mismatch, user_,
                                 "Authentication failed: Client requested an authorization id that is "
                                 "different from username");
+        }
         const std::optional<ScramCredential> found = look_up(*first, now);
         if (!found) problem_ = problem_.value_or(LoginProblem::unknown_user);
         credential_ = found ? *found : accounts_.decoy_credential(mechanism_, user_);
@@ -193,9 +194,10 @@ private:
         if (!nonce || !salt_bytes || salt_bytes->empty() || !is_nonce(*nonce) ||
             !nonce->starts_with(nonce_) || nonce->size() == nonce_.size())
             return failed("the server's first message is not SCRAM");
-        if (iterations < min_scram_iterations || iterations > max_client_iterations)
+        if (iterations < min_scram_iterations || iterations > max_client_iterations) {
             return failed(fmt::format("the server requested {} SCRAM iterations; {} to {} are accepted",
                                       iterations, min_scram_iterations, max_client_iterations));
+        }
         const crypto::Digest digest = digest_of(mechanism_);
         const auto salted = salted_password(mechanism_, password_, *salt_bytes, iterations);
         const auto client_key = crypto::hmac(digest, salted, base::as_bytes("Client Key"));

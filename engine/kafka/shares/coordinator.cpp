@@ -177,10 +177,11 @@ Coordinator::Decision Coordinator::change(const Now& now, const ShareKey& key, c
 void Coordinator::read(const Now& now, Token token, const ShareKey& key, std::int32_t leader_epoch) {
     submit(now, key,
            {token, [=, this](const Now& at, const ShareKey& share_key, const Entry& entry) -> Decision {
-                if (!entry.state)
+                if (!entry.state) {
                     return {result_of(share_key, ErrorCode::invalid_request,
                                       "The share partition is not initialized for this group."),
                             {}};
+                }
                 if (entry.leader_epoch > leader_epoch)
                     return {result_of(share_key, ErrorCode::fenced_leader_epoch), {}};
                 if (const ErrorCode code = check_partition(share_key); code != ErrorCode::none)
@@ -202,15 +203,17 @@ void Coordinator::read(const Now& now, Token token, const ShareKey& key, std::in
 }
 
 void Coordinator::write(const Now& now, Token token, const ShareKey& key, const Change& request) {
-    if (!well_formed(request.state_batches))
+    if (!well_formed(request.state_batches)) {
         return respond(token, result_of(key, ErrorCode::invalid_request,
                                         "The state batches have invalid offset ranges."));
+    }
     submit(now, key,
            {token, [=, this](const Now& at, const ShareKey& share_key, const Entry& entry) -> Decision {
-                if (!entry.state)
+                if (!entry.state) {
                     return {result_of(share_key, ErrorCode::invalid_request,
                                       "The share partition is not initialized for this group."),
                             {}};
+                }
                 if (request.leader_epoch != -1 && entry.leader_epoch > request.leader_epoch)
                     return {result_of(share_key, ErrorCode::fenced_leader_epoch), {}};
                 if (request.state_epoch != -1 && entry.state->state_epoch > request.state_epoch)
@@ -320,9 +323,10 @@ Instant Coordinator::next_deadline() const {
 }
 
 void Coordinator::resign() {
-    for (auto& [id, writing] : pending_writes_)
+    for (auto& [id, writing] : pending_writes_) {
         if (writing.answer)
             respond(writing.answer->token, result_of(writing.record.key, ErrorCode::not_coordinator));
+    }
     for (const auto& [key, entry] : partitions_) refuse_waiting(key, ErrorCode::not_coordinator);
     partitions_.clear();
     pending_writes_.clear();

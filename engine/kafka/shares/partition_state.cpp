@@ -80,10 +80,12 @@ StateBatches combine(const StateBatches& before, const StateBatches& after, std:
         return std::tuple(batch.delivery_count, batch.delivery_state);
     });
     Runs runs;
-    for (const wire::ShareStateBatch& batch : all)
-        if (batch.last_offset >= start)
+    for (const wire::ShareStateBatch& batch : all) {
+        if (batch.last_offset >= start) {
             overwrite_run(runs, std::max(batch.first_offset, start),
                           {batch.last_offset, batch.delivery_count, batch.delivery_state});
+        }
+    }
     StateBatches combined;
     for (const auto& [first, run] : runs) {
         wire::ShareStateBatch* last = combined.empty() ? nullptr : &combined.back();

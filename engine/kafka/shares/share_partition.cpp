@@ -125,11 +125,13 @@ SharePartition::Outcome SharePartition::check(const std::string& member,
         next = ack.last + 1;
         const auto& runs = records_.map();
         const auto stop = runs.upper_bound(ack.last);
-        for (auto at = std::prev(runs.upper_bound(std::max(ack.first, start_))); at != stop; ++at)
-            if (twice || !at->second.value.held_by(member))
+        for (auto at = std::prev(runs.upper_bound(std::max(ack.first, start_))); at != stop; ++at) {
+            if (twice || !at->second.value.held_by(member)) {
                 return refuse(ErrorCode::invalid_record_state,
                               fmt::format("Record {} is not acquired by this member.",
                                           std::max(at->first, ack.first).value));
+            }
+        }
         const auto renews = [](std::int8_t type) {
             return type == static_cast<std::int8_t>(AcknowledgeType::renew);
         };
@@ -206,9 +208,10 @@ void SharePartition::expire(Instant now) {
 
 Instant SharePartition::next_deadline() const {
     Instant next = Instant::max();
-    for (const auto& [first, run] : records_.map())
+    for (const auto& [first, run] : records_.map()) {
         if (run.value.state == RecordState::acquired && !run.value.decided)
             next = std::min(next, run.value.until);
+    }
     return next;
 }
 

@@ -239,9 +239,10 @@ Result<> Log::write_run(std::span<const Staged> run) {
 void Log::drop_staged(std::size_t written) {
     for (std::size_t i = staged_.size(); i > written; --i) {
         const Staged& staged = staged_[i - 1];
-        if (staged.header.has_producer())
+        if (staged.header.has_producer()) {
             producers_.restore(base::ProducerId(staged.header.producer_id), staged.producer_before,
                                Offset(staged.header.base_offset));
+        }
     }
     aborted_.truncate_from_end(log_end_offset_);
     if (tiering_) tiering_->staged_snapshots_.clear();

@@ -63,9 +63,10 @@ Result<std::unique_ptr<LogDir>> LogDir::open(Disk& disk, const base::Clock& cloc
     }
     *dir->cleaner_text_ = encode_offsets(dir->cleaned_);
     if (auto forgotten = dir->consume_clean_shutdown_file(); !forgotten) return forgotten.error();
-    for (const auto& [partition, offset] : dir->recovery_points_)
+    for (const auto& [partition, offset] : dir->recovery_points_) {
         if (!std::ranges::binary_search(dir->found_, partition, {}, &FoundPartition::partition))
             dir->check_no_data_loss(partition, Offset(0));
+    }
     return dir;
 }
 

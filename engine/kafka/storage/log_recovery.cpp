@@ -77,9 +77,10 @@ Result<> Log::load(const OpenOptions& options) {
         files_.used();
         if (auto loaded = load_folder(); !loaded) return loaded;
     }
-    if (segments_.empty())
+    if (segments_.empty()) {
         segments_.push_back(
             std::make_unique<Segment>(disk_, folder_, log_start_offset_, 0, clock_.wall_ms()));
+    }
     log_end_offset_ = active().base_offset();
     if (folder_created_) {
         const bool epochs_known = load_epochs();
@@ -193,10 +194,12 @@ Result<> Log::recover(bool clean, bool epochs_known) {
                         log_end_offset_.value - 1);
     }
     if (auto rebuilt = rebuild_producers(clean && !recovery_.scanned); !rebuilt) return rebuilt;
-    if (untrusted_from_)
-        for (std::size_t i = segment_holding(*untrusted_from_); i + 1 < segments_.size(); ++i)
+    if (untrusted_from_) {
+        for (std::size_t i = segment_holding(*untrusted_from_); i + 1 < segments_.size(); ++i) {
             if (auto saved = write_aborted(i); !saved && !is_marked_for_rebuild(disk_, *segments_[i]))
                 return saved;
+        }
+    }
     untrusted_from_.reset();
     return {};
 }

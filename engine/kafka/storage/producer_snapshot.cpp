@@ -60,9 +60,10 @@ std::vector<base::Byte> ProducerState::encode_snapshot() const {
     base::store_be(out.data(), snapshot_version);
     for (const auto& [id, entry] : sorted()) {
         // Kafka skips expired entries, so an earlier one must not outlive the last one.
-        for (const ProducerBatch& batch : entry)
+        for (const ProducerBatch& batch : entry) {
             if (&batch != &entry.last())
                 append_entry(out, id, entry, batch, std::min(batch.timestamp, entry.last_timestamp));
+        }
         append_entry(out, id, entry, entry.empty() ? ProducerBatch{} : entry.last(), entry.last_timestamp);
     }
     base::store_be(out.data() + crc_from, static_cast<std::int32_t>((out.size() - head_size) / entry_size));

@@ -64,9 +64,10 @@ ProducerState::Check ProducerState::check(const records::BatchHeader& header, bo
     const auto same = std::find_if(entry->begin(), entry->end(), [&](const ProducerBatch& b) {
         return b.first_sequence == header.base_sequence && b.last_sequence == header.last_sequence();
     });
-    if (same != entry->end())
+    if (same != entry->end()) {
         return Duplicate{base::Offset(same->first_offset()), base::Offset(same->last_offset),
                          same->timestamp};
+    }
     const std::int32_t last = entry->empty() ? -1 : entry->last().last_sequence;
     if (!follows(last, header.base_sequence)) return out_of_order(header, last);
     return Accepted{};

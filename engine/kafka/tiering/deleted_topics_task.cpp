@@ -62,11 +62,12 @@ std::vector<SegmentPtr> DeletedTopicsTask::recorded_segments(const KnownTopics& 
         const RemoteLog& log = it->second;
         if (log.empty() || topics.contains(it->first.topic_id)) continue;
         last_partition_ = it->first;
-        for (const RemoteLog::Segments* group : {&log.deleting(), &log.copying(), &log.finished()})
+        for (const RemoteLog::Segments* group : {&log.deleting(), &log.copying(), &log.finished()}) {
             for (const auto& [key, segment] : *group) {
                 if (segments.size() >= options_.max_deletions) break;
                 if (image_is_recent(topics, *segment)) segments.push_back(segment);
             }
+        }
     }
     return segments;
 }

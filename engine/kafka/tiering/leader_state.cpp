@@ -91,9 +91,10 @@ const LocalSegment* next_segment_to_copy(const LeaderState& state, const RemoteV
 Offset wanted_log_start(const LeaderState& state, const RemoteLog& log, const RemoteView& view,
                         base::TimestampMs now_ms) {
     Offset wanted = state.local_log_start();
-    if (state.policy.enabled)
+    if (state.policy.enabled) {
         wanted =
             std::max(start_after_deletions(state, log, view), start_after_retention(state, view, now_ms));
+    }
     return std::max(state.lineage.log_start, std::min(wanted, state.high_watermark));
 }
 

@@ -52,9 +52,10 @@ std::optional<Step> PartitionTask::next(const LeaderState& state, const Metadata
             return begin(Activity::deletion, std::move(*step));
         deletion_backoff_.reset();
     }
-    if (copy_backoff_.ready(now.instant) && (copier_.current() || !cache.full()))
+    if (copy_backoff_.ready(now.instant) && (copier_.current() || !cache.full())) {
         if (auto step = copier_.next(state, view, now.wall_ms))
             return begin(Activity::copy, std::move(*step));
+    }
     if (sweeps_.due(now.instant) && sweep_backoff_.ready(now.instant))
         return begin(Activity::sweep, ListSegments{partition_});
     return std::nullopt;
@@ -99,9 +100,10 @@ std::optional<Step> PartitionTask::next_deletion(const LeaderState& state, const
     if (auto step = deleter_.next(cache, options_.broker_id, now.wall_ms)) return step;
     const RemoteLog& log = cache.log(partition_);
     std::vector<SegmentPtr> segments = obsolete_segments(state, log);
-    for (const SegmentPtr& segment : segments)
+    for (const SegmentPtr& segment : segments) {
         if (segment->state == SegmentState::copy_started)
             sweeps_.request(now.instant + options_.late_upload_delay);
+    }
     // A gap means that metadata or leader epochs were lost. What looks like an orphan may be the missing
     // data.
     if (view.gap(state.local_log_start()) || !cache.complete())
@@ -155,9 +157,10 @@ std::vector<SegmentPtr> PartitionTask::abandoned_segments(const LeaderState& sta
 /// The orphans of the last listing.
 std::vector<SegmentPtr> PartitionTask::unknown_segments(const RemoteLog& log) {
     std::vector<SegmentPtr> segments;
-    for (; !listed_.empty() && segments.size() < options_.max_deletions; listed_.pop_back())
+    for (; !listed_.empty() && segments.size() < options_.max_deletions; listed_.pop_back()) {
         if (listed_.back().partition == partition_ && is_orphan(listed_.back(), log))
             segments.push_back(std::make_shared<const SegmentMetadata>(std::move(listed_.back())));
+    }
     if (listed_.empty()) listed_.shrink_to_fit();
     return segments;
 }

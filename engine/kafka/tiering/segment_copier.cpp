@@ -25,9 +25,10 @@ bool SegmentCopier::reconcile(const LeaderState& state, const RemoteLog& log, co
 std::optional<Step> SegmentCopier::next(const LeaderState& state, const RemoteView& view,
                                         base::TimestampMs now_ms) {
     if (segment_ && phase_ == Phase::upload) return CopySegment{segment_};
-    if (segment_)
+    if (segment_) {
         return WriteMetadata{{SegmentUpdate{partition_, segment_->id, broker_id_, now_ms, custom_metadata_,
                                             SegmentState::copy_finished}}};
+    }
     const LocalSegment* local = next_segment_to_copy(state, view);
     if (!local) return std::nullopt;
     SegmentMetadata segment;

@@ -87,14 +87,16 @@ Result<std::optional<std::string>> decode_key(Bytes bytes) {
 Result<Transaction> decode_value(Bytes bytes) {
     if (bytes.size() < 2) return Error(ErrorCode::corrupt_message, "the transaction record has no version");
     const auto version = base::load_be<std::int16_t>(bytes.data());
-    if (!wire::TransactionLogValue::api.versions.contain(version))
+    if (!wire::TransactionLogValue::api.versions.contain(version)) {
         return Error(ErrorCode::corrupt_message,
                      fmt::format("unknown transaction record version {}", version));
+    }
     wire::TransactionLogValue value;
     if (const auto read = read_versioned(bytes, version, value); !read) return read.error();
-    if (value.transaction_status < 0 || value.transaction_status >= std::ssize(state_names))
+    if (value.transaction_status < 0 || value.transaction_status >= std::ssize(state_names)) {
         return Error(ErrorCode::corrupt_message,
                      fmt::format("unknown transaction state {}", value.transaction_status));
+    }
     Transaction transaction;
     transaction.producer_id = base::ProducerId(value.producer_id);
     transaction.previous_producer_id = base::ProducerId(value.previous_producer_id);
@@ -105,10 +107,12 @@ Result<Transaction> decode_value(Bytes bytes) {
     transaction.updated = value.transaction_last_update_timestamp_ms;
     transaction.started = value.transaction_start_timestamp_ms;
     transaction.client_version = value.client_transaction_version;
-    if (value.transaction_partitions)
-        for (const auto& topic : *value.transaction_partitions)
+    if (value.transaction_partitions) {
+        for (const auto& topic : *value.transaction_partitions) {
             for (const std::int32_t partition : topic.partition_ids)
                 transaction.partitions.emplace(topic.topic, partition);
+        }
+    }
     return transaction;
 }
 

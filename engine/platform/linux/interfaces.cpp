@@ -54,9 +54,10 @@ std::string interface_of_default_route() {
 
 std::string container_bridge_address() {
     const auto all = interfaces_that_are_up();
-    for (const std::string_view bridge : container_bridges)
+    for (const std::string_view bridge : container_bridges) {
         for (const Interface& entry : all)
             if (entry.name.starts_with(bridge)) return entry.address;
+    }
     return {};
 }
 
@@ -83,9 +84,10 @@ std::vector<std::string> own_addresses_of(const std::string& host) {
         found.emplace("127.0.0.1");
         for (const Interface& entry : interfaces_that_are_up()) found.insert(entry.address);
     } else if (::getaddrinfo(host.c_str(), nullptr, &hints, &all) == 0) {
-        for (const addrinfo* entry = all; entry; entry = entry->ai_next)
+        for (const addrinfo* entry = all; entry; entry = entry->ai_next) {
             if (const std::string address = ipv4_text(entry->ai_addr); can_listen(address, 0))
                 found.insert(address);
+        }
         ::freeaddrinfo(all);
     }
     return {found.begin(), found.end()};

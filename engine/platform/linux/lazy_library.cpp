@@ -7,10 +7,11 @@ namespace platform {
 base::Result<> LazyLibrary::load() {
     if (handle_) return {};
     void* const handle = ::dlopen(soname_, RTLD_LAZY | RTLD_LOCAL);
-    if (!handle)
+    if (!handle) {
         return base::Error(
             base::ErrorCategory::invalid_config,
             fmt::format("Cannot load {} ({}). Install the package {}.", soname_, ::dlerror(), package_));
+    }
     handle_ = handle;
     return {};
 }

@@ -75,9 +75,10 @@ std::vector<int> numbered_entries(const std::string& folder) {
     std::vector<int> numbers;
     std::error_code error;
     for (std::filesystem::directory_iterator entry(folder, error), end; !error && entry != end;
-         entry.increment(error))
+         entry.increment(error)) {
         if (const std::string name = entry->path().filename(); name[0] >= '0' && name[0] <= '9')
             numbers.push_back(std::atoi(name.c_str()));
+    }
     std::ranges::reverse(numbers);
     return numbers;
 }
@@ -141,12 +142,13 @@ Peer identify_peer_process(const SocketAddress& local, const SocketAddress& remo
 
     std::vector<int> processes = numbered_entries("/proc");
     processes.insert(processes.begin(), previous_client);
-    for (const int pid : processes)
+    for (const int pid : processes) {
         if (const auto peer = peer_with_socket(pid, socket->idiag_inode)) {
             previous_client = pid;
             if (peer->kind != PeerKind::stranger) by_cookie[cookie] = *peer; // A failure may be temporary.
             return *peer;
         }
+    }
     return {};
 }
 

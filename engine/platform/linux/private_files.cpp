@@ -62,11 +62,12 @@ void restrict_to_owner(const fs::path& folder) {
     if (::stat(folder.c_str(), &status) != 0 || !S_ISDIR(status.st_mode)) return;
     if ((status.st_mode & (S_IRWXG | S_IRWXO)) == 0) return;
     const bool shared = status.st_uid != ::geteuid() || (status.st_mode & S_ISVTX) != 0;
-    if (shared || ::chmod(folder.c_str(), status.st_mode & S_IRWXU) != 0)
+    if (shared || ::chmod(folder.c_str(), status.st_mode & S_IRWXU) != 0) {
         base::log::warn(
             "storage",
             "Other users can access {}, and its mode was not changed. Use a folder that only you can access.",
             folder.string());
+    }
 }
 
 base::Result<> write_private_file(const fs::path& path, std::string_view content) {
@@ -91,11 +92,12 @@ base::Result<std::string> read_private_file(const fs::path& path) {
     const Descriptor file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
     struct stat info{};
     if (file.get() < 0 || ::fstat(file.get(), &info) != 0) return private_file_error("read", path);
-    if ((info.st_mode & (S_IRWXG | S_IRWXO)) != 0)
+    if ((info.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
         return base::Error(kafka::ErrorCode::kafka_storage_error,
                            fmt::format("Others may read {}, so it is not used. Run `chmod 600 {}` to make it "
                                        "private, and consider who may have read it.",
                                        path.string(), path.string()));
+    }
     if (static_cast<std::size_t>(info.st_size) > max_private_file_bytes) {
         errno = EFBIG;
         return private_file_error("read", path);

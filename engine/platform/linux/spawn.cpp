@@ -111,9 +111,10 @@ RunResult run_to_exit(const CommandLine& command, const RunOptions& options) {
     constexpr std::size_t max_output_bytes = 64 << 10;
     Descriptor output, errors;
     const int child = start_with_pipes(command, options, output, errors);
-    if (child < 0)
+    if (child < 0) {
         return {.start_error = -child,
                 .failure = "did not start: " + std::generic_category().message(-child)};
+    }
     const auto deadline = std::chrono::steady_clock::now() + options.timeout;
     RunResult result;
     int status = 0;
@@ -127,15 +128,16 @@ RunResult run_to_exit(const CommandLine& command, const RunOptions& options) {
         read_pipe(output, pipes[0].revents, result.output);
         read_pipe(errors, pipes[1].revents, result.error_output);
         result.timed_out = !exited && std::chrono::steady_clock::now() >= deadline;
-        if (std::max(result.output.size(), result.error_output.size()) > max_output_bytes)
+        if (std::max(result.output.size(), result.error_output.size()) > max_output_bytes) {
             result.failure = "printed more than 64 KiB";
-        else if (result.timed_out)
+        } else if (result.timed_out) {
             result.failure = "did not finish in time";
-        else if (!exited && options.is_cancelled && options.is_cancelled())
+        } else if (!exited && options.is_cancelled && options.is_cancelled()) {
             result.failure = "was cancelled";
-        else if (status != 0)
+        } else if (status != 0) {
             result.failure = WIFEXITED(status) ? fmt::format("exited with code {}", WEXITSTATUS(status))
                                                : fmt::format("was killed by signal {}", WTERMSIG(status));
+        }
     }
     if (!exited) {
         ::kill(options.has_own_group ? -child : child, SIGKILL);

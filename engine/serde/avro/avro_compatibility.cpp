@@ -26,9 +26,10 @@ public:
         const TypeGraph& proposed = backward_ ? readers_ : writers_;
         path_ = simple_name(proposed[proposed.root].name());
         reads(readers_.root, writers_.root);
-        if (steps_ > max_steps)
+        if (steps_ > max_steps) {
             report("SCHEMA_TOO_COMPLEX", "The schemas are too complex to compare.",
                    "Use fewer union branches or less nesting.");
+        }
         return std::move(found_);
     }
 
@@ -39,9 +40,10 @@ private:
     bool report(const char* rule, std::string message, std::string remedy) {
         constexpr std::size_t max_path_bytes = 1000;
         const std::size_t end = path_.find('.', max_path_bytes);
-        if (!probing_ && found_.size() < max_reports)
+        if (!probing_ && found_.size() < max_reports) {
             found_.push_back({rule, path_.substr(0, end) + (end == std::string::npos ? "" : "..."),
                               std::move(message), std::move(remedy)});
+        }
         return false;
     }
 
@@ -89,13 +91,14 @@ private:
     }
 
     bool report_mismatch(const Type& reader, const Type& writer) {
-        if (reader.kind == writer.kind)
+        if (reader.kind == writer.kind) {
             return report(
                 "NAME_MISMATCH",
                 fmt::format("The {} is named {} in the {} schema and {} in the {} one.", name_of(reader.kind),
                             reader.name(), reader_age_, writer.name(), writer_age_),
                 backward_ ? fmt::format("Keep the name, or add \"{}\" to its aliases.", writer.name())
                           : "Keep the name.");
+        }
         return report("TYPE_MISMATCH",
                       fmt::format("The {} type {} cannot read the {} type {}.", reader_age_,
                                   name_of(reader.kind), writer_age_, name_of(writer.kind)),

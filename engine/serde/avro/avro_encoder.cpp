@@ -41,9 +41,10 @@ std::string excerpt(std::string_view text) {
 
 std::string describe_expected(const Type& type, LogicalType logical_type) {
     if (logical_type == LogicalType::uuid) return "a UUID";
-    if (logical_type == LogicalType::decimal)
+    if (logical_type == LogicalType::decimal) {
         return fmt::format("a decimal with at most {} digits before the point and {} after it",
                            type.precision - type.scale, type.scale);
+    }
     if (logical_type != LogicalType::none) {
         JsonWriter example(SIZE_MAX);
         write_temporal(example, type, 0);
@@ -218,11 +219,12 @@ private:
             const Input value = in.child(row);
             const std::string name = value.name();
             if (!spend(value, name.size())) return false;
-            if (const auto index = type.find_member(name))
+            if (const auto index = type.find_member(name)) {
                 rows[*index] = row;
-            else if (in.dialect == Dialect::record)
+            } else if (in.dialect == Dialect::record) {
                 return fail(value, fmt::format("{} has no field \"{}\"; its fields are {}", type.name(),
                                                excerpt(name), list_members(type)));
+            }
         }
         for (std::size_t i = 0; i < rows.size(); ++i) {
             const Member& field = type.members[i];
@@ -279,7 +281,7 @@ private:
         steps_ += type.members.size();
         std::size_t candidates = 0;
         Failure cause;
-        for (const bool preferred : {true, false})
+        for (const bool preferred : {true, false}) {
             for (std::uint32_t i = 0; i < type.members.size(); ++i) {
                 const bool same_form = graph_[type.members[i].type].json_kind() == in.kind();
                 if (preferred != (same_form || in.dialect != Dialect::record)) continue;
@@ -287,6 +289,7 @@ private:
                 if (aborted_) return false;
                 if (same_form && ++candidates == 1) cause = failure_;
             }
+        }
         if (candidates == 1) {
             failure_ = std::move(cause);
             return false;
@@ -315,12 +318,15 @@ SchemaResult<std::vector<base::Byte>> encode(const TypeGraph& graph, const JsonT
 
 std::optional<SchemaError> check_defaults(const TypeGraph& graph) {
     ValueEncoder encoder(graph, 0);
-    for (const Type& type : graph.types)
-        for (const Member& field : type.members)
-            if (field.default_value && !encoder.write_default(type, field, Dialect::default_check, 0))
+    for (const Type& type : graph.types) {
+        for (const Member& field : type.members) {
+            if (field.default_value && !encoder.write_default(type, field, Dialect::default_check, 0)) {
                 return graph.error(type.document, encoder.failure().node,
                                    fmt::format("invalid default for the field {}: {}", field.name,
                                                encoder.failure().message));
+            }
+        }
+    }
     return std::nullopt;
 }
 

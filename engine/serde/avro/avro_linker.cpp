@@ -65,9 +65,10 @@ private:
 
     static std::string describe_unknown(const Type& type, const std::string& written) {
         if (written == "union") return R"(unknown type union: write an array, such as ["null", "string"])";
-        if (find_kind(written))
+        if (find_kind(written)) {
             return fmt::format(R"(unknown type {0}: write an object, as in "type": {{"type": "{0}", ...}})",
                                written);
+        }
         return fmt::format("unknown type {}: correct the name, define {} or reference a schema that does",
                            written, type.full_name);
     }
@@ -98,9 +99,10 @@ private:
                   [&](auto a, auto b) { return type.members[a].name < type.members[b].name; });
         for (std::size_t i = 1; i < order.size(); ++i) {
             const Member &a = type.members[order[i - 1]], &b = type.members[order[i]];
-            if (a.name == b.name)
+            if (a.name == b.name) {
                 return fail(type, std::max(a.node, b.node),
                             fmt::format("{} appears twice in the {}", a.name, name_of(type.kind)));
+            }
         }
     }
 
@@ -137,9 +139,10 @@ private:
         const Type& type = graph_[index];
         if (error_ || visited_[index] || (!with_imports && graph_.is_imported(type))) return;
         visited_[index] = true;
-        if (depth > max_type_depth)
+        if (depth > max_type_depth) {
             return fail(type, type.node,
                         fmt::format("types are nested deeper than the limit of {} levels", max_type_depth));
+        }
         if (type.kind == Kind::array || type.kind == Kind::map)
             check_depth(type.element, depth + 1, with_imports);
         if (has_member_types(type))
@@ -163,12 +166,13 @@ private:
             type.min_depth = 1;
             queue.push_back(i);
         }
-        for (std::size_t next = 0; next < queue.size(); ++next)
+        for (std::size_t next = 0; next < queue.size(); ++next) {
             for (const TypeIndex user : users[queue[next]]) {
                 if (missing[user] == 0 || --missing[user] > 0) continue;
                 graph_.types[user].min_depth = graph_[queue[next]].min_depth + 1;
                 queue.push_back(user);
             }
+        }
     }
 
     TypeGraph& graph_;

@@ -45,9 +45,10 @@ bool is_name_letter(char32_t c) {
 
 bool is_legal_name(std::string_view name) {
     if (name.empty() || !is_name_letter(base::take_utf8(name))) return false;
-    while (!name.empty())
+    while (!name.empty()) {
         if (const char32_t c = base::take_utf8(name); !is_name_letter(c) && (c < '0' || c > '9'))
             return false;
+    }
     return true;
 }
 
@@ -94,10 +95,11 @@ private:
     }
 
     void check_name(NodeIndex node, std::string_view name) {
-        if (name.empty() || (validation_ == Validation::strict && !is_legal_name(name)))
+        if (name.empty() || (validation_ == Validation::strict && !is_legal_name(name))) {
             fail(node,
                  fmt::format("illegal name \"{}\": use letters, digits and _, and do not start with a digit",
                              name));
+        }
     }
 
     std::optional<std::uint32_t> read_size(NodeIndex object, std::string_view name) const {
@@ -182,9 +184,10 @@ private:
     std::vector<std::string> parse_aliases(NodeIndex object, std::string_view space) {
         std::vector<std::string> aliases;
         std::set<std::string> seen;
-        for (const NodeIndex node : read_array(json_.member(object, "aliases")))
+        for (const NodeIndex node : read_array(json_.member(object, "aliases"))) {
             if (std::string alias = qualify(read_name(node), space); seen.insert(alias).second)
                 aliases.push_back(std::move(alias));
+        }
         return aliases;
     }
 
@@ -269,9 +272,10 @@ std::optional<SchemaError> parse_document(TypeGraph& graph, const std::string& r
     graph.documents.push_back({reference_name, std::move(*json)});
     std::size_t values = 0;
     for (const Document& document : graph.documents) values += document.json.size();
-    if (values > max_json_values)
+    if (values > max_json_values) {
         return SchemaError{
             fmt::format("the schema and its references exceed the limit of {} JSON values", max_json_values)};
+    }
     return DocumentParser(graph, validation).run();
 }
 

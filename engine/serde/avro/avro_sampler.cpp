@@ -113,9 +113,10 @@ private:
 
 SchemaResult<std::string> sample(const TypeGraph& graph, base::Rng& rng) {
     const Type& root = graph[graph.root];
-    if (root.min_depth == 0)
+    if (root.min_depth == 0) {
         return SchemaError{
             "no value matches the schema: a record requires itself, or an enum or union is empty"};
+    }
     ValueSampler sampler(graph, rng);
     if (sampler.write(root, simple_name(root.full_name), 0)) {
         ByteReader in(base::as_bytes(sampler.bytes()));

@@ -155,9 +155,10 @@ private:
     }
     void charge(const YAML::Mark& mark, std::size_t text_bytes) {
         bytes_ += sizeof(DocumentNode) + text_bytes;
-        if (bytes_ > options_.max_mebibytes << 20U)
+        if (bytes_ > options_.max_mebibytes << 20U) {
             throw YAML::Exception(
                 mark, fmt::format("its values and aliases take more than {} MiB", options_.max_mebibytes));
+        }
     }
     void charge_copy(const YAML::Mark& mark, const DocumentNode& node, std::size_t depth) {
         if (depth > options_.max_depth) throw YAML::Exception(mark, "the nesting is too deep");

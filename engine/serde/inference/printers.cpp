@@ -67,9 +67,10 @@ public:
         if (shape.has(JsonKind::number))
             branches.emplace_back(shape.fractional ? R"("double")" : R"("long")");
         if (shape.has(JsonKind::object)) branches.push_back(object(shape, name));
-        if (shape.has(JsonKind::array))
+        if (shape.has(JsonKind::array)) {
             branches.push_back(
                 fmt::format(R"({{"type":"array","items":{}}})", type(shape.items[0], name, false)));
+        }
         // A string is the best guess if no value was seen.
         if (shape.has(JsonKind::string) || branches.size() == nulls) branches.emplace_back(R"("string")");
         return branches.size() == 1 ? branches[0] : fmt::format("[{}]", fmt::join(branches, ","));

@@ -67,9 +67,10 @@ SchemaResult<std::string> infer_schema(SchemaType type, std::string_view name,
         if (!tree) return SchemaError{fmt::format("record {}: {}", i + 1, describe(tree.error()))};
         if (type == SchemaType::protobuf && tree->node(0).kind != JsonKind::object)
             return SchemaError{fmt::format("record {} is not a JSON object, which Protobuf requires", i + 1)};
-        if (!inference::observe(shape, *tree, 0, 0, fields))
+        if (!inference::observe(shape, *tree, 0, 0, fields)) {
             return SchemaError{fmt::format("the records have more than {} different fields or {} levels",
                                            inference::max_fields, inference::max_shape_depth)};
+        }
     }
     if (type == SchemaType::protobuf) return {boost::system::in_place_value, to_protobuf(shape, name)};
     const auto tree =

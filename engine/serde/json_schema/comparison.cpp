@@ -11,10 +11,11 @@ std::vector<Incompatibility> Comparison::run(const Subschema& reader, const Subs
     try {
         require(term(&reader), term(&writer), "");
     } catch (const Undecidable& problem) {
-        if (found_.empty())
+        if (found_.empty()) {
             found_.push_back({"SCHEMA_TOO_COMPLEX", "#/",
                               fmt::format("The schemas cannot be compared: {}.", problem.reason),
                               "Simplify the schema, or set the compatibility level to NONE."});
+        }
     }
     return std::move(found_);
 }

@@ -57,9 +57,10 @@ public:
         const auto value = parse_utf8_json(json);
         if (!value) return value.error();
         Budget budget(std::min<std::size_t>(1'000'000 + 20 * json.size(), 20'000'000));
-        if (const auto violation = validate(model_.root(), *value, budget))
+        if (const auto violation = validate(model_.root(), *value, budget)) {
             return error_at(*value, violation->node,
                             (violation->undecided ? "cannot validate the value: " : "") + violation->message);
+        }
         const std::string text = print(*value, 0, PrintStyle::compact);
         return std::vector<base::Byte>(text.begin(), text.end());
     }

@@ -170,9 +170,10 @@ private:
         const Node node = find("multipleOf");
         if (!node) return;
         const Decimal& divisor = schema_.multiple_of.emplace(number(*node));
-        if (divisor.sign() <= 0 || divisor.precision() > Decimal::max_divisor_precision)
+        if (divisor.sign() <= 0 || divisor.precision() > Decimal::max_divisor_precision) {
             document_.fail(*node, fmt::format("expected a positive number with at most {} significant digits",
                                               Decimal::max_divisor_precision));
+        }
     }
 
     void read_array() {

@@ -41,9 +41,10 @@ void Document::fail(std::uint32_t node, const std::string& message) const {
 }
 
 void Document::expect(std::uint32_t node, JsonKind kind) const {
-    if (tree.node(node).kind != kind)
+    if (tree.node(node).kind != kind) {
         fail(node, fmt::format("expected {}, found {}", name_of(static_cast<Type>(kind)),
                                name_of(static_cast<Type>(tree.node(node).kind))));
+    }
 }
 
 std::string Document::string(std::uint32_t node) const {
@@ -60,9 +61,10 @@ JsonTree Loader::load(const SchemaSource& source) try {
     for (const Reference& reference : references_) resolve(reference); // The list can grow meanwhile.
     for (const Reference& reference : references_) {
         int length = 0;
-        for (const Subschema* schema = reference.from; schema; schema = schema->ref)
+        for (const Subschema* schema = reference.from; schema; schema = schema->ref) {
             if (++length > max_nesting)
                 reference.resource->document->fail(reference.node, "the chain of $ref is cyclic or too long");
+        }
     }
     return std::move(root.document->tree);
 } catch (const Undecidable& problem) {
@@ -166,9 +168,10 @@ const Subschema* Loader::follow_pointer(Resource& resource, std::string_view poi
     std::uint32_t node = resource.node;
     for (const std::string& token : pointer_tokens(pointer)) {
         auto& index = indexes_[&tree.node(node)];
-        if (index.empty())
+        if (index.empty()) {
             for (const std::uint32_t child : children(tree, node))
                 index[tree.has_name(child) ? tree.name(child) : std::to_string(tree.node(child).row)] = child;
+        }
         const auto found = index.find(token);
         if (found == index.end()) return nullptr;
         node = found->second;

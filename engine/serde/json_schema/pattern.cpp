@@ -211,10 +211,11 @@ Pattern::Pattern(std::string source, int& instructions_left) : source_(std::move
 }
 
 bool Pattern::search(std::string_view text, Budget& budget) const {
-    if (!program_)
+    if (!program_) {
         throw Undecidable{fmt::format("the pattern {} is too large, or uses syntax that RE2 lacks, such as "
                                       "lookaround or a backreference",
                                       excerpt(source_))};
+    }
     budget.spend(2 + text.size() * static_cast<std::size_t>(program_->ProgramSize()) / 64);
     return RE2::PartialMatch(re2::StringPiece(text.data(), text.size()), *program_);
 }

@@ -15,9 +15,10 @@ public:
           partners_(readers_.size()), visited_(readers_.size()) {}
 
     void apply() {
-        if (!keywords_agree())
+        if (!keywords_agree()) {
             return comparison_.report("COMBINED_TYPE_CHANGED", "", wording::changed, reader_.name(),
                                       writer_.name());
+        }
         std::vector<std::size_t> spare_writers, spare_readers;
         for (std::size_t w = 0; w < writers_.size(); ++w)
             if (!assign(w, w + 1)) spare_writers.push_back(w);
@@ -78,9 +79,10 @@ bool reads_other_kind(Comparison& comparison, const Term& reader, const Term& wr
     if (!reader.is_combination() && !writer.is_combination()) return false;
     const auto readers = reader.branches(comparison.budget()), writers = writer.branches(comparison.budget());
     if ((readers.size() > 1 && !reader.is_union()) || (writers.size() > 1 && writer.is_union())) return false;
-    for (const Term& r : readers)
+    for (const Term& r : readers) {
         for (const Term& w : writers)
             if (comparison.reads(r, w)) return true;
+    }
     return false;
 }
 
@@ -95,9 +97,10 @@ void compare_values(Comparison& comparison, std::string_view keyword, const Stri
         else
             lost = &value;
     }
-    if (lost)
+    if (lost) {
         comparison.report(shared == reader.size() ? "ENUM_ARRAY_NARROWED" : "ENUM_ARRAY_CHANGED", keyword,
                           wording::value, *lost);
+    }
 }
 
 } // namespace

@@ -119,9 +119,10 @@ private:
             budget_.spend(listed->size() / 8);
             return *std::next(listed->begin(), static_cast<std::ptrdiff_t>(rng_.below(listed->size())));
         }
-        for (const Subschema* schema : all)
+        for (const Subschema* schema : all) {
             if (!schema->examples.empty() && rng_.chance(1, 2))
                 return schema->examples[rng_.below(schema->examples.size())];
+        }
         const Type type = choose_type(all);
         if (type == Type::object) return object(all);
         if (type == Type::array) return array(all, field);
@@ -134,9 +135,10 @@ private:
         double unit = integer ? 1 : 0.01;
         const auto is_narrow = [](const SampleLimits& limits) { return limits.high - limits.low < 2; };
         while (!integer && unit > 1e-12 && is_narrow({all, Measure::value, unit})) unit /= 100;
-        for (const Subschema* schema : all)
+        for (const Subschema* schema : all) {
             if (schema->multiple_of && (!integer || schema->multiple_of->is_integer()))
                 unit = schema->multiple_of->to_double();
+        }
         const SampleLimits limits(all, Measure::value, unit);
         const double wanted =
             integer ? static_cast<double>(sample_int64(rng_, field)) : sample_double(rng_, field);

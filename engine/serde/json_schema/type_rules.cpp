@@ -70,29 +70,32 @@ private:
         if (!written)
             return report_added(fmt::format("{}_ADDED", keyword.rule), keyword.name, bound.limit.text());
         const int order = bound.limit.compare(written->limit);
-        if (keyword.upper ? order < 0 : order > 0)
+        if (keyword.upper ? order < 0 : order > 0) {
             report_changed(fmt::format("{}_{}", keyword.rule, keyword.upper ? "DECREASED" : "INCREASED"),
                            keyword.name, bound.limit.text(), written->limit.text());
+        }
     }
 
     void compare_pattern() {
         const std::string& source = reader_.pattern->source();
         budget_.spend_on(source);
-        if (!writer_.pattern)
+        if (!writer_.pattern) {
             report_added("PATTERN_ADDED", "pattern", json_string(excerpt(source)));
-        else if (writer_.pattern->source() != source)
+        } else if (writer_.pattern->source() != source) {
             report_changed("PATTERN_CHANGED", "pattern", json_string(excerpt(source)),
                            json_string(excerpt(writer_.pattern->source())));
+        }
     }
 
     void compare_multiple_of() {
         const Decimal& divisor = *reader_.multiple_of;
         const std::optional<Decimal>& written = writer_.multiple_of;
-        if (!written)
+        if (!written) {
             report_added("MULTIPLE_OF_ADDED", "multipleOf", divisor.text());
-        else if (!written->is_multiple_of(divisor))
+        } else if (!written->is_multiple_of(divisor)) {
             report_changed(divisor.is_multiple_of(*written) ? "MULTIPLE_OF_EXPANDED" : "MULTIPLE_OF_CHANGED",
                            "multipleOf", divisor.text(), written->text());
+        }
     }
 
     /// `true` means the same as no keyword.
@@ -128,19 +131,21 @@ private:
 
     void only_in_reader(const Subschema* listed, Coverage writer, std::string_view rule,
                         std::string_view step) {
-        if (writer.schema)
+        if (writer.schema) {
             require_covered(listed, writer.schema, "ADDED", step);
-        else if (writer.open && !allows_anything(listed))
+        } else if (writer.open && !allows_anything(listed)) {
             comparison_.report(fmt::format("{}_ADDED_TO_OPEN_CONTENT_MODEL", rule), step, wording::open,
                                names_.noun, names_.additional);
+        }
     }
 
     void only_in_writer(const Subschema* listed, Coverage reader, std::string_view step) {
-        if (reader.schema)
+        if (reader.schema) {
             require_covered(reader.schema, listed, "REMOVED", step);
-        else if (!reader.open && !listed->is_false())
+        } else if (!reader.open && !listed->is_false()) {
             comparison_.report(fmt::format("{}_REMOVED_FROM_CLOSED_CONTENT_MODEL", names_.rule), step,
                                wording::closed, names_.noun, names_.additional);
+        }
     }
 
     void compare_remainders(const Remainder& reader, const Remainder& writer) {
@@ -195,18 +200,20 @@ private:
             const std::string step = "properties/" + name;
             const bool required = reader_.required.contains(name), needed = required && !schema->has_default;
             if (const auto written = writer_.properties.find(name); written != writer_.properties.end()) {
-                if (needed && !writer_.required.contains(name))
+                if (needed && !writer_.required.contains(name)) {
                     comparison_.report("REQUIRED_ATTRIBUTE_ADDED", "required/" + name, wording::required,
                                        name);
+                }
                 require(schema, written->second, step);
                 continue;
             }
             const Coverage covered = coverage(writer_, name);
             const char* required_rule = needed ? "REQUIRED_PROPERTY" : "REQUIRED_PROPERTY_WITH_DEFAULT";
             only_in_reader(schema, covered, required ? required_rule : "OPTIONAL_PROPERTY", step);
-            if (needed && !covered.open)
+            if (needed && !covered.open) {
                 comparison_.report("REQUIRED_PROPERTY_ADDED_TO_UNOPEN_CONTENT_MODEL", step, wording::required,
                                    name);
+            }
         }
         for (const auto& [name, schema] : writer_.properties) {
             budget_.spend_on(name);

@@ -28,9 +28,10 @@ public:
         const Budget::Level level(budget_);
         budget_.spend(evaluated_.size());
         if (type_ == Type::string || type_ == Type::number) budget_.spend_on(tree_.raw(node_));
-        if (schema_.literal)
+        if (schema_.literal) {
             return *schema_.literal || fail(tree_.has_name(node_) ? "the schema does not allow this property"
                                                                   : "the schema allows no value here");
+        }
         state_.scope.push_back(schema_.dynamic_anchors);
         const bool valid = check_type() && check_listed(schema_.constant) &&
                            check_listed(schema_.enumeration) && check_content() && check_references() &&

@@ -163,11 +163,13 @@ std::optional<FileContent> bundled_file(const std::string& path) {
         std::ranges::replace(package, '/', '.');
         return FileContent{"syntax = 'proto3'; package " + package + ';' + file.body};
     }
-    for (const BundledText& file : language_features)
-        if (file.path == path)
+    for (const BundledText& file : language_features) {
+        if (file.path == path) {
             return FileContent{
                 std::string("edition = '2023'; package pb; import 'google/protobuf/descriptor.proto';") +
                 file.body};
+        }
+    }
     const pb::FileDescriptor* file = path.starts_with("google/protobuf/")
                                          ? pb::DescriptorPool::generated_pool()->FindFileByName(path)
                                          : nullptr;

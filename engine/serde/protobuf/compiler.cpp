@@ -39,9 +39,10 @@ private:
         if (!content) content = bundled_file(path);
         // Generated code does not have the files of `import option`, so serializers cannot register them.
         if (!content && importer.is_option_import(path)) content.emplace();
-        if (!content)
+        if (!content) {
             importer.fail(token, "the import " + quote(path) +
                                      " was not found; add the file, or a reference with this name");
+        }
         imported_bytes_ += content->bytes.size();
         if (++imports_ > max_dependencies || imported_bytes_ > max_dependency_bytes ||
             open_.size() > max_import_depth || open_bytes_ + content->bytes.size() > max_open_bytes)

@@ -156,13 +156,15 @@ private:
             if (!field) encode_unknown(unknown, type, node);
             if (!field || (kind(node) == JsonKind::null && !null_is_value(*field))) continue;
             if (!by_number.emplace(field->number, node).second) fail(node, "the field is set twice");
-            if (field->oneof >= 0 && !oneofs.emplace(field->oneof, field).second)
+            if (field->oneof >= 0 && !oneofs.emplace(field->oneof, field).second) {
                 fail(node, fmt::format("oneof {} already has the value {}", type.oneof_of(*field),
                                        oneofs[field->oneof]->name));
+            }
         }
-        for (const Field& field : type.fields)
+        for (const Field& field : type.fields) {
             if (field.label == Label::required && !by_number.contains(field.number))
                 fail(object, "the required field " + field.name + " is missing");
+        }
         for (const auto& [number, node] : by_number) encode_field(out, *type.field(number), node, depth);
         return out + unknown;
     }
@@ -183,13 +185,14 @@ private:
         std::string packed;
         for (std::uint32_t row = 0; row < json_.node(node).child_count; ++row) {
             const Node element = json_.child(node, row);
-            if (field.is_map())
+            if (field.is_map()) {
                 append_field(out, field.number, WireType::sized,
                              encode_entry(*field.message, element, depth));
-            else if (field.packed)
+            } else if (field.packed) {
                 append_number(packed, wire_type_of(field.type), number_at(field, element));
-            else
+            } else {
                 encode_value(out, field, element, depth);
+            }
         }
         if (!packed.empty()) append_field(out, field.number, WireType::sized, packed);
     }

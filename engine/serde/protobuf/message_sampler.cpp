@@ -13,9 +13,10 @@ public:
 
     SchemaResult<std::string> sample(const MessageType& type) {
         write_message(type, type.local_name, 0);
-        if (failed_ || out_.full())
+        if (failed_ || out_.full()) {
             return SchemaError{"the required fields of " + type.name +
                                " are recursive or too many for a sample"};
+        }
         return {boost::system::in_place_value, out_.take()};
     }
 

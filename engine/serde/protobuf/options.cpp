@@ -17,9 +17,10 @@ const MessageType& options_type(const Declaration& declaration) {
 
 std::string option_name(const pb::UninterpretedOption& option) {
     std::string name;
-    for (const auto& part : option.name())
+    for (const auto& part : option.name()) {
         name.append(name.empty() ? "" : ".")
             .append(part.is_extension() ? '(' + part.name_part() + ')' : part.name_part());
+    }
     return name;
 }
 
@@ -62,10 +63,11 @@ private:
         const MessageType* extended = find_in(types_.messages, type.name);
         if (!extended) return nullptr;
         if (name.starts_with('.')) return extended->field('[' + name.substr(1) + ']');
-        for (std::string_view scope = scope_;; scope = outer_scope(scope))
+        for (std::string_view scope = scope_;; scope = outer_scope(scope)) {
             if (const Field* field = extended->field('[' + qualified(scope, name) + ']');
                 field || scope.empty())
                 return field;
+        }
     }
 
     bool encode_value(const Field& field, std::string& out, int depth) {
@@ -138,12 +140,14 @@ private:
             if (field.name == "features") return print_standard(*field.message, value, "features.");
             lines_.push_back(prefix + field.name + " = " + format(field, value, 0));
         });
-        if (const MessageType* extended = find_in(types_.messages, type.name))
+        if (const MessageType* extended = find_in(types_.messages, type.name)) {
             for_each_value(*extended, parts, 0, [&](const Field& field, WireFields value) {
-                if (field.is_extension())
+                if (field.is_extension()) {
                     lines_.push_back(prefix + '(' + field.name.substr(1, field.name.size() - 2) +
                                      ") = " + format(field, value, 0));
+                }
             });
+        }
     }
 
     /// Visits the fields by number, so that the order of imports and declarations does not matter.
@@ -157,13 +161,14 @@ private:
         }
         for (const auto& [number, values] : by_number) {
             const Field& field = *values[0].field;
-            if (field.repeated())
+            if (field.repeated()) {
                 in_.for_each_element(field, values, [&](const WireField& element) {
                     visit(field, {&element, 1});
                     return !in_.problem();
                 });
-            else if (!field.implicit || values.back().bits != 0 || !values.back().bytes.empty())
+            } else if (!field.implicit || values.back().bits != 0 || !values.back().bytes.empty()) {
                 visit(field, values);
+            }
         }
     }
 
@@ -214,7 +219,7 @@ std::string quote(std::string_view bytes) {
 }
 
 void interpret_options(ProtoFile& file, const TypeTable& types) {
-    for (Declaration& declaration : file.declarations)
+    for (Declaration& declaration : file.declarations) {
         std::erase_if(declaration.text_options, [&](const Declaration::TextOption& text) {
             const MessageType& type = options_type(declaration);
             const std::string name = option_name(text.option);
@@ -228,6 +233,7 @@ void interpret_options(ProtoFile& file, const TypeTable& types) {
                 file.fail(text.token, "invalid option " + name + " = " + option_value(text.option));
             return false;
         });
+    }
 }
 
 std::vector<std::string> print_options(const Declaration& declaration, const TypeTable& types) {

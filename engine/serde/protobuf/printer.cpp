@@ -48,9 +48,10 @@ struct PrintScope {
                std::initializer_list<const FieldProtos*> field_lists, const ProtoFile* as_sent = nullptr)
         : name(full_name) {
         ByName<FieldProto::Type> used;
-        for (const FieldProtos* fields : field_lists)
+        for (const FieldProtos* fields : field_lists) {
             for (const FieldProto& field : *fields)
                 if (auto& type = used[field.type_name()]; type != FieldProto::TYPE_GROUP) type = field.type();
+        }
         const auto is_entry = [](const pb::DescriptorProto& it) { return it.options().map_entry(); };
         auto indexed_left = std::ranges::count_if(messages, std::not_fn(is_entry));
         for (const auto& message : messages) {
@@ -239,9 +240,10 @@ private:
         const pb::DescriptorProto& generated = **found;
         scope.generated.erase(field.type_name());
         ++scope.generated_printed;
-        if (!group)
+        if (!group) {
             return line(fmt::format("map<{}, {}> {}{};", type_of(generated.field(0), scope.name),
                                     type_of(generated.field(1), scope.name), field.name(), rest));
+        }
         open(label + "group " + generated.name() + rest);
         print_body(generated);
     }
@@ -274,10 +276,11 @@ private:
         print_ranges("reserved", type.reserved_range(), 0, INT32_MAX);
         print_reserved_names(type.reserved_name());
         std::multimap<int, std::string> lines; // The first value is the default, so it stays first.
-        for (const auto& value : type.value())
+        for (const auto& value : type.value()) {
             lines.emplace(
                 lines.empty() ? INT32_MIN : sort_key(value.number()),
                 fmt::format("{} = {}{};", value.name(), value.number(), bracketed(options_of(value))));
+        }
         for (const auto& [key, text] : lines) line(text);
         close();
     }

@@ -125,10 +125,11 @@ Declaration& ProtoFile::add_declaration(Declaration declaration, const std::stri
         declaration.visibility = *visibility;
     const bool is_type =
         declaration.kind == Declaration::message || declaration.kind == Declaration::enumeration;
-    if (is_type && text_.empty() && edition() == Edition::edition_2024)
+    if (is_type && text_.empty() && edition() == Edition::edition_2024) {
         declaration.visibility = static_cast<Visibility>(
             last_field(base::as_bytes(declaration.proto->SerializeAsString()), visibility_field(declaration))
                 .bits);
+    }
     Declaration& added = declarations.emplace_back(std::move(declaration));
     by_proto_[added.proto] = &added;
     return added;
@@ -185,10 +186,12 @@ int ProtoFile::token_of(const pb::Message* part, ErrorLocation location) const {
     const auto* found = find_in(by_proto_, part);
     if (!found || !(*found)->parent) return -1;
     const Declaration& parent = *(*found)->parent;
-    if ((*found)->kind == Declaration::message && parent.kind == Declaration::message)
-        for (const FieldProto& field : parent.as<pb::DescriptorProto>().field())
+    if ((*found)->kind == Declaration::message && parent.kind == Declaration::message) {
+        for (const FieldProto& field : parent.as<pb::DescriptorProto>().field()) {
             if (field.type_name() == (*found)->as<pb::DescriptorProto>().name())
                 return token_of(&field, ErrorLocation::TYPE);
+        }
+    }
     return token_of(parent.proto);
 }
 
@@ -209,9 +212,10 @@ void ProtoFile::fail(int token, std::string message) const {
 
 std::string ProtoFile::serialize() {
     for (Declaration& one : declarations) {
-        for (const auto& text : one.text_options)
+        for (const auto& text : one.text_options) {
             append_field(one.options, pb::FileOptions::kUninterpretedOptionFieldNumber, WireType::sized,
                          text.option.SerializeAsString());
+        }
         if (one.options_proto) (void)one.options_proto->ParsePartialFromString(one.options);
         if (one.visibility != Visibility::unset)
             merge_number(*one.proto, visibility_field(one), static_cast<std::uint64_t>(one.visibility));

@@ -34,10 +34,11 @@ public:
     explicit SchemaDiff(Direction direction) : backward_(direction == Direction::backward) {}
 
     std::vector<Incompatibility> run(const TypeTable& reader, const TypeTable& writer) {
-        if (reader.package != writer.package)
+        if (reader.package != writer.package) {
             report("PACKAGE_CHANGED", "package",
                    changed("package", '"' + reader.package + '"', '"' + writer.package + '"'),
                    "Keep the package name.");
+        }
         match_messages(reader.top_level, writer.top_level);
         // A queue instead of recursion, because a chain of message types can be very long.
         for (std::size_t next = 0, steps = 0; next < queue_.size() && found_.size() < max_reports; ++next) {
@@ -78,14 +79,15 @@ private:
         for (const MessageType* reader : readers) by_name[reader->local_name] = reader;
         for (const MessageType* writer : writers) {
             if (writer->map_entry) continue;
-            if (const auto* reader = find_in(by_name, writer->local_name))
+            if (const auto* reader = find_in(by_name, writer->local_name)) {
                 enqueue(*reader, writer);
-            else if (backward_)
+            } else if (backward_) {
                 report("MESSAGE_REMOVED", writer->local_name, "The message was removed.",
                        "Keep it, and mark it as deprecated.");
-            else
+            } else {
                 report("MESSAGE_REMOVED", writer->local_name, "The old schema does not have this message.",
                        "Declare it in an imported schema, or use BACKWARD compatibility.");
+            }
         }
     }
 
@@ -124,9 +126,10 @@ private:
         if (scalar_group(reader.type) != scalar_group(writer.type))
             return type_changed("FIELD_SCALAR_KIND_CHANGED");
         const bool both_labelled = reader.label != Label::none && writer.label != Label::none;
-        if (both_labelled && reader.label != writer.label && is_packable(reader.type))
+        if (both_labelled && reader.label != writer.label && is_packable(reader.type)) {
             report("FIELD_NUMERIC_LABEL_CHANGED", path,
                    changed("label", keyword_of(reader.label), keyword_of(writer.label)), remedy);
+        }
     }
 
     /// A oneof may be deleted as a whole, but not in part.
@@ -141,20 +144,22 @@ private:
             if (declared_field(reader, field.number)) continue;
             const std::string path = writer.local_name + '.' + field.name;
             if (field.label == Label::required) report_required("REQUIRED_FIELD_REMOVED", path, !backward_);
-            if (field.oneof >= 0 && kept_oneofs.contains(writer.oneof_of(field)))
+            if (field.oneof >= 0 && kept_oneofs.contains(writer.oneof_of(field))) {
                 report("ONEOF_FIELD_REMOVED", path,
                        fmt::format("The field was {} oneof {}.", backward_ ? "removed from" : "added to",
                                    writer.oneof_of(field)),
                        backward_ ? "Keep it, and mark it as deprecated." : "Add it outside the oneof.");
+            }
         }
     }
 
     /// A reader's oneof loses data if the writer can set two of its members at once.
     void check_merged_oneofs(const MessageType& reader, const MessageType& writer) {
         ByName<std::multiset<std::int32_t>> sources; // For each member, its oneof in the writer, or -1.
-        for (const Field& field : reader.fields)
+        for (const Field& field : reader.fields) {
             if (const Field* written = declared_field(writer, field.number); written && field.oneof >= 0)
                 sources[reader.oneof_of(field)].insert(written->oneof);
+        }
         for (const auto& [name, oneofs] : sources) {
             const bool several_plain = oneofs.count(-1) > 1;
             if (!several_plain && *oneofs.begin() == *oneofs.rbegin()) continue;

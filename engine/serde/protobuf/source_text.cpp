@@ -65,11 +65,12 @@ private:
         if (out_.edition < Edition::edition_2023) return;
         if ((at(i) == "optional" || at(i) == "required") && at(i + 1) != "=")
             fail(i, "editions have no label \"" + at(i) + "\"; use features.field_presence");
-        if (at(i) == "reserved")
+        if (at(i) == "reserved") {
             for (std::size_t name = i + 1; is_identifier(name); name += 2) {
                 at(name) = '"' + at(name) + '"';
                 if (at(name + 1) != ",") break;
             }
+        }
         if (out_.edition < Edition::edition_2024) return;
         if (at(i) == "import" && at(i + 1) == "option") {
             out_.option_imports.insert(string_at(i + 2));

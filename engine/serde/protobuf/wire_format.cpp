@@ -19,13 +19,15 @@ void drop_overwritten_members(const MessageType& type, std::vector<WireField>& f
     const auto winner_of = [&](const Field* field) {
         return field && field->oneof >= 0 ? &winners[static_cast<std::size_t>(field->oneof)] : nullptr;
     };
-    for (std::size_t i = 0; i < fields.size(); ++i)
+    for (std::size_t i = 0; i < fields.size(); ++i) {
         if (Winner* winner = winner_of(fields[i].field); winner && winner->field != fields[i].field)
             *winner = {fields[i].field, i};
+    }
     std::size_t kept = 0;
-    for (std::size_t i = 0; i < fields.size(); ++i)
+    for (std::size_t i = 0; i < fields.size(); ++i) {
         if (const Winner* winner = winner_of(fields[i].field); !winner || i >= winner->since)
             fields[kept++] = fields[i];
+    }
     fields.resize(kept);
 }
 

@@ -10,10 +10,11 @@ namespace serde {
 
 base::Result<Encoder> Encoder::create(const SchemaSource& source, const SchemaId& id) {
     auto parsed = parse_registered_schema(source);
-    if (!parsed)
+    if (!parsed) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("Schema {} is invalid: {}", schema_id_text(id), describe(parsed.error())));
+    }
     Encoder encoder;
     encoder.schema_ = std::move(*parsed);
     encoder.frame_ = {std::holds_alternative<base::Uuid>(id) ? Framing::glue : Framing::confluent, id};
@@ -31,10 +32,11 @@ base::Result<> Encoder::select_message(std::string_view name) {
     const auto& protobuf = static_cast<const ProtobufSchema&>(*schema_);
     const auto found = protobuf.find_message(name);
     // A frame cannot name an imported message.
-    if (!found || protobuf.path_of(*found).empty())
+    if (!found || protobuf.path_of(*found).empty()) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("The schema has no message {}. It has: {}.", name, fmt::join(message_names(), ", ")));
+    }
     message_ = *found;
     return {};
 }

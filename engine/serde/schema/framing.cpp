@@ -179,9 +179,10 @@ FramedPayload write_frame(const FrameInfo& frame, const Schema& schema, BarePayl
     const bool in_header = frame.framing == Framing::confluent_header;
     frame_bytes::append_id(in_header ? out.schema_header : out.bytes, frame);
     std::vector<base::Byte> body;
-    if (schema.type() == SchemaType::protobuf)
+    if (schema.type() == SchemaType::protobuf) {
         frame_bytes::append_message(in_header ? out.schema_header : body, frame.framing,
                                     static_cast<const ProtobufSchema&>(schema), payload.message);
+    }
     ByteReader in(payload.bytes);
     if (frame_bytes::omits_length(frame.framing, schema)) in.varint();
     frame_bytes::append(body, in.take(in.left()));

@@ -23,11 +23,12 @@ public:
 
     /// Whether the name has one of the comma-separated words, or its plural.
     bool has(std::string_view words) const {
-        for (const std::string& word : base::split(words, ','))
+        for (const std::string& word : base::split(words, ',')) {
             for (auto at = words_.find(word); at != std::string::npos; at = words_.find(word, at + 1)) {
                 const std::string_view rest = std::string_view(words_).substr(at + word.size());
                 if (words_[at - 1] == ' ' && (rest.starts_with(' ') || rest.starts_with("s "))) return true;
             }
+        }
         return false;
     }
     bool is_time() const { return has("timestamp,time,datetime,ts,at"); }

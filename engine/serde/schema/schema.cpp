@@ -23,9 +23,10 @@ SchemaResult<SchemaPtr> check_storable(SchemaResult<SchemaPtr> schema, std::stri
                           static_cast<std::size_t>(containers) < JsonLimits().max_depth;
     if (!schema || is_small) return schema;
     std::string stored = (*schema)->canonical_text(false);
-    if (stored.size() > max_schema_bytes)
+    if (stored.size() > max_schema_bytes) {
         return SchemaError{fmt::format("in canonical form, the schema is larger than the limit of {} bytes",
                                        max_schema_bytes)};
+    }
     if (!parse_json(std::move(stored)))
         return SchemaError{"in canonical form, the schema is nested too deeply"};
     return schema;
@@ -70,9 +71,10 @@ SchemaResult<JsonTree> parse_utf8_json(std::string_view text) {
 
 SchemaError error_at(const JsonTree& tree, std::uint32_t node, std::string message) {
     SchemaError error = error_at(tree.text(), tree.node(node).raw_at, std::move(message));
-    for (; node != 0; node = tree.node(node).parent)
+    for (; node != 0; node = tree.node(node).parent) {
         error.path.insert(0, tree.has_name(node) ? "." + tree.name(node)
                                                  : fmt::format("[{}]", tree.node(node).row));
+    }
     error.path.insert(0, "$");
     return error;
 }
@@ -82,9 +84,10 @@ static SchemaResult<SchemaPtr> parse_with(const SchemaSource& source, avro::Vali
         return SchemaError{fmt::format("the schema is larger than the limit of {} bytes", max_schema_bytes)};
     std::size_t dependency_bytes = 0;
     for (const auto& [name, text] : source.dependencies) dependency_bytes += name.size() + text.size();
-    if (source.dependencies.size() > max_dependencies || dependency_bytes > max_dependency_bytes)
+    if (source.dependencies.size() > max_dependencies || dependency_bytes > max_dependency_bytes) {
         return SchemaError{fmt::format("the references exceed the limit of {} schemas or {} bytes",
                                        max_dependencies, max_dependency_bytes)};
+    }
     switch (source.type) {
     case SchemaType::avro: {
         const auto schema = AvroSchema::parse(source, validation);

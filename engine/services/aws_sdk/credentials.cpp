@@ -35,21 +35,23 @@ base::Result<Credentials> keys_of_environment() {
                             environment_variable("AWS_SECRET_ACCESS_KEY"),
                             environment_variable("AWS_SESSION_TOKEN"),
                             base::parse_timestamp(environment_variable("AWS_CREDENTIAL_EXPIRATION"))};
-    if (credentials.access_key_id.empty() || credentials.secret_access_key.empty())
+    if (credentials.access_key_id.empty() || credentials.secret_access_key.empty()) {
         return credentials_error(
             "The environment has no complete AWS credentials. Set both AWS_ACCESS_KEY_ID and "
             "AWS_SECRET_ACCESS_KEY.");
+    }
     return credentials;
 }
 
 base::Result<Credentials> keys_of_profile(const std::string& name, const Settings& profile) {
     Credentials credentials{setting(profile, "aws_access_key_id"), setting(profile, "aws_secret_access_key"),
                             setting(profile, "aws_session_token"), std::nullopt};
-    if (credentials.access_key_id.empty() || credentials.secret_access_key.empty())
+    if (credentials.access_key_id.empty() || credentials.secret_access_key.empty()) {
         return credentials_error(fmt::format(
             "The AWS profile \"{0}\" has no complete credentials. Run 'aws configure --profile {0}', or set "
             "credential_process or role_arn in it.",
             name));
+    }
     return credentials;
 }
 
@@ -62,10 +64,11 @@ public:
     base::Result<Credentials> resolve() {
         auto credentials = source_.profile.empty() ? from_default_chain() : from_profile(source_.profile);
         if (credentials && credentials->expires_ms &&
-            *credentials->expires_ms <= base::SystemClock().wall_ms())
+            *credentials->expires_ms <= base::SystemClock().wall_ms()) {
             return credentials_error(
                 fmt::format("The AWS credentials expired at {}. Renew them and try again.",
                             base::iso_time(*credentials->expires_ms)));
+        }
         if (!credentials || source_.role_arn.empty()) return credentials;
         return assume_role({{"role_arn", source_.role_arn},
                             {"role_session_name", source_.role_session_name},
@@ -91,19 +94,21 @@ private:
 
     base::Result<Credentials> from_profile(const std::string& name) {
         const auto found = profiles_.by_name.find(name);
-        if (found == profiles_.by_name.end())
+        if (found == profiles_.by_name.end()) {
             return credentials_error(fmt::format(
                 "The AWS profile \"{0}\" is not in {1} or {2}. Create it with 'aws configure --profile {0}'.",
                 name, profiles_.credentials_file, profiles_.config_file));
+        }
         const Settings& profile = found->second;
         // As a source, a profile's own keys come before its role. This lets a profile be its own source.
         if (!chain_.empty() && profile.contains("aws_access_key_id")) return keys_of_profile(name, profile);
         const bool is_cycle = std::ranges::count(chain_, name) > 0;
         chain_.push_back(name);
-        if (is_cycle)
+        if (is_cycle) {
             return credentials_error(fmt::format("The source_profile settings of the AWS profiles form a "
                                                  "cycle: {}. One of them needs credentials.",
                                                  fmt::join(chain_, " -> ")));
+        }
         if (profile.contains("role_arn")) return from_role_profile(name, profile);
         if (profile.contains("aws_access_key_id")) return keys_of_profile(name, profile);
         if (const std::string command = setting(profile, "credential_process"); !command.empty()) {
@@ -123,11 +128,12 @@ private:
         if (profile.contains("web_identity_token_file")) return assume_role(profile, nullptr);
         const std::string parent = setting(profile, "source_profile"),
                           kind = setting(profile, "credential_source");
-        if (parent.empty() == kind.empty())
+        if (parent.empty() == kind.empty()) {
             return credentials_error(
                 fmt::format("The AWS profile \"{}\" has role_arn, so it needs exactly one of "
                             "source_profile, credential_source and web_identity_token_file.",
                             name));
+        }
         if (!kind.empty() && kind != "Environment") return needs_aws_cli(name, "credential_source = " + kind);
         const auto caller = parent.empty() ? keys_of_environment() : from_profile(parent);
         if (!caller) return caller.error();
@@ -149,9 +155,10 @@ private:
         if (!caller) {
             const std::string file = setting(role, "web_identity_token_file");
             form.emplace_back("WebIdentityToken", base::trimmed(read_small_file(file)));
-            if (form.back().second.empty())
+            if (form.back().second.empty()) {
                 return credentials_error(
                     fmt::format("The web identity token file {} is empty or cannot be read.", file));
+            }
         }
         const std::string region =
             source_.sts_region.empty() ? region_of_profile(selected_) : source_.sts_region;
@@ -163,10 +170,11 @@ private:
                                 xml_text(*xml, "SessionToken"),
                                 base::parse_timestamp(xml_text(*xml, "Expiration"))};
         if (credentials.access_key_id.empty() || credentials.secret_access_key.empty() ||
-            !credentials.expires_ms)
+            !credentials.expires_ms) {
             return credentials_error(
                 fmt::format("The response of {} to sts:{} has no credentials. Check the endpoint.",
                             http::host_and_port(endpoint->url), action));
+        }
         return credentials;
     }
 

@@ -125,11 +125,12 @@ list_msk_clusters(const std::string& profile, const std::string& region, const s
     const auto credentials = resolve_credentials({profile, {}, {}, {}, {}}, stop);
     if (!credentials) return credentials.error();
     const std::string chosen = region.empty() ? default_region(profile) : region;
-    if (chosen.empty())
+    if (chosen.empty()) {
         return base::Error(
             base::ErrorCategory::invalid_config,
             fmt::format("The AWS profile \"{}\" has no region. Choose a region, or set AWS_REGION.",
                         effective_profile(profile)));
+    }
     const auto endpoint = endpoint_of("kafka", chosen, Profiles::load().settings_of(profile));
     if (!endpoint) return endpoint.error();
     const auto clusters = list_cluster_infos(*endpoint, *credentials, stop);

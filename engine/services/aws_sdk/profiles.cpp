@@ -91,9 +91,10 @@ Profiles Profiles::load() {
         if (name.empty()) continue;
         Settings& profile = profiles.by_name[name] = settings;
         const std::string services = setting(settings, "services");
-        for (const auto& [other_header, endpoints] : config)
+        for (const auto& [other_header, endpoints] : config) {
             if (!services.empty() && section_name(other_header, "services") == services)
                 profile.insert(endpoints.begin(), endpoints.end());
+        }
     }
     // The credentials file takes precedence.
     for (const auto& [name, settings] : parse_sections(read_small_file(profiles.credentials_file))) {

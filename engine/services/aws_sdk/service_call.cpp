@@ -68,10 +68,11 @@ base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string
 
 base::Result<ServiceEndpoint> endpoint_of(const std::string& service, const std::string& region,
                                           const Settings& profile) {
-    if (region.empty() || region.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != region.npos)
+    if (region.empty() || region.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != region.npos) {
         return base::Error(base::ErrorCategory::invalid_config,
                            fmt::format("\"{}\" is not an AWS region. Use a name such as us-east-1.",
                                        message_excerpt(region)));
+    }
     std::string variable = "AWS_ENDPOINT_URL_";
     for (const char letter : service)
         variable += letter < 'a' ? letter : static_cast<char>(letter - 'a' + 'A');
@@ -138,10 +139,11 @@ base::Result<std::string> call_service(const ServiceEndpoint& endpoint, const Se
                                        const Credentials* credentials, const std::stop_token& stop) {
     auto response =
         http::fetch(make_http_request(endpoint, request, credentials, base::SystemClock().wall_ms()), stop);
-    if (!response)
+    if (!response) {
         return base::Error(response.error(),
                            fmt::format("{} failed: {}. Check the region and the network connection.",
                                        request.action, response.error().detail));
+    }
     if (response->status / 100 != 2) return error_of_response(endpoint, request.action, *response);
     return std::move(response->body);
 }

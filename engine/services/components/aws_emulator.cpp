@@ -75,10 +75,11 @@ std::map<std::string, std::string> emulator_environment(const AwsEmulatorOptions
 
 base::Result<AwsEmulatorLaunch> prepare_aws_emulator(const AwsEmulatorOptions& options) {
     const Component& component = *find_component(aws_emulator);
-    if (!is_installed(component, options.cache))
+    if (!is_installed(component, options.cache)) {
         return base::Error(base::ErrorCategory::not_found,
                            "The component aws-emulator is not installed. Run 'ripariumctl components install "
                            "aws-emulator'.");
+    }
     std::error_code ignored;
     const CacheLayout layout(component, fs::absolute(options.cache, ignored));
     const fs::path state = fs::absolute(options.state_folder, ignored), run = state / "run";

@@ -82,10 +82,11 @@ std::string explain_pip_failure(const ProcessResult& result, const fs::path& fol
     const auto mentions = [&](std::string_view words) { return text.find(words) != text.npos; };
     if (mentions("No space left on device") || mentions("Disk quota exceeded") || mentions("No usable temp"))
         return fmt::format("the disk that holds {} is full. Free some space and try again.", folder.string());
-    if (mentions("DO NOT MATCH THE HASHES"))
+    if (mentions("DO NOT MATCH THE HASHES")) {
         return "its checksum is not the pinned one, so it was discarded. Check pip's mirror and proxy "
                "settings "
                "('python3 -m pip config list') and try again.";
+    }
     // pip's own messages are not repeated, because they can hold the password of a proxy or a mirror.
     const std::string cause =
         result.timed_out                        ? "pip did not finish in time"
@@ -147,9 +148,10 @@ private:
         if (result && result->exit_code == python_too_old)
             return install_error("The python3 in PATH is older than 3.10. Put a newer one first in PATH.");
         const auto lines = base::split(result ? base::trimmed(result->output) : "", '\n');
-        if (lines.size() != 2)
+        if (lines.size() != 2) {
             return install_error("Python 3.10 or later is needed, but python3 cannot be run. Install the "
                                  "packages python3 and python3-pip and try again.");
+        }
         python_ = lines[0];
         wheels_ = layout_.root / ("wheels-" + lines[1]);
         return {};

@@ -140,11 +140,12 @@ struct Supervisor::State {
         for (const auto deadline = steady_now() + program.stop_timeout;
              !kill_requested && steady_now() < deadline && !platform::has_shutdown_reached(last_stage);)
             if (poll(group, 20ms)) return;
-        if (!kill_requested)
+        if (!kill_requested) {
             base::log::warn(
                 "component",
                 "{} did not stop in time, and is killed. It restarts from the state that it saved last.",
                 program.name);
+        }
     }
 
     std::optional<int> poll(platform::ProcessGroup& group, base::Duration timeout) {

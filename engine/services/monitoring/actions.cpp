@@ -93,13 +93,14 @@ void Actions::run(const api::Alarm& alarm, const std::string& message) {
         Action& action = known != actions_.end()
                              ? **known
                              : *actions_.emplace_back(new Action{alarm.name, target, webhook});
-        if (!action.thread.joinable())
+        if (!action.thread.joinable()) {
             action.thread =
                 std::jthread([&action, journal = base::log::journal()](const std::stop_token& stop) {
                     platform::set_thread_name("alarms");
                     base::log::set_journal(journal);
                     action.work(stop);
                 });
+        }
         const std::lock_guard lock(action.mutex);
         if (!action.failure.empty() || action.messages.size() > 100) action.messages.clear();
         action.messages.push_back(message);

@@ -49,12 +49,14 @@ void Database::run(const char* sql, std::initializer_list<Value> values,
         ++place;
         if (const auto* number = std::get_if<std::int64_t>(&value))
             sqlite3_bind_int64(statement, place, *number);
-        if (const auto* text = std::get_if<std::string_view>(&value))
+        if (const auto* text = std::get_if<std::string_view>(&value)) {
             sqlite3_bind_text(statement, place, text->empty() ? "" : text->data(),
                               static_cast<int>(text->size()), SQLITE_STATIC);
-        if (const auto* bytes = std::get_if<base::Bytes>(&value))
+        }
+        if (const auto* bytes = std::get_if<base::Bytes>(&value)) {
             sqlite3_bind_blob(statement, place, bytes->data(), static_cast<int>(bytes->size()),
                               SQLITE_STATIC);
+        }
     }
     int code = SQLITE_OK;
     while ((code = sqlite3_step(statement)) == SQLITE_ROW)

@@ -30,12 +30,13 @@ void Journal::set_levels(std::map<std::string, Level> levels) {
 
 std::vector<base::log::Line> Journal::take() {
     const std::lock_guard lock(mutex_);
-    if (dropped_ > 0)
+    if (dropped_ > 0) {
         lines_.push_back({lines_.back().time_ms,
                           Level::warn,
                           "cluster",
                           {},
                           fmt::format("{} more lines were dropped", std::exchange(dropped_, 0))});
+    }
     return std::exchange(lines_, {});
 }
 

@@ -59,12 +59,14 @@ void add_index_entries(base::Bytes offsets, base::Bytes times, api::LogFilesResp
         if (offset >= response.batches.front().base_offset && offset <= response.batches.back().last_offset)
             index.push_back({offset, value});
     };
-    for (std::size_t at = 0; at + 8 <= offsets.size(); at += 8)
+    for (std::size_t at = 0; at + 8 <= offsets.size(); at += 8) {
         add(response.offset_index, base::load_be<std::int32_t>(&offsets[at]),
             base::load_be<std::int32_t>(&offsets[at + 4]));
-    for (std::size_t at = 0; at + 12 <= times.size(); at += 12)
+    }
+    for (std::size_t at = 0; at + 12 <= times.size(); at += 12) {
         add(response.time_index, base::load_be<std::int32_t>(&times[at + 8]),
             base::load_be<std::int64_t>(&times[at]));
+    }
 }
 
 base::Result<api::LogFilesResponse> read_log_files(platform::Disk& disk, const std::filesystem::path& folder,
@@ -73,10 +75,12 @@ base::Result<api::LogFilesResponse> read_log_files(platform::Disk& disk, const s
     if (!disk.exists(folder)) return response;
     const auto entries = disk.list_with_sizes(folder, ".log");
     if (!entries) return entries.error();
-    for (const platform::DirectoryEntry& entry : *entries)
-        if (entry.name.ends_with(".log"))
+    for (const platform::DirectoryEntry& entry : *entries) {
+        if (entry.name.ends_with(".log")) {
             response.segments.push_back(
                 {std::atoll(entry.name.c_str()), static_cast<std::int64_t>(entry.size), entry.modified_ms});
+        }
+    }
     if (response.segments.empty()) return response;
     const auto requested =
         std::ranges::find(response.segments, request.segment, &api::SegmentFile::base_offset);

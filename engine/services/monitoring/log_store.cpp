@@ -32,10 +32,11 @@ LogStore::LogStore(Database& database, std::int64_t max_lines) : database_(datab
 base::Result<> LogStore::add(const std::vector<base::log::Line>& lines) {
     if (lines.empty()) return {};
     return database_.transaction([&] {
-        for (const base::log::Line& line : lines)
+        for (const base::log::Line& line : lines) {
             database_.run(
                 "INSERT INTO lines VALUES (NULL, ?, ?, ?, ?, substr(?, 1, 1000))",
                 {line.time_ms, static_cast<std::int64_t>(line.level), line.category, line.node, line.text});
+        }
         constexpr std::int64_t thirty_days_ms = 30 * 86'400'000LL;
         database_.run("DELETE FROM lines WHERE id <= last_insert_rowid() - ?", {max_lines_});
         database_.run(

@@ -107,27 +107,30 @@ void Monitor::tick() {
 void Monitor::update_exporters(const std::vector<api::BrokerRow>& brokers) {
     auto before = std::exchange(servers_, {});
     std::string error;
-    for (const api::BrokerRow& broker : brokers)
+    for (const api::BrokerRow& broker : brokers) {
         for (const std::uint16_t port : {metrics::jmx_port, metrics::node_port}) {
             if (!recorder_.is_running() || !recorder_.open_monitoring()) continue;
             const net::Endpoint at(metrics::host_of(broker), port);
             if (servers_.insert(before.extract(at)).inserted) continue;
             auto server = open_exporter(at);
-            if (server)
+            if (server) {
                 servers_[at] = std::move(*server);
-            else
+            } else {
                 error = fmt::format("Cannot open the Prometheus port of broker {}: {}", broker.id,
                                     server.error().detail);
+            }
         }
+    }
     recorder_.set_error("ports", error);
 }
 
 base::Result<std::unique_ptr<http::Server>> Monitor::open_exporter(const net::Endpoint& at) {
     http::Router router;
-    for (const char* path : {"/metrics", "/"})
+    for (const char* path : {"/metrics", "/"}) {
         router.add("GET", path, [this, at](const http::Request&, const http::Responder& respond) {
             respond(metrics_page(at));
         });
+    }
     const auto admit = [rules = cluster_.network_rules, port = at.port](const http::Request& request) {
         return !rules || (rules->admit(net::source_address(request.remote), port) &&
                           rules->security_groups.missing_rule(request.local, request.remote, port).empty());
@@ -145,11 +148,12 @@ std::optional<http::Response> Monitor::metrics_page(const net::Endpoint& at) con
         if (!aggregator_.brokers().contains(broker.id) || broker.state == api::NodeState::offline ||
             broker.frozen || std::ranges::count(snapshot.cut_azs, broker.az) > 0)
             continue;
-        if (metrics::host_of(broker) == at.host)
+        if (metrics::host_of(broker) == at.host) {
             return http::Response{200, "text/plain; version=0.0.4; charset=utf-8",
                                   at.port == metrics::jmx_port
                                       ? metrics::jmx_exposition(aggregator_, broker, first)
                                       : metrics::node_exposition(aggregator_, broker)};
+        }
         first = false;
     }
     return {};
@@ -196,9 +200,10 @@ api::ResponseBody Monitor::handle_command(const api::DescribeTraffic& request) {
 }
 
 api::ResponseBody Monitor::handle_command(const api::ReadLogFiles& request) {
-    if (!recorder_.is_running())
+    if (!recorder_.is_running()) {
         return api::Failed{base::ErrorCategory::invalid_argument,
                            "The cluster is not running. Start it first."};
+    }
     if (request.topic.find('/') != std::string::npos)
         return api::Failed{base::ErrorCategory::invalid_argument, "There is no such topic."};
     auto response = read_log_files(
@@ -206,10 +211,12 @@ api::ResponseBody Monitor::handle_command(const api::ReadLogFiles& request) {
         recorder_.folder() / fmt::format("broker-{}/{}-{}", request.broker, request.topic, request.partition),
         request);
     if (!response) return api::Failed{response.error()};
-    if (const auto broker = aggregator_.brokers().find(request.broker); broker != aggregator_.brokers().end())
+    if (const auto broker = aggregator_.brokers().find(request.broker);
+        broker != aggregator_.brokers().end()) {
         if (const auto replica = broker->second.replicas.find({request.topic, request.partition});
             replica != broker->second.replicas.end())
             response->compacted = replica->second.compacted;
+    }
     return std::move(*response);
 }
 

@@ -42,10 +42,11 @@ std::vector<api::Approval> approvals_needed(const api::MonitoringSettings& setti
 api::LatestResponse latest_response(std::int64_t time_s, const std::vector<api::Point>& points,
                                     api::MetricLevel level) {
     api::LatestResponse response{points.empty() ? 0 : time_s};
-    for (const api::Point& point : points)
+    for (const api::Point& point : points) {
         if (metrics::find_metric(point.series.metric)->min_monitoring_level(!point.series.topic.empty()) <=
             level)
             response.points.push_back(point);
+    }
     return response;
 }
 
@@ -55,11 +56,12 @@ void Recorder::begin(Run run) {
     shared_statuses_.clear();
     stores_.reset(); // They open with the first points, so that startup does not wait for the disk.
     (void)load_settings();
-    if (!std::ranges::all_of(approvals_needed(settings_, run_.folder), cluster_.is_approved))
+    if (!std::ranges::all_of(approvals_needed(settings_, run_.folder), cluster_.is_approved)) {
         base::log::warn("cluster",
                         "Some alarm actions or log deliveries are disabled until you approve them. Review "
                         "them with 'ripariumctl approval list {}'.",
                         run_.folder.string());
+    }
 }
 
 void Recorder::end() {
@@ -101,9 +103,10 @@ void Recorder::follow() {
         const auto is = shared_statuses_.find(alarm.name);
         if (was == before.end() || is == shared_statuses_.end()) continue;
         const api::AlarmStatus& status = is->second;
-        if ((was->second.state == api::AlarmState::alarm) != (status.state == api::AlarmState::alarm))
+        if ((was->second.state == api::AlarmState::alarm) != (status.state == api::AlarmState::alarm)) {
             cluster_.event(
                 api::AlarmChanged{alarm.name, status.state, status.series, status.value, alarm.notify});
+        }
     }
     publish_status();
 }
@@ -130,12 +133,13 @@ void Recorder::open_stores() {
 void Recorder::flush_stores(bool everything) {
     // When the disk is nearly full, stop storing metrics so that topic data keeps the space.
     const auto space = cluster_.disk.space(run_.folder);
-    if (space && space->free < std::min<std::uint64_t>(512 << 20, space->total / 5))
+    if (space && space->free < std::min<std::uint64_t>(512 << 20, space->total / 5)) {
         return set_error(
             "store",
             fmt::format(
                 "The disk of {} is nearly full: metrics and logs are not stored until space is freed.",
                 run_.folder.string()));
+    }
     open_stores();
     base::Result<> kept = stores_->database.outcome();
     if (kept) kept = stores_->logs.add(journal_.take());
@@ -163,10 +167,11 @@ std::string Recorder::deliver_all() {
             folder.empty() || cluster_.is_approved({api::ApprovalKind::log_folder, run_.folder, folder})
                 ? deliver(kind, folder)
                 : base::Error(base::ErrorCategory::invalid_argument, "the delivery folder is not approved.");
-        if (!delivered && problem.empty())
+        if (!delivered && problem.empty()) {
             problem =
                 fmt::format("{} logs are not delivered: {}",
                             kind == api::LogKind::broker ? "Broker" : "Authorizer", delivered.error().detail);
+        }
     }
     return problem;
 }
@@ -174,9 +179,10 @@ std::string Recorder::deliver_all() {
 base::Result<> Recorder::deliver(api::LogKind kind, const std::string& folder) {
     if (folder.empty() || !running_) return {};
     std::string arn = cluster_.arn_of ? cluster_.arn_of(run_.folder) : "";
-    if (arn.empty())
+    if (arn.empty()) {
         arn = fmt::format("arn:aws:kafka:us-east-1:000000000000:cluster/{}/{}-1", run_.name,
                           run_.id.canonical_text());
+    }
     open_stores();
     return stores_->logs.deliver(kind, folder, arn);
 }
@@ -186,9 +192,10 @@ void Recorder::resume_alarms() {
     in_alarm_.emplace();
     stores_->database.run("SELECT alarm FROM ringing", {},
                           [this](Database::Row row) { in_alarm_->push_back(row.text(0)); });
-    for (metrics::AlarmEvaluator& evaluator : evaluators_)
+    for (metrics::AlarmEvaluator& evaluator : evaluators_) {
         if (std::ranges::count(*in_alarm_, evaluator.alarm().name) > 0)
             evaluator.resume(cluster_.clock.wall_ms());
+    }
 }
 
 base::Result<> Recorder::save_alarm_states() {
@@ -275,9 +282,10 @@ base::Result<> Recorder::load_settings() {
         // The file must be private: it names commands to run, and webhook URLs are secrets.
         const auto text = platform::read_private_file(file);
         read = text ? metrics::parse_settings(*text) : text.error();
-        if (text && !read)
+        if (text && !read) {
             read = base::Error(read.error(), fmt::format("{}: {} Fix or delete the file.", file.string(),
                                                          read.error().detail));
+        }
     }
     set_error("settings", read ? "" : "Alarms and log settings were not read. " + read.error().detail);
     apply(read ? std::move(*read) : settings_);
@@ -294,9 +302,10 @@ void Recorder::apply(api::MonitoringSettings settings) {
         const auto same = std::ranges::find(before, alarm, &metrics::AlarmEvaluator::alarm);
         evaluators_.push_back(same == before.end() ? metrics::AlarmEvaluator(alarm) : *same);
     }
-    for (const metrics::AlarmEvaluator& evaluator : before)
+    for (const metrics::AlarmEvaluator& evaluator : before) {
         if (std::ranges::count(settings_.alarms, evaluator.alarm()) == 0)
             actions_.forget(evaluator.alarm().name);
+    }
     if (cluster_.on_settings_applied) cluster_.on_settings_applied();
     publish_status();
 }
@@ -358,9 +367,10 @@ api::ResponseBody Recorder::handle_command(const api::RemoveAlarm& command) {
 
 api::ResponseBody Recorder::handle_command(const api::AddRecommendedAlarms&) {
     return change_settings([](api::MonitoringSettings& settings) {
-        for (const api::Alarm& alarm : metrics::recommended_alarms())
+        for (const api::Alarm& alarm : metrics::recommended_alarms()) {
             if (std::ranges::count(settings.alarms, alarm.name, &api::Alarm::name) == 0)
                 settings.alarms.push_back(alarm);
+        }
         return "";
     });
 }
@@ -377,9 +387,10 @@ api::ResponseBody Recorder::handle_command(const api::SetOpenMonitoring& command
 }
 
 api::ResponseBody Recorder::handle_command(const api::SetLogLevel& command) {
-    if (std::ranges::count(base::log::categories, command.category) == 0)
+    if (std::ranges::count(base::log::categories, command.category) == 0) {
         return refused(fmt::format("Unknown log category. Valid categories are {}.",
                                    fmt::join(base::log::categories, ", ")));
+    }
     return change_settings([&](api::MonitoringSettings& settings) {
         settings.log_levels[command.category] = command.level;
         if (command.level == base::log::Level::info) settings.log_levels.erase(command.category);
@@ -418,9 +429,10 @@ api::ResponseBody Recorder::handle_command(const api::ReadLogs& request) {
     if (running_ && !errors_.contains("store")) (void)stores_->logs.add(journal_.take());
     api::LogsResponse response = stores_->logs.read(request);
     if (errors_.contains("store") && request.after < 0 &&
-        request.category.empty()) // Explain why the log ends here.
+        request.category.empty()) { // Explain why the log ends here.
         response.events.push_back(
             {0, {cluster_.clock.wall_ms(), base::log::Level::warn, "cluster", {}, errors_.at("store")}});
+    }
     return response;
 }
 

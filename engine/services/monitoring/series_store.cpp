@@ -97,11 +97,12 @@ std::size_t SeriesStore::add(std::int64_t time, const std::vector<api::Point>& p
 void SeriesStore::write(const Rows& rows) {
     for (const auto& [series, filling] : rows.series) {
         std::int64_t& id = ids_[series];
-        if (id == 0)
+        if (id == 0) {
             id = database_.number("INSERT INTO series VALUES (NULL, ?, ?, ?, ?, ?, ?, ?7) ON CONFLICT DO "
                                   "UPDATE SET seen = max(seen, ?7) RETURNING id",
                                   {series.metric, series.broker, series.topic, series.group, series.partition,
                                    series.authentication, last_time_});
+        }
         const base::Bytes runs(reinterpret_cast<const base::Byte*>(filling.runs.data()),
                                filling.runs.size() * sizeof(Run));
         database_.run("INSERT INTO points VALUES (?, ?, ?, ?, ?5) ON CONFLICT DO UPDATE SET runs = ?5",
@@ -110,15 +111,18 @@ void SeriesStore::write(const Rows& rows) {
 }
 
 void SeriesStore::delete_expired() {
-    for (std::size_t tier = 0; tier < steps.size(); ++tier)
+    for (std::size_t tier = 0; tier < steps.size(); ++tier) {
         database_.run("DELETE FROM points WHERE step = ? AND start < ?",
                       {steps[tier], last_time_ - retention_s[tier] - steps[tier] * steps_in_row});
+    }
     // Shorten every tier's retention by the same percentage.
     for (std::int64_t percent = 90; percent > 0 && database_.used() > limits_.bytes;
-         percent = percent * 3 / 4)
-        for (std::size_t tier = 0; tier < steps.size(); ++tier)
+         percent = percent * 3 / 4) {
+        for (std::size_t tier = 0; tier < steps.size(); ++tier) {
             database_.run("DELETE FROM points WHERE step = ? AND start < ?",
                           {steps[tier], last_time_ - retention_s[tier] * percent / 100});
+        }
+    }
 }
 
 base::Result<> SeriesStore::flush() {
@@ -141,10 +145,11 @@ base::Result<> SeriesStore::flush() {
 void SeriesStore::each_run(std::size_t tier, const api::Series& series, std::int64_t id, std::int64_t from,
                            std::int64_t until, const std::function<void(std::int64_t, const Run&)>& on_run) {
     const std::int64_t step = steps[tier], span = step * steps_in_row;
-    for (const Rows& rows : open_rows_)
+    for (const Rows& rows : open_rows_) {
         if (const auto found = rows.series.find(series); rows.tier == tier && found != rows.series.end())
             for (const Run& run : found->second.runs) on_run(rows.start + run.first * step, run);
-    for (std::int64_t start = from - from % span; id != 0 && start <= until; start += span)
+    }
+    for (std::int64_t start = from - from % span; id != 0 && start <= until; start += span) {
         database_.run("SELECT writer, runs FROM points WHERE step = ? AND start = ? AND series = ?",
                       {step, start, id}, [&](Database::Row row) {
                           if (std::ranges::any_of(open_rows_, [&](const Rows& rows) {
@@ -159,6 +164,7 @@ void SeriesStore::each_run(std::size_t tier, const api::Series& series, std::int
                               on_run(start + run.first * step, run);
                           }
                       });
+    }
 }
 
 std::vector<metrics::Tally> SeriesStore::aggregate_by_step(std::size_t tier,
@@ -171,10 +177,12 @@ std::vector<metrics::Tally> SeriesStore::aggregate_by_step(std::size_t tier,
     for (const auto& [series, id] : parts) {
         own.assign(all.size(), {});
         each_run(tier, series, id, std::max(from, oldest), until, [&](std::int64_t time, const Run& run) {
-            for (int n = 0; n < run.length; ++n, time += steps[tier])
-                if (time >= from && time <= until)
+            for (int n = 0; n < run.length; ++n, time += steps[tier]) {
+                if (time >= from && time <= until) {
                     own[static_cast<std::size_t>((time - from) / steps[tier])].add(
                         {run.seconds, double{run.average} * run.seconds, run.minimum, run.maximum});
+                }
+            }
         });
         for (std::size_t i = 0; i < all.size(); ++i) all[i] = combine(how, all[i], own[i]);
     }
@@ -203,14 +211,16 @@ api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64
                              row.text(2), static_cast<std::int32_t>(row.number(3)), row.text(4)}] =
                           row.number(5);
                   });
-    for (const Rows& rows : open_rows_)
+    for (const Rows& rows : open_rows_) {
         for (auto at = rows.series.lower_bound({request.what.metric});
              at != rows.series.end() && at->first.metric == metric.name; ++at)
             known.emplace(at->first, 0);
+    }
     std::map<api::Series, std::map<api::Series, std::int64_t>> timeseries;
-    for (const auto& one : known)
+    for (const auto& one : known) {
         if (const auto group_key = metrics::aggregate_series_of(metric, request.what, one.first))
             timeseries[*group_key].insert(one);
+    }
 
     std::multimap<double, api::TimeSeries, std::greater<>> by_height;
     for (const auto& [series, parts] : timeseries) {
@@ -230,9 +240,10 @@ api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64
         if (!std::isnan(highest)) by_height.emplace(highest, api::TimeSeries{series, std::move(values)});
     }
     api::SeriesResponse response{from, static_cast<std::int32_t>(step)};
-    for (auto& [height, history] : by_height)
+    for (auto& [height, history] : by_height) {
         if (response.timeseries.size() < api::ReadSeries::max_series)
             response.timeseries.push_back(std::move(history));
+    }
     response.more = static_cast<std::int32_t>(by_height.size() - response.timeseries.size());
     std::ranges::sort(response.timeseries, {}, &api::TimeSeries::series);
     return response;

@@ -67,9 +67,10 @@ base::Result<std::vector<FetchedBatch>> committed_batches(const wire::FetchRespo
             position = std::max(position, header.next_offset());
         }
         const base::Bytes rest = part.bytes().subspan(walk.position());
-        if (rest.size() > magic_position && rest[magic_position] < 2)
+        if (rest.size() > magic_position && rest[magic_position] < 2) {
             return invalid_batch(
                 position, "it has the message format of Kafka 0.10 or earlier, which is not supported");
+        }
         if (walk.error()) return invalid_batch(position, walk.error()->detail);
     }
     return batches;

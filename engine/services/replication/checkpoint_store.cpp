@@ -17,9 +17,10 @@ wire::ProduceRequest append_request(const std::vector<records::KeyValue>& record
     records::BatchOptions options;
     options.codec = records::Codec::snappy;
     records::BatchBuilder builder(options);
-    for (const records::KeyValue& record : records)
+    for (const records::KeyValue& record : records) {
         builder.add(now_ms, base::Bytes(record.key),
                     record.value ? std::optional(base::Bytes(*record.value)) : std::nullopt);
+    }
     wire::ProduceRequest request;
     request.acks = -1;
     request.timeout_ms = 20'000;
@@ -83,9 +84,10 @@ void CheckpointStore::create_topic() {
         topic.configs = {{"cleanup.policy", "compact"}};
         created = target_.loop().wait(target_.client().create_topic(topic));
     }
-    if (!created && created.error().code != kafka::ErrorCode::topic_already_exists)
+    if (!created && created.error().code != kafka::ErrorCode::topic_already_exists) {
         throw_error(created.error(),
                     fmt::format("create the checkpoint topic {} on the target", checkpoint_topic));
+    }
     target_.refresh();
 }
 

@@ -62,23 +62,26 @@ const client::Topic* Cluster::find(std::string_view topic) const {
 
 PartitionRef Cluster::locate(const std::string& topic, std::size_t partition) const {
     const client::Topic* found = find(topic);
-    if (!found || partition >= found->partitions.size())
+    if (!found || partition >= found->partitions.size()) {
         throw CopyError{fmt::format("Partition {}-{} does not exist on the {} (UNKNOWN_TOPIC_OR_PARTITION).",
                                     topic, partition, role_),
                         true};
+    }
     const client::Partition& state = found->partitions[partition];
-    if (state.leader < 0 || std::cmp_not_equal(state.index, partition))
+    if (state.leader < 0 || std::cmp_not_equal(state.index, partition)) {
         throw CopyError{fmt::format("Partition {}-{} has no leader on the {} (LEADER_NOT_AVAILABLE).", topic,
                                     partition, role_),
                         true};
+    }
     return {topic, found->id, state.index, state.leader, state.leader_epoch};
 }
 
 std::shared_ptr<BrokerLink> Cluster::new_link(std::int32_t broker) const {
     const auto node = std::ranges::find(metadata_.nodes, broker, &client::Node::id);
-    if (node == metadata_.nodes.end())
+    if (node == metadata_.nodes.end()) {
         throw CopyError{fmt::format("Broker {} of the {} is offline (BROKER_NOT_AVAILABLE).", broker, role_),
                         true};
+    }
     auto link = std::make_shared<BrokerLink>();
     link->broker = broker;
     link->endpoint = node->endpoint;
@@ -102,9 +105,10 @@ void Cluster::send_message(const std::shared_ptr<BrokerLink>& link,
                     link->busy = false;
                     const auto alive = owner.lock();
                     if (!alive) return;
-                    if (!result)
+                    if (!result) {
                         throw_error(result.error(),
                                     fmt::format("reach broker {} of the {}", link->broker, role_));
+                    }
                     on_response();
                 });
 }
@@ -129,7 +133,7 @@ std::vector<std::int64_t> Cluster::list_offsets(const std::vector<PartitionRef>&
             index.add(partition, item);
         }
         const auto response = call<wire::ListOffsetsResponse>(leader, std::move(request));
-        for (const auto& topic : response.topics)
+        for (const auto& topic : response.topics) {
             for (const auto& entry : topic.partitions) {
                 const auto item = index.take(topic.name, {}, entry.partition_index);
                 if (!item) continue;
@@ -137,11 +141,13 @@ std::vector<std::int64_t> Cluster::list_offsets(const std::vector<PartitionRef>&
                 const auto code = entry.error_code != 0 || valid
                                       ? entry.error_code
                                       : static_cast<std::int16_t>(kafka::ErrorCode::offset_not_available);
-                if (code != 0)
+                if (code != 0) {
                     throw_error(code, fmt::format("list the offsets of {} on the {}",
                                                   partitions[*item].name(), role_));
+                }
                 offsets[*item] = entry.offset;
             }
+        }
         index.require_complete(*this);
     }
     return offsets;
@@ -167,15 +173,17 @@ std::vector<std::int64_t> Cluster::epoch_ends(const std::vector<PartitionRef>& p
         }
         if (request.topics.empty()) continue;
         const auto response = call<wire::OffsetForLeaderEpochResponse>(leader, std::move(request));
-        for (const auto& topic : response.topics)
+        for (const auto& topic : response.topics) {
             for (const auto& entry : topic.partitions) {
                 const auto item = index.take(topic.topic, {}, entry.partition);
                 if (!item) continue;
-                if (entry.error_code != 0)
+                if (entry.error_code != 0) {
                     throw_error(entry.error_code, fmt::format("check {} on the {} for truncation",
                                                               partitions[*item].name(), role_));
+                }
                 ends[*item] = entry.end_offset;
             }
+        }
         index.require_complete(*this);
     }
     return ends;

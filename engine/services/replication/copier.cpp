@@ -103,10 +103,11 @@ api::CopyProgress Copier::run() {
     filter_.summarize();
     for (auto& [name, topic] : state_.topics) {
         if (topic.verification == api::Verification::pending) topic.verification = api::Verification::skipped;
-        if (store_.overridden_configs().contains(name))
+        if (store_.overridden_configs().contains(name)) {
             state_.warn(fmt::format("Topic {} keeps a temporary timestamp configuration on the target until "
                                     "a copy of it finishes.",
                                     name));
+        }
     }
     return progress();
 }
@@ -162,10 +163,11 @@ void Copier::check_clusters() {
     std::optional<std::string> hidden;
     with_retries([&] { hidden = hidden_topics_warning(state_); });
     if (hidden) state_.warn(*hidden);
-    for (const std::string& pattern : options.topic_patterns)
+    for (const std::string& pattern : options.topic_patterns) {
         if (std::ranges::none_of(state_.topics,
                                  [&](const auto& topic) { return is_selected(topic.first, {pattern}); }))
             state_.warn(fmt::format("No topic on the source matches '{}'.", pattern));
+    }
     if (state_.topics.empty() && !options.follow) {
         state_.progress.warnings.clear();
         throw CopyError{fmt::format("No topic on the source matches '{}'. A pattern is a regular expression "
@@ -177,17 +179,19 @@ void Copier::check_clusters() {
 
 std::map<std::string, std::size_t> Copier::matching_topics() const {
     std::map<std::string, std::size_t> topics;
-    for (const client::Topic& topic : source_.metadata().topics)
+    for (const client::Topic& topic : source_.metadata().topics) {
         if (!is_internal_topic(topic.name, topic.internal) && !topic.partitions.empty() &&
             is_selected(topic.name, state_.options.topic_patterns))
             topics[topic.name] = topic.partitions.size();
+    }
     return topics;
 }
 
 void Copier::select_topics() {
-    if (!state_.options.schemas && source_.find(std::string(api::schemas_topic)))
+    if (!state_.options.schemas && source_.find(std::string(api::schemas_topic))) {
         state_.warn("The source has a schema registry, and its schemas are not copied. In another registry, "
                     "the IDs in the records can mean other schemas. To copy them, add --schemas.");
+    }
     const auto matching = matching_topics();
     for (auto it = state_.topics.begin(); it != state_.topics.end();) {
         if (matching.contains(it->first)) {
@@ -207,11 +211,12 @@ void Copier::refresh_metadata() {
             const Checkpoint& checkpoint = topic.partitions.front().checkpoint;
             const base::TopicId id = cluster == &source_ ? checkpoint.source_id : checkpoint.target_id;
             const client::Topic* now = cluster->find(name);
-            if (now && !id.is_zero() && !now->id.is_zero() && now->id != id)
+            if (now && !id.is_zero() && !now->id.is_zero() && now->id != id) {
                 throw CopyError{
                     fmt::format("Topic {} was deleted and recreated on the {} during the copy. {}", name,
                                 cluster->role(), start_over),
                     false};
+            }
         }
     }
 }
@@ -235,9 +240,10 @@ void Copier::with_retries(const std::function<void()>& step) {
                 pause = 25ms;
             }
             const base::Duration failing_for = loop_.now() - *failing_since_;
-            if (failing_for > retry_timeout && !state_.options.follow)
+            if (failing_for > retry_timeout && !state_.options.follow) {
                 throw CopyError{error.message + " The copy gave up after 5 minutes. Run it again to resume.",
                                 false};
+            }
             // A new topic or leader takes a moment to appear, which is not worth reporting.
             if (failing_for > 1s) state_.progress.retrying = error.message;
         }
@@ -328,11 +334,13 @@ void Copier::follow() {
 void Copier::verify() {
     state_.progress.phase = CopyPhase::verifying;
     with_retries([this] { verify_topics(state_); });
-    for (const auto& [name, topic] : state_.topics)
-        if (topic.verification == api::Verification::differs)
+    for (const auto& [name, topic] : state_.topics) {
+        if (topic.verification == api::Verification::differs) {
             throw CopyError{
                 fmt::format("The verification of topic {} failed: {}. {}", name, topic.detail, start_over),
                 false};
+        }
+    }
 }
 
 void Copier::clean_up_after_stop() {
@@ -351,9 +359,10 @@ api::CopyProgress Copier::progress() {
     while (byte_samples_.size() > 2 && now - byte_samples_.front().first > rate_window)
         byte_samples_.pop_front();
     const std::chrono::duration<double> elapsed = now - byte_samples_.front().first;
-    if (elapsed.count() > 0)
+    if (elapsed.count() > 0) {
         shared.bytes_per_second =
             static_cast<double>(shared.bytes - byte_samples_.front().second) / elapsed.count();
+    }
     api::CopyProgress report = shared;
     bool caught_up = true;
     for (const auto& [name, topic] : state_.topics) {

@@ -56,9 +56,10 @@ struct CopyState {
     /// Calls `visit(topic name, topic, partition index, partition)` for each partition, in order.
     template <class Visit>
     void for_each_partition(Visit visit) {
-        for (auto& [name, topic] : topics)
+        for (auto& [name, topic] : topics) {
             for (std::size_t i = 0; i < topic.partitions.size(); ++i)
                 visit(name, topic, i, topic.partitions[i]);
+        }
     }
     /// Returns the partitions in the order of for_each_partition().
     std::vector<PartitionRef> locate_all(const Cluster& cluster) const {

@@ -110,12 +110,13 @@ void Fetcher::on_response(Broker& broker, const std::vector<std::size_t>& slots,
     ResponseIndex index;
     for (const std::size_t slot : slots) index.add(ranges_[broker.ranges[slot]].partition, slot);
     std::optional<std::size_t> last_served;
-    for (const auto& topic : response.responses)
+    for (const auto& topic : response.responses) {
         for (const auto& data : topic.partitions) {
             const auto slot = index.take(topic.topic, topic.topic_id, data.partition_index);
             if (!slot) continue;
             if (consume(broker.ranges[*slot], data)) last_served = std::max(last_served.value_or(0), *slot);
         }
+    }
     // A broker that enforces a quota responds without partitions (KIP-219).
     const bool over_quota = response.throttle_time_ms > 0;
     if (!over_quota) index.require_complete(cluster_);
@@ -127,23 +128,25 @@ void Fetcher::on_response(Broker& broker, const std::vector<std::size_t>& slots,
         if (!last_served || range.position >= range.last_stable) range.idle_until = now + idle_interval;
         if (range.end != max_offset || range.position < range.last_stable) behind = &range;
     }
-    if (last_served || over_quota || !behind)
+    if (last_served || over_quota || !behind) {
         broker.stalled_since.reset();
-    else if (!broker.stalled_since)
+    } else if (!broker.stalled_since) {
         broker.stalled_since = now;
-    else if (now - *broker.stalled_since > stall_timeout)
+    } else if (now - *broker.stalled_since > stall_timeout) {
         throw CopyError{fmt::format("Cannot {}: the broker returns no records at offset {}.",
                                     read_action(behind->partition, cluster_.role()), behind->position),
                         true};
+    }
     if (callbacks_.on_response) callbacks_.on_response();
     poll();
 }
 
 bool Fetcher::consume(std::size_t index, const wire::FetchResponse::PartitionData& data) {
     ReadRange& range = ranges_[index];
-    if (data.error_code != 0)
+    if (data.error_code != 0) {
         throw_error(client::fetch_error(data.error_code, range.partition.index, range.position),
                     read_action(range.partition, cluster_.role()));
+    }
     range.last_stable = std::clamp<std::int64_t>(
         data.last_stable_offset >= 0 ? data.last_stable_offset : data.high_watermark, 0, max_offset / 2);
     throttle_.record(data.records.size(), cluster_.loop().now());

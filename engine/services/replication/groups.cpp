@@ -70,9 +70,10 @@ std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() 
         }
 
         rewind_truncated_commits(state_, group.id, copied);
-        for (const client::GroupOffset& at : copied)
+        for (const client::GroupOffset& at : copied) {
             found[group.id][{at.topic, static_cast<std::size_t>(at.partition)}] =
                 std::min(at.offset, max_offset);
+        }
     }
     return found;
 }
@@ -112,11 +113,12 @@ void GroupSync::translate(Translations& wanted) {
         ranges[i].partition = partitions[i];
         ranges[i].position = std::max(starts[i], std::ranges::min(counts[i], {}, &Count::from).from);
         ranges[i].end = counts[i].back().to;
-        if (std::ranges::min(counts[i], {}, &Count::from).from < starts[i])
+        if (std::ranges::min(counts[i], {}, &Count::from).from < starts[i]) {
             state_.warn(
                 fmt::format("Group offsets in {} may be too early, because the source has deleted records "
                             "that they are computed from. Consumers may read some records again.",
                             partitions[i].name()));
+        }
     }
     const auto count = [&](std::size_t range, const records::RecordView& record) {
         for (Count& each : counts[range])
@@ -125,16 +127,18 @@ void GroupSync::translate(Translations& wanted) {
     const auto reader = Fetcher::read_records(state_.source, std::move(ranges), count,
                                               Throttle(state_.options.max_bytes_per_second));
     state_.loop().run_until([&] { return reader->done(); });
-    for (std::size_t i = 0; i < counts.size(); ++i)
+    for (std::size_t i = 0; i < counts.size(); ++i) {
         for (const Count& each : counts[i]) {
             *each.result += each.records;
             // A gap does not show whether it appeared before or after the records were copied.
-            if (each.records < each.to - each.from && state_.topics.at(partitions[i].topic).compacted)
+            if (each.records < each.to - each.from && state_.topics.at(partitions[i].topic).compacted) {
                 state_.warn(
                     fmt::format("Group offsets in {} may be too early, because compaction may have removed "
                                 "records that they are computed from. Consumers may read some records again.",
                                 partitions[i].topic));
+            }
         }
+    }
     counted_.clear();
     for (const auto& [key, offset] : reusable) counted_[key][offset] = wanted[key][offset];
 }
@@ -150,9 +154,10 @@ void GroupSync::commit(const std::string& group, const GroupOffsets& offsets) {
     for (const client::GroupOffset& at : present ? *present : std::vector<client::GroupOffset>()) {
         const auto same = ahead.find({at.topic, static_cast<std::size_t>(at.partition)});
         if (same == ahead.end() || at.offset < same->second) continue;
-        if (at.offset > same->second)
+        if (at.offset > same->second) {
             state_.warn(fmt::format("Group {} is further ahead in {} on the target, and is not moved back.",
                                     group, at.topic));
+        }
         ahead.erase(same);
     }
     std::vector<client::GroupOffset> changes;
@@ -168,10 +173,11 @@ void GroupSync::commit(const std::string& group, const GroupOffsets& offsets) {
         using kafka::ErrorCode;
         const ErrorCode code = done ? ErrorCode::none : done.error().code;
         if (code == ErrorCode::unknown_member_id || code == ErrorCode::rebalance_in_progress ||
-            code == ErrorCode::illegal_generation || code == ErrorCode::stale_member_epoch)
+            code == ErrorCode::illegal_generation || code == ErrorCode::stale_member_epoch) {
             return state_.warn(fmt::format("Group {} has members on the target, so its offsets were not "
                                            "changed. Stop them and run the copy again.",
                                            group));
+        }
         value_or_throw(done, action);
     }
     committed_[group] = offsets;
@@ -218,13 +224,14 @@ void GroupSync::sync_acls() {
             client::Acl literal = acl;
             literal.name = name;
             literal.pattern = wire::PatternType::literal;
-            if (literal != acl)
+            if (literal != acl) {
                 state_.warn(fmt::format(
                     "The {0} ACLs on {1} '{2}' are copied as literal ACLs on the copied {1}s, so that they "
                     "do "
                     "not affect other {1}s of the target. Add ACLs for {1}s that you create later.",
                     acl.pattern == literal.pattern ? "wildcard" : "prefixed", on_topic ? "topic" : "group",
                     acl.name));
+            }
             wanted.insert(std::move(literal));
         }
     }

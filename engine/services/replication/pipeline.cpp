@@ -77,10 +77,11 @@ void Pipeline::start_confirming() {
     callbacks.wants = [this](std::size_t index) { return lanes_[index].unconfirmed; };
     callbacks.consume = [this](std::size_t index, const std::vector<FetchedBatch>& batches) {
         Lane& lane = lanes_[index];
-        if (batches.size() != 1 || !has_same_records(batches.front(), lane.queue.front()))
+        if (batches.size() != 1 || !has_same_records(batches.front(), lane.queue.front())) {
             throw CopyError{fmt::format("Partition {} on the target has other records than this run sent.",
                                         lane.target.name()),
                             true};
+        }
         complete_batch(index);
         return batches.size();
     };
@@ -105,9 +106,10 @@ void Pipeline::halt() {
 }
 
 bool Pipeline::has_writes_in_flight() const {
-    for (const auto& [id, writer] : writers_)
+    for (const auto& [id, writer] : writers_) {
         for (const auto& link : writer.links)
             if (link->busy) return true;
+    }
     return false;
 }
 
@@ -117,10 +119,12 @@ void Pipeline::poll() {
     if (now_ms - std::exchange(last_poll_ms_, now_ms) > max_pause_ms)
         throw CopyError{"The copy was suspended.", true};
     save_checkpoints();
-    for (auto& [id, writer] : writers_)
-        for (const auto& link : writer.links)
+    for (auto& [id, writer] : writers_) {
+        for (const auto& link : writer.links) {
             if (!link->busy && !writer.ready.empty() && throttle_.allows(state_.loop().now()))
                 produce(writer, link);
+        }
+    }
     update_progress();
 }
 
@@ -219,7 +223,7 @@ void Pipeline::on_produced(const std::vector<std::size_t>& sent, const wire::Pro
     ResponseIndex index;
     for (const std::size_t lane : sent) index.add(lanes_[lane].target, lane);
     std::optional<std::pair<std::size_t, base::Error>> rejected;
-    for (const auto& topic : response.responses)
+    for (const auto& topic : response.responses) {
         for (const auto& result : topic.partition_responses) {
             const auto lane = index.take(topic.name, topic.topic_id, result.index);
             if (lane && result.error_code == 0) acknowledge(*lane, result.base_offset);
@@ -228,6 +232,7 @@ void Pipeline::on_produced(const std::vector<std::size_t>& sent, const wire::Pro
             if (result.error_message && !result.error_message->empty())
                 rejected->second.detail = *result.error_message;
         }
+    }
     if (rejected) throw_rejection(lanes_[rejected->first], rejected->second);
     index.require_complete(state_.target);
     poll();
@@ -238,13 +243,14 @@ void Pipeline::on_produced(const std::vector<std::size_t>& sent, const wire::Pro
 void Pipeline::acknowledge(std::size_t index, std::int64_t base_offset) {
     Lane& lane = lanes_[index];
     const std::vector<Position>& positions = lane.copy->checkpoint.positions;
-    if (base_offset != positions.front().target)
+    if (base_offset != positions.front().target) {
         throw CopyError{
             fmt::format(
                 "Another producer writes to partition {} on the target: a batch was appended at offset {} "
                 "instead of {}. Stop that producer, delete the topic on the target, and run the copy again.",
                 lane.target.name(), base_offset, positions.front().target),
             false};
+    }
     const OutgoingBatch& batch = lane.queue.front();
     lane.topic->records += batch.count;
     state_.progress.bytes += static_cast<std::int64_t>(batch.bytes.size());
@@ -278,12 +284,13 @@ void Pipeline::throw_rejection(Lane& lane, const base::Error& error) {
             true};
     case ErrorCode::message_too_large:
     case ErrorCode::record_list_too_large:
-        if (batch.count == 1)
+        if (batch.count == 1) {
             throw CopyError{
                 fmt::format("The record at offset {} of {} has {} bytes, which the target rejects ({}). "
                             "Raise the topic's max.message.bytes on the target, and run the copy again.",
                             batch.after.source - 1, name, batch.bytes.size(), kafka::name(error.code)),
                 false};
+        }
         lane.topic->max_batch_bytes = std::min(lane.topic->max_batch_bytes, batch.bytes.size()) / 2;
         throw CopyError{fmt::format("A batch of {} is too large for the target, and is split.", name), true};
     case ErrorCode::invalid_timestamp:

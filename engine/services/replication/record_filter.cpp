@@ -32,9 +32,10 @@ bool RecordFilter::filter(const PartitionRef& partition, FetchedBatch& batch) {
     options.codec = batch.header.codec();
     records::BatchBuilder builder(options);
     visit([&](const records::RecordView& record) {
-        if (const auto kept = filter(partition, record))
+        if (const auto kept = filter(partition, record)) {
             builder.add_at(static_cast<std::int32_t>(record.offset - options.base_offset), kept->timestamp,
                            kept->key, kept->value, kept->headers);
+        }
     });
     if (builder.count() == 0) return false;
     batch.bytes = std::move(builder).build();
@@ -52,10 +53,11 @@ std::optional<records::RecordView> RecordFilter::filter(const PartitionRef& part
     }
     if (!masker_) return record;
     auto masked = masker_->mask(record);
-    if (!masked)
+    if (!masked) {
         throw CopyError{fmt::format("Cannot mask the record at offset {} of {}. {}", record.offset,
                                     partition.name(), masked.error().detail),
                         false};
+    }
     if (!masked->refusal.empty()) {
         leave_out(partition, record.offset, masked->refusal);
         return std::nullopt;
@@ -64,14 +66,16 @@ std::optional<records::RecordView> RecordFilter::filter(const PartitionRef& part
     has_accepted_record_ = true;
     if (masked->has_masked_field) masked_topics_.insert(partition.topic);
     const bool is_copying = state_.progress.phase != api::CopyPhase::planning;
-    if (is_copying && masked->has_plain_key)
+    if (is_copying && masked->has_plain_key) {
         state_.warn(
             fmt::format("Keys of {} have no fields, and are copied as they are. To replace them, mask @key.",
                         partition.topic));
-    if (is_copying && masked->has_masked_key && state_.topics.at(partition.topic).partitions.size() > 1)
+    }
+    if (is_copying && masked->has_masked_key && state_.topics.at(partition.topic).partitions.size() > 1) {
         state_.warn(fmt::format("Records of {} keep their partition, which a producer would not choose for "
                                 "their masked keys.",
                                 partition.topic));
+    }
     if (is_copying && masked->has_masked_key)
         check_key_type(partition.topic, record.key->size(), masked->has_text_key);
     return std::move(masked->record);
@@ -83,11 +87,12 @@ void RecordFilter::check_key_type(const std::string& topic, std::size_t size, bo
         kinds.other = true;
     else
         (is_text ? kinds.short_text : kinds.integer) = true;
-    if (kinds.integer && kinds.short_text && !kinds.other)
+    if (kinds.integer && kinds.short_text && !kinds.other) {
         throw CopyError{fmt::format("The keys of {} are integers, but some look like text. Delete the topic "
                                     "on the target, and copy it by itself with the mask @key:integer.",
                                     topic),
                         false};
+    }
 }
 
 void RecordFilter::leave_out(const PartitionRef& partition, std::int64_t offset, const std::string& reason) {
@@ -116,10 +121,11 @@ void RecordFilter::check_masks() {
     const auto starts = state_.source.list_offsets(partitions, Cluster::Offset::log_start);
     const auto ends = state_.source.list_offsets(partitions, Cluster::Offset::last_stable);
     std::vector<ReadRange> ranges;
-    for (std::size_t i = 0; i < partitions.size(); ++i)
+    for (std::size_t i = 0; i < partitions.size(); ++i) {
         ranges.push_back({partitions[i],
                           std::max(starts[i], ends[i] - state_.options.newest_records.value_or(ends[i])),
                           ends[i]});
+    }
     Fetcher::Callbacks callbacks;
     callbacks.consume = [](std::size_t, const std::vector<FetchedBatch>& batches) { return batches.size(); };
     const auto reader = Fetcher::start(state_.source, std::move(ranges), std::move(callbacks),
@@ -152,35 +158,40 @@ void RecordFilter::check_any_copied() const {
         skipped += topic.skipped;
     }
 
-    if (skipped > 0 && copied == 0 && !state_.progress.resumed)
+    if (skipped > 0 && copied == 0 && !state_.progress.resumed) {
         throw CopyError{"Every record was left out, so the copy is empty. The warnings name the causes.",
                         false};
+    }
 }
 
 /// The warnings are added directly, because they must not be lost to the limit of CopyState::warn().
 void RecordFilter::summarize() {
     std::vector<std::string> unmasked;
     for (const auto& [name, topic] : state_.topics) {
-        if (topic.skipped > 0)
+        if (topic.skipped > 0) {
             state_.progress.warnings.push_back(fmt::format("{} record{} of {} {} left out.", topic.skipped,
                                                            topic.skipped == 1 ? "" : "s", name,
                                                            topic.skipped == 1 ? "was" : "were"));
-        if (masker_ && topic.skipped > 0 && topic.compacted)
+        }
+        if (masker_ && topic.skipped > 0 && topic.compacted) {
             state_.progress.warnings.push_back(
                 fmt::format("Topic {} is compacted. If the latest record of a key was left out, an older "
                             "value of that key is now current on the target, or the key is missing.",
                             name));
-        if (key_kinds_[name].short_text && !key_kinds_[name].other)
+        }
+        if (key_kinds_[name].short_text && !key_kinds_[name].other) {
             state_.progress.warnings.push_back(
                 fmt::format("The keys of {} have 4 or 8 bytes, and were masked as text. If they are "
                             "integers, copy it again with the mask @key:integer.",
                             name));
+        }
         if (masker_ && topic.records > 0 && !masked_topics_.contains(name)) unmasked.push_back(name);
     }
-    if (!unmasked.empty())
+    if (!unmasked.empty()) {
         state_.progress.warnings.push_back(
             fmt::format("No mask matches a field of these topics, so their records are unchanged: {}.",
                         fmt::join(unmasked, ", ")));
+    }
 }
 
 } // namespace replication

@@ -53,10 +53,11 @@ std::vector<std::int64_t> replicated_ends(Cluster& target, const std::vector<Par
         std::size_t i = 0;
         while (i < ends.size() && ends[i] >= appended[i]) ++i;
         if (i == ends.size()) return ends;
-        if (target.loop().now() > deadline)
+        if (target.loop().now() > deadline) {
             throw CopyError{fmt::format("Partition {} on the target has not replicated its last records yet.",
                                         partitions[i].name()),
                             true};
+        }
         target.loop().sleep(std::chrono::milliseconds(50));
     }
 }
@@ -74,11 +75,12 @@ void resolve_last_batch(CopyState& state, ResumeSearch& search, const PartitionR
     const auto reader =
         Fetcher::start(state.target, {{target, std::max(log_start, end - 1), end}}, callbacks);
     state.loop().run_until([&] { return reader->done(); });
-    if (!search.resolve(crc))
+    if (!search.resolve(crc)) {
         state.warn(
             fmt::format("Two runs of this copy sent different batches to {}, and the target has rewritten or "
                         "deleted the one that it stored. Some records may be repeated from offset {}.",
                         target.name(), end));
+    }
 }
 
 /// Loads the checkpoints into `state`, and returns the topics whose start is fixed. `store` is null if the
@@ -156,12 +158,13 @@ void find_positions(CopyState& state, CheckpointStore* store, std::int64_t run) 
         const std::size_t i = next++;
         Position& position = copy.checkpoint.positions.front();
         const std::int64_t valid_end = epoch_ends[i] >= 0 ? epoch_ends[i] : high_watermarks[i];
-        if (position.source > valid_end)
+        if (position.source > valid_end) {
             throw CopyError{
                 fmt::format("Partition {} was truncated to offset {} on the source after it was copied up to "
                             "offset {}, so the target has records that the source has lost. {}",
                             sources[i].name(), valid_end, position.source, start_over),
                 false};
+        }
 
         // start_at_newest() may still move the start, into the records of the current epoch.
         copy.checkpoint.start.leader_epoch = sources[i].leader_epoch;
@@ -174,23 +177,26 @@ void find_positions(CopyState& state, CheckpointStore* store, std::int64_t run) 
             copy.contested_end = max_offset; // An earlier run may have read those records.
         }
         // Only a run's first attempt checks this, because a new leader may have an earlier log start.
-        if (copy.end < 0 && !state.options.newest_records && copy.checkpoint.start.source > starts[i])
+        if (copy.end < 0 && !state.options.newest_records && copy.checkpoint.start.source > starts[i]) {
             throw CopyError{
                 fmt::format(
                     "Cannot copy all of topic {}: an earlier copy took only its newest records, and older "
                     "ones cannot be inserted before them. With --newest, only new records are added. {}",
                     name, start_over),
                 false};
-        if (copy.end < 0 && !state.options.follow && stable[i] < high_watermarks[i])
+        }
+        if (copy.end < 0 && !state.options.follow && stable[i] < high_watermarks[i]) {
             state.warn(fmt::format("Partition {} has an open transaction at offset {}. Run the copy again "
                                    "for the records from there on.",
                                    sources[i].name(), stable[i]));
+        }
         if (copy.end < 0 || state.options.follow) copy.end = stable[i];
         copy.reached = position.source;
     });
-    for (auto& [name, topic] : state.topics)
+    for (auto& [name, topic] : state.topics) {
         if (state.options.newest_records && !resumed.contains(name))
             start_at_newest(topic, *state.options.newest_records);
+    }
 }
 
 } // namespace
@@ -219,7 +225,7 @@ void resume_partitions(CopyState& state, CheckpointStore& store) {
 void claim_partitions(CopyState& state, CheckpointStore& store) {
     std::vector<records::KeyValue> records;
     std::size_t bytes = 0;
-    for (auto& [name, topic] : state.topics)
+    for (auto& [name, topic] : state.topics) {
         for (std::size_t i = topic.partitions.size(); i-- > 0;) {
             Checkpoint& checkpoint = topic.partitions[i].checkpoint;
             if (std::exchange(checkpoint.run, store.run()) == store.run()) continue;
@@ -229,6 +235,7 @@ void claim_partitions(CopyState& state, CheckpointStore& store) {
             store.append(std::exchange(records, {}));
             bytes = 0;
         }
+    }
     if (!records.empty()) store.append(records);
 }
 

@@ -29,12 +29,14 @@ bool is_internal_topic(std::string_view name, bool flagged) {
 }
 
 base::Result<> check_patterns(const std::vector<std::string>& patterns) {
-    for (const std::string& text : patterns)
-        if (!groups::TopicPattern::parse(text))
+    for (const std::string& text : patterns) {
+        if (!groups::TopicPattern::parse(text)) {
             return base::Error(kafka::ErrorCode::invalid_regular_expression,
                                fmt::format("'{}' is not a valid regular expression. Use '.*' for all topics, "
                                            "or 'orders.*' for a prefix.",
                                            text));
+        }
+    }
     return {};
 }
 

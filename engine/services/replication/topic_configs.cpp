@@ -48,10 +48,11 @@ std::map<std::string, std::string> required_configs(const TopicConfigs& source, 
     }
     const std::string policy = config_value(source, "cleanup.policy"),
                       target_policy = config_value(target, "cleanup.policy");
-    for (const char* word : {"compact", "delete"})
+    for (const char* word : {"compact", "delete"}) {
         if (!policy.empty() && policy.find(word) == std::string::npos &&
             target_policy.find(word) != std::string::npos)
             required["cleanup.policy"] = policy;
+    }
     if (std::cmp_greater(config_number(target, "min.insync.replicas").value_or(0), target_replicas))
         required["min.insync.replicas"] = std::to_string(target_replicas);
     return required;
@@ -63,9 +64,10 @@ std::map<std::string, std::string> timestamp_configs(const TopicConfigs& target,
     if (config_value(target, timestamp_type_config) == "LogAppendTime")
         configs[timestamp_type_config] = "CreateTime";
     for (const char* name : {"message.timestamp.before.max.ms", "message.timestamp.after.max.ms",
-                             "message.timestamp.difference.max.ms"})
+                             "message.timestamp.difference.max.ms"}) {
         if (lift_limits && config_number(target, name).value_or(unlimited) < unlimited)
             configs[name] = std::to_string(unlimited);
+    }
     return configs;
 }
 

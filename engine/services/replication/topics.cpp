@@ -20,9 +20,10 @@ constexpr auto config_propagation_time = std::chrono::seconds(1);
 
 TopicConfigs describe_configs(CopyState& state, Cluster& cluster, const std::string& topic) {
     auto configs = state.loop().wait(cluster.client().describe_topic_config(topic));
-    if (configs || configs.error().code != ErrorCode::topic_authorization_failed)
+    if (configs || configs.error().code != ErrorCode::topic_authorization_failed) {
         return value_or_throw(std::move(configs),
                               fmt::format("read the configuration of {} on the {}", topic, cluster.role()));
+    }
     state.warn(fmt::format(
         "The configuration of {} is not copied or checked, because the {} denies DescribeConfigs.", topic,
         cluster.role()));
@@ -64,10 +65,11 @@ void create_with_accepted_configs(CopyState& state, client::NewTopic topic) {
         const base::Error& error = created.error();
         const bool refusal = is_config_refusal(error.code);
         auto named = topic.configs.end();
-        for (auto it = topic.configs.begin(); it != topic.configs.end(); ++it)
+        for (auto it = topic.configs.begin(); it != topic.configs.end(); ++it) {
             if (error.detail.find(it->first) != std::string::npos &&
                 (named == topic.configs.end() || it->first.size() > named->first.size()))
                 named = it;
+        }
         if (refusal && named != topic.configs.end()) {
             warn_refused(state, topic.name, named->first, named->second, error);
             topic.configs.erase(named);
@@ -81,28 +83,31 @@ void create_with_accepted_configs(CopyState& state, client::NewTopic topic) {
             throw_error(error, fmt::format("create topic {} on the target", topic.name));
         }
     }
-    if (topic.replication_factor < 0)
+    if (topic.replication_factor < 0) {
         state.warn(fmt::format(
             "Topic {} has the target's default replication factor, because the target refused {}.",
             topic.name, replication_factor));
+    }
     for (const auto& [name, value] : postponed) try_set_config(state, topic.name, name, value);
 }
 
 void create_target_topic(CopyState& state, CheckpointStore& store, const std::string& name,
                          std::size_t partitions) {
     const client::Topic* original = state.source.find(name);
-    if (!original || original->partitions.empty())
+    if (!original || original->partitions.empty()) {
         throw_error(base::Error(ErrorCode::unknown_topic_or_partition),
                     fmt::format("find {} on the source", name));
+    }
     std::size_t replicas =
         std::numeric_limits<std::int16_t>::max(); // A partition has more during a reassignment.
     for (const client::Partition& partition : original->partitions)
         replicas = std::min(replicas, partition.replicas.size());
     const std::size_t brokers = state.target.metadata().nodes.size();
-    if (replicas > brokers)
+    if (replicas > brokers) {
         state.warn(fmt::format(
             "Topic {} has replication factor {} instead of {}, because the target has no more brokers.", name,
             brokers, replicas));
+    }
     const TopicConfigs configs = describe_configs(state, state.source, name);
     client::NewTopic topic;
     topic.name = name;
@@ -147,12 +152,14 @@ bool configure_topic(CopyState& state, CheckpointStore& store, const std::string
     const TopicConfigs source = describe_configs(state, state.source, name),
                        target = describe_configs(state, state.target, name);
     bool changed = override_timestamp_configs(state, store, name, target, topic.timestamps_rejected);
-    if (const auto saved = store.overridden_configs().find(name); saved != store.overridden_configs().end())
-        for (const auto& [key, original] : saved->second)
+    if (const auto saved = store.overridden_configs().find(name); saved != store.overridden_configs().end()) {
+        for (const auto& [key, original] : saved->second) {
             state.warn(
                 fmt::format("Topic {} temporarily has {} on the target, so that the records keep their "
                             "timestamps. The setting is restored when the copy finishes or is stopped.",
                             name, key + (key == timestamp_type_config ? "=CreateTime" : " lifted")));
+        }
+    }
     auto max_bytes = config_number(target, "max.message.bytes");
     std::string target_policy = config_value(target, "cleanup.policy");
     for (const auto& [key, value] : required_configs(source, target, replicas)) {
@@ -218,9 +225,10 @@ void check_may_write(CopyState& state, const std::vector<std::string>& names) {
         if (!is_hidden && allowed <= 0) continue; // The broker does not report them.
 
         const auto require = [&](wire::AclOperation operation, std::string_view action) {
-            if (is_hidden || (allowed & (1 << static_cast<int>(operation))) == 0)
+            if (is_hidden || (allowed & (1 << static_cast<int>(operation))) == 0) {
                 throw_error(base::Error(ErrorCode::topic_authorization_failed),
                             fmt::format("{} {} on the target", action, name));
+            }
         };
         require(wire::AclOperation::write, "write to");
         if (name == checkpoint_topic) require(wire::AclOperation::read, "read");
@@ -278,11 +286,12 @@ std::optional<std::string> hidden_topics_warning(CopyState& state) {
         state.source.call<wire::MetadataResponse>(state.source.metadata().nodes[0].id, std::move(request));
     constexpr std::size_t max_listed = 5;
     std::vector<std::string> denied;
-    for (const auto& topic : response.topics)
+    for (const auto& topic : response.topics) {
         if (const auto cause = causes.find(topic.name.value_or(""));
             cause != causes.end() &&
             static_cast<ErrorCode>(topic.error_code) == ErrorCode::topic_authorization_failed)
             denied.push_back(cause->second);
+    }
     if (denied.empty()) return std::nullopt;
     if (denied.size() > max_listed) {
         denied.resize(max_listed);
@@ -299,10 +308,11 @@ void create_topics(CopyState& state, CheckpointStore& store) {
         if (!copy && !topic.exists) create_target_topic(state, store, name, wanted);
         topic.exists = true;
         changed = changed || present < wanted;
-        if (present > wanted)
+        if (present > wanted) {
             state.warn(fmt::format("Topic {} has {} partitions on the target and {} on the source, so new "
                                    "records of a key may go to another partition.",
                                    name, present, wanted));
+        }
         if (present == 0 || present >= wanted) continue;
         const auto added = state.loop().wait(
             state.target.client().create_partitions(name, static_cast<std::int32_t>(wanted)));

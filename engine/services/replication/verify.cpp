@@ -34,14 +34,15 @@ ComparedRanges compared_ranges(CopyState& state) {
         if (from.source < source_starts[i] || from.target < target_starts[i]) {
             from = checkpoint.syncs.ceiling({source_starts[i], target_starts[i]}).value_or(end);
             if (checkpoint.floor(source_starts[i]).target < target_starts[i] &&
-                checkpoint.start.target < target_starts[i])
+                checkpoint.start.target < target_starts[i]) {
                 state.warn(fmt::format("The target has already deleted copied records of {} that the source "
                                        "still has. Check the topic's retention.",
                                        name));
-            else
+            } else {
                 state.warn(fmt::format(
                     "The oldest copied records of {} are not verified, because the source has deleted them.",
                     name));
+            }
         }
         ranges.source.push_back({sources[i], from.source, end.source, 0, {}});
         ranges.target.push_back({targets[i], from.target, end.target, 0, {}});
@@ -124,13 +125,14 @@ void verify_topics(CopyState& state) {
             if (original == copy) continue;
             const std::int64_t written = ranges.target[i].end - ranges.target[i].position;
             const bool cleaned = topic.compacted && (original.count < written || copy.count < written);
-            if (cleaned && count_differing_keys(state, ranges.source[i], ranges.target[i]) == 0)
+            if (cleaned && count_differing_keys(state, ranges.source[i], ranges.target[i]) == 0) {
                 ++by_key;
-            else if (++differing <= max_listed)
+            } else if (++differing <= max_listed) {
                 differences += fmt::format("{}partition {} has {} records with checksum {:08x} on the "
                                            "source, and {} with {:08x} on the target",
                                            differences.empty() ? "" : "; ", partition, original.count,
                                            original.checksum, copy.count, copy.checksum);
+            }
         }
         topic.verification = differing == 0 ? api::Verification::matches : api::Verification::differs;
         topic.detail = differing == 0 ? fmt::format("{} record{}, checksum {:08x}", total.count,

@@ -45,12 +45,13 @@ void wait_before_retry(int attempt, const std::stop_token& stop) {
 
 Result<BucketAddress> bucket_address(const std::string& bucket, const api::RemoteStoreConfig& config) {
     if (bucket.size() < 3 || bucket.size() > 63 ||
-        bucket.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") != bucket.npos)
+        bucket.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-.") != bucket.npos) {
         return base::Error(
             ErrorCategory::invalid_config,
             fmt::format(
                 "{:?} is not a bucket name. Use 3 to 63 lower-case letters, digits, hyphens and dots.",
                 bucket));
+    }
     const aws_sdk::Settings profile = aws_sdk::Profiles::load().settings_of(config.aws_profile);
     const std::string region =
         config.s3_region.empty() ? aws_sdk::default_region(config.aws_profile) : config.s3_region;
@@ -61,10 +62,12 @@ Result<BucketAddress> bucket_address(const std::string& bucket, const api::Remot
         url = config.s3_endpoint.substr(0, config.s3_endpoint.find_last_not_of('/') + 1);
         endpoint->proxy.clear();
     }
-    if (!(url.starts_with("http://") || url.starts_with("https://")) || url.find_first_of("@?# ") != url.npos)
+    if (!(url.starts_with("http://") || url.starts_with("https://")) ||
+        url.find_first_of("@?# ") != url.npos) {
         return base::Error(
             ErrorCategory::invalid_config,
             "The S3 endpoint must be a URL without credentials, such as http://localhost:9000.");
+    }
     const std::string style = aws_sdk::setting(profile, "s3.addressing_style");
     const bool is_amazon = url.ends_with(".amazonaws.com") || url.ends_with(".amazonaws.com.cn");
     // Amazon's wildcard certificate does not cover a bucket name with a dot.

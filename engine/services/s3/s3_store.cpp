@@ -221,11 +221,12 @@ Result<std::shared_ptr<remote_storage::ObjectStore>> open_store(const api::Remot
     std::string path = config.location.substr(std::string_view("s3://").size());
     path = path.substr(0, path.find_last_not_of('/') + 1) + '/' + folder;
     const std::string bucket = path.substr(0, path.find('/')), prefix = path.substr(bucket.size() + 1);
-    if (!check_object_key(prefix) || prefix.starts_with(' '))
+    if (!check_object_key(prefix) || prefix.starts_with(' ')) {
         return base::Error(
             ErrorCategory::invalid_config,
             fmt::format("{:?} has an invalid prefix. Use a location such as s3://BUCKET/kafka.",
                         config.location));
+    }
     auto address = bucket_address(bucket, config);
     if (!address) return address.error();
     return std::shared_ptr<remote_storage::ObjectStore>(

@@ -46,9 +46,10 @@ std::int64_t Audit::missing(const std::string& group, const TopicPartition& plac
     const auto read = readers->second.find(place);
     if (read == readers->second.end()) return 0;
     std::int64_t missing = 0;
-    for (const auto& [run, numbers] : read->second.numbers)
+    for (const auto& [run, numbers] : read->second.numbers) {
         if (const auto sent = written->second.find(run); sent != written->second.end())
             missing += numbers.count_missing(sent->second);
+    }
     return missing;
 }
 

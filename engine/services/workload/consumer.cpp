@@ -151,9 +151,10 @@ void Consumer::finish() {
         report_.set_state(LoadGeneratorState::stopping);
         const KafkaPtr<rd_kafka_queue_t> queue(rd_kafka_queue_new(client_->get()));
         const KafkaPtr<rd_kafka_error_t> error(rd_kafka_consumer_close_queue(client_->get(), queue.get()));
-        while (!error && !rd_kafka_consumer_closed(client_->get()) && !control_.killed())
+        while (!error && !rd_kafka_consumer_closed(client_->get()) && !control_.killed()) {
             if (rd_kafka_message_t* message = rd_kafka_consume_queue(queue.get(), 50))
                 rd_kafka_message_destroy(message);
+        }
     }
     const bool killed = control_.killed();
     queues_.clear();

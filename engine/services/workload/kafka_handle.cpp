@@ -44,9 +44,10 @@ KafkaPtr<rd_kafka_topic_partition_list_t> partition_list(const Offsets& offsets)
 
 Offsets offsets_of(const rd_kafka_topic_partition_list_t& list) {
     Offsets offsets;
-    for (int i = 0; i < list.cnt; ++i)
+    for (int i = 0; i < list.cnt; ++i) {
         if (const auto& entry = list.elems[i]; !entry.err)
             offsets[{entry.topic, entry.partition}] = entry.offset;
+    }
     return offsets;
 }
 
@@ -68,17 +69,20 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
     KafkaPtr<rd_kafka_conf_t> conf(rd_kafka_conf_new());
     std::array<char, 512> reason{};
     // The reason is not reported here, because it can quote a secret value.
-    for (const auto& [name, value] : properties)
+    for (const auto& [name, value] : properties) {
         if (rd_kafka_conf_set(conf.get(), name.c_str(), value.c_str(), reason.data(), reason.size()) !=
-            RD_KAFKA_CONF_OK)
+            RD_KAFKA_CONF_OK) {
             return base::Error(base::ErrorCategory::invalid_config,
                                "The value of the Kafka client property " + name + " is invalid.");
+        }
+    }
     install_callbacks(conf.get(), type);
     install_socket_callbacks(conf.get());
     state_->client.reset(rd_kafka_new(type, conf.get(), reason.data(), reason.size()));
-    if (!get())
+    if (!get()) {
         return base::Error(base::ErrorCategory::invalid_config,
                            std::string("Cannot create the Kafka client: ") + reason.data());
+    }
     (void)conf.release(); // The client owns it now.
     // The token must also be renewed while the caller waits for a function.
     if (state_->connection.iam_token)
@@ -90,9 +94,10 @@ base::Result<> KafkaHandle::subscribe(const std::vector<std::string>& topics) {
     rd_kafka_poll_set_consumer(get());
     Offsets list;
     for (const std::string& topic : topics) list[{topic, RD_KAFKA_PARTITION_UA}] = RD_KAFKA_OFFSET_INVALID;
-    if (const auto error = rd_kafka_subscribe(get(), partition_list(list).get()))
+    if (const auto error = rd_kafka_subscribe(get(), partition_list(list).get())) {
         return base::Error(base::ErrorCategory::invalid_config,
                            std::string("Cannot subscribe to the topics: ") + rd_kafka_err2str(error));
+    }
     return {};
 }
 
@@ -108,9 +113,10 @@ std::optional<base::Error> KafkaHandle::wrong_cluster_error() const {
 
 void KafkaHandle::install_socket_callbacks(rd_kafka_conf_t* conf) {
     if (state_->connection.verification) state_->verifier.emplace(state_->connection.verification);
-    if (!state_->connection.acts_as_owner)
+    if (!state_->connection.acts_as_owner) {
         rd_kafka_conf_set_socket_cb(conf, state_->connection.is_admitted ? open_admitted_socket
                                                                          : open_proxy_socket);
+    }
 
     const auto connect = [](int socket, const sockaddr* address, int size, const char* broker,
                             void* opaque) -> int {
@@ -144,9 +150,10 @@ void KafkaHandle::install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type)
     } else {
         rd_kafka_conf_set_rebalance_cb(
             conf, [](rd_kafka_t*, rd_kafka_resp_err_t event, List* list, void* opaque) {
-                if (const auto& on_rebalance = self(opaque)->callbacks.on_rebalance)
+                if (const auto& on_rebalance = self(opaque)->callbacks.on_rebalance) {
                     on_rebalance(event == RD_KAFKA_RESP_ERR__ASSIGN_PARTITIONS,
                                  list ? offsets_of(*list) : Offsets());
+                }
             });
         rd_kafka_conf_set_offset_commit_cb(
             conf, [](rd_kafka_t*, rd_kafka_resp_err_t error, List* list, void* opaque) {

@@ -28,9 +28,10 @@ std::string validate_plan(const api::ProducerPlan& plan) {
     using Plan = api::ProducerPlan;
     if (plan.topic.empty()) return "A producer needs a topic.";
     if (plan.rate < 0 || plan.rate > 1'000'000) return "The rate must be at most 1000000 records per second.";
-    if (plan.size != 0 && (plan.size < Plan::min_size || plan.size > Plan::max_size))
+    if (plan.size != 0 && (plan.size < Plan::min_size || plan.size > Plan::max_size)) {
         return fmt::format("The record size must be between {} and {} bytes.", Plan::min_size,
                            Plan::max_size);
+    }
     if (plan.size != 0 && !plan.value_subject.empty())
         return "The record size cannot be set for records of a schema.";
     if (plan.keys < 0) return "The number of keys must not be negative.";
@@ -104,12 +105,14 @@ base::Result<> LoadGenerators::start(const api::StartLoadGenerators& command,
     const std::string error = std::visit([](const auto& plan) { return validate_plan(plan); }, command.plan);
     if (!error.empty()) return invalid_generator_error(error);
     if (command.name.empty()) return invalid_generator_error("A load generator needs a name.");
-    if (command.count < 1 || command.count > api::StartLoadGenerators::max_count)
+    if (command.count < 1 || command.count > api::StartLoadGenerators::max_count) {
         return invalid_generator_error(
             fmt::format("The count must be between 1 and {}.", api::StartLoadGenerators::max_count));
-    if (generators_.size() + static_cast<std::size_t>(command.count) > max_generators)
+    }
+    if (generators_.size() + static_cast<std::size_t>(command.count) > max_generators) {
         return invalid_generator_error(fmt::format(
             "There are already {} load generators. Remove some stopped ones.", generators_.size()));
+    }
     std::shared_ptr<const serde::Encoder> encoder;
     if (value_schema) {
         auto created = api::to_encoder(*value_schema);

@@ -210,9 +210,10 @@ void Producer::record_delivery(std::int32_t partition, std::int64_t sequence, st
 
 /// Recreates the client, as a supervisor would, because it is unusable after a fatal error.
 void Producer::restart_client(const Error& error) {
-    if (error)
+    if (error) {
         report_.add_error(rd_kafka_err2str(rd_kafka_error_code(error.get())),
                           rd_kafka_error_string(error.get()));
+    }
     rd_kafka_purge(client_->get(), RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_INFLIGHT);
     rd_kafka_flush(client_->get(), call_timeout_ms); // Delivers a failure report for each purged record.
     client_.reset();

@@ -19,9 +19,10 @@ using CommitsByQuery = std::map<client::EpochQuery, std::vector<api::GroupOffset
 std::map<std::int32_t, CommitsByQuery> sort_commits(const std::vector<api::GroupOffset*>& commits,
                                                     const client::Metadata& metadata) {
     std::map<std::pair<std::string_view, std::int32_t>, const client::Partition*> partitions;
-    for (const client::Topic& topic : metadata.topics)
+    for (const client::Topic& topic : metadata.topics) {
         for (const client::Partition& partition : topic.partitions)
             partitions[{topic.name, partition.index}] = &partition;
+    }
 
     std::map<std::int32_t, CommitsByQuery> by_leader;
     for (api::GroupOffset* commit : commits) {
@@ -63,9 +64,10 @@ Awaitable<void> verify_at_leader(ClusterClient& cluster, CommitsByQuery& waiting
         const auto checks = co_await client::check_positions_once(cluster.state(), topic, positions);
         if (!checks) co_return;
 
-        for (const auto& [query, commits] : round)
+        for (const auto& [query, commits] : round) {
             for (api::GroupOffset* commit : commits)
                 commit->check_against(checks->at(query.partition).epoch_end.value_or(-1));
+        }
     }
 }
 
@@ -74,13 +76,14 @@ Awaitable<void> verify_at_leader(ClusterClient& cluster, CommitsByQuery& waiting
 Awaitable<void> verify_commits(ClusterClient& cluster, std::vector<api::Group>& groups) {
     std::vector<api::GroupOffset*> commits;
     std::set<std::string> topics;
-    for (api::Group& group : groups)
+    for (api::Group& group : groups) {
         for (api::GroupOffset& commit : group.offsets) {
             if (commit.leader_epoch < 0) continue;
             commit.state = api::CommitState::unverified;
             commits.push_back(&commit);
             topics.insert(commit.topic);
         }
+    }
     if (commits.empty()) co_return;
 
     const std::vector<std::string> names(topics.begin(), topics.end());

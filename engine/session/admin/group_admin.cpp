@@ -45,11 +45,12 @@ Awaitable<base::Result<api::GroupsResponse>> describe_groups(const client::Clust
     base::Result<std::vector<client::GroupSnapshot>> snapshots = base::Error();
     if (command.id.empty()) snapshots = co_await client::read_all_groups(client);
     if (snapshots) {
-        for (client::GroupSnapshot& group : *snapshots)
+        for (client::GroupSnapshot& group : *snapshots) {
             if (group.error == kafka::ErrorCode::none)
                 response.groups.push_back(to_api_group(group.row, group.details, group.offsets));
             else if (group.error != kafka::ErrorCode::group_authorization_failed)
                 rows.push_back(group.row);
+        }
     } else if (lists) {
         auto listed = co_await client::list_groups(client);
         if (!listed) co_return listed.error();

@@ -26,12 +26,13 @@ struct OwnThrottles {
 std::set<std::int32_t> marked_brokers(const std::map<std::string, std::string>& overrides) {
     std::set<std::int32_t> brokers;
     if (!overrides.contains(throttled_followers_key)) return brokers;
-    for (const std::string& replica : base::split(overrides.at(throttled_followers_key), ','))
+    for (const std::string& replica : base::split(overrides.at(throttled_followers_key), ',')) {
         if (std::int32_t id = 0;
             replica.starts_with(throttle_mark) &&
             std::from_chars(replica.data() + throttle_mark.size(), replica.data() + replica.size(), id).ec ==
                 std::errc())
             brokers.insert(id);
+    }
     return brokers;
 }
 
@@ -43,11 +44,12 @@ client::Awaitable<base::Result<OwnThrottles>> find_own_throttles(client::Cluster
     const auto overrides = co_await client::describe_topic_overrides(client, names, std::nullopt);
     if (!overrides) co_return overrides.error();
     OwnThrottles own;
-    for (const auto& [name, config] : overrides->by_topic)
+    for (const auto& [name, config] : overrides->by_topic) {
         for (const std::int32_t broker : marked_brokers(config)) {
             own.brokers.insert(broker);
             own.topics.insert(name);
         }
+    }
     co_return own;
 }
 
@@ -66,9 +68,10 @@ std::map<std::string, std::string> follower_lists(const ReassignmentThrottle& th
     std::map<std::string, std::string> lists;
     for (const client::Reassignment& move : throttle.moves) {
         std::string& list = lists[move.topic];
-        if (list.empty())
+        if (list.empty()) {
             for (const std::int32_t broker : throttle.brokers)
                 list += fmt::format("{}{}{}", list.empty() ? "" : ",", throttle_mark, broker);
+        }
         for (const std::int32_t broker : move.replicas)
             if (list.size() < max_bytes) list += fmt::format(",{}:{}", move.partition, broker);
     }
@@ -97,10 +100,11 @@ base::Result<> check_no_throttle_config(const base::Result<std::vector<client::T
     if (!configs) return configs.error();
     std::string keys;
     // Kafka may hide a rate's value, so its source decides.
-    for (const client::TopicConfig& config : *configs)
+    for (const client::TopicConfig& config : *configs) {
         if ((config.source == topic_source || config.source == broker_source) && config.value != "" &&
             config.name.find(".replication.throttled.") != std::string::npos)
             keys += ' ' + config.name;
+    }
     if (keys.empty()) return {};
     return base::Error(
         base::ErrorCategory::invalid_argument,

@@ -53,9 +53,10 @@ api::Transaction to_api_transaction(const TransactionRow& row, const std::vector
 
 /// The APIs of KIP-664 arrived together, so one message explains the lack of any of them.
 base::Error explain_missing_api(base::Error error) {
-    if (error.code == kafka::ErrorCode::unsupported_version)
+    if (error.code == kafka::ErrorCode::unsupported_version) {
         error.detail =
             "Listing and aborting transactions needs Kafka 3.0 or later (KIP-664): " + error.detail;
+    }
     return error;
 }
 
@@ -97,10 +98,11 @@ Awaitable<base::Result<api::TransactionsResponse>> describe_transactions(client:
     // The open transactions of an offline coordinator would look like hanging ones.
     const auto is_offline = co_await client::has_offline_coordinator(client, "__transaction_state");
     if (!is_offline) co_return is_offline.error();
-    if (*is_offline)
+    if (*is_offline) {
         co_return base::Error(kafka::ErrorCode::coordinator_not_available,
                               "The transactions cannot be listed, because a partition of __transaction_state "
                               "is offline. Try again when its brokers are back.");
+    }
 
     const auto after = co_await client::open_producers(client, command.held_back);
     if (!after) co_return after.error();

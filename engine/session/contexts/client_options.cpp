@@ -22,9 +22,10 @@ base::Result<> configure_tls(const TlsSettings& settings, client::ConnectionOpti
 }
 
 base::Result<> configure_login(const ClientSettings& settings, client::ConnectionOptions& options) {
-    if (const auto* login = std::get_if<PasswordLogin>(&settings.login))
+    if (const auto* login = std::get_if<PasswordLogin>(&settings.login)) {
         options.login = std::make_shared<const security::Credentials>(
             security::Credentials{settings.mechanism, login->user, login->password, login->delegation_token});
+    }
     base::Result<std::shared_ptr<client::LoginProvider>> provider;
     if (const auto* login = std::get_if<OAuthLogin>(&settings.login))
         provider = oauth_provider(*login, settings);
@@ -49,9 +50,10 @@ base::Result<client::ClusterOptions> client_options(const api::Context& context)
     connection.socks_proxy = settings->socks_proxy;
     connection.request_timeout = settings->request_timeout.value_or(connection.request_timeout);
     connection.connect_timeout = settings->connect_timeout.value_or(connection.connect_timeout);
-    if (settings->tls)
+    if (settings->tls) {
         if (const auto configured = configure_tls(*settings->tls, connection); !configured)
             return configured.error();
+    }
     if (const auto configured = configure_login(*settings, connection); !configured)
         return configured.error();
     return options;

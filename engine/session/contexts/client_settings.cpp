@@ -20,9 +20,10 @@ constexpr const char* supported_mechanisms =
 
 /// Returns the first of `keys` that has a value, or null.
 const char* first_set(const api::ClientProperties& properties, Keys keys) {
-    for (const char* key : keys)
+    for (const char* key : keys) {
         if (const auto found = properties.find(key); found != properties.end() && !found->second.empty())
             return key;
+    }
     return nullptr;
 }
 
@@ -92,18 +93,20 @@ base::Result<PasswordLogin> password_login(const api::ClientProperties& properti
     PasswordLogin login{value_of(properties, {"sasl.username"}, value_of(jaas.options, {"username"})),
                         value_of(properties, {"sasl.password"}, value_of(jaas.options, {"password"})),
                         upper_case(value_of(jaas.options, {"tokenauth"})) == "TRUE"};
-    if (login.user.empty() || login.password.empty())
+    if (login.user.empty() || login.password.empty()) {
         return config_error(
             fmt::format("{} needs a user name and a password. Set sasl.username and sasl.password, "
                         "or sasl.jaas.config.",
                         mechanism));
+    }
     return login;
 }
 
 base::Result<IamLogin> iam_login(const api::ClientProperties& properties, const JaasConfig& jaas) {
-    if (first_set(jaas.options, {"awsRoleAccessKeyId", "awsRoleSecretAccessKey"}))
+    if (first_set(jaas.options, {"awsRoleAccessKeyId", "awsRoleSecretAccessKey"})) {
         return config_error("awsRoleAccessKeyId in sasl.jaas.config is not supported. Put the keys in an AWS "
                             "profile, and name it with awsProfileName.");
+    }
     IamLogin login;
     login.source.profile = value_of(properties, {"aws.profile"}, value_of(jaas.options, {"awsProfileName"}));
     login.source.role_arn = value_of(properties, {"aws.role.arn"}, value_of(jaas.options, {"awsRoleArn"}));
@@ -119,10 +122,11 @@ base::Result<> check_extensions(const std::map<std::string, std::string>& extens
     for (const auto& [name, value] : extensions) {
         const bool letters = std::ranges::all_of(name, [](unsigned char c) { return std::isalpha(c) != 0; });
         const bool visible = std::ranges::all_of(value, [](unsigned char c) { return c >= ' ' && c < 0x7F; });
-        if (name.empty() || name == "auth" || !letters || !visible)
+        if (name.empty() || name == "auth" || !letters || !visible) {
             return config_error(
                 "A SASL extension is invalid. Its name must consist of letters and must not be "
                 "\"auth\", as in sasl.oauthbearer.extensions=logicalCluster=lkc-1,identityPoolId=pool-1.");
+        }
     }
     return {};
 }
@@ -157,16 +161,18 @@ base::Result<OAuthLogin> oauth_login(const api::ClientProperties& properties, co
     }
     if (const auto valid = check_extensions(login.extensions); !valid) return valid.error();
     if (!login.fixed_token.empty()) return login;
-    if (login.token_endpoint.empty())
+    if (login.token_endpoint.empty()) {
         return config_error("OAUTHBEARER needs sasl.oauthbearer.token.endpoint.url. For Amazon MSK, set "
                             "sasl.mechanism to AWS_MSK_IAM instead.");
+    }
     // A file: URL would let a file from a stranger send any local file to a broker (CVE-2025-27817).
     if (const std::string scheme = scheme_of(login.token_endpoint); scheme != "HTTPS" && scheme != "HTTP")
         return config_error("sasl.oauthbearer.token.endpoint.url must start with https:// or http://.");
-    if (login.client_id.empty() || login.client_secret.empty())
+    if (login.client_id.empty() || login.client_secret.empty()) {
         return config_error(
             "OAUTHBEARER needs a client ID and a client secret; other grants are not supported. Set "
             "sasl.oauthbearer.client.id and sasl.oauthbearer.client.secret.");
+    }
     return login;
 }
 
@@ -215,9 +221,10 @@ base::Result<> read_timeout(const api::ClientProperties& properties, const char*
 } // namespace
 
 base::Result<TlsSettings> read_tls_settings(const api::ClientProperties& properties) {
-    for (const char* key : {"ssl.engine.factory.class", "ssl.engine.location", "ssl.crl.location"})
+    for (const char* key : {"ssl.engine.factory.class", "ssl.engine.location", "ssl.crl.location"}) {
         if (first_set(properties, {key}))
             return config_error(fmt::format("{} is not supported. Remove it.", key));
+    }
     TlsSettings tls;
     tls.authorities =
         store_source(properties, {"ssl.truststore.certificates", "ssl.ca.pem"},
@@ -256,9 +263,10 @@ base::Result<IamLogin> read_aws_login(const api::ClientProperties& properties) {
 base::Result<std::vector<net::Endpoint>> parse_bootstrap_servers(std::string_view text) {
     std::vector<net::Endpoint> servers;
     for (const std::string& entry : server_entries(text)) {
-        if (scheme_of(entry).starts_with("HTTP"))
+        if (scheme_of(entry).starts_with("HTTP")) {
             return config_error(
                 "bootstrap.servers has an HTTP address. Use the brokers' Kafka port, as in host:9092.");
+        }
         const auto server = parse_server(entry, "9092");
         if (!server)
             return config_error(fmt::format("bootstrap.servers is invalid: {}.", server.error().detail));
@@ -316,13 +324,15 @@ base::Result<ClientSettings> client_settings(const api::Context& context) {
         if (!proxy) return proxy.error();
         settings.socks_proxy = *proxy;
     }
-    if (first_set(properties, {"config.providers"}))
+    if (first_set(properties, {"config.providers"})) {
         return config_error(
             "config.providers is not supported. Remove it, and replace each ${...} with its value.");
+    }
     const std::string protocol = security_protocol_of(context);
-    if (!is_security_protocol(protocol))
+    if (!is_security_protocol(protocol)) {
         return config_error(fmt::format(
             "security.protocol {} is unknown. Use PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.", protocol));
+    }
     if (protocol.ends_with("SSL")) {
         auto tls = read_tls_settings(properties);
         if (!tls) return tls.error();

@@ -161,20 +161,22 @@ private:
     }
 
     void report_tls(const Attempt& attempt) {
-        if (!settings_.tls)
+        if (!settings_.tls) {
             return report({ConnectionStep::tls, StepOutcome::skipped, "TLS is not used.", "", 0},
                           base::Duration());
+        }
         auto result =
             step_passed(ConnectionStep::tls, "The broker's certificate is trusted and matches its name.");
-        if (!settings_.tls->verify_certificate)
+        if (!settings_.tls->verify_certificate) {
             result = {ConnectionStep::tls, StepOutcome::warning, "The broker's certificate was not verified.",
                       "Remove enable.ssl.certificate.verification=false, and set ssl.ca.location.", 0};
-        else if (!settings_.tls->verify_hostname)
+        } else if (!settings_.tls->verify_hostname) {
             result = {
                 ConnectionStep::tls, StepOutcome::warning,
                 "The broker's certificate is trusted, but its name was not verified.",
                 "Remove ssl.endpoint.identification.algorithm if the certificates have the brokers' names.",
                 0};
+        }
         report(result, time_in(attempt.setup, SetupStage::tls, SetupStage::tls));
     }
 
@@ -207,9 +209,10 @@ private:
             return ServerKind::unknown;
         client::ConnectionOptions other;
         other.socks_proxy = options_.socks_proxy;
-        if (!settings_.tls)
+        if (!settings_.tls) {
             if (auto tls = net::TlsContext::client_from_pem({}, net::TlsVerification::none))
                 other.tls = std::move(*tls);
+        }
         const Attempt second =
             probe_.connect({failed.endpoint}, other, other_protocol_timeout, Probe::Until::all_ended).front();
         if (second.setup.problem == SetupProblem::speaks_http) return ServerKind::http;
@@ -246,19 +249,20 @@ private:
         request.topics.emplace();
         request.allow_auto_topic_creation = false;
         std::optional<api::ConnectionStepResult> failure;
-        if (!attempt.connection->version_for(request.info()))
+        if (!attempt.connection->version_for(request.info())) {
             failure = {ConnectionStep::api_versions, StepOutcome::failed,
                        address + " does not support Metadata requests, so it is not a broker.",
                        "This may be the listener of a KRaft controller. Use a broker's port.", 0};
-        else if (!is_kafka_2_8_or_later(*attempt.connection))
+        } else if (!is_kafka_2_8_or_later(*attempt.connection)) {
             failure = {ConnectionStep::api_versions, StepOutcome::failed,
                        address + " is too old: its APIs are those of a Kafka version before 2.8.",
                        "Upgrade the brokers to Kafka 2.8 or later.", 0};
-        else if (const auto done = probe_.call(*attempt.connection, request, metadata, later_step_timeout);
-                 !done)
+        } else if (const auto done = probe_.call(*attempt.connection, request, metadata, later_step_timeout);
+                   !done) {
             failure = diagnose_metadata_error(attempt, done.error());
-        else if (const auto same = check_cluster_id(context_, metadata.cluster_id.value_or("")); !same)
+        } else if (const auto same = check_cluster_id(context_, metadata.cluster_id.value_or("")); !same) {
             failure = {ConnectionStep::api_versions, StepOutcome::failed, same.error().detail, "", 0};
+        }
         if (failure) {
             report_failure(attempt, *failure);
             return false;
@@ -279,12 +283,14 @@ private:
             return "Advertise addresses that lead to this cluster from this machine.";
         if (failed.setup.stage > SetupStage::proxy)
             return diagnose(failed, settings_, ServerKind::unknown).fix;
-        if (!all)
+        if (!all) {
             return "Check that these brokers are running and that no firewall blocks them. Their partitions "
                    "cannot be read meanwhile.";
-        if (settings_.socks_proxy)
+        }
+        if (settings_.socks_proxy) {
             return "Use a SOCKS5 proxy that can reach these addresses, or correct advertised.listeners on "
                    "the brokers.";
+        }
         return "Clients connect to the addresses in the brokers' advertised.listeners, so a single forwarded "
                "port is "
                "not enough. Correct that setting, or run `ssh -D 1080 BASTION` and use localhost:1080 as the "
@@ -293,9 +299,10 @@ private:
 
     bool check_advertised(const wire::MetadataResponse& metadata, const std::vector<Attempt>& bootstrap) {
         std::vector<net::Endpoint> addresses;
-        for (const auto& broker : metadata.brokers)
+        for (const auto& broker : metadata.brokers) {
             if (addresses.size() < max_tested_brokers)
                 addresses.emplace_back(displayable(broker.host), static_cast<std::uint16_t>(broker.port));
+        }
         // Authenticating to every broker at once would run into MSK's limit on new IAM connections.
         client::ConnectionOptions anonymous = options_;
         anonymous.login = nullptr;
@@ -359,11 +366,12 @@ std::string iam_host_warning(const api::Context& context) {
                                      ? server.host.starts_with("127.")
                                      : server.host == "localhost" || server.host == "::1";
         // Other names under amazonaws.com, such as those of EC2 instances, can belong to anyone.
-        if (!is_loopback && aws_sdk::region_of_broker(server.host).empty())
+        if (!is_loopback && aws_sdk::region_of_broker(server.host).empty()) {
             return fmt::format(
                 "{} is not an Amazon MSK address. IAM authentication sends it a token that is "
                 "signed with your AWS credentials, with which it may be able to connect to your clusters.",
                 displayable(server.host));
+        }
     }
     return {};
 }

@@ -71,9 +71,10 @@ fs::path xdg_folder(const char* variable, const char* in_home) {
 }
 
 base::Result<> create_private_folder(const fs::path& folder) {
-    if (folder.empty())
+    if (folder.empty()) {
         return config_error(
             "Contexts cannot be saved, because there is no home folder. Set XDG_CONFIG_HOME.");
+    }
     std::error_code ignored; // make_private_folder() reports the failure.
     fs::create_directories(folder.parent_path(), ignored);
     return platform::make_private_folder(folder);
@@ -89,9 +90,10 @@ fs::path secrets_path(const fs::path& folder, const SecretsRef& secrets) {
 
 std::vector<std::string> context_names(const fs::path& folder, std::error_code& error) {
     std::vector<std::string> names;
-    for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error))
+    for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
         if (at->path().extension() == ".json" && is_valid_name(at->path().stem().string()))
             names.push_back(at->path().stem());
+    }
     std::ranges::sort(names);
     return names;
 }
@@ -175,17 +177,19 @@ void delete_secrets(const fs::path& folder, const SecretsRef& secrets) {
         fs::remove(secrets_path(folder, secrets), error);
     else if (const auto removed = remove_from_keyring(secrets.id); !removed)
         base::log::warn("contexts", "{}", removed.error().detail);
-    if (error)
+    if (error) {
         base::log::warn("contexts", "Cannot delete {}: {}.", secrets_path(folder, secrets).string(),
                         error.message());
+    }
 }
 
 base::Result<> check_saveable(const api::Context& context) {
-    if (!is_valid_name(context.name))
+    if (!is_valid_name(context.name)) {
         return config_error(
             fmt::format("\"{}\" is not a valid context name. Use up to {} letters, digits, '.', '_' and "
                         "'-', and do not start with '.' or '-'.",
                         context.name, max_context_name_length));
+    }
     if (const auto servers = parse_bootstrap_servers(context.bootstrap_servers); !servers)
         return servers.error();
     if (!context.socks_proxy.empty())
@@ -214,9 +218,10 @@ base::Result<api::Context> add_secrets(const fs::path& folder, api::Context cont
     for (const auto& [key, value] : file->context.properties) (*secrets)[key] = value; // See list().
     for (const std::string& key : std::exchange(context.secret_keys, {})) {
         const auto secret = secrets->find(key);
-        if (secret == secrets->end())
+        if (secret == secrets->end()) {
             return config_error(
                 fmt::format("Context \"{}\" has no stored {}. Enter it again.", context.name, key));
+        }
         context.properties.insert(*secret);
     }
     return context;
@@ -262,11 +267,12 @@ base::Result<std::vector<api::Context>> ContextStore::list() const {
             continue;
         }
         // The user may have written a secret into the file.
-        for (const auto& [key, value] : std::exchange(file->context.properties, {}))
+        for (const auto& [key, value] : std::exchange(file->context.properties, {})) {
             if (is_secret_property(key, value))
                 file->context.secret_keys.push_back(key);
             else
                 file->context.properties.emplace(key, value);
+        }
         contexts.push_back(std::move(file->context));
     }
     return contexts;

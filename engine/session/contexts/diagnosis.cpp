@@ -42,11 +42,12 @@ api::ConnectionStepResult diagnose_tcp(const Attempt& attempt, const ClientSetti
     if (attempt.setup.problem == SetupProblem::refused)
         fix = "Nothing listens on that port. Check the port, and that the broker is running.";
     if (settings.socks_proxy &&
-        (attempt.setup.stage == SetupStage::tcp || attempt.setup.problem == SetupProblem::foreign_protocol))
+        (attempt.setup.stage == SetupStage::tcp || attempt.setup.problem == SetupProblem::foreign_protocol)) {
         fix = fmt::format("Check that a SOCKS5 proxy runs at {}. To start one, run `ssh -D {} BASTION`.",
                           settings.socks_proxy->text(), settings.socks_proxy->port);
-    else if (settings.socks_proxy)
+    } else if (settings.socks_proxy) {
         fix = "Check the broker's name and port, and that the host of the SOCKS5 proxy can reach them.";
+    }
     return failure_at(ConnectionStep::tcp, error_message_of(*attempt.error), fix);
 }
 
@@ -72,9 +73,10 @@ std::string tls_fix(net::TlsProblem problem, const ClientSettings& settings) {
     case net::TlsProblem::revoked:
         return "The cluster's operator must replace the broker's certificate.";
     default:
-        if (has_client_certificate(settings))
+        if (has_client_certificate(settings)) {
             return "Check the port, and that the brokers trust the CA of your client certificate. The "
                    "broker's log has the cause.";
+        }
         return fmt::format("Check the port and the broker's log. If it requires a client certificate, {}",
                            client_certificate_fix);
     }
@@ -85,15 +87,17 @@ api::ConnectionStepResult diagnose_tls(const Attempt& attempt, const ClientSetti
     const bool rejected =
         attempt.setup.tls == net::TlsProblem::own_cert_rejected ||
         (attempt.setup.tls == net::TlsProblem::other && attempt.setup.stage == SetupStage::api_versions);
-    if (rejected && !has_client_certificate(settings))
+    if (rejected && !has_client_certificate(settings)) {
         return failure_at(
             ConnectionStep::tls, attempt.endpoint.text() + " requires a client certificate (mutual TLS).",
             fmt::format("Get a certificate that the brokers trust, and {}", client_certificate_fix));
-    if (attempt.setup.problem == SetupProblem::timed_out)
+    }
+    if (attempt.setup.problem == SetupProblem::timed_out) {
         return failure_at(
             ConnectionStep::tls,
             attempt.endpoint.text() + " accepted the connection, but did not respond to the TLS handshake.",
             "Check that this is the port of a Kafka listener with TLS, and that the broker is not stalled.");
+    }
     std::string detail = error_message_of(*attempt.error);
     if (!attempt.setup.rejected_subject.empty())
         detail += fmt::format(" Its subject is {}.", attempt.setup.rejected_subject);
@@ -101,11 +105,12 @@ api::ConnectionStepResult diagnose_tls(const Attempt& attempt, const ClientSetti
 }
 
 api::ConnectionStepResult diagnose_api_versions(const Attempt& attempt, const ClientSettings& settings) {
-    if (attempt.setup.problem == SetupProblem::timed_out)
+    if (attempt.setup.problem == SetupProblem::timed_out) {
         return failure_at(
             ConnectionStep::api_versions,
             attempt.endpoint.text() + " accepted the connection, but did not respond.",
             "Check that this is the port of a Kafka listener, and that the broker is not stalled.");
+    }
     std::string fix = "Check that this is the port of a Kafka listener, and not of ZooKeeper, JMX or another "
                       "service. Kafka 2.8 or later is required.";
     // With TLS 1.3, a broker checks the client's certificate after the client has finished the handshake.
@@ -116,17 +121,20 @@ api::ConnectionStepResult diagnose_api_versions(const Attempt& attempt, const Cl
 
 std::string credentials_fix(const Attempt& attempt, const ClientSettings& settings) {
     const bool from_broker = attempt.setup.stage == SetupStage::sasl;
-    if (std::holds_alternative<OAuthLogin>(settings.login))
+    if (std::holds_alternative<OAuthLogin>(settings.login)) {
         return from_broker
                    ? "Check the scope and the SASL extensions, and that the brokers expect the token's "
                      "issuer and audience."
                    : "Check sasl.oauthbearer.token.endpoint.url, the client ID and the client secret.";
-    if (!std::holds_alternative<IamLogin>(settings.login))
+    }
+    if (!std::holds_alternative<IamLogin>(settings.login)) {
         return fmt::format("Check the user name and the password, and that the user has credentials for {}.",
                            settings.mechanism);
-    if (base::lower_case(attempt.error->detail).find("expired") != std::string::npos)
+    }
+    if (base::lower_case(attempt.error->detail).find("expired") != std::string::npos) {
         return "Renew the AWS credentials, for example with `aws sso login`, and check this computer's "
                "clock.";
+    }
     if (!from_broker) return "Check the AWS profile and role with `aws sts get-caller-identity`.";
     return "Check with `aws sts get-caller-identity` that the credentials have not expired, that their "
            "policy allows "
@@ -164,19 +172,22 @@ api::ConnectionStepResult diagnose(const Attempt& attempt, const ClientSettings&
     const client::ConnectionSetup& setup = attempt.setup;
     const std::string address = attempt.endpoint.text();
     const bool sasl = !settings.mechanism.empty();
-    if (server == ServerKind::http || setup.problem == SetupProblem::speaks_http)
+    if (server == ServerKind::http || setup.problem == SetupProblem::speaks_http) {
         return failure_at(setup.stage == SetupStage::tls ? ConnectionStep::tls : ConnectionStep::api_versions,
                           address + " is an HTTP server, not a Kafka broker.",
                           "Use the port of a Kafka listener, such as 9092, and not that of a REST proxy, a "
                           "schema registry or a console.");
-    if (!settings.tls && (server == ServerKind::tls || setup.problem == SetupProblem::speaks_tls))
+    }
+    if (!settings.tls && (server == ServerKind::tls || setup.problem == SetupProblem::speaks_tls)) {
         return failure_at(ConnectionStep::tls, address + " uses TLS, but the connection does not.",
                           fmt::format("Set security.protocol to {}.",
                                       sasl ? "SASL_SSL" : "SSL, or to SASL_SSL if it needs credentials"));
-    if (settings.tls && (server == ServerKind::plaintext_kafka || setup.tls == net::TlsProblem::no_tls))
+    }
+    if (settings.tls && (server == ServerKind::plaintext_kafka || setup.tls == net::TlsProblem::no_tls)) {
         return failure_at(ConnectionStep::tls, address + " does not use TLS.",
                           fmt::format("Use the port of a TLS listener, or set security.protocol to {}.",
                                       sasl ? "SASL_PLAINTEXT" : "PLAINTEXT"));
+    }
     if (setup.stage == SetupStage::dns) return diagnose_dns(attempt, settings);
     if (setup.stage <= SetupStage::proxy) return diagnose_tcp(attempt, settings);
     if (setup.stage == SetupStage::tls || setup.problem == SetupProblem::tls)

@@ -34,9 +34,10 @@ base::Result<http::ClientRequest> http_prototype(const api::Context& context, co
     http::ClientRequest request;
     request.authority = http::Authority::owner;
     request.url = aws_sdk::setting(own, "url");
-    for (const std::string& url : base::split(request.url, ','))
+    for (const std::string& url : base::split(request.url, ',')) {
         if (!is_http_url(base::trimmed(url)))
             return config_error(prefix + "url must start with https:// or http://.");
+    }
     const auto proxy = proxy_url_of(context);
     if (!proxy) return proxy.error();
     request.proxy = *proxy;

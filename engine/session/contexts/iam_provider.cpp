@@ -27,9 +27,10 @@ base::Result<AwsCredentialCache::Entry> fetch_aws_credentials(const aws_sdk::Cre
     if (!credentials->expires_ms)
         return AwsCredentialCache::Entry{*credentials, now + aws_refresh_ms, now + 2 * aws_refresh_ms};
     const base::TimestampMs expiry = *credentials->expires_ms;
-    if (expiry <= now)
+    if (expiry <= now) {
         return base::Error(base::ErrorCategory::unauthenticated,
                            "The AWS credentials have expired. Renew them, for example with `aws sso login`.");
+    }
     // A session is renewed after 85% of the credentials' remaining life, so by then new ones must be due.
     return AwsCredentialCache::Entry{*credentials, expiry - std::max(aws_refresh_ms, (expiry - now) / 5),
                                      expiry};
@@ -54,9 +55,10 @@ public:
 private:
     std::shared_ptr<security::SaslClient> signed_login(const aws_sdk::Credentials& credentials,
                                                        const std::string& host) const {
-        if (mechanism_ == security::oauthbearer)
+        if (mechanism_ == security::oauthbearer) {
             return security::oauthbearer_client(
                 aws_sdk::msk_iam_token(credentials, region_, clock_.wall_ms()));
+        }
         return security::single_message_client(
             aws_sdk::msk_iam_payload(credentials, region_, host, clock_.wall_ms()));
     }
@@ -74,10 +76,11 @@ base::Result<std::shared_ptr<client::LoginProvider>> iam_provider(const IamLogin
     for (const net::Endpoint& server : settings.bootstrap)
         if (region.empty()) region = aws_sdk::region_of_broker(server.host);
     if (region.empty()) region = aws_sdk::default_region(login.source.profile);
-    if (region.empty())
+    if (region.empty()) {
         return config_error(
             "IAM authentication needs the cluster's AWS Region, and the brokers' names do not "
             "contain it. Set the property aws.region, or AWS_REGION in the environment.");
+    }
     return std::shared_ptr<client::LoginProvider>(
         std::make_shared<IamProvider>(settings.mechanism, region, login.source));
 }

@@ -103,9 +103,10 @@ base::Result<JaasFile> parse_jaas_file(std::string_view text) {
     JaasFile sections;
     for (JaasTokens tokens(text); !tokens.at_end(); tokens.take(';')) {
         const auto name = tokens.text("{");
-        if (!name || !tokens.take('{'))
+        if (!name || !tokens.take('{')) {
             return config_error(
                 "The JAAS file is invalid. Write each section as: NAME { MODULE required ...; };");
+        }
         while (!tokens.take('}')) {
             auto module = take_login_module(tokens);
             if (!module) return module.error();

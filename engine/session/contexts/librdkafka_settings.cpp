@@ -20,9 +20,10 @@ base::Error unsupported_by_librdkafka(std::string_view what, std::string_view ne
 base::Result<LibrdkafkaConnection> librdkafka_settings(const api::Context& context) {
     const auto settings = client_settings(context);
     if (!settings) return settings.error();
-    if (settings->socks_proxy)
+    if (settings->socks_proxy) {
         return unsupported_by_librdkafka("a SOCKS5 proxy",
                                          "Run them on a machine that reaches the brokers directly.");
+    }
     LibrdkafkaConnection connection;
     for (const net::Endpoint& server : settings->bootstrap)
         connection.bootstrap_servers += (connection.bootstrap_servers.empty() ? "" : ",") + server.text();
@@ -32,9 +33,10 @@ base::Result<LibrdkafkaConnection> librdkafka_settings(const api::Context& conte
     set("security.protocol", security_protocol_of(context));
     if (!settings->mechanism.empty()) {
         const auto* login = std::get_if<PasswordLogin>(&settings->login);
-        if (!login || login->delegation_token)
+        if (!login || login->delegation_token) {
             return unsupported_by_librdkafka(login ? "a delegation token" : settings->mechanism,
                                              "Use a listener with SCRAM, PLAIN or mutual TLS.");
+        }
         set("sasl.mechanism", settings->mechanism);
         set("sasl.username", login->user);
         set("sasl.password", login->password);

@@ -56,10 +56,11 @@ bool is_visible_ascii(std::string_view text) {
 base::Error token_refusal(const std::string& server, int status, const base::JsonObject& body) {
     std::string code = base::text_at(body, "error");
     code = code.empty() || code.size() > 40 || !is_visible_ascii(code) ? "" : ", " + code;
-    if (status >= 500 || status == 429)
+    if (status >= 500 || status == 429) {
         return {base::ErrorCategory::network,
                 fmt::format("The token endpoint {} is unavailable (HTTP {}{}). Try again later.", server,
                             status, code)};
+    }
     return {
         base::ErrorCategory::unauthenticated,
         fmt::format("The token endpoint {} issued no token (HTTP {}{}). Check its URL, the client ID, the "
@@ -70,9 +71,10 @@ base::Error token_refusal(const std::string& server, int status, const base::Jso
 base::Result<TokenCache::Entry> fetch_token(const http::ClientRequest& request, const std::stop_token& stop) {
     const base::TimestampMs now = base::SystemClock().wall_ms();
     const auto response = http::fetch(request, stop);
-    if (!response)
+    if (!response) {
         return base::Error(response.error(),
                            "The token endpoint cannot be reached: " + response.error().detail);
+    }
     const base::JsonObject body = base::parse_object(response->body).value_or(base::JsonObject());
     const std::string token = base::text_at(body, "access_token");
     if (response->status != 200 || token.empty() || !is_visible_ascii(token))
@@ -112,18 +114,20 @@ base::Result<std::shared_ptr<client::LoginProvider>> oauth_provider(const OAuthL
                                                                     const ClientSettings& settings) {
     if (!login.ca_file.empty()) {
         const auto text = read_small_file(login.ca_file);
-        if (!text || crypto::store_format(*text) != crypto::StoreFormat::pem)
+        if (!text || crypto::store_format(*text) != crypto::StoreFormat::pem) {
             return config_error(fmt::format("The CA file of the token endpoint ({}) cannot be used: {}. Set "
                                             "https.ca.location to a PEM file.",
                                             login.ca_file,
                                             text ? "it is not in PEM format" : text.error().detail));
+        }
     }
     TokenCache::Fetch fetch = std::bind_front(fetch_token, token_request(login, settings.socks_proxy));
-    if (!login.fixed_token.empty())
+    if (!login.fixed_token.empty()) {
         fetch = [token = login.fixed_token](const std::stop_token&) {
             constexpr base::TimestampMs never = std::numeric_limits<base::TimestampMs>::max();
             return base::Result<TokenCache::Entry>(TokenCache::Entry{token, never, never});
         };
+    }
     return std::shared_ptr<client::LoginProvider>(
         std::make_shared<OAuthProvider>(std::move(fetch), login.extensions));
 }

@@ -48,9 +48,10 @@ public:
         request.allow_auto_topic_creation = false;
         wire::MetadataResponse all, named;
         if (!call(request, all)) return Permission::unknown;
-        for (const auto& topic : all.topics)
+        for (const auto& topic : all.topics) {
             if (topic.name && topic.name->size() < 256 && (visible_topic_.empty() || !topic.is_internal))
                 visible_topic_ = *topic.name;
+        }
         if (!all.topics.empty()) return Permission::allowed;
         request.topics.emplace().emplace_back().name = made_up_name;
         return call(request, named) && !named.topics.empty() ? permission_of(named.topics[0].error_code)
@@ -120,9 +121,10 @@ api::ConnectionStepResult check_permissions(client::Probe& probe, client::Connec
     }
     api::ConnectionStepResult result{api::ConnectionStep::authorization, api::StepOutcome::passed, "", "", 0};
     const auto mention = [&](Permission permission, std::string_view start) {
-        if (subjects.contains(permission))
+        if (subjects.contains(permission)) {
             result.detail += fmt::format("{}{} {}.", result.detail.empty() ? "" : " ", start,
                                          fmt::join(subjects[permission], ", "));
+        }
     };
     mention(Permission::denied, "You are not authorized to describe");
     mention(Permission::allowed, "You may describe");

@@ -41,9 +41,10 @@ base::Result<api::ClientProperties> parse_properties(std::string_view text) {
     if (!read) return read.error();
     api::ClientProperties properties;
     for (const auto& [key, value, line] : *read) {
-        if (key == "sasl.jaas.config" && !value.empty())
+        if (key == "sasl.jaas.config" && !value.empty()) {
             if (const auto jaas = parse_jaas(value); !jaas)
                 return config_error(fmt::format("line {}: {}", line, jaas.error().detail));
+        }
         properties[key] = value;
     }
     return properties;

@@ -22,10 +22,11 @@ std::string pem_files_in(const fs::path& folder) {
     std::string all;
     std::error_code error;
     for (fs::directory_iterator at(folder, error), end; !error && at != end && all.size() < max_bytes;
-         at.increment(error))
+         at.increment(error)) {
         if (const auto text = read_small_file(at->path());
             text && crypto::store_format(*text) == crypto::StoreFormat::pem)
             if (const auto content = crypto::read_store(*text, "")) all += content->certificates;
+    }
     return all;
 }
 
@@ -69,9 +70,10 @@ base::Result<crypto::Identity> load_store(const StoreSource& source, StoreRole r
         return unusable_source(source, content.error().detail,
                                by_password ? fmt::format("Check {}.", password_key) : "Export it again.");
     }
-    if (is_key && content->key.empty())
+    if (is_key && content->key.empty()) {
         return unusable_source(source, "it has no private key",
                                "Set ssl.key.location, or use a key store that has the key.");
+    }
     if (!is_key && content->certificates.empty())
         return unusable_source(source, "it has no certificate", "Use a file with certificates.");
     return content;
@@ -90,9 +92,10 @@ base::Result<net::TlsPem> load_tls_material(const TlsSettings& settings) {
     if (!chain) return chain.error();
     net::TlsPem pem{chain->certificates.empty() ? key->certificates : chain->certificates, key->key,
                     authorities->certificates};
-    if (!pem.key.empty() && pem.certificates.empty())
+    if (!pem.key.empty() && pem.certificates.empty()) {
         return unusable_source(settings.key, "there is no certificate for the key",
                                "Set ssl.certificate.location or ssl.keystore.certificate.chain.");
+    }
     return pem;
 }
 

@@ -33,9 +33,10 @@ api::RequestId ServedCluster::submit(api::Command command) {
     loop_.post([this, request_id, command = std::move(command)]() mutable {
         if (auto known = !pipe_ && offline_handler_ ? offline_handler_(command) : std::nullopt)
             return feed_.respond(request_id, std::move(*known));
-        if (!pipe_)
+        if (!pipe_) {
             return feed_.respond(request_id,
                                  api::Failed{base::ErrorCategory::unavailable, disconnect_reason_});
+        }
         pending_requests_[request_id] = command.is<api::StopCluster>();
         std::string message = encode(IpcRequest{request_id, std::move(command)});
         handshake_done_ ? pipe_->send(message) : queued_.push_back(std::move(message));
@@ -76,10 +77,11 @@ void ServedCluster::check_liveness() {
 
 void ServedCluster::on_message(std::string_view message) {
     api::Batch batch;
-    if (handshake_done_ ? !decode(message, batch) : message != std::to_string(fingerprint()))
+    if (handshake_done_ ? !decode(message, batch) : message != std::to_string(fingerprint())) {
         return disconnect(
             "Another version of Riparium serves this cluster. Use the same version for both programs.",
             api::ClusterState::failed);
+    }
     timer_.cancel();
     if (std::exchange(seconds_since_message_, 0) >= liveness_timeout_s) feed_.put(row_);
     if (with_rows_) check_liveness();
@@ -90,9 +92,10 @@ void ServedCluster::on_message(std::string_view message) {
         batch.cluster->capabilities.served = true;
         row_ = *batch.cluster;
     }
-    if (batch.full)
+    if (batch.full) {
         std::erase_if(batch.events,
                       [this](const api::Event& event) { return event.time_ms <= last_event_ms_; });
+    }
     if (!batch.events.empty()) last_event_ms_ = batch.events.back().time_ms;
     for (const api::Response& response : batch.responses)
         if (api::is_last(response.body)) pending_requests_.erase(response.request_id);
@@ -122,10 +125,11 @@ void ServedCluster::disconnect(std::string why, api::ClusterState state) {
         feed_.put(row_);
         feed_.event(api::ClusterStateChanged{state, disconnect_reason_}, base::SystemClock().wall_ms());
     }
-    for (const auto& [request_id, stops] : std::exchange(pending_requests_, {}))
+    for (const auto& [request_id, stops] : std::exchange(pending_requests_, {})) {
         feed_.respond(request_id, stops && state == api::ClusterState::stopped
                                       ? api::ResponseBody(api::Done{})
                                       : api::Failed{base::ErrorCategory::unavailable, disconnect_reason_});
+    }
 }
 
 } // namespace ipc

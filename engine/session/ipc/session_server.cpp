@@ -42,12 +42,13 @@ void SessionServer::on_message(std::uint64_t number, std::string_view message) {
         return number << request_id_bits | request_id % (1ULL << request_id_bits);
     };
     IpcRequest request;
-    if (!decode(message, request))
+    if (!decode(message, request)) {
         return respond(
             global_id(request.request_id),
             api::Failed{
                 base::ErrorCategory::invalid_argument,
                 "The process that serves the cluster cannot read this request, or a schema that it names."});
+    }
     if (auto* cancel = request.command.get_if<api::CancelScan>()) cancel->scan = global_id(cancel->scan);
     if (auto* pause = request.command.get_if<api::PauseScan>()) pause->scan = global_id(pause->scan);
     if (request.command.is<api::ScanRecords>() || request.command.is<api::AnalyzeTopic>() ||
@@ -62,9 +63,10 @@ void SessionServer::respond(api::RequestId request_id, api::ResponseBody body) {
     RemoteSession& remote = *found->second;
     if (api::is_last(body)) remote.streaming_requests.erase(request_id);
     remote.unread += static_cast<std::int64_t>(sizeof(api::Response) + body.value_size());
-    if (const auto* page = body.get_if<api::RecordsResponse>())
+    if (const auto* page = body.get_if<api::RecordsResponse>()) {
         for (const api::Record& record : page->records)
             remote.unread += record.size + std::int64_t{sizeof record};
+    }
     remote.feed.respond(request_id % (1ULL << request_id_bits), std::move(body));
     constexpr std::int64_t max_unread = 512 << 20;
     if (remote.unread > max_unread) loop_.post([this, number = found->first] { close_session(number); });

@@ -47,9 +47,10 @@ base::Result<> ClusterContext::save_topology() {
 }
 
 base::Result<> ClusterContext::change_layout(const std::function<void(api::ClusterLayout&)>& change) {
-    if (fleet && row.state != api::ClusterState::running)
+    if (fleet && row.state != api::ClusterState::running) {
         return base::Error(base::ErrorCategory::aborted,
                            "The cluster is starting or stopping. Try again in a moment.");
+    }
     // A link would redirect the lock files, and any approval that the caller grants.
     if (auto safe = fleet ? base::Result<>() : check_safe_to_write(data_dir.path()); !safe) return safe;
     if (!fleet && !options.document.empty() && !is_hand_written(options.document)) {

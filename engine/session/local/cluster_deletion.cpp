@@ -41,9 +41,10 @@ bool is_numbered_name(std::string_view name, std::string_view prefix, std::strin
 /// Returns the entry's name. For a regular file, the suffixes of temporary and SQLite files are removed.
 std::string name_without_temporary_suffix(const fs::path& entry) {
     std::string name = entry.filename().string();
-    if (std::error_code error; is_regular_file(fs::symlink_status(entry, error)))
+    if (std::error_code error; is_regular_file(fs::symlink_status(entry, error))) {
         for (const std::string_view suffix : {".tmp", "-wal", "-shm", "-journal", ".damaged"})
             if (name.ends_with(suffix)) name.erase(name.size() - suffix.size());
+    }
     return name;
 }
 
@@ -93,13 +94,15 @@ bool is_security_file(std::string_view name) {
          {"ca.pem", "ca.key", "ca.crl", "ca.cross", "trusted.pem", "account-ca.pem", "client-cas.pem",
           "keyring.json", "master-key-place", "oldest-remote-key", ".turn", "owner.pem", "owner.key"})
         if (name == known) return true;
-    for (const Extension& extension : base::extensions<Extension>())
+    for (const Extension& extension : base::extensions<Extension>()) {
         if (const std::string stem(extension.certificate);
             !stem.empty() && (name == stem + ".pem" || name == stem + ".key"))
             return true;
-    for (const std::string_view prefix : {"broker-", "controller-", "former-ca-"})
+    }
+    for (const std::string_view prefix : {"broker-", "controller-", "former-ca-"}) {
         for (const std::string_view suffix : {".pem", ".key", ".own.pem", ".own.key", ".signers"})
             if (is_numbered_name(name, prefix, suffix)) return true;
+    }
     return false;
 }
 
@@ -120,9 +123,10 @@ base::Result<> delete_known_files(const fs::path& folder, bool (*is_known)(std::
     if (!is_real_folder(folder)) return {};
     std::vector<fs::path> own;
     std::error_code error;
-    for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error))
+    for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
         if (!is_real_folder(at->path()) && is_known(name_without_temporary_suffix(at->path())))
             own.push_back(at->path());
+    }
     if (error) return deletion_error(folder, error);
     for (const fs::path& path : own)
         if (fs::remove(path, error); error) return deletion_error(path, error);
@@ -145,11 +149,12 @@ base::Result<std::vector<std::string>> delete_entries(const fs::path& data_dir, 
     std::vector<fs::path> own;
     std::vector<std::string> kept;
     std::error_code error;
-    for (fs::directory_iterator at(data_dir, error), end; !error && at != end; at.increment(error))
+    for (fs::directory_iterator at(data_dir, error), end; !error && at != end; at.increment(error)) {
         if (is_cluster && belongs_to_cluster(at->path()))
             own.push_back(at->path());
         else
             kept.push_back(at->path().filename().string());
+    }
     if (error) return deletion_error(data_dir, error);
 
     // The keys and the link to the account are deleted after the data. The node list is deleted last, so that
@@ -190,18 +195,20 @@ base::Result<std::vector<std::string>>
 delete_cluster_files(const fs::path& document, const fs::path& data_dir, const ApprovalStore& approvals) {
     const fs::path folder = data_dir.has_filename() ? data_dir : data_dir.parent_path();
     std::error_code error;
-    if (fs::is_symlink(folder, error))
+    if (fs::is_symlink(folder, error)) {
         return base::Error(
             base::ErrorCategory::refused,
             fmt::format("The data folder {} is a symbolic link, so nothing was deleted. Delete "
                         "its target and the link yourself.",
                         folder.string()));
+    }
     if (const auto supported = check_folder_format(folder); !supported) return supported.error();
-    if (fs::exists(document, error) && (!fs::is_regular_file(document, error) || !load_document(document)))
+    if (fs::exists(document, error) && (!fs::is_regular_file(document, error) || !load_document(document))) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("{} is not a valid cluster file, so nothing was deleted. Delete the "
                                        "cluster without its cluster file.",
                                        document.string()));
+    }
     platform::PosixDisk disk;
     const bool has_folder = fs::exists(folder, error), is_cluster = has_folder && holds_cluster(folder);
     // The first start locks the folder before it writes anything else.

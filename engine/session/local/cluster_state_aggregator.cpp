@@ -250,10 +250,12 @@ api::RowStore ClusterStateAggregator::node_rows() const {
 std::map<api::PartitionKey, std::int64_t> ClusterStateAggregator::open_transaction_offsets() const {
     const std::lock_guard lock(mutex_);
     std::map<api::PartitionKey, std::int64_t> found;
-    for (const auto& [name, topic] : topics_)
-        for (const auto& row : topic.partitions)
+    for (const auto& [name, topic] : topics_) {
+        for (const auto& row : topic.partitions) {
             if (row.leader >= 0 && row.last_stable_offset && *row.last_stable_offset < row.high_watermark)
                 found.emplace(row.key, *row.last_stable_offset);
+        }
+    }
     return found;
 }
 
@@ -297,12 +299,13 @@ security::ScramCredentials ClusterStateAggregator::scram_credentials(const std::
 
 void ClusterStateAggregator::dismiss_losses() {
     const std::lock_guard lock(mutex_);
-    for (auto& [name, topic] : topics_)
+    for (auto& [name, topic] : topics_) {
         for (api::PartitionRow& row : topic.partitions) {
             if (row.lost.at_ms == 0) continue;
             row.lost = {.end = row.lost.end};
             feed_.put(row);
         }
+    }
 }
 
 void ClusterStateAggregator::restore_loss_state(const std::vector<PartitionLossState>& left) {
@@ -314,13 +317,14 @@ std::vector<PartitionLossState> ClusterStateAggregator::loss_state() const {
     const std::lock_guard lock(mutex_);
     std::vector<PartitionLossState> all;
     for (const auto& [key, entry] : previous_run_) all.push_back(entry);
-    for (const auto& [name, topic] : topics_)
+    for (const auto& [name, topic] : topics_) {
         for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             const api::PartitionRow& row = topic.partitions[i];
             const Committed& known = topic.evidence[i].committed;
             if (known.end == 0 && row.lost == api::RecordLoss{}) continue;
             all.push_back({topic.row.id, row.key.partition, known.epoch, known.end, row.lost});
         }
+    }
     return all;
 }
 
@@ -461,9 +465,10 @@ void ClusterStateAggregator::broker(const node::BrokerReport& report) {
         for (const auto& partition : report.partitions) apply_report(partition, report.state, touched, lost);
         for (const auto& name : touched) publish_topic(topics_.at(name));
         for (const auto& group : report.groups) apply_report(group);
-        if (has_new_epochs)
+        if (has_new_epochs) {
             for (auto& [id, group] : groups_)
                 if (check_commits(group)) feed_.put(group);
+        }
     }
     for (api::RecordsLost& entry : lost) {
         entry.broker = report.id.value;
@@ -671,13 +676,14 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
 
 /// Counts from the metadata log, because brokers report late and a dead broker not at all.
 void ClusterStateAggregator::count_replicas(const Topic& topic, std::int32_t each) {
-    for (const api::PartitionRow& row : topic.partitions)
+    for (const api::PartitionRow& row : topic.partitions) {
         for (const std::int32_t id : row.replicas) {
             const auto found = brokers_.find(base::BrokerId(id));
             if (found == brokers_.end()) continue;
             found->second.row.replicas += each;
             if (id == row.leader) found->second.assigned_leaders += each;
         }
+    }
 }
 
 void ClusterStateAggregator::event(api::EventBody what) {

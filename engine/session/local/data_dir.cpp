@@ -27,9 +27,10 @@ base::Result<> DataDir::prepare() {
     if (temporary_ && path_.empty()) {
         std::error_code error;
         std::string name = (fs::temp_directory_path(error) / "riparium-XXXXXX").string();
-        if (error || !platform::create_unique_folder(name))
+        if (error || !platform::create_unique_folder(name)) {
             return base::Error(base::ErrorCategory::io,
                                "Cannot create a temporary folder. Specify a data folder for the cluster.");
+        }
         path_ = name;
         return {};
     }
@@ -75,12 +76,13 @@ base::Result<std::optional<base::Uuid>> DataDir::cluster_id() const {
         const auto at = text.find(key);
         if (at == std::string_view::npos) continue;
         const auto id = base::Uuid::parse(text.substr(at + key.size(), 22));
-        if (!id || (found && *found != *id))
+        if (!id || (found && *found != *id)) {
             return base::Error(
                 ErrorCode::inconsistent_cluster_id,
                 fmt::format("{} belongs to another cluster than the other node folders (different "
                             "cluster.id). Choose another data folder, or remove that folder.",
                             file.parent_path().string()));
+        }
         found = id;
     }
     return found;

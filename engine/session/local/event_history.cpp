@@ -141,10 +141,11 @@ std::vector<const EventHistory::Entry*> EventHistory::sorted_entries() const {
 
 std::vector<api::Event> EventHistory::events() const {
     std::vector<api::Event> all;
-    for (const Entry* entry : sorted_entries())
+    for (const Entry* entry : sorted_entries()) {
         if (api::Event event;
             ipc::decode(std::string_view(entry->bytes).substr(sizeof(HistoryEntryHeader)), event))
             all.push_back(std::move(event));
+    }
     return all;
 }
 

@@ -13,13 +13,14 @@ namespace {
 void append_log_fields(const boost::json::object& members, std::string& text) {
     for (const auto& [key, value] : members) {
         if (key == "event" || key.ends_with("time_ms") || key == "since_ms" || value == "") continue;
-        if (value.is_object())
+        if (value.is_object()) {
             append_log_fields(value.get_object(), text);
-        else
+        } else {
             text += fmt::format(" {}={}", std::string_view(key),
                                 value.is_string()   ? std::string(value.get_string())
                                 : value.is_double() ? fmt::format("{:g}", value.get_double())
                                                     : boost::json::serialize(value));
+        }
     }
 }
 
@@ -59,9 +60,10 @@ std::string authorizer_text(const api::AccessRefused& denial) {
 base::log::Line to_log_line(const api::Event& event) {
     using base::log::Level;
     const auto* denial = std::get_if<api::AccessRefused>(&event.body);
-    if (denial && denial->operation && denial->resource)
+    if (denial && denial->operation && denial->resource) {
         return {event.time_ms, Level::info, api::authorizer_category,
                 fmt::format("broker-{}", denial->broker), authorizer_text(*denial)};
+    }
     const boost::json::object fields = event_json(event);
     const std::string name(fields.at("event").as_string());
     base::log::Line line{event.time_ms, Level::info, "state-change", {}, name + ':'};
@@ -71,9 +73,10 @@ base::log::Line to_log_line(const api::Event& event) {
         if (name.starts_with(category)) line.category = category;
     if (denial) line.category = "security";
 
-    for (const char* key : {"to", "coordinator", "broker"})
+    for (const char* key : {"to", "coordinator", "broker"}) {
         if (const auto* id = fields.if_contains(key); id && id->is_int64() && id->get_int64() > 0)
             line.node = fmt::format("broker-{}", id->get_int64());
+    }
     if (const auto* elected = std::get_if<api::ControllerElected>(&event.body))
         line.node = fmt::format("controller-{}", elected->controller);
     const auto* isr = std::get_if<api::IsrChanged>(&event.body);

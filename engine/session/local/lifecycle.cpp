@@ -58,9 +58,10 @@ void Lifecycle::publish_initial_state() {
 void Lifecycle::start(api::RequestId request_id, const api::StartCluster& command) {
     const api::ClusterState state = cluster_.row.state;
     if (state == api::ClusterState::running) return cluster_.responder.respond(request_id, api::Done{});
-    if (state == api::ClusterState::stopping)
+    if (state == api::ClusterState::stopping) {
         return cluster_.responder.fail(request_id, base::ErrorCategory::aborted,
                                        "The cluster is still stopping. Start it again in a moment.");
+    }
     start_requests_.push_back(request_id);
     if (state == api::ClusterState::starting) return;
     platform::raise_file_limit();
@@ -90,20 +91,22 @@ base::Result<> Lifecycle::prepare() {
     auto rng = base::Rng::from_system();
     const std::optional<base::Uuid>& wanted_id = cluster_.options.cluster_id;
     cluster_.cluster_id = stored_id->value_or(wanted_id.value_or(base::Uuid::random(rng)));
-    if (wanted_id && *wanted_id != cluster_.cluster_id)
+    if (wanted_id && *wanted_id != cluster_.cluster_id) {
         return base::Error(base::ErrorCategory::invalid_config,
                            fmt::format("{} holds the cluster {}, not {}. Use that ID, or an empty folder.",
                                        cluster_.row.data_dir, cluster_.cluster_id.text(), wanted_id->text()));
+    }
     cluster_.row.cluster_id = cluster_.cluster_id.text();
     if (const auto planned = planner_.plan(); !planned) return planned;
     for (ClusterService* service : cluster_.services)
         if (const auto prepared = service->prepare(); !prepared) return prepared;
     cluster_.publish_row();
-    if (const auto& taken = cluster_.addresses.occupied_endpoint)
+    if (const auto& taken = cluster_.addresses.occupied_endpoint) {
         return base::Error(base::ErrorCategory::network,
                            fmt::format("{} belongs to this cluster, and another program listens there. Stop "
                                        "that program, or start the cluster at new addresses.",
                                        taken->text()));
+    }
     planner_.mark_addresses_in_use();
     std::vector<std::string> azs;
     for (const api::AzLayout& az : cluster_.layout.azs) azs.push_back(az.name);
@@ -144,11 +147,12 @@ void Lifecycle::open_other_nodes() {
         base::log::warn("cluster", "{}", saved.error().detail);
     }
     if (!findings_reported_) report_ineffective_configs(cluster_, cluster_.layout.broker_config);
-    if (!std::exchange(findings_reported_, true))
+    if (!std::exchange(findings_reported_, true)) {
         for (const api::Finding& finding : cluster_.row.findings) {
             base::log::warn("cluster", "{}: {}", cluster_.row.name, finding_message(finding));
             cluster_.state.event(api::StartupFindingReported{finding});
         }
+    }
     for (ClusterService* service : cluster_.services) service->on_opened();
     std::vector<NodeHost*> others = cluster_.fleet->all();
     std::erase(others, cluster_.fleet->controllers().front());
@@ -236,10 +240,11 @@ void Lifecycle::tear_down() {
     tick_timer_.cancel();
     stop_step_ = platform::shutdown_step("the Connect workers and SQL servers of " + cluster_.row.name);
     const auto draining = std::make_shared<std::size_t>(cluster_.services.size());
-    for (ClusterService* service : reversed(cluster_.services))
+    for (ClusterService* service : reversed(cluster_.services)) {
         service->drain([this, draining] {
             if (--*draining == 0) stop_nodes();
         });
+    }
 }
 
 void Lifecycle::stop_nodes() {

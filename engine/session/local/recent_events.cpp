@@ -22,9 +22,10 @@ void RecentEvents::add(const api::Event& event) {
         if (it->step == api::MaintenanceStep::finished || it->step == api::MaintenanceStep::stopped)
             conditions_.maintenance.reset();
     }
-    if (const auto* it = std::get_if<api::StartupFindingReported>(&event.body))
+    if (const auto* it = std::get_if<api::StartupFindingReported>(&event.body)) {
         if (it->finding.kind == api::FindingKind::folder_missing)
             conditions_.emptied_brokers.insert(it->finding.broker);
+    }
 }
 
 std::vector<api::Event> RecentEvents::since(std::uint64_t& position) const {

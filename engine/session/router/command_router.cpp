@@ -21,9 +21,10 @@ CommandRouter::Handler CommandRouter::remove(const std::type_info& command) {
 
 void CommandRouter::dispatch(api::RequestId request_id, api::Command command) {
     const auto found = handlers_.find(command.type());
-    if (found == handlers_.end())
+    if (found == handlers_.end()) {
         return responder_.fail(request_id, base::ErrorCategory::not_supported,
                                "This cluster does not support the command.");
+    }
     found->second(request_id, std::move(command));
 }
 

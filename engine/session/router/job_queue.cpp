@@ -75,9 +75,10 @@ void JobQueue::post(Task task, std::string key) {
 
 void JobQueue::run(api::RequestId request_id, Job job, std::string key) {
     constexpr std::size_t max_unfinished = 10'000;
-    if (unfinished_.size() >= max_unfinished)
+    if (unfinished_.size() >= max_unfinished) {
         return responder_.fail(request_id, base::ErrorCategory::timed_out,
                                "Too many requests are waiting for the server. Try again later.");
+    }
     Task task = [this, request_id, work = std::move(job),
                  cancelled = unfinished_[request_id]](const std::stop_token& closed) mutable {
         const std::stop_callback on_closed(closed, [&] { cancelled.request_stop(); });

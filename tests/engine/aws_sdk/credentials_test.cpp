@@ -28,13 +28,14 @@ http::Router echoing_sts() {
         if (const std::string_view header = http::header_value(request.headers, "authorization");
             !header.empty())
             caller = header.substr(header.find('=') + 1, header.find('/') - header.find('=') - 1);
-        if (iam::value_of(form, "RoleArn") == "denied")
+        if (iam::value_of(form, "RoleArn") == "denied") {
             return respond(
                 http::Response{403,
                                "text/xml",
                                "<Code>AccessDenied</Code><Message>No &apos;way&apos;\nTOKEN</Message>",
                                {},
                                {}});
+        }
         respond(http::Response{
             200,
             "text/xml",

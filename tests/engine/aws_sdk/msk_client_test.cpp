@@ -16,11 +16,12 @@ http::Response msk_response(const http::Request& request) {
     const auto json = [](int status, const char* body) {
         return http::Response{status, "application/json", body, {}, {}};
     };
-    if (request.target.ends_with("nextToken=a%2Bb"))
+    if (request.target.ends_with("nextToken=a%2Bb")) {
         return json(
             200, R"({"clusterInfoList":[{"clusterName":"a-new","state":"CREATING","clusterType":"SERVERLESS"},
                             {"clusterName":"z-hidden","clusterArn":"hidden","state":"ACTIVE"}]})");
-    if (request.target.starts_with("/api/v2/clusters"))
+    }
+    if (request.target.starts_with("/api/v2/clusters")) {
         return json(200,
                     R"({
             "nextToken": "a+b",
@@ -35,6 +36,7 @@ http::Response msk_response(const http::Request& request) {
                 }
             ]
         })");
+    }
     if (request.target != "/v1/clusters/arn%3Aorders/bootstrap-brokers") return json(403, "{}");
     return json(200,
                 R"({

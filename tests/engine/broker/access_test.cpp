@@ -69,9 +69,10 @@ base::Buffer joined(const base::Buffers& parts) {
 std::string expand_request_template(std::string_view text, std::int16_t version, const std::string& id) {
     std::string out(text);
     const std::pair<std::string, std::string> marks[] = {{"@v", std::to_string(version)}, {"@id", id}};
-    for (const auto& [mark, value] : marks)
+    for (const auto& [mark, value] : marks) {
         for (auto at = out.find(mark); at != std::string::npos; at = out.find(mark))
             out.replace(at, mark.size(), value);
+    }
     return out;
 }
 
@@ -203,11 +204,14 @@ ErrorCode authorization_error_in(const std::string& reply) {
     for (const ErrorCode code :
          {ErrorCode::transactional_id_authorization_failed, ErrorCode::group_authorization_failed,
           ErrorCode::cluster_authorization_failed, ErrorCode::topic_authorization_failed,
-          ErrorCode::delegation_token_authorization_failed})
-        for (const char* name : {"\"errorCode\":", "\"partitionErrorCode\":"})
-            for (const char* end : {",", "}"})
+          ErrorCode::delegation_token_authorization_failed}) {
+        for (const char* name : {"\"errorCode\":", "\"partitionErrorCode\":"}) {
+            for (const char* end : {",", "}"}) {
                 if (reply.find(name + std::to_string(static_cast<int>(code)) + end) != std::string::npos)
                     return code;
+            }
+        }
+    }
     return ErrorCode::none;
 }
 
@@ -232,9 +236,10 @@ void add_acls_for_row(AclCheckFixture& rig, const AccessRow& row, const Principa
         rig.deny(principals.denied(k), missing.operation, missing, version);
         if (missing.alternative != Op::unknown)
             rig.deny(principals.denied(k), missing.alternative, missing, version);
-        for (const Op other : wire::operations_on(missing.type))
+        for (const Op other : wire::operations_on(missing.type)) {
             if (!implied_by(missing.operation, other) && other != missing.alternative)
                 rig.allow(principals.without(k), other, missing, version);
+        }
     }
 }
 
@@ -295,9 +300,10 @@ private slots:
         AclCheckFixture rig;
         rig.prepare();
         const auto each = [](const std::vector<AccessRow>& rows, std::string_view prefix, const auto& act) {
-            for (std::size_t i = 0; i < rows.size(); ++i)
+            for (std::size_t i = 0; i < rows.size(); ++i) {
                 for (auto v = rows[i].versions.min; v <= rows[i].versions.max; ++v)
                     act(rows[i], Principals{fmt::format("{}-{}-{}", prefix, i, v)}, v);
+            }
         };
         const auto grant = [&](const AccessRow& row, const Principals& principals, std::int16_t version) {
             add_acls_for_row(rig, row, principals, version);

@@ -26,12 +26,15 @@ private slots:
         }
     }
     void every_release_that_can_be_selected_has_a_table() {
-        for (const char major : {'1', '2', '3', '4'})
-            for (char minor = '0'; minor <= '9'; ++minor)
-                for (const char* mode : {".0", ".x.kraft"})
+        for (const char major : {'1', '2', '3', '4'}) {
+            for (char minor = '0'; minor <= '9'; ++minor) {
+                for (const char* mode : {".0", ".x.kraft"}) {
                     if (const auto release =
                             metadata::parse_kafka_release(std::string{major, '.', minor} + mode))
                         QVERIFY(node::find_api(broker::broker_apis(*release), 18));
+                }
+            }
+        }
     }
     void telemetry_is_handled_but_not_advertised() {
         for (const std::int16_t key : {std::int16_t{71}, std::int16_t{72}}) {

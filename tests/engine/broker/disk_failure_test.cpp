@@ -69,9 +69,10 @@ struct DiskFailureFixture : NodeFixture {
     }
     bool all_replicas(const std::function<bool(const broker::Partition&)>& holds) {
         return on_loop([&] {
-            for (std::int32_t id = 1; id <= num_brokers; ++id)
+            for (std::int32_t id = 1; id <= num_brokers; ++id) {
                 for (std::int32_t index = 0; index < partition_count; ++index)
                     if (!holds(*replica(id, "orders", index))) return false;
+            }
             return true;
         });
     }

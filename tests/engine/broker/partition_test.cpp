@@ -135,9 +135,10 @@ struct LeaderFollowerFixture {
         } else {
             collect(leader.fetched_by({to, active.epoch(to).value_or(-1), state.offset, state.log_start}));
             data.high_watermark = leader.high_watermark().value;
-            if (leader.log() && state.offset < leader.log_end())
+            if (leader.log() && state.offset < leader.log_end()) {
                 data.records.parts =
                     leader.log()->read(state.offset, max_read_bytes, leader.log_end(), true)->data;
+            }
             copy(data.records);
         }
         return data;

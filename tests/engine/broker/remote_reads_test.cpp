@@ -64,9 +64,11 @@ wire::FetchRequest fetch_request(const std::vector<std::string>& topics, std::in
 
 Offsets offsets_in(const PartitionData& data) {
     Offsets offsets;
-    for (const base::Buffer& part : data.records.parts)
-        for (records::BatchWalker walker(part.bytes()); const auto at = walker.next();)
+    for (const base::Buffer& part : data.records.parts) {
+        for (records::BatchWalker walker(part.bytes()); const auto at = walker.next();) {
             offsets.push_back(at->header.base_offset);
+        }
+    }
     return offsets;
 }
 
@@ -190,9 +192,10 @@ private slots:
     void a_fetch_returns_whole_batches_within_its_limits() {
         const ConnectionPtr connection = rig.connect();
         QCOMPARE(offsets_in(rig.consume(fetch_request({"remote"}, 1), connection)), (Offsets{1, 2}));
-        for (const std::int64_t offset : {3, 4, 0, 2, 1})
+        for (const std::int64_t offset : {3, 4, 0, 2, 1}) {
             QCOMPARE(offsets_in(rig.consume(fetch_request({"remote"}, offset, 1), connection)),
                      Offsets{offset});
+        }
         auto request = fetch_request({"remote", "remote", "local"});
         request.max_bytes = 400;
         rig.consume(request, connection);
@@ -207,9 +210,10 @@ private slots:
         rig.create_offloaded("long", Offsets(60, 10));
         const ConnectionPtr connection = rig.connect();
         rig.consume(fetch_request({"long"}, 0, 1), connection);
-        for (std::int64_t offset = 58; offset >= 0; --offset)
+        for (std::int64_t offset = 58; offset >= 0; --offset) {
             QCOMPARE(offsets_in(rig.consume(fetch_request({"long"}, offset, 1), connection)),
                      Offsets{offset});
+        }
         connection->close();
     }
 

@@ -38,7 +38,7 @@ client::ProducerRecord record(const char* topic, const std::string& value, std::
 std::string describe_replicas(NodeFixture& rig, const char* name, std::int32_t index,
                               const base::Result<client::Produced>& produced) {
     std::string text = produced ? "" : produced.error().detail;
-    for (std::int32_t id = 1; id <= 3; ++id)
+    for (std::int32_t id = 1; id <= 3; ++id) {
         text += rig.on_loop([&] {
             const broker::Partition* replica = rig.replica(id, name, index);
             if (!replica) return fmt::format("; {}: none", id);
@@ -46,23 +46,26 @@ std::string describe_replicas(NodeFixture& rig, const char* name, std::int32_t i
             return fmt::format("; {}: epoch {}, leader {}, end {}", id, replica->leader_epoch().value,
                                replica->assignment().leader.value, replica->log_end().value);
         });
+    }
     return text;
 }
 
 /// Describes each broker's state and the registrations it sees, for a failure message.
 std::string describe_brokers(NodeFixture& rig) {
     std::string text;
-    for (std::int32_t id = 1; id <= 3; ++id)
+    for (std::int32_t id = 1; id <= 3; ++id) {
         text += rig.on_loop([&] {
             if (!rig.running(id)) return fmt::format("{} is down; ", id);
             broker::Broker& node = rig.broker(id);
             std::string seen = fmt::format("{} (state {}, epoch {}) sees", id, static_cast<int>(node.state()),
                                            node.channel().broker_epoch());
-            for (const auto& [other, registration] : node.image().brokers())
+            for (const auto& [other, registration] : node.image().brokers()) {
                 seen += fmt::format(" {}:{}{}", other.value, registration.epoch,
                                     registration.fenced ? " fenced" : "");
+            }
             return seen + "; ";
         });
+    }
     return text;
 }
 

@@ -157,9 +157,10 @@ public:
             auto& topic = request.topics.emplace_back();
             topic.topic_id = fixture_.topic;
             auto& partition = topic.partitions.emplace_back();
-            if (ack_type)
+            if (ack_type) {
                 fill_acknowledgement(partition.acknowledgement_batches.emplace_back(), *ack_type, first,
                                      last);
+            }
         }
         fetched = {};
         const ErrorCode code = call(request, fetched);
@@ -192,10 +193,12 @@ public:
     }
     Acquired acquired() const {
         Acquired all;
-        for (const auto& topic : fetched.responses)
-            for (const auto& partition : topic.partitions)
+        for (const auto& topic : fetched.responses) {
+            for (const auto& partition : topic.partitions) {
                 for (const auto& range : partition.acquired_records)
                     all.emplace_back(range.first_offset, range.last_offset);
+            }
+        }
         return all;
     }
     void disconnect() {

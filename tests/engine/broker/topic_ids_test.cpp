@@ -29,9 +29,10 @@ struct TopicIdFixture : NodeFixture {
         new_topic.replication_factor = 1;
         QVERIFY(run(client().create_topic(new_topic)));
         QTRY_COMPARE_GT_WITH_TIMEOUT(leader("orders", 0), 0, topic_ids_timeout_ms);
-        for (std::int32_t id = 1; running(id); ++id)
+        for (std::int32_t id = 1; running(id); ++id) {
             QTRY_VERIFY_WITH_TIMEOUT(on_loop([&] { return !broker(id).topic_id("orders").is_zero(); }),
                                      topic_ids_timeout_ms);
+        }
         orders = on_loop([this] { return broker(1).topic_id("orders"); });
     }
     wire::ProduceResponse produce(std::int32_t to, const base::TopicId& id) {

@@ -108,9 +108,10 @@ private slots:
         QCOMPARE(
             ConfiguredTopic(TopicSettings{{"max.message.bytes", "400"}}).produce(std::string(200, 'x')).code,
             ErrorCode::none);
-        for (const char* policy : {"compact", "compact,delete"})
+        for (const char* policy : {"compact", "compact,delete"}) {
             QCOMPARE(ConfiguredTopic(TopicSettings{{"cleanup.policy", policy}}).produce("v", 0, false).code,
                      ErrorCode::invalid_record);
+        }
         QCOMPARE(ConfiguredTopic(TopicSettings()).produce("v", 0, false).code, ErrorCode::none);
     }
 

@@ -54,9 +54,10 @@ struct TransactionFixture : NodeFixture {
         request.key_type = type;
         request.coordinator_keys = {id};
         wire::FindCoordinatorResponse response;
-        for (std::int32_t broker = 1; broker <= 3; ++broker)
+        for (std::int32_t broker = 1; broker <= 3; ++broker) {
             if (running(broker) && call(broker, request, response, 5))
                 return response.coordinators.at(0).node_id;
+        }
         return -1;
     }
     ErrorCode init(const std::string& id) {
@@ -163,10 +164,11 @@ struct TransactionFixture : NodeFixture {
     /// The sizes of broker 1's transaction log segments, for cut_transaction_log().
     std::map<std::filesystem::path, std::uintmax_t> transaction_log_sizes() {
         std::map<std::filesystem::path, std::uintmax_t> sizes;
-        for (const auto& entry : std::filesystem::recursive_directory_iterator(config(1).folder))
+        for (const auto& entry : std::filesystem::recursive_directory_iterator(config(1).folder)) {
             if (entry.path().extension() == ".log" &&
                 entry.path().parent_path().filename().string().starts_with("__transaction_state"))
                 sizes[entry.path()] = entry.file_size();
+        }
         return sizes;
     }
     /// Simulates a power loss that drops only the newest records of the transaction log.
@@ -278,10 +280,11 @@ private slots:
         // Both run in one loop iteration, so the first verification is still pending when the second starts.
         const bool both = rig.on_loop([&] {
             const broker::Partition& partition = *rig.replica(1, "orders", 0);
-            for (const std::int16_t epoch : {rig.epoch, old})
+            for (const std::int16_t epoch : {rig.epoch, old}) {
                 rig.broker(1).coordinators().txn_verifier().verify(
                     partition, {"copy", {base::ProducerId(rig.producer), epoch}, 12, true},
                     [&results, epoch](ErrorCode code) { results[epoch] = code; });
+            }
             return true;
         });
         QVERIFY(both);

@@ -334,7 +334,7 @@ private slots:
 
     void records_are_deleted_at_the_leader() {
         ScriptedCluster scripted(2, 2);
-        for (const auto& broker : scripted.brokers)
+        for (const auto& broker : scripted.brokers) {
             broker->on(wire::DeleteRecordsRequest::api, [](Call call) {
                 const auto request = call.body<wire::DeleteRecordsRequest>();
                 wire::DeleteRecordsResponse::DeleteRecordsPartitionResult result;
@@ -346,6 +346,7 @@ private slots:
                 response.topics.push_back(std::move(topic));
                 call.answer(response);
             });
+        }
         Client client(scripted.bootstrap());
         QCOMPARE(client.run(client.cluster.delete_records("orders", 1, 7)).value(), std::int64_t{7});
         QCOMPARE(scripted.brokers[1]->count(wire::DeleteRecordsRequest::api), 1);

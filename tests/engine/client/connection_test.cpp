@@ -132,12 +132,13 @@ private slots:
         std::vector<wire::MetadataRequest> requests;
         std::vector<wire::MetadataResponse> responses(3);
         for (const char* name : {"a", "b", "c"}) requests.push_back(metadata_request(name));
-        for (std::size_t i = 0; i < 3; ++i)
+        for (std::size_t i = 0; i < 3; ++i) {
             boost::asio::co_spawn(client.context, client.connection->call(requests[i], responses[i]),
                                   [&, i](const std::exception_ptr&, const base::Result<>& result) {
                                       if (result) received += *responses[i].cluster_id;
                                       ++done;
                                   });
+        }
         client.context.restart();
         while (done < 3) client.context.run_one();
         QCOMPARE(received, std::string("abc"));

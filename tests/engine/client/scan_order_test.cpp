@@ -63,9 +63,10 @@ struct History {
         for (const WrittenRecordPosition& record : records) {
             std::int64_t& reached = latest.try_emplace(record.partition, -1).first->second;
             reached = std::max(reached, record.time);
-            if (wanted(record))
+            if (wanted(record)) {
                 positions.emplace_back(order == Order::time ? record.time : reached, record.partition,
                                        record.offset);
+            }
         }
         std::sort(positions.begin(), positions.end());
         return positions;
@@ -262,9 +263,10 @@ private slots:
     void a_replay_ranks_as_newest_and_keeps_its_position_across_scans() {
         ScriptedCluster scripted(2, 6);
         const std::int64_t now = base::SystemClock().wall_ms();
-        for (int i = 0; i < 100; ++i) // Partition 4 has been idle for a long time.
+        for (int i = 0; i < 100; ++i) { // Partition 4 has been idle for a long time.
             for (std::size_t p = 0; p < 6; ++p)
                 scripted.append(p, {"live"}, now - (p == 4 ? 90'000'000 : 60'000) + i);
+        }
         for (const char* value : {"a", "b", "c"}) scripted.append(4, {value}, 1'710'000'000'000);
         Browser browser(scripted);
         ScanQuery query;

@@ -302,7 +302,7 @@ private slots:
         browser.all(query);
         using TransactionStatus = client::ScanRecord::TransactionStatus;
         std::string description;
-        for (const client::ScanRecord& record : browser.records)
+        for (const client::ScanRecord& record : browser.records) {
             description += record.control.empty()
                                ? std::string(base::as_text(record.value->bytes())) +
                                      (record.transaction_status == TransactionStatus::aborted   ? "!"
@@ -310,6 +310,7 @@ private slots:
                                                                                                 : "") +
                                      ' '
                                : std::string(record.control) + ' ';
+        }
         QCOMPARE(description, std::string("aborted! ABORT plain open? behind it? "));
         QCOMPARE(browser.records.back().batch_offset, std::int64_t{4});
     }

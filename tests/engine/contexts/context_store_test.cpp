@@ -26,9 +26,10 @@ esac
 
 std::string all_text_in(const fs::path& folder) {
     std::string text;
-    for (const auto& entry : fs::recursive_directory_iterator(folder))
+    for (const auto& entry : fs::recursive_directory_iterator(folder)) {
         if (entry.is_regular_file())
             text += entry.path().string() + test_support::TestAuthority::read(entry.path());
+    }
     return text;
 }
 
@@ -85,9 +86,10 @@ private slots:
         QVERIFY(store.save(prod_));
         QCOMPARE(store.load("prod").value(), prod_);
         QCOMPARE(store.secret_location("prod").value(), ContextStore::SecretLocation::file);
-        for (const auto& entry : fs::recursive_directory_iterator(folder_))
+        for (const auto& entry : fs::recursive_directory_iterator(folder_)) {
             QCOMPARE(entry.status().permissions() & (fs::perms::group_all | fs::perms::others_all),
                      fs::perms::none);
+        }
         prod_.properties["sasl.password"] = "changed";
         QVERIFY(store.save(prod_));
         VERIFY_NOT_CONTAINS(all_text_in(folder_), "hunter2");

@@ -39,9 +39,10 @@ public:
         on(wire::MetadataRequest::api, [this](Call call) { answer_metadata(std::move(call)); });
         on(wire::DescribeAclsRequest::api, [this](Call call) {
             wire::DescribeAclsResponse response;
-            if (deny_cluster)
+            if (deny_cluster) {
                 response.error_code =
                     static_cast<std::int16_t>(kafka::ErrorCode::cluster_authorization_failed);
+            }
             call.answer(response);
         });
         on(wire::ListGroupsRequest::api, [](Call call) { call.answer(wire::ListGroupsResponse()); });

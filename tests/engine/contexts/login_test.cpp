@@ -84,11 +84,12 @@ private slots:
         const wire::MetadataRequest request;
         std::array<wire::MetadataResponse, 3> responses;
         std::string order;
-        for (std::size_t i = 0; i < responses.size(); ++i)
+        for (std::size_t i = 0; i < responses.size(); ++i) {
             boost::asio::co_spawn(context, connection->call(request, responses[i]),
                                   [&order, i](const std::exception_ptr&, const base::Result<>& done) {
                                       order += done ? std::to_string(i) : "x";
                                   });
+        }
         context.restart();
         while (order.size() < responses.size()) context.run_one();
         QCOMPARE(order, std::string("012"));

@@ -25,12 +25,14 @@ gateway::Cluster& stored_cluster(gateway::AccountStore& store, std::string_view 
 void visit_values(base::Json& json, const std::string& path,
                   const std::function<void(base::Json&, const std::string&)>& visit) {
     if (!path.empty()) visit(json, path);
-    if (base::JsonObject* object = json.if_object())
+    if (base::JsonObject* object = json.if_object()) {
         for (auto& member : *object)
             visit_values(member.value(), path + '|' + std::string(member.key()), visit);
-    if (base::JsonArray* array = json.if_array())
+    }
+    if (base::JsonArray* array = json.if_array()) {
         for (std::size_t i = 0; i < array->size(); ++i)
             visit_values((*array)[i], path + '|' + std::to_string(i), visit);
+    }
 }
 
 /// The scalars of a document by their paths.

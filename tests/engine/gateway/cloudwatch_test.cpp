@@ -25,9 +25,10 @@ std::string math_result(const std::string& expression) {
                                     {"twice", "2 * m1"}},
                                    {0, 240});
         std::vector<std::string> values;
-        for (const gateway::MetricSeries& series : results[0])
+        for (const gateway::MetricSeries& series : results[0]) {
             for (const int time : {0, 60, 120, 180})
                 values.push_back(series.points.contains(time) ? fmt::to_string(series.points.at(time)) : "-");
+        }
         return fmt::format("{}", fmt::join(values, " "));
     } catch (const gateway::MathError& error) {
         return error.is_unsupported ? "unsupported" : error.message;

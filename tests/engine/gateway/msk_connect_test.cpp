@@ -44,12 +44,14 @@ struct SimulatedConnector {
             seen.now += std::chrono::seconds(1);
             if (const auto command = lifecycle.step(stored, mskc::worker_group_spec({}, stored), seen))
                 lifecycle.on_response(*command, execute(*command), seen.now);
-            if (seen.group)
-                for (api::WorkerStatus& worker : seen.group->workers)
+            if (seen.group) {
+                for (api::WorkerStatus& worker : seen.group->workers) {
                     worker = {.state = worker_state,
                               .restarts = 2,
                               .cpu_cores = load / static_cast<double>(seen.group->workers.size()),
                               .problem = "Out of memory."};
+                }
+            }
             if (!seen.status) continue;
             seen.status->health = seen.status->config.contains("broken") ? failed
                                   : is_paused                            ? paused
@@ -130,7 +132,7 @@ private slots:
     }
 
     void an_update_has_the_same_result_after_a_crash_at_any_time() {
-        for (const std::string key : {"good", "invalid", "broken"})
+        for (const std::string key : {"good", "invalid", "broken"}) {
             for (int seconds = 0; seconds < 25; ++seconds) {
                 SimulatedConnector it;
                 it.run(10);
@@ -143,6 +145,7 @@ private slots:
                 QCOMPARE(it.seen.status->config.contains(key), key == "good");
                 QVERIFY(it.seen.group);
             }
+        }
     }
 
     void an_unvalidated_update_stays_and_can_be_repaired() {

@@ -48,10 +48,11 @@ private slots:
         }
         const std::vector<gateway::Service> services = gateway::declared_services();
         QCOMPARE(models.size(), services.size());
-        for (const gateway::Service& service : services)
+        for (const gateway::Service& service : services) {
             for (const std::string& error :
                  gateway::declaration_errors(service, models[std::string(service.name)]))
                 QFAIL(error.c_str());
+        }
     }
     void incomplete_and_contradictory_rows_are_reported() {
         const Operation good{Effect::reads, gateway::needs("things:GetThing", gateway::cluster_resource),
@@ -78,23 +79,29 @@ private slots:
     }
     /// Catches a row that was copied without changing its action.
     void an_action_has_the_name_of_its_operation() {
-        for (const gateway::Service& service : gateway::declared_services())
-            for (const Operation& operation : service.operations)
-                if (operation.permission.kind == Permission::Kind::api_action)
+        for (const gateway::Service& service : gateway::declared_services()) {
+            for (const Operation& operation : service.operations) {
+                if (operation.permission.kind == Permission::Kind::api_action) {
                     QVERIFY2(operation.permission.action.ends_with(':' + std::string(operation.name)),
                              operation.name.data());
+                }
+            }
+        }
     }
     void only_sts_needs_no_permission() {
-        for (const gateway::Service& service : gateway::declared_services())
+        for (const gateway::Service& service : gateway::declared_services()) {
             for (const Operation& operation : service.operations)
                 QCOMPARE(operation.permission.kind == Permission::Kind::none, service.name == "sts");
+        }
     }
     /// With the resource "*", a Deny statement for one cluster would not apply.
     void an_operation_on_a_cluster_is_authorized_against_it() {
-        for (const char* service : {"kafka", "riparium"})
-            for (const Operation& operation : gateway::service_by_name(service).operations)
+        for (const char* service : {"kafka", "riparium"}) {
+            for (const Operation& operation : gateway::service_by_name(service).operations) {
                 if (operation.model->input.member("clusterArn"))
                     QVERIFY2(operation.permission.resource.member == "clusterArn", operation.name.data());
+            }
+        }
     }
     void routes_and_statuses_come_from_the_model() {
         const gateway::OperationModel& untag =

@@ -124,9 +124,10 @@ private slots:
         VERIFY_ENDS_WITH(actions_of("s3", {"PUT", "/abc/k", {{"x-amz-copy-source", "//src/s"}}}), ":::src/s");
         VERIFY_CONTAINS(actions_of("lambda", {"PUT", "/2015-03-31/functions/f/code/x"}),
                         "UpdateFunctionCode");
-        for (const char* name : {"secret:function:mine", "secret%252Fcode", "secret//"})
+        for (const char* name : {"secret:function:mine", "secret%252Fcode", "secret//"}) {
             QCOMPARE(actions_of("lambda", {"GET", fmt::format("/2015-03-31/functions/{}", name)}),
                      "InvalidRequest");
+        }
         for (const char* body : {"{\"QueueUrl\": \"http://h/0/secret?/mine\"}",
                                  "{\"QueueUrl\": \"0/secret/\"}", "{\"QueueUrl\": \"secret\", \"x\": NaN}"})
             QCOMPARE(json("sqs", "AmazonSQS.PurgeQueue", body), "InvalidRequest");

@@ -30,13 +30,15 @@ std::size_t count_of(const Partitions& partitions) {
 /// The number of partitions that changed owner.
 std::size_t moved(const std::vector<Subscriber>& before, const Assignment& after) {
     std::size_t kept = 0, all = 0;
-    for (const Subscriber& member : before)
-        for (const auto& [topic, indexes] : member.before)
+    for (const Subscriber& member : before) {
+        for (const auto& [topic, indexes] : member.before) {
             for (const std::int32_t index : indexes) {
                 ++all;
                 const auto now = after.at(member.id).find(topic);
                 kept += now != after.at(member.id).end() && now->second.contains(index) ? 1 : 0;
             }
+        }
+    }
     return all - kept;
 }
 

@@ -76,7 +76,7 @@ private slots:
     }
 
     void a_pending_join_or_sync_is_answered_when_it_becomes_obsolete() {
-        for (const bool syncs : {false, true})
+        for (const bool syncs : {false, true}) {
             for (const auto error : {ErrorCode::rebalance_in_progress, ErrorCode::fenced_instance_id,
                                      ErrorCode::unknown_member_id, ErrorCode::not_coordinator}) {
                 ClassicPair group;
@@ -94,6 +94,7 @@ private slots:
                 if (error == ErrorCode::not_coordinator) group.fail_over();
                 QCOMPARE(group.error_of(request), error);
             }
+        }
     }
 
     void an_assignment_committed_after_the_next_rebalance_began_is_not_used() {

@@ -176,9 +176,10 @@ private slots:
 
     void queued_heartbeats_are_written_in_batches_of_limited_size() {
         OneConsumer group;
-        for (int i = 0; i < 1002; ++i)
+        for (int i = 0; i < 1002; ++i) {
             group.coordinator->consumer_heartbeat(group.now, {},
                                                   HeartbeatParams{"orders", "a", 2, {}, std::to_string(i)});
+        }
         for (const std::size_t size : {1U, 1000U, 1U}) {
             const auto appends = group.coordinator->take_ready().append;
             QCOMPARE(appends.at(0).records.size(), size);

@@ -78,9 +78,10 @@ void ConsumerHistory::perform(std::size_t node) {
     // A deposed leader's appends would be truncated, so they are dropped.
     if (nodes_[node].leads)
         for (auto& append : ready.append) uncommitted_.push_back({std::move(append), node});
-    for (auto& reply : ready.responses)
+    for (auto& reply : ready.responses) {
         if (!responses_.emplace(reply.token, std::move(reply.response)).second)
             fail("a request was answered twice");
+    }
 }
 
 /// The new leader has all committed records and perhaps more, and waits until those are committed too.
@@ -131,9 +132,10 @@ void ConsumerHistory::write(const groups::Append& append) {
         const auto* offset = parsed ? std::get_if<groups::OffsetRecord>(&*parsed) : nullptr;
         if (!offset || !offset->committed) continue;
         std::int64_t& last = committed_offsets_[offset->key.partition];
-        if (offset->committed->offset < last)
+        if (offset->committed->offset < last) {
             fail(fmt::format("partition {} goes back from {} to {}", offset->key.partition, last,
                              offset->committed->offset));
+        }
         last = offset->committed->offset;
         ++commits_;
     }
@@ -148,9 +150,10 @@ void ConsumerHistory::check_partition_ownership() {
     for (const Consumer& consumer : consumers_) {
         const auto* member = group->second->consumers->state.member(consumer.client.id);
         if (!member || member->epoch != consumer.client.epoch) continue;
-        for (const auto& [partition, position] : consumer.positions)
+        for (const auto& [partition, position] : consumer.positions) {
             if (const auto [at, fresh] = readers.emplace(partition, consumer.client.id); !fresh)
                 fail(fmt::format("{} and {} read partition {}", at->second, consumer.client.id, partition));
+        }
     }
 }
 
@@ -216,9 +219,10 @@ void ConsumerHistory::on_response(Consumer& consumer, const groups::ConsumerHear
         if (consumer.positions.contains(partition)) continue;
         const auto [owner, fresh] =
             owners_.try_emplace({consumer.client.epoch, partition}, consumer.client.id);
-        if (!fresh && owner->second != consumer.client.id)
+        if (!fresh && owner->second != consumer.client.id) {
             fail(fmt::format("{} and {} get partition {} in epoch {}", owner->second, consumer.client.id,
                              partition, consumer.client.epoch));
+        }
         wire::OffsetFetchRequest::OffsetFetchRequestTopics topic;
         topic.name = "t";
         topic.partition_indexes = {partition};

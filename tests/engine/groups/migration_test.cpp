@@ -81,9 +81,10 @@ private:
         // As leader, split four partitions into ranges.
         for (std::size_t i = 0; i < joined->members.size(); ++i) {
             std::set<std::int32_t> part;
-            for (std::int32_t partition = 0; partition < 4; ++partition)
+            for (std::int32_t partition = 0; partition < 4; ++partition) {
                 if (static_cast<std::size_t>(partition) * joined->members.size() / 4 == i)
                     part.insert(partition);
+            }
             parts.emplace_back(joined->members[i].member_id, serialized_assignment(part));
         }
         sync_ = fixture_.sync(*joined, parts);
@@ -134,9 +135,10 @@ struct MixedProtocolGroupFixture : GroupFixture {
         std::size_t count = 0;
         for (const auto* owned : {&one.owned, &two.owned})
             count += owned->size(), read.insert(owned->begin(), owned->end());
-        if (modern.epoch > 0)
+        if (modern.epoch > 0) {
             for (const auto& [topic, partitions] : modern.owned)
                 count += partitions.size(), read.insert(partitions.begin(), partitions.end());
+        }
         QCOMPARE(read.size(), count);
         all_read = read.size() == 4;
     }

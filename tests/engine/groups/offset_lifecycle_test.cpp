@@ -212,7 +212,7 @@ private slots:
     }
 
     void a_classic_group_loses_unsubscribed_offsets_only_if_its_subscriptions_are_known() {
-        for (const std::string type : {"consumer", "connect"})
+        for (const std::string type : {"consumer", "connect"}) {
             for (const bool readable : {false, true}) {
                 GroupFixture group(one_second_retention());
                 group.commit(5);
@@ -226,6 +226,7 @@ private slots:
                 QCOMPARE(group.error_of(group.delete_offset("t")),
                          type == "consumer" ? ErrorCode::none : ErrorCode::non_empty_group);
             }
+        }
     }
 
     void a_group_does_not_expire_during_a_commit_a_transaction_or_a_join() {

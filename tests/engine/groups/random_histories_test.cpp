@@ -74,9 +74,10 @@ void GroupHistory::perform(std::size_t node) {
     // A deposed leader's appends would be truncated, so they are dropped.
     if (nodes_[node].leads)
         for (auto& append : ready.append) uncommitted_.push_back({std::move(append), node});
-    for (auto& reply : ready.responses)
+    for (auto& reply : ready.responses) {
         if (!responses_.emplace(reply.token, std::move(reply.response)).second)
             fail("a request was answered twice");
+    }
 }
 
 /// The new leader has all committed records and perhaps more, and waits until those are committed too.
@@ -125,9 +126,10 @@ void GroupHistory::write(const groups::Append& append) {
         const auto* offset = parsed ? std::get_if<groups::OffsetRecord>(&*parsed) : nullptr;
         if (!offset || !offset->committed) continue;
         std::int64_t& last = committed_offsets_[offset->key.partition];
-        if (offset->committed->offset < last)
+        if (offset->committed->offset < last) {
             fail(fmt::format("partition {} goes back from {} to {}", offset->key.partition, last,
                              offset->committed->offset));
+        }
         last = offset->committed->offset;
         ++commits_;
     }
@@ -202,9 +204,10 @@ void GroupHistory::on_join_response(Consumer& consumer, const wire::JoinGroupRes
     request.member_id = consumer.id = joined.member_id;
     request.generation_id = joined.generation_id;
     for (const auto& member : joined.members) request.assignments.emplace_back().member_id = member.member_id;
-    for (std::int32_t i = 0; i < partitions && !request.assignments.empty(); ++i)
+    for (std::int32_t i = 0; i < partitions && !request.assignments.empty(); ++i) {
         request.assignments[static_cast<std::size_t>(i) % request.assignments.size()].assignment.push_back(
             static_cast<base::Byte>(i));
+    }
     const groups::Caller request_caller = caller(5);
     consumer.pending = request_caller.token;
     consumer.state = Consumer::State::syncing;
@@ -220,14 +223,16 @@ void GroupHistory::on_sync_response(Consumer& consumer, const wire::SyncGroupRes
     for (const base::Byte partition : synced.assignment) {
         topic.partition_indexes.push_back(partition);
         const auto [owner, fresh] = owners_.try_emplace({consumer.generation, partition}, consumer.id);
-        if (!fresh && owner->second != consumer.id)
+        if (!fresh && owner->second != consumer.id) {
             fail(fmt::format("{} and {} own partition {} in generation {}", owner->second, consumer.id,
                              partition, consumer.generation));
+        }
     }
     const auto offsets = nodes_[consumer.node].core->offsets(history_group, {{topic}});
-    for (const auto& partition : offsets.at(0).partitions)
+    for (const auto& partition : offsets.at(0).partitions) {
         consumer.positions[partition.partition_index] = std::max(
             consumer.reached[{consumer.generation, partition.partition_index}], partition.committed_offset);
+    }
 }
 
 void GroupHistory::work(Consumer& consumer) {

@@ -60,9 +60,10 @@ struct ShareFixture {
     void settle() {
         for (;;) {
             groups::ShareReady ready = core->take_ready();
-            for (groups::OutgoingResponse& item : ready.responses)
+            for (groups::OutgoingResponse& item : ready.responses) {
                 QVERIFY2(item.token != 0 && answers.emplace(item.token, std::move(item.response)).second,
                          "each request is answered once");
+            }
             appends.insert(appends.end(), ready.append.begin(), ready.append.end());
             calls.insert(calls.end(), ready.calls.begin(), ready.calls.end());
             if (!holds_appends && appends_done < appends.size()) {
@@ -173,9 +174,10 @@ struct ShareClient {
         if (response.error_code == 0) epoch = response.member_epoch;
         interval_ms = response.heartbeat_interval_ms;
         if (response.assignment) reads.clear();
-        if (response.assignment)
+        if (response.assignment) {
             for (const auto& topic : response.assignment->topic_partitions)
                 reads[topic.topic_id] = topic.partitions;
+        }
         return static_cast<ErrorCode>(response.error_code);
     }
     std::size_t count() const { return reads.empty() ? 0 : reads.begin()->second.size(); }

@@ -234,7 +234,7 @@ private slots:
     void every_partition_has_a_member_and_every_member_a_partition() {
         base::TopicId topic;
         topic.bytes[15] = 1;
-        for (std::size_t members = 1; members <= 7; ++members)
+        for (std::size_t members = 1; members <= 7; ++members) {
             for (std::int32_t partitions = 1; partitions <= 7; ++partitions) {
                 Partitions all;
                 for (std::int32_t index = 0; index < partitions; ++index) all[topic].insert(index);
@@ -253,6 +253,7 @@ private slots:
                 QCOMPARE(read.size(), static_cast<std::size_t>(partitions));
                 QCOMPARE_LE(max_count - min_count, 1);
             }
+        }
     }
 
     void the_assignment_is_sticky() {

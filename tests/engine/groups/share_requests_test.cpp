@@ -41,9 +41,10 @@ private slots:
         QCOMPARE(group.error_of(group.join("b")), ErrorCode::group_max_size_reached);
         QCOMPARE(group.error_of(group.leave("b")), ErrorCode::unknown_member_id);
         QCOMPARE(group.send().member_epoch, 3);
-        for (const std::int32_t epoch : {1, 2, 3, 4})
+        for (const std::int32_t epoch : {1, 2, 3, 4}) {
             QCOMPARE(group.error_of(group.ask({"workers", "a", epoch})),
                      epoch == 2 || epoch == 3 ? ErrorCode::none : ErrorCode::fenced_member_epoch);
+        }
         QCOMPARE(group.error_of(group.join("a")), ErrorCode::none);
     }
 
@@ -212,7 +213,7 @@ private slots:
         const auto token = group.alter_offsets({"jobs", "mail"}, {0, 1, 1});
         group.complete_call({ErrorCode::fenced_state_epoch, {}, {}, {}});
         const auto response = group.response_to<wire::AlterShareGroupOffsetsResponse>(token);
-        for (const auto& topic : response.responses)
+        for (const auto& topic : response.responses) {
             for (const auto& row : topic.partitions) {
                 const bool failed = topic.topic_name == "jobs" && row.partition_index == 0;
                 QCOMPARE(ErrorCode{row.error_code}, failed ? ErrorCode::fenced_state_epoch : ErrorCode::none);
@@ -221,6 +222,7 @@ private slots:
                     group.state().progress().initialized.at(topic.topic_id).contains(row.partition_index),
                     !failed);
             }
+        }
     }
 
     void delete_offsets_can_be_retried_for_the_topics_that_failed() {

@@ -14,11 +14,13 @@ using kafka::ErrorCode;
 /// Whether a task is active twice, or is held twice by one process.
 bool has_conflict(const std::vector<StreamsClient>& clients) {
     std::set<std::pair<StreamsTask, std::string>> seen;
-    for (const StreamsClient& client : clients)
-        for (const auto& [task, held] : client.owned)
+    for (const StreamsClient& client : clients) {
+        for (const auto& [task, held] : client.owned) {
             if (!seen.emplace(task, client.process).second ||
                 (held.role == TaskRole::active && !seen.emplace(task, "active").second))
                 return true;
+        }
+    }
     return false;
 }
 

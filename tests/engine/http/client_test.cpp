@@ -67,10 +67,11 @@ private slots:
             }));
         QCOMPARE(outcome_of(http::fetch({.url = server.url("/who")})), "200 other");
         using enum http::Authority;
-        for (const auto authority : {owner_to_helper, proxy, owner_to_helper, owner, proxy, owner})
+        for (const auto authority : {owner_to_helper, proxy, owner_to_helper, owner, proxy, owner}) {
             QCOMPARE(outcome_of(http::fetch(
                          {.url = server.url("/who"), .keep_connection = true, .authority = authority})),
                      authority == proxy ? "200 other" : "200 owner");
+        }
     }
 
     void method_headers_credentials_and_body_are_sent() {

@@ -106,9 +106,10 @@ private slots:
                                   "secret"));
         QVERIFY(is_denied_because(log_in(iam::msk_iam, java_payload(java_signature, "elsewhere"), signed_at),
                                   "another host"));
-        for (const base::TimestampMs skew : {-301'000, 901'000})
+        for (const base::TimestampMs skew : {-301'000, 901'000}) {
             QVERIFY(is_denied_because(log_in(iam::msk_iam, java_payload(java_signature), signed_at + skew),
                                       "the broker's time is"));
+        }
         QVERIFY(is_denied_because(log_in(iam::msk_iam, java_payload(java_signature), signed_at, "kafka:*"),
                                   "no policy allows kafka-cluster:Connect"));
     }
@@ -116,10 +117,11 @@ private slots:
     void a_truncated_login_message_is_rejected() {
         for (const bool java : {true, false}) {
             const std::string message = java ? java_payload(java_signature) : oauth_payload(token_signature);
-            for (std::size_t length = 0; length + 60 < message.size(); ++length)
+            for (std::size_t length = 0; length + 60 < message.size(); ++length) {
                 QVERIFY(
                     !log_in(java ? iam::msk_iam : security::oauthbearer, message.substr(0, length), signed_at)
                          .login);
+            }
         }
     }
 

@@ -91,10 +91,11 @@ private slots:
             QVERIFY2(iam::Policy::parse(policy.document, {}), policy.arn.c_str());
         const auto store = account_with("'attached':'arn:aws:iam::aws:policy/AmazonMSKFullAccess'").value();
         QVERIFY(store.decide({bob_arn, "ec2:DescribeVpcs"}).allowed);
-        for (const std::string_view service : {"kafka.amazonaws.com", "lambda.amazonaws.com"})
+        for (const std::string_view service : {"kafka.amazonaws.com", "lambda.amazonaws.com"}) {
             QCOMPARE(store.decide({.caller = bob_arn, .action = "iam:PassRole", .passed_to_service = service})
                          .allowed,
                      service.starts_with("kafka"));
+        }
     }
     void each_kafka_operation_has_its_action_and_serverless_denies_some() {
         const base::Caller root{{"IAM", std::string(iam::root_arn)}};

@@ -159,9 +159,10 @@ public:
         for (int attempt = 0; attempt < 3; ++attempt) {
             const RequestCost quarter = cost_of(sample, {path, large / 4, distinct});
             RequestCost whole = cost_of(sample, {path, large, distinct});
-            if (whole.longest_turn_ms > 100)
+            if (whole.longest_turn_ms > 100) {
                 qInfo("%s, %s: longest turn %.0f ms", path.c_str(), distinct ? "distinct" : "repeated",
                       whole.longest_turn_ms);
+            }
             // Absolute times depend on the machine, so the default run checks only how the time grows.
             if (!full_size) whole.longest_turn_ms = 0;
             problem = whole.violation(share);
@@ -190,9 +191,10 @@ private:
             {"@v", "0"},
             {"@n", std::to_string(++requests_)},
             {"@batch", base::to_base64(std::move(batch).build().bytes())}};
-        for (const auto& [mark, value] : marks)
+        for (const auto& [mark, value] : marks) {
             if (const auto at = json.find(mark); at != std::string::npos)
                 json.replace(at, mark.size(), value);
+        }
         auto request = wire::make_request(key);
         if (const std::string error = support::fill_from_json(*request, version, json); !error.empty())
             qFatal("%s: %s", json.c_str(), error.c_str());

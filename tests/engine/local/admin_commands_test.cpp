@@ -20,9 +20,10 @@ const api::ConfigResource broker_2{api::ConfigResource::broker, "2"};
 
 api::ConfigEntry entry(Watcher& watch, const api::ConfigResource& owner, const char* key) {
     const auto response = watch.ask(api::DescribeConfig{owner});
-    if (const auto* configs = response.get_if<api::ConfigResponse>())
+    if (const auto* configs = response.get_if<api::ConfigResponse>()) {
         for (const api::ConfigEntry& config : configs->entries)
             if (config.name == key) return config;
+    }
     return {};
 }
 
@@ -46,9 +47,10 @@ class AdminCommandsTest : public QObject {
 
     static std::vector<api::Transaction> transactions(Watcher& watch) {
         api::DescribeTransactions query;
-        for (const auto& [key, row] : watch.partitions)
+        for (const auto& [key, row] : watch.partitions) {
             if (row.last_stable_offset && *row.last_stable_offset < row.high_watermark)
                 query.held_back.emplace_back(key.topic, key.partition);
+        }
         const auto response = watch.ask(std::move(query));
         return is<api::TransactionsResponse>(response)
                    ? response.get<api::TransactionsResponse>().transactions

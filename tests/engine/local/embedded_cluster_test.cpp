@@ -272,12 +272,13 @@ private slots:
         };
         QVERIFY(watch.wait_for(
             [&] { return !leader().clients.empty() && leader().clients[0].bytes_in_rate > 0; }));
-        for (const auto& [id, broker] : watch.brokers)
+        for (const auto& [id, broker] : watch.brokers) {
             for (const api::ClientTraffic& client : broker.clients) {
                 QCOMPARE(client.client_id, std::string("riparium"));
                 QCOMPARE(client.software, std::string("riparium"));
                 QCOMPARE_GE(client.connections, 1);
             }
+        }
         VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         VERIFY_EMPTY(leader().clients);
     }

@@ -247,9 +247,10 @@ private slots:
         QVERIFY(!watch.cluster.maintenance);
         QVERIFY(all_online(watch));
         std::vector<std::int32_t> restarted;
-        for (const api::Event& event : watch.events)
+        for (const api::Event& event : watch.events) {
             if (const auto* step = std::get_if<api::MaintenanceChanged>(&event.body))
                 if (step->step == api::MaintenanceStep::restarting) restarted.push_back(*step->broker);
+        }
         QCOMPARE(restarted, (std::vector<std::int32_t>{1, 2, 3}));
     }
     void a_rolling_operation_waits_while_no_controller_is_active_data() {
@@ -266,10 +267,11 @@ private slots:
         for (const auto& [from, to] : {std::pair("a", "b"), std::pair("b", "c"), std::pair("c", "a")})
             VERIFY_HOLDS(watch.ask(api::SetLink{from, to, {.cut = true}}), api::Done);
         api::Command command = api::StartMaintenance{};
-        if (restarts_controllers)
+        if (restarts_controllers) {
             command = api::AlterConfig{.owner = {api::ConfigResource::all_brokers, {}},
                                        .changes = {{"num.partitions", "2"}},
                                        .at_start = true};
+        }
         const api::RequestId request_id = session.submit(command);
         const auto is_active = [](const auto& row) { return row.second.active; };
         QVERIFY(watch.wait_for(

@@ -174,7 +174,7 @@ private slots:
         QCOMPARE(run.lost().uncommitted, 5);
     }
     void records_in_flight_at_a_handover_are_no_loss_unless_they_were_acknowledged() {
-        for (const bool follower_is_first : {false, true})
+        for (const bool follower_is_first : {false, true}) {
             for (const std::int64_t acknowledged_end : {100, 103}) {
                 AggregatorRunFixture run;
                 run.report_topic(4);
@@ -187,6 +187,7 @@ private slots:
                 if (!follower_is_first) run.aggregator.event(cut);
                 QCOMPARE(run.lost().uncommitted, acknowledged_end - 100);
             }
+        }
     }
     void a_handover_does_not_excuse_a_later_truncation() {
         const node::HandoverReport handover{"orders", {}, 3, 2, 5, 108, 100};

@@ -113,7 +113,7 @@ private slots:
         secure.plan.tls = secure.plan.in_cluster_tls = true;
         const std::vector<api::Command> commands{api::AddBroker{"a"}, api::RemoveBroker{2}, secure,
                                                  api::StartMaintenance{}};
-        for (const api::Command& command : commands)
+        for (const api::Command& command : commands) {
             for (int turns = 0; turns < 200; turns += 1 + turns) {
                 local::EmbeddedCluster session(*api::preset("dev"), {});
                 Watcher watch(session);
@@ -123,6 +123,7 @@ private slots:
                 VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
                 QVERIFY(watch.wait_for([&] { return watch.finished.contains(request_id); }));
             }
+        }
     }
     void an_unknown_node_is_rejected_with_a_message() {
         local::EmbeddedCluster session(*api::preset("single"), {});

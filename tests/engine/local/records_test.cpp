@@ -31,9 +31,10 @@ class RecordsTest : public QObject {
         scan.topic = "orders";
         const auto response = watch.ask(std::move(scan));
         std::vector<std::string> values;
-        if (is<api::RecordsResponse>(response) && !response.get<api::RecordsResponse>().failure)
+        if (is<api::RecordsResponse>(response) && !response.get<api::RecordsResponse>().failure) {
             for (const api::Record& entry : watch.records)
                 values.emplace_back(base::as_text(entry.value->bytes()));
+        }
         return values;
     }
 

@@ -32,9 +32,10 @@ class RecoveryTest : public QObject {
         bool does(api::Command command) { return is<api::Done>(watch.ask(std::move(command))); }
         std::vector<Step> steps(std::int32_t id) const {
             std::vector<Step> all;
-            for (const api::Event& event : watch.events)
+            for (const api::Event& event : watch.events) {
                 if (const auto* it = std::get_if<api::BrokerRecovery>(&event.body); it && it->broker == id)
                     all.push_back(it->step);
+            }
             return all;
         }
         bool reaches(std::int32_t id, Step step) {

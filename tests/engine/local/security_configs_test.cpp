@@ -17,9 +17,10 @@ namespace {
 std::map<std::string, std::string> described_configs(Watcher& watch) {
     std::map<std::string, std::string> values;
     const auto response = watch.ask(api::DescribeConfig{{api::ConfigResource::broker, "1"}});
-    if (const auto* configs = response.get_if<api::ConfigResponse>())
+    if (const auto* configs = response.get_if<api::ConfigResponse>()) {
         for (const api::ConfigEntry& entry : configs->entries)
             values[entry.name] = entry.value.value_or("null");
+    }
     return values;
 }
 

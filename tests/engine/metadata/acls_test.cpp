@@ -203,7 +203,7 @@ private slots:
                       {&Acl::operation, 2, 15},
                       {&Acl::permission_type, 2, 3}};
         Cluster cluster;
-        for (const auto& [field, first_concrete, last] : ranges)
+        for (const auto& [field, first_concrete, last] : ranges) {
             for (std::int8_t value = -1; value <= last + 1; ++value) {
                 Acl acl = acl_on("kafka-cluster");
                 acl.*field = value;
@@ -212,6 +212,7 @@ private slots:
                 const auto response = cluster.commit(cluster.core.delete_acls(deletion_of(acl)));
                 QCOMPARE(response.filter_results.at(0).error_code == 0, value >= any_kind && value <= last);
             }
+        }
     }
     void a_request_creates_at_most_ten_thousand_acls() {
         Cluster cluster;

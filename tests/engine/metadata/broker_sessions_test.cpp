@@ -110,7 +110,7 @@ private slots:
         }
     }
     void a_new_incarnation_loses_its_leadership_and_is_eligible_only_after_a_clean_stop() {
-        for (const bool elr : {false, true})
+        for (const bool elr : {false, true}) {
             for (const bool cleanly : {false, true}) {
                 Cluster cluster(2, {}, 2);
                 if (!elr) cluster.disable_elr();
@@ -122,6 +122,7 @@ private slots:
                 QCOMPARE(p.elr, elr && cleanly ? ids({1}) : ids({}));
                 QCOMPARE(p.last_known_elr, elr && !cleanly ? ids({1}) : ids({}));
             }
+        }
     }
     void an_unregistered_broker_is_neither_eligible_nor_admitted_to_the_isr() {
         Cluster cluster(2, {}, 2);

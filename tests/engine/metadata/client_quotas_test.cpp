@@ -136,12 +136,13 @@ private slots:
     }
     void only_a_changed_quota_is_written() {
         Cluster cluster;
-        for (const auto value : {std::optional(1.0), std::optional(2.0), std::optional<double>()})
+        for (const auto value : {std::optional(1.0), std::optional(2.0), std::optional<double>()}) {
             for (const bool repeated : {false, true}) {
                 QCOMPARE(set_quota(cluster, {{"ip", std::nullopt}}, connection_creation_rate, value), 0);
                 QCOMPARE(cluster.delta.empty(), repeated);
                 QCOMPARE(connection_quota_of(cluster.image(), "10.0.0.1"), value);
             }
+        }
     }
     void filter_components_are_validated_and_must_all_match() {
         using kafka::ErrorCode;

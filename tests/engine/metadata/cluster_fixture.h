@@ -105,9 +105,10 @@ public:
         r.want_fence = want_fence;
         for (const auto& [topic, index] : image().lookup()->leaderless().sorted()) {
             const PartitionInfo& p = partition(topic->name, index.value);
-            if (needs_log_info(p) && contains(p.replicas, BrokerId(id)))
+            if (needs_log_info(p) && contains(p.replicas, BrokerId(id))) {
                 r.leaderless_logs.push_back(make_log_info(topic->id, index, p.leader_epoch, logs[id].epochs,
                                                           logs[id].end, logs[id].high_watermark));
+            }
         }
         return commit(core.heartbeat(r, now));
     }

@@ -20,9 +20,10 @@ private slots:
                                  "PT1S1M", "PT1S1S", "PT1.5M", "PT1.5", "PT0.1234567890S", "P999999999999D"})
             QVERIFY2(!parse_duration(text), text);
         QVERIFY(!parse_duration({}));
-        for (const std::string_view text : {"PT1S", "PT1.5S"})
+        for (const std::string_view text : {"PT1S", "PT1.5S"}) {
             for (std::size_t size = 0; size < text.size(); ++size)
                 QVERIFY(!parse_duration(text.substr(0, size)));
+        }
     }
     void an_offset_reset_is_a_keyword_or_a_duration() {
         QCOMPARE(parse_offset_reset("latest").value().from, OffsetReset::From::latest);
@@ -47,10 +48,12 @@ private slots:
     }
     void integers_must_fit_their_type() {
         for (const auto& [type, max] : {std::pair<ConfigType, std::int64_t>(ConfigType::int16, INT16_MAX),
-                                        {ConfigType::int32, INT32_MAX}})
-            for (const int excess : {0, 1})
+                                        {ConfigType::int32, INT32_MAX}}) {
+            for (const int excess : {0, 1}) {
                 for (const std::int64_t value : {max + excess, -max - 1 - excess})
                     QCOMPARE(validate_value({.type = type}, std::to_string(value)).has_value(), excess == 0);
+            }
+        }
         QCOMPARE(parse_integer("+1"), 1);
         for (const char* text : {"+-1", "1x", "9223372036854775808"}) QVERIFY2(!parse_integer(text), text);
     }
@@ -108,16 +111,18 @@ private slots:
                  {"compression.gzip.level", 9, 10},
                  {"group.consumer.session.timeout.ms", 60'000, 60'001},
                  {"max.connections.per.ip", 1, 0},
-                 {"max.connections.per.ip", 0, -1, {{"max.connections.per.ip.overrides", "a:1"}}}})
+                 {"max.connections.per.ip", 0, -1, {{"max.connections.per.ip.overrides", "a:1"}}}}) {
             for (const int value : {limit.valid, limit.invalid}) {
                 limit.config[limit.key] = std::to_string(value);
                 QVERIFY2(validate_static_broker_configs(limit.config).has_value() == (value == limit.valid),
                          limit.key);
             }
-        for (const int threads : {3, 4, 16, 17})
+        }
+        for (const int threads : {3, 4, 16, 17}) {
             QCOMPARE(validate_dynamic_broker_configs({{"num.io.threads", std::to_string(threads)}}, {}, true)
                          .has_value(),
                      threads == 4 || threads == 16);
+        }
     }
     void only_connection_limits_of_a_listener_can_be_cluster_wide() {
         for (const auto& [key, cluster_wide] : {std::pair("listener.name.a.max.connections", true),

@@ -112,11 +112,13 @@ private slots:
             if (key->layout_derived || (recorded.where == "static" && dynamic_only.contains(recorded.key)))
                 continue;
             QCOMPARE(recorded.accepted.size(), recorded_kafka_results().values.size());
-            for (std::size_t i = 0; i < recorded.accepted.size(); ++i, ++compared)
-                if (accepts(recorded, recorded_kafka_results().values[i]) != (recorded.accepted[i] == '1'))
+            for (std::size_t i = 0; i < recorded.accepted.size(); ++i, ++compared) {
+                if (accepts(recorded, recorded_kafka_results().values[i]) != (recorded.accepted[i] == '1')) {
                     different << QString::fromStdString(
                         recorded.where + ": " + recorded.key + "=" + recorded_kafka_results().values[i] +
                         (recorded.accepted[i] == '1' ? " is accepted" : " is rejected"));
+                }
+            }
         }
         QVERIFY2(different.isEmpty(), qPrintable("Apache Kafka differs:\n" + different.join("\n")));
         QCOMPARE_GT(compared, 100'000);
@@ -146,9 +148,10 @@ private slots:
                      key.name.c_str());
         }
         QStringList extra;
-        for (const ConfigDefinition& key : broker_config_definitions())
+        for (const ConfigDefinition& key : broker_config_definitions()) {
             if (!known.contains(std::string(key.name)))
                 extra << QString::fromUtf8(key.name.data(), static_cast<qsizetype>(key.name.size()));
+        }
         // The authorizer's configs, and one that Amazon MSK has but Kafka 4 removed.
         QCOMPARE(extra, (QStringList{"allow.everyone.if.no.acl.found", "custom.advertised.listeners",
                                      "leader.imbalance.per.broker.percentage",

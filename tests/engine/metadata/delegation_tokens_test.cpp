@@ -81,9 +81,10 @@ private slots:
         QCOMPARE(token.hmac, request_by("").secret_of(token.token_id));
         QCOMPARE(token.expiry_timestamp_ms, token_start + token_day);
         QCOMPARE(token.max_timestamp_ms, token_start + 7 * token_day);
-        for (int day = 1; day <= 7; ++day)
+        for (int day = 1; day <= 7; ++day) {
             QCOMPARE(renew(cluster, token.hmac, request_by("alice", token_start + day * token_day - 1)),
                      std::int16_t{0});
+        }
         QCOMPARE(cluster.image().tokens().at(token.token_id).expiration_timestamp,
                  token_start + 7 * token_day);
         QCOMPARE(renew(cluster, token.hmac, request_by("alice", token_start + 7 * token_day + 1)),

@@ -248,9 +248,10 @@ private slots:
     void partitions_may_arrive_in_any_order() {
         const TopicId id = uuid_of(1, 1);
         std::vector records{versioned(topic_record("t", id))};
-        for (const int i : {2, 0, 1})
+        for (const int i : {2, 0, 1}) {
             records.push_back(
                 versioned(partition_record(id, PartitionIndex(i), partition_state({i}, i, {i}))));
+        }
         const ClusterImage image = replayed(records);
         QCOMPARE(image.partition_count(), 3U);
         for (int broker = 0; broker <= 3; ++broker)

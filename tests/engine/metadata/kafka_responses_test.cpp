@@ -130,9 +130,10 @@ private slots:
 private:
     /// Substitutes this run's topic names and IDs into the request.
     std::string request_of(std::string json) const {
-        for (const char* topic : {"T1", "TDEL"})
+        for (const char* topic : {"T1", "TDEL"}) {
             if (const TopicInfo* info = cluster_.image().topic(topic))
                 replace_all(json, std::string("@id:") + topic, info->id.text());
+        }
         replace_all(json, "@", "");
         return json;
     }
@@ -142,9 +143,10 @@ private:
         replace_all(json, "RUN-", "");
         replace_all(json, R"("unclean.leader.election.enable","value":"false")",
                     R"("unclean.leader.election.enable","value":"true")");
-        if (name == "configs bad-operation")
+        if (name == "configs bad-operation") {
             replace_all(json, R"("errorCode":-1,"errorMessage":null)",
                         R"("errorCode":42,"errorMessage":"<text>")");
+        }
         return json;
     }
 

@@ -165,9 +165,10 @@ private slots:
             std::optional<std::pair<std::string, int>> from;
             for (int pages = 0; pages < 20; ++pages) {
                 const auto response = page(cluster, {}, limit, from);
-                for (const auto& topic : response.topics)
+                for (const auto& topic : response.topics) {
                     for (const auto& p : topic.partitions)
                         QVERIFY(seen.emplace(*topic.name, p.partition_index).second);
+                }
                 if (!response.next_cursor) break;
                 from.emplace(response.next_cursor->topic_name, response.next_cursor->partition_index);
             }

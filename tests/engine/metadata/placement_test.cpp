@@ -42,7 +42,7 @@ private slots:
     void leaders_and_replicas_are_spread_evenly_over_brokers_and_racks() {
         // Two replicas on three racks are not tested, because Kafka's striped placement is uneven in that
         // case.
-        for (std::uint64_t seed = 1; seed < 50; ++seed)
+        for (std::uint64_t seed = 1; seed < 50; ++seed) {
             for (const int replicas : {1, 3}) {
                 base::Rng rng(seed);
                 const auto placed = place_replicas(brokers(6, 3), 60, replicas, rng);
@@ -58,6 +58,7 @@ private slots:
                     QCOMPARE_LE(held[id], 11 * replicas);
                 }
             }
+        }
     }
     void one_broker_per_rack_leads_the_same_number_of_partitions() {
         for (std::uint64_t seed = 1; seed < 50; ++seed) {

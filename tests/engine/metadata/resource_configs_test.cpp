@@ -107,9 +107,10 @@ private slots:
     }
     void intervals_and_timeouts_are_limited_inclusively() {
         for (const int excess : {0, 1}) {
-            for (const int ms : {45'000 - excess, 60'000 + excess})
+            for (const int ms : {45'000 - excess, 60'000 + excess}) {
                 QCOMPARE(!validate_group_configs({{"consumer.session.timeout.ms", std::to_string(ms)}}, {}),
                          excess > 0);
+            }
             for (const int ms : {100 - excess, 3'600'000 + excess})
                 QCOMPARE(!validate_client_metrics_configs({{"interval.ms", std::to_string(ms)}}), excess > 0);
             const StaticConfig broker{

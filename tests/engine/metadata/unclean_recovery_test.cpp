@@ -57,13 +57,17 @@ private slots:
         QTest::addColumn<bool>("unclean_allowed");
         QTest::addColumn<bool>("clean_stop");
         QTest::addColumn<int>("records_left");
-        for (const int min_isr : {1, 2})
-            for (const bool unclean : {false, true})
-                for (const bool clean : {false, true})
-                    for (const int left : {0, 599})
+        for (const int min_isr : {1, 2}) {
+            for (const bool unclean : {false, true}) {
+                for (const bool clean : {false, true}) {
+                    for (const int left : {0, 599}) {
                         QTest::addRow("min ISR %d, unclean %d, clean stop %d, %d left", min_isr, unclean,
                                       clean, left)
                             << min_isr << unclean << clean << left;
+                    }
+                }
+            }
+        }
     }
     /// The whole process restarts. Any one broker has lost records, and the brokers return in any order.
     void a_replica_that_lost_records_never_leads() {
@@ -207,7 +211,7 @@ private slots:
                      {"has an epoch that the other lacks", reported_log({{0, 0}, {1, 5}}, 9),
                       reported_log({{0, 0}, {2, 10}}, 15), ids({1})},
                      {"proves a rollback", committed, rolled_back, ids({2})}};
-        for (const auto& c : cases)
+        for (const auto& c : cases) {
             for (const auto strategy : {RecoveryStrategy::balanced, RecoveryStrategy::aggressive}) {
                 std::vector<RecoveryCandidate> candidates{{BrokerId(1), &c.winner, true},
                                                           {BrokerId(2), &c.loser, true}};
@@ -216,6 +220,7 @@ private slots:
                 std::ranges::reverse(candidates);
                 QVERIFY2(choose_recovery_leader(p, candidates, strategy).value == 1, c.what);
             }
+        }
     }
     void each_strategy_waits_for_different_replicas() {
         const auto old = reported_log({{0, 0}}, 20), shorter = reported_log({{0, 0}}, 19),

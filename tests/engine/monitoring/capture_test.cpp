@@ -31,7 +31,7 @@ class CaptureTest : public QObject {
 private slots:
     void an_injected_error_response_is_well_formed_in_every_version() {
         base::Rng rng(3);
-        for (const auto& [name, api] : wire::api_table())
+        for (const auto& [name, api] : wire::api_table()) {
             for (std::int16_t version = api.versions.min;
                  api.key > 1 && capture::supports_error_injection(api.key) && version <= api.versions.max;
                  ++version) {
@@ -53,11 +53,12 @@ private slots:
                 }
                 QVERIFY2(has_error, name.data());
             }
+        }
     }
 
     void a_truncated_frame_still_gives_a_valid_json_line() {
         base::Rng rng(4);
-        for (const auto& [name, api] : wire::api_table())
+        for (const auto& [name, api] : wire::api_table()) {
             for (int turn = 0; turn < 10 && wire::make_request(api.key); ++turn) {
                 api::Exchange exchange =
                     sampled(api.key, wire::make_request(api.key)->info().versions.max, rng);
@@ -68,6 +69,7 @@ private slots:
                 boost::json::parse(capture::json_line(exchange), error);
                 QVERIFY2(!error, name.data());
             }
+        }
     }
 
     void the_ring_buffer_is_bounded_and_reports_missed_entries() {

@@ -33,10 +33,11 @@ api::RowStore polled_rows() {
     api::RowStore rows;
     rows.cluster.external.emplace();
     mark_polled(rows, polled_at_ms);
-    for (const std::int32_t id : {0, 1, 2})
+    for (const std::int32_t id : {0, 1, 2}) {
         rows.brokers[{id}] = {.id = id,
                               .state = id < 2 ? api::NodeState::online : api::NodeState::offline,
                               .records_in_rate = 7};
+    }
     rows.controllers[{9}] = {.id = 9, .active = true};
     rows.topics[{"orders"}] = {.name = "orders", .records = 300, .records_in_rate = 14};
     const auto add = [&](std::int32_t partition, std::int32_t leader, std::vector<std::int32_t> isr) {

@@ -158,9 +158,10 @@ private slots:
                  api::MetricLevel::per_topic_per_broker);
         const std::string page = metrics::jmx_exposition(aggregator, {.id = 1}, true);
         for (const std::string line : {R"(Count{name="RemoteCopyBytesPerSec",topic="orders"} 1000)",
-                                       R"(Value{name="RemoteCopyLagSegments"} 3)"})
+                                       R"(Value{name="RemoteCopyLagSegments"} 3)"}) {
             QVERIFY2(page.find("\nkafka_server_BrokerTopicMetrics_" + line + '\n') != page.npos,
                      line.c_str());
+        }
         QCOMPARE(metrics::read_scraped_page(page).gauges.at({"RemoteLogSizeBytes", "orders"}), 2000);
     }
 
@@ -338,10 +339,11 @@ private slots:
 
     void a_flood_of_failed_logins_lists_a_limited_number_of_clients() {
         metrics::ClientRegistry registry;
-        for (int n = 0; n < 5000; ++n)
+        for (int n = 0; n < 5000; ++n) {
             registry.take(api::AccessRefused{.cause = api::RefusalCause::user_unknown,
                                              .client_id = std::string(30'000, 'x'),
                                              .principal = "User:" + std::to_string(n)});
+        }
         registry.tick({}, {}, 1000);
         const std::vector<api::Client> clients = registry.clients();
         QCOMPARE(clients.size(), metrics::ClientRegistry::max_denied_clients);

@@ -124,9 +124,10 @@ private slots:
         QVERIFY(store.deliver(api::LogKind::broker, path, "arn:aws:kafka:eu-west-1:0:cluster/c/id-1"));
         QVERIFY(store.deliver(api::LogKind::authorizer, path, "arn:aws:kafka:..:0:cluster/../../x"));
         std::set<std::string> files;
-        for (const auto& entry : std::filesystem::recursive_directory_iterator(path))
+        for (const auto& entry : std::filesystem::recursive_directory_iterator(path)) {
             if (entry.is_regular_file())
                 files.insert(entry.path().lexically_relative(path / "AWSLogs/000000000000"));
+        }
         QCOMPARE(files,
                  (std::set<std::string>{
                      "KafkaBrokerLogs/eu-west-1/c-id-1/1970-01-01-00/Broker-1_00-00_00000001.log.gz",

@@ -174,14 +174,16 @@ private slots:
             QCOMPARE(msk::layout_of(again), msk::layout_of(info));
             for (const char* path : {"tags.team", "provisioned.enhancedMonitoring",
                                      "provisioned.currentBrokerSoftwareInfo.kafkaVersion",
-                                     "provisioned.brokerNodeGroupInfo.instanceType"})
+                                     "provisioned.brokerNodeGroupInfo.instanceType"}) {
                 QVERIFY2(base::text_at(base::to_json(again), path) ==
                              base::text_at(base::to_json(info), path),
                          path);
+            }
             // A truncated template either imports or fails with a message.
-            for (std::size_t length = 0; length < text.size(); length += 7)
+            for (std::size_t length = 0; length < text.size(); length += 7) {
                 if (const auto part = msk::import_text(text.substr(0, length)); !part)
                     VERIFY_ENDS_WITH(part.error().detail, '.');
+            }
         }
     }
 
@@ -331,10 +333,11 @@ private slots:
         const auto without = msk::compare_monthly_costs(usage, msk::default_rates());
         usage.connect_mcus = 4;
         const auto with = msk::compare_monthly_costs(usage, msk::default_rates());
-        for (std::size_t i = 0; i < with.size(); ++i)
+        for (std::size_t i = 0; i < with.size(); ++i) {
             QCOMPARE(*msk::total_of(with[i].lines),
                      *msk::total_of(without[i].lines) +
                          (with[i].name.starts_with("kinesis") ? 0 : 4 * 730 * 0.11));
+        }
     }
 
     void tiered_storage_saves_the_volume_space_of_every_replica() {

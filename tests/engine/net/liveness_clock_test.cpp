@@ -109,12 +109,13 @@ private slots:
         bool received = false;
         loop.post([&] {
             timeout.set_after(200ms, [&] { received_in_time.set_value(received); });
-            for (int i = 0; i < 20; ++i)
+            for (int i = 0; i < 20; ++i) {
                 loop.post([] {
                     const auto end = std::chrono::steady_clock::now() + 25ms;
                     while (std::chrono::steady_clock::now() < end) {
                     }
                 });
+            }
             loop.post([&] { received = true; });
         });
         loop.start();

@@ -50,12 +50,13 @@ private slots:
         net::Loop loop("loop-0");
         int turn_ends = 0, handlers = 0;
         bool scheduled = false;
-        for (int i = 0; i < 100; ++i)
+        for (int i = 0; i < 100; ++i) {
             loop.post([&] {
                 ++handlers;
                 if (!scheduled) loop.at_turn_end(TurnEnd::flush, [&] { ++turn_ends; });
                 scheduled = true;
             });
+        }
         loop.start();
         loop.stop();
         QCOMPARE(handlers, 100);

@@ -43,11 +43,12 @@ private slots:
         std::promise<void> release;
         const std::shared_future<void> gate = release.get_future().share();
         std::atomic<int> unblocked = 0, run = 0;
-        for (int i = 0; i < 10; ++i)
+        for (int i = 0; i < 10; ++i) {
             hung.run([&, gate] {
                 gate.wait();
                 ++unblocked;
             });
+        }
         for (int i = 0; i < 10; ++i) healthy.run([&run] { ++run; });
         QTRY_COMPARE(run.load(), 10);
         QCOMPARE(unblocked.load(), 0);
@@ -80,7 +81,7 @@ private slots:
             std::promise<void> release;
             const std::shared_future<void> gate = release.get_future().share();
             for (int i = 0; i < 3; ++i) pool.run([gate] { gate.wait(); }); // Occupy every thread.
-            for (int i = 0; i < 50; ++i)
+            for (int i = 0; i < 50; ++i) {
                 share.run_idle([&, i] {
                     const bool first = ++running == 1;
                     const std::lock_guard lock(mutex);
@@ -88,11 +89,13 @@ private slots:
                     order.push_back(i);
                     --running;
                 });
-            for (int i = 0; i < 20; ++i) // A share would hold some back, and leave a thread for idle jobs.
+            }
+            for (int i = 0; i < 20; ++i) { // A share would hold some back, and leave a thread for idle jobs.
                 pool.run([&, i] {
                     const std::lock_guard lock(mutex);
                     order.push_back(-1 - i);
                 });
+            }
             release.set_value();
             const auto count = [&] {
                 const std::lock_guard lock(mutex);

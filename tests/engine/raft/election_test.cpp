@@ -11,23 +11,26 @@ private slots:
         VoterFixture voter(Role::unattached);
         QCOMPARE(voter.request_vote(2, 4, end_at(10, 3)).error, ErrorCode::fenced_leader_epoch);
         QCOMPARE(voter.request_vote(2, 6, end_at(10, 4), false, 3).error, ErrorCode::invalid_voter_key);
-        for (const int candidate : {1, 9})
+        for (const int candidate : {1, 9}) {
             QCOMPARE(voter.request_vote(candidate, 6, end_at(10, 4)).error,
                      ErrorCode::inconsistent_voter_set);
+        }
         for (const EndOffset log : {end_at(-1, 4), end_at(10, -1), end_at(10, 6)})
             QCOMPARE(voter.request_vote(2, 6, log).error, ErrorCode::invalid_request);
         QCOMPARE(voter.core.epoch().value, 5);
         QVERIFY(voter.request_vote(2, 6, end_at(10, 4), false, -1).granted); // Vote v0 names no voter.
     }
     void a_candidates_log_is_compared_by_epoch_and_then_by_offset() {
-        for (const bool pre_vote : {false, true})
-            for (const int epoch : {3, 4, 5})
+        for (const bool pre_vote : {false, true}) {
+            for (const int epoch : {3, 4, 5}) {
                 for (const int offset : {9, 10, 11}) {
                     VoterFixture voter(Role::unattached);
                     const bool complete = std::pair(epoch, offset) >= std::pair(4, 10);
                     QCOMPARE(voter.request_vote(2, 6, end_at(offset, epoch), pre_vote).granted, complete);
                     QCOMPARE(voter.ready.persist.value().voted.value, complete && !pre_vote ? 2 : -1);
                 }
+            }
+        }
     }
     void a_voter_votes_once_per_epoch_and_only_without_a_leader() {
         for (const Role role : {Role::follower, Role::candidate, Role::leader, Role::resigned})
@@ -124,14 +127,16 @@ private slots:
             QVERIFY(check(leader, 6, {}, 2s, 3s, ErrorCode::inconsistent_voter_set));
     }
     void a_response_reveals_the_leader_unless_it_is_stale_or_invalid() {
-        for (const Role role : {Role::prospective, Role::candidate})
-            for (const int epoch : {4, 5, 6})
+        for (const Role role : {Role::prospective, Role::candidate}) {
+            for (const int epoch : {4, 5, 6}) {
                 for (const int leader : {1, 3, 9}) {
                     VoterFixture voter(role);
                     voter.respond(2, VoteResponse{.leader = BrokerId(leader), .epoch = LeaderEpoch(epoch)});
                     QCOMPARE(voter.core.leader().value, leader == 3 && epoch >= 5 ? 3 : -1);
                     QCOMPARE(voter.core.epoch().value, std::max(epoch, 5));
                 }
+            }
+        }
     }
     void after_a_restart_the_voter_with_the_longer_log_starts_an_election() {
         for (const Role role : {Role::unattached, Role::follower, Role::resigned, Role::prospective}) {

@@ -102,10 +102,11 @@ private slots:
                 core.tick(now);
                 for (const raft::Call& call : core.take_ready().requests) {
                     const bool granted = call.to == BrokerId(102);
-                    if (granted || complete_voter_runs)
+                    if (granted || complete_voter_runs) {
                         core.response(now, call.id,
                                       raft::VoteResponse{kafka::ErrorCode::none, base::no_broker,
                                                          core.epoch(), granted});
+                    }
                 }
             }
         };

@@ -134,12 +134,13 @@ private slots:
     }
 
     void a_corrupt_local_segment_is_not_copied() {
-        for (const std::size_t batch : {0U, 20U, 49U})
+        for (const std::size_t batch : {0U, 20U, 49U}) {
             for (const std::size_t at : {7U, 8U, 11U, 16U, 30U, 500U}) {
                 Segment s;
                 s.log[batch * s.batch_size + at] ^= 1U;
                 QCOMPARE(s.copy().error().code, ErrorCode::corrupt_message);
             }
+        }
         Segment s;
         s.log.resize(49 * s.batch_size);
         VERIFY_CONTAINS(s.copy().error().detail, "local.log");
@@ -205,7 +206,7 @@ private slots:
     void searches_by_time_agree_with_a_linear_scan() {
         Segment s;
         QVERIFY(s.copy());
-        for (std::int64_t from = 100; from < 200; from += 7)
+        for (std::int64_t from = 100; from < 200; from += 7) {
             for (std::int64_t upto = from + 1; upto <= 200; upto += 11) {
                 const std::int64_t time = 1005 + upto % 19;
                 std::int64_t first = -1;
@@ -217,6 +218,7 @@ private slots:
                 QCOMPARE(found.value().value_or(storage::TimestampOffset()).offset.value, first);
                 if (first >= 0) QCOMPARE(found.value()->leader_epoch.value, first < 150 ? 3 : 4);
             }
+        }
     }
 };
 

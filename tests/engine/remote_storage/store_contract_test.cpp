@@ -28,24 +28,27 @@ class StoreContractTest : public QObject {
 private slots:
     void initTestCase_data() {
         QTest::addColumn<QByteArray>("stack");
-        for (const QByteArray stack : {"memory", "folder", "encrypted folder", "s3", "encrypted s3"})
+        for (const QByteArray stack : {"memory", "folder", "encrypted folder", "s3", "encrypted s3"}) {
             if (!stack.endsWith("s3") || qEnvironmentVariableIsSet("RIPARIUM_TEST_S3"))
                 QTest::newRow(stack.constData()) << stack;
+        }
     }
     void init() {
         QFETCH_GLOBAL(QByteArray, stack);
         const std::filesystem::path root = folder_.emplace().path().toStdString();
         is_s3_ = stack.endsWith("s3");
-        if (is_s3_)
+        if (is_s3_) {
             store_ = s3::open_store({qgetenv("RIPARIUM_TEST_S3").toStdString(), {}, {}, {}}, root.filename())
                          .value();
-        else if (stack == "memory")
+        } else if (stack == "memory") {
             store_ = std::make_shared<test::MemoryStore>();
-        else
+        } else {
             store_ = std::make_shared<FolderStore>(root);
-        if (stack.startsWith("encrypted"))
+        }
+        if (stack.startsWith("encrypted")) {
             store_ =
                 std::make_shared<FaultStore>(std::make_shared<EncryptingStore>(store_, keys_.data_keys()));
+        }
     }
 
     void any_range_is_read_back_and_is_short_only_at_the_end() {
@@ -54,10 +57,13 @@ private slots:
             put(*store_, "t-0/a.log", text).value();
             QCOMPARE(listing(*store_), "t-0/a.log:" + std::to_string(size) + ' ');
             QCOMPARE(get(*store_, "t-0/a.log", 0, size + 1).value(), text);
-            for (const std::size_t at : std::vector<std::size_t>{0, 4015, 4016, size / 2, size, size + 9000})
-                for (const std::size_t count : {0U, 1U, 10'000U})
+            for (const std::size_t at :
+                 std::vector<std::size_t>{0, 4015, 4016, size / 2, size, size + 9000}) {
+                for (const std::size_t count : {0U, 1U, 10'000U}) {
                     QCOMPARE(get(*store_, "t-0/a.log", at, count).value(),
                              text.substr(std::min(at, size), count));
+                }
+            }
         }
     }
     void a_listing_is_sorted_and_matches_any_prefix() {
@@ -110,10 +116,11 @@ private slots:
     }
     void concurrent_calls_do_not_disturb_each_other() {
         const auto work = [this](const std::string& key) {
-            for (int round = 0; round < 5; ++round)
+            for (int round = 0; round < 5; ++round) {
                 if (!put(*store_, key, key) || get(*store_, key).value() != key || !store_->remove(key, {}) ||
                     !store_->list({}, {}))
                     return false;
+            }
             return true;
         };
         std::vector<std::future<bool>> results;

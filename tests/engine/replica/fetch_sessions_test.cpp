@@ -179,9 +179,10 @@ private slots:
         const auto full = server.fetch(request(0, 0, {1, 2, 3}));
         const auto served = [&](const wire::FetchResponse& response) {
             List list;
-            for (const auto& topic_response : response.responses)
+            for (const auto& topic_response : response.responses) {
                 for (const auto& p : topic_response.partitions)
                     if (p.records.size() > 0) list.push_back(p.partition_index);
+            }
             return list;
         };
         QCOMPARE(served(full), List{1});
@@ -366,14 +367,15 @@ private slots:
         QCOMPARE(partitions_in(server.fetch(request(full.session_id, 2, {2}, {99}))), (List{2, 3, 4, 5}));
     }
     void eviction_takes_a_stale_session_or_else_the_smallest_old_one() {
-        for (const bool stale : {false, true})
+        for (const bool stale : {false, true}) {
             for (std::size_t victim = 0; victim < 3; ++victim) {
                 Server server({.max_sessions = 3});
                 QCOMPARE(server.fetch(request(0, 0, {})).session_id, 0);
                 List ids;
-                for (std::size_t i = 0; i < 3; ++i)
+                for (std::size_t i = 0; i < 3; ++i) {
                     ids.push_back(
                         server.fetch(request(0, 0, i == victim ? List{1, 2} : List{1, 2, 3})).session_id);
+                }
                 server.now += FetchSessions::Options().keep;
                 QCOMPARE(server.fetch(request(0, 0, {1, 2})).session_id, 0);
                 for (const std::int32_t id : ids)
@@ -384,6 +386,7 @@ private slots:
                 ids.erase(ids.begin() + static_cast<int>(victim));
                 QCOMPARE(server.sessions.mark(tp(1), PartitionChange::changed), ids);
             }
+        }
     }
     void broker_0_evicts_a_new_consumer_session_but_not_a_new_follower_session() {
         for (const bool before_v15 : {true, false}) {

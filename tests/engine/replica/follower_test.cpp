@@ -164,11 +164,12 @@ private slots:
                                                   {BrokerId(4), false, true},
                                                   {BrokerId(1), true, true, Offset(9)}};
         std::vector<replica::ReplicaRack> racks{{BrokerId(2), "a"}, {BrokerId(3), "a"}, {BrokerId(4), "a"}};
-        for (int offset = 0; offset <= 10; ++offset)
+        for (int offset = 0; offset <= 10; ++offset) {
             QCOMPARE(replica::preferred_read_replica("a", Offset(offset), racks, rows)
                          .value_or(base::no_broker)
                          .value,
                      offset >= 4 && offset <= 9 ? 2 : -1);
+        }
         racks.push_back({BrokerId(1), "a"});
         QCOMPARE(replica::preferred_read_replica("a", Offset(5), racks, rows), BrokerId(1));
         QVERIFY(!replica::preferred_read_replica("", Offset(5), {{BrokerId(2), ""}}, rows));

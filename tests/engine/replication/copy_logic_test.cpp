@@ -84,13 +84,14 @@ Outcome outcome_at(std::int64_t log_start, std::int64_t log_end, const std::vect
 
 TopicConfigs described(const Configs& overrides, const Configs& defaults = {}) {
     TopicConfigs configs;
-    for (const Configs* values : {&overrides, &defaults})
+    for (const Configs* values : {&overrides, &defaults}) {
         for (const auto& [name, value] : *values) {
             client::TopicConfig& config = configs.emplace_back();
             config.name = name;
             config.value = value;
             config.source = values == &overrides ? 1 : 5;
         }
+    }
     return configs;
 }
 

@@ -41,8 +41,8 @@ private Q_SLOTS:
             compressed_with<records::Codec::lz4>,
             compressed_with<records::Codec::snappy>};
 
-        for (const auto& inner : encodings)
-            for (const auto& outer : encodings)
+        for (const auto& inner : encodings) {
+            for (const auto& outer : encodings) {
                 for (const char* text : {"Ann+x@Shop.vn", "?Ann+x@Shop.vn>", "??Ann+x@Shop.vn>>"}) {
                     const QByteArray data = outer(inner(text));
                     QVERIFY2(search_for("ann+x@shop.vn", data.toStdString()) == SearchOutcome::found,
@@ -50,6 +50,8 @@ private Q_SLOTS:
                     QVERIFY2(search_for("bob+x@shop.vn", data.toStdString()) == SearchOutcome::absent,
                              data.toPercentEncoding());
                 }
+            }
+        }
     }
 
     void escapes_and_letter_case_do_not_hide_a_value() {

@@ -268,11 +268,12 @@ private:
         for (const char* type : {first_version, "long"}) registry.add("s", primitive(type));
         registry.send("PUT", "/config/s", {{"compatibility", level}});
         QString verdicts;
-        for (const char* type : {"int", "long", "float", "double"})
+        for (const char* type : {"int", "long", "float", "double"}) {
             verdicts +=
                 registry.send("POST", "/compatibility/subjects/s/versions", primitive(type)).contains("true")
                     ? "y"
                     : "n";
+        }
         return verdicts;
     }
 };

@@ -176,9 +176,10 @@ private slots:
         padded.insert(padded.begin() + 32, 0);
         for (const std::string& token :
              {body + "!", body + base::to_base64(padded), unsigned_token(claims) + "AAAA",
-              unsigned_token(claims, R"({"alg":"ES256"})"), unsigned_token(claims, "[]")})
+              unsigned_token(claims, R"({"alg":"ES256"})"), unsigned_token(claims, "[]")}) {
             QVERIFY2(!validate_jwt(token, issued_with(ec_keys), in_time) && !validate_jwt(token, {}, in_time),
                      token.c_str());
+        }
     }
 
     void a_token_is_valid_from_its_start_minus_the_clock_skew() {

@@ -102,10 +102,11 @@ private slots:
         for (std::int8_t id = 0; id < 4; ++id) QCOMPARE(scram_mechanism(id).has_value(), id == 1 || id == 2);
     }
     void a_decoy_salt_is_as_long_as_a_real_one() {
-        for (const std::size_t size : {5U, 32U, 33U})
+        for (const std::size_t size : {5U, 32U, 33U}) {
             QCOMPARE(scram_decoy(ScramMechanism::sha256, "x", {std::vector<base::Byte>(size), 1, {{1}, {1}}})
                          .salt.size(),
                      size);
+        }
     }
     void a_scram_exchange_allows_one_guess() {
         const std::string guess = "c=biws,r=CS,p=" + base::to_base64(std::vector<base::Byte>(32));

@@ -50,9 +50,10 @@ class AvroTest : public QObject {
     /// Returns a schema whose only value has 2^levels nulls.
     static std::string doubling(int levels, Text attributes) {
         std::string schema = record("T0", field("a", "'null','default':null"));
-        for (int i = 1; i <= levels; ++i)
+        for (int i = 1; i <= levels; ++i) {
             schema = record(fmt::format("T{}", i), field("a", schema + attributes) + "," +
                                                        field("b", fmt::format("'T{}'", i - 1) + attributes));
+        }
         return schema;
     }
 

@@ -18,9 +18,10 @@ class FramingTest : public QObject {
     static serde::Decoded read(const serde::SchemaSource& source, const std::string& hex,
                                const std::string& header_hex = {}) {
         serde::SchemaCache cache;
-        for (const serde::SchemaId id : {serde::SchemaId(7), serde::SchemaId(base::Uuid::metadata_topic())})
+        for (const serde::SchemaId id : {serde::SchemaId(7), serde::SchemaId(base::Uuid::metadata_topic())}) {
             cache.insert(
                 std::make_shared<serde::ResolvedSchema>(serde::SchemaLookup{.id = id, .source = source}));
+        }
         return serde::Decoder().decode(base::as_bytes(samples::bytes(hex.c_str())),
                                        {&cache, base::as_bytes(samples::bytes(header_hex.c_str()))});
     }

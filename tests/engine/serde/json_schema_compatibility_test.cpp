@@ -182,9 +182,10 @@ private slots:
     void exponential_references_are_compared_once_and_endless_ones_are_refused() {
         const auto chain = [](int length, const char* type) {
             std::string text = "'$ref':'#/$defs/0','$defs':{";
-            for (int i = 0; i < length; ++i)
+            for (int i = 0; i < length; ++i) {
                 text += fmt::format("'{0}':{{'items':[{{'$ref':'#/$defs/{1}'}},{{'$ref':'#/$defs/{1}'}}]}},",
                                     i, i + 1);
+            }
             return text + fmt::format("'{}':{{'type':'{}'}}}}", length, type);
         };
         expect(chain(80, "number"), chain(80, "integer"), "");

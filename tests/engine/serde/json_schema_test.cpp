@@ -137,9 +137,10 @@ private slots:
         std::string deep, doubling = "{'$ref':'#/$defs/0','$defs':{'60':{}";
         for (int i = 0; i < 200; ++i) deep += "{'not':";
         expect_error(parse(deep + "{}" + std::string(200, '}')), "levels deep");
-        for (int i = 0; i < 60; ++i)
+        for (int i = 0; i < 60; ++i) {
             doubling += fmt::format(",'{0}':{{'allOf':[{{'$ref':'#/$defs/{1}'}},{{'$ref':'#/$defs/{1}'}}]}}",
                                     i, i + 1);
+        }
         doubling += "}}";
         expect_error(parse(doubling).value()->encode("1", 0), "too complex");
         base::Rng rng(1);

@@ -204,11 +204,12 @@ private slots:
             {"int32", 0},   {"int64", 0},    {"uint32", 0}, {"uint64", 0}, {"bool", 0},    {"E", 0},
             {"sint32", 1},  {"sint64", 1},   {"string", 2}, {"bytes", 2},  {"fixed32", 3}, {"sfixed32", 3},
             {"fixed64", 4}, {"sfixed64", 4}, {"float", 5},  {"double", 6}};
-        for (const auto& [from, from_group] : groups)
+        for (const auto& [from, from_group] : groups) {
             for (const auto& [to, to_group] : groups) {
                 const char* rule = from_group == to_group ? "" : "FIELD_SCALAR_KIND_CHANGED";
                 check_body(proto3, from + " a=1;", to + " a=1;", rule, rule);
             }
+        }
     }
     void fields_are_matched_by_number() {
         const auto check = [&](const char* old, const char* changed, const char* rule) {

@@ -26,9 +26,10 @@ wire::ShareStateBatch range(std::int64_t first, std::int64_t last, std::int8_t s
 
 std::string text_of(const StateBatches& batches) {
     std::string text;
-    for (const auto& batch : batches)
+    for (const auto& batch : batches) {
         text += std::to_string(batch.first_offset) + "-" + std::to_string(batch.last_offset) + ":" +
                 std::to_string(batch.delivery_state) + "x" + std::to_string(batch.delivery_count) + " ";
+    }
     return text;
 }
 

@@ -67,11 +67,13 @@ public:
             if (++rounds_ > 2000)
                 return fail("the records are never all acknowledged: " + world_.shared.describe());
         }
-        for (const auto& batch : world_.log)
-            for (Offset at = std::max(batch.first, log_start_); at <= batch.last; at += 1)
+        for (const auto& batch : world_.log) {
+            for (Offset at = std::max(batch.first, log_start_); at <= batch.last; at += 1) {
                 if (batch.deliver && !settled_.contains(at) && !possibly_settled_.contains(at) &&
                     delivered_[at] < world_.settings.max_deliveries)
                     fail(fmt::format("record {} was lost after {} deliveries", at.value, delivered_[at]));
+            }
+        }
     }
 
     const std::string& failure() const { return failure_; }
@@ -103,7 +105,7 @@ private:
 
     void fetch(const std::string& member) {
         const auto max_records = static_cast<std::int64_t>(1 + rng_.below(8));
-        for (const auto& row : world_.fetch(member, max_records, rng_.chance(1, 2)))
+        for (const auto& row : world_.fetch(member, max_records, rng_.chance(1, 2))) {
             for (Offset at = row.first; at <= row.last; at += 1) {
                 if (settled_.contains(at))
                     fail(fmt::format("record {} was delivered after it was acknowledged", at.value));
@@ -116,6 +118,7 @@ private:
                 acquisitions_[at] = {member, world_.now + world_.settings.lock};
                 ++delivered_[at];
             }
+        }
     }
 
     bool is_record(Offset at) const {
@@ -131,16 +134,18 @@ private:
         std::size_t last = first;
         while (last + 1 < held.size() && held[last + 1] == held[last] + 1 && rng_.chance(3, 4)) ++last;
         const auto outcome = world_.acknowledge(member, held[first].value, held[last].value, type);
-        if (outcome.code != ErrorCode::none)
+        if (outcome.code != ErrorCode::none) {
             return fail(fmt::format("{} could not acknowledge its record {}: {}", member, held[first].value,
                                     outcome.why));
+        }
         const std::vector<Offset> records(held.begin() + static_cast<std::ptrdiff_t>(first),
                                           held.begin() + static_cast<std::ptrdiff_t>(last) + 1);
-        for (const Offset at : records)
+        for (const Offset at : records) {
             if (type == AcknowledgeType::renew)
                 acquisitions_[at].until = world_.now + world_.settings.lock;
             else
                 acquisitions_[at].write = outcome.write;
+        }
         if (type != AcknowledgeType::renew)
             pending_.push_back({outcome.write, records, type != AcknowledgeType::release});
     }
@@ -196,9 +201,10 @@ private:
     void move() {
         if (pending_write_ && rng_.chance(1, 2)) {
             world_.coordinator.write(*pending_write_); // The write succeeds, but its response is lost.
-            for (const PendingAcknowledgement& pending : pending_)
+            for (const PendingAcknowledgement& pending : pending_) {
                 if (pending.write == pending_write_->id && pending.is_final)
                     possibly_settled_.insert(pending.records.begin(), pending.records.end());
+            }
         }
         pending_write_.reset();
         pending_.clear();

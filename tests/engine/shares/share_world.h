@@ -45,10 +45,11 @@ public:
         core_->read(now_, ++token_, key_, ++leader_epoch_);
         const shares::Coordinator::Result result = settle();
         shares::Stored stored{Offset(result.start_offset), {}};
-        for (const auto& batch : result.state_batches)
+        for (const auto& batch : result.state_batches) {
             stored.batches.push_back({Offset(batch.first_offset), Offset(batch.last_offset),
                                       static_cast<shares::RecordState>(batch.delivery_state),
                                       batch.delivery_count});
+        }
         return stored;
     }
 

@@ -36,9 +36,10 @@ base::Result<sql::Declarations> declarations_of(const std::string& script) {
 /// Each step is a sign, and its note or else its statement.
 QByteArray planned(const sql::ServerState& state, const std::string& script, bool prune = false) {
     std::string text;
-    for (const auto& step : sql::plan_scripts(state, declarations_of(script).value(), prune))
+    for (const auto& step : sql::plan_scripts(state, declarations_of(script).value(), prune)) {
         text += "+~-?!"[static_cast<int>(step.change.action)] +
                 (step.change.note.empty() ? step.command.statement : step.change.note);
+    }
     return QByteArray::fromStdString(text);
 }
 
@@ -210,9 +211,10 @@ private slots:
 
     void a_document_cannot_start_a_connector() {
         for (const char* text : {"create source connector c with ('a'='b');", "CREATE /**/ SINK CONNECTOR c;",
-                                 "DEFINE x = 'SINK CONNECTOR'; CREATE ${x} c WITH ('a'='b');"})
+                                 "DEFINE x = 'SINK CONNECTOR'; CREATE ${x} c WITH ('a'='b');"}) {
             QVERIFY2(declarations_of(text).error().detail.find("needs an approval") != std::string::npos,
                      text);
+        }
         QVERIFY(declarations_of("CREATE SOURCE STREAM connector;"));
         QCOMPARE(api::sql_target("DROP CONNECTOR IF EXISTS `a-b`;"), "a-b");
     }

@@ -30,9 +30,10 @@ struct SqlSession {
     ~SqlSession() { loop.stop(); }
 
     void handle(const http::Request& request, const http::Responder& respond) {
-        if (request.target == "/info")
+        if (request.target == "/info") {
             return respond(
                 http::Response{.body = double_quoted("{'KsqlServerInfo':{'ksqlServiceId':'x_'}}")});
+        }
         bodies.push_back(request.body);
         handler(request, respond);
     }

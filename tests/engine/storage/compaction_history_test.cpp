@@ -51,9 +51,10 @@ struct History {
     /// Returns the first difference from the expected contents, or an empty string.
     std::string fault() {
         const auto seen = contents(*log);
-        for (const auto& [offset, record] : seen)
+        for (const auto& [offset, record] : seen) {
             if (!written.contains(offset) || written.at(offset) != record)
                 return fmt::format("offset {} is not what was written", offset);
+        }
         if (table(seen) != table(written)) return "the latest values differ";
         const std::int64_t end = written.empty() ? 0 : written.rbegin()->first + 1;
         if (log->log_end_offset().value != end)
@@ -116,9 +117,10 @@ private slots:
                     QVERIFY2(history.log, qPrintable(where));
                     std::string fault = history.fault();
                     QVERIFY2(fault.empty(), qPrintable(where + fault.c_str()));
-                    for (const auto& name : history.rig.disk.files())
+                    for (const auto& name : history.rig.disk.files()) {
                         QVERIFY2(name.extension() != ".swap" && name.extension() != ".cleaned",
                                  qPrintable(where));
+                    }
                     QVERIFY2(history.compact(), qPrintable(where));
                     fault = history.fault();
                     QVERIFY2(fault.empty(), qPrintable(where + "afterwards: " + fault.c_str()));

@@ -28,11 +28,12 @@ struct KeyedLog : CompactionFixture {
     /// Each batch as "offset:records", with "h" if it has a delete horizon.
     QString layout() {
         QStringList all;
-        for (const auto& header : headers(*log))
+        for (const auto& header : headers(*log)) {
             all << QString("%1:%2%3")
                        .arg(header.base_offset)
                        .arg(header.record_count)
                        .arg(header.delete_horizon() ? "h" : "");
+        }
         return all.join(' ');
     }
     QString compacted(Compaction::Options options = {}) {

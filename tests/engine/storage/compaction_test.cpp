@@ -215,9 +215,10 @@ private slots:
 
     void a_producers_last_batch_is_kept_empty_to_preserve_its_sequence() {
         auto log = fixture_->open();
-        for (int i = 0; i < 5; ++i)
+        for (int i = 0; i < 5; ++i) {
             put(*log, {{"a", std::to_string(i)}},
                 {.producer_id = 5, .producer_epoch = 2, .base_sequence = i});
+        }
         for (int i = 0; i < 30; ++i) put(*log, {{"a", std::string(30, 'x')}});
         QVERIFY(fixture_->compact(*log));
         const auto kept = headers(*log);
@@ -368,9 +369,10 @@ private:
     /// Opens a log with `count` one-record batches, one second apart, cycling through `keys` keys.
     std::unique_ptr<Log> log_with_records(int count, int keys) {
         auto log = fixture_->open();
-        for (int i = 0; i < count; ++i)
+        for (int i = 0; i < count; ++i) {
             put(*log, {{"key " + std::to_string(i % keys), "value " + std::to_string(i),
                         Record().timestamp + i * 1000}});
+        }
         return log;
     }
     static void put(Log& log, const std::vector<Record>& records, records::BatchOptions options = {}) {

@@ -66,9 +66,10 @@ inline Result<> replicate(Log& log, std::int64_t offset, base::Buffer batch = ba
 /// The offsets in the names of the files that end with `suffix`, such as "0 2 4".
 inline QString offsets_of_files(const MemoryDisk& disk, std::string_view suffix) {
     QString all;
-    for (const path& name : disk.files())
+    for (const path& name : disk.files()) {
         if (const auto offset = parse_offset_file_name(name.filename().string(), suffix))
             all += ' ' + QString::number(offset->value);
+    }
     return all.trimmed();
 }
 

@@ -50,9 +50,10 @@ private slots:
     }
     void file_and_folder_names_follow_kafkas_rules() {
         const std::string_view legal = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
-        for (char c = 1; c < 127; ++c)
+        for (char c = 1; c < 127; ++c) {
             QCOMPARE(TopicPartition::parse(std::string{'t', c} + "-10").has_value(),
                      legal.find(c) != legal.npos);
+        }
         for (const std::size_t length : {0U, 249U, 250U})
             QCOMPARE(TopicPartition::parse(std::string(length, 't') + "-0").has_value(), length == 249);
         QVERIFY(!TopicPartition::parse("t-1x"));

@@ -181,9 +181,10 @@ private slots:
     void a_snapshot_from_kafka_is_completed_from_the_log() {
         LogFixture rig{.config = {.index_interval_bytes = 1}};
         const auto log = rig.open();
-        for (int i = 0; i < 3; ++i)
+        for (int i = 0; i < 3; ++i) {
             QVERIFY(append(*log,
                            batch_of(1, "x", 1, {.producer_id = 7, .producer_epoch = 0, .base_sequence = i})));
+        }
         QVERIFY(log->close());
         ProducerState last_only;
         last_only.record(*records::parse_header(batches(*log, Offset(2)).at(0)), 0);

@@ -257,12 +257,13 @@ private slots:
             QVERIFY(log);
             logs.push_back(std::move(*log));
         }
-        for (int round = 0; round < 2; ++round)
+        for (int round = 0; round < 2; ++round) {
             for (const auto& log : logs) {
                 const auto written = append(*log, batch_of(1, "x", 1));
                 QVERIFY(written);
                 QVERIFY(log->flush_job().run); // This also opens the file.
             }
+        }
         QCOMPARE_LE((*dir)->open_files().size(), 90);
         for (const auto& log : logs) QCOMPARE(batches(*log, Offset(0)).size(), std::size_t{2});
         logs.clear();
@@ -284,14 +285,16 @@ private slots:
         LogConfig one_batch_per_segment;
         one_batch_per_segment.segment_bytes = 100;
         std::vector<std::unique_ptr<Log>> logs;
-        for (int i = 0; i < 70; ++i) // One file each fits the limit, and two do not.
+        for (int i = 0; i < 70; ++i) { // One file each fits the limit, and two do not.
             logs.push_back(
                 (*dir)->open_log({"wide", base::PartitionIndex(i)}, topic_id, one_batch_per_segment).value());
-        for (int round = 0; round < 2; ++round)
+        }
+        for (int round = 0; round < 2; ++round) {
             for (const auto& log : logs) {
                 const auto written = append(*log, batch_of(1, "x", 1));
                 QVERIFY(written);
             }
+        }
     }
 
     void only_valid_partition_folder_names_parse() {

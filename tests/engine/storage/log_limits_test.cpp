@@ -71,10 +71,12 @@ private slots:
             TieredLog rig;
             rig.log = rig.open({.cache = cache});
             rig.fill();
-            for (const std::size_t max : {0U, 68U, 69U, 137U, 138U, 207U})
-                for (const bool first : {false, true})
+            for (const std::size_t max : {0U, 68U, 69U, 137U, 138U, 207U}) {
+                for (const bool first : {false, true}) {
                     QCOMPARE(rig.log->read(Offset(4), max, Offset(9), first)->bytes(),
                              std::max<std::size_t>(max / 69, first) * 69);
+                }
+            }
         }
     }
     void a_batch_that_is_too_large_for_the_tail_cache_evicts_no_other_lane() {

@@ -119,9 +119,10 @@ private slots:
     void a_timestamp_lookup_finds_the_exact_record_in_compressed_batches() {
         auto log = fixture_->open();
         for (const auto codec :
-             {records::Codec::gzip, records::Codec::snappy, records::Codec::lz4, records::Codec::zstd})
+             {records::Codec::gzip, records::Codec::snappy, records::Codec::lz4, records::Codec::zstd}) {
             QVERIFY(append(
                 *log, batch_of(10, "value", start + 10 * log->log_end_offset().value, {.codec = codec}), 4));
+        }
         for (int i = 0; i < 40; ++i) {
             const auto found = log->find_by_timestamp(start + i / 10 * 100 + i % 10, Offset(40));
             QCOMPARE(found->value().offset, Offset(i));

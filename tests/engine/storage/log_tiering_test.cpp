@@ -221,11 +221,12 @@ private slots:
                 if (!done) QCOMPARE_LT(step, 59);
                 rig.crash(step % 3 == 0);
                 const QString found = rig.described();
-                if (done || found.startsWith("0 7 "))
+                if (done || found.startsWith("0 7 ")) {
                     QCOMPARE(found, TieredLog::intact(7, 7));
-                else // A prefix of the old log.
+                } else { // A prefix of the old log.
                     QVERIFY2((found.startsWith("0 2 ") || found.startsWith("0 0 0")) && found.endsWith("ok"),
                              qPrintable(found));
+                }
             }
         }
     }

@@ -23,11 +23,12 @@ base::Buffer marker(std::int64_t producer, bool committed, std::int16_t epoch = 
 /// Formats aborted transactions as "7:0-3 9:4-8": producer, first offset and marker offset.
 QString aborted(const Log& log, std::int64_t from = 0, std::int64_t upto = INT64_MAX) {
     QStringList all;
-    for (const auto& transaction : log.aborted().overlapping(Offset(from), Offset(upto)))
+    for (const auto& transaction : log.aborted().overlapping(Offset(from), Offset(upto))) {
         all << QString("%1:%2-%3")
                    .arg(transaction.producer.value)
                    .arg(transaction.first_offset.value)
                    .arg(transaction.last_offset.value);
+    }
     return all.join(' ');
 }
 

@@ -27,10 +27,11 @@ inline SegmentUpdate update_of(const SegmentMetadata& segment, SegmentState stat
 struct TieredPartition {
     /// `bounds` are the base offsets of the local segments and the log end offset.
     explicit TieredPartition(const std::vector<std::int64_t>& bounds) {
-        for (std::size_t i = 1; i < bounds.size(); ++i)
+        for (std::size_t i = 1; i < bounds.size(); ++i) {
             state.segments.push_back({{Offset(bounds[i - 1]), Offset(bounds[i])},
                                       (bounds[i] - bounds[i - 1]) * 10,
                                       bounds[i] - 1});
+        }
         state.lineage = {{epoch_from(0, 0), epoch_from(5, bounds.back())}, Offset(0), Offset(bounds.back())};
         state.high_watermark = state.last_stable_offset = state.lineage.log_end;
     }

@@ -128,9 +128,10 @@ private slots:
             copy.exhaust_epochs();
             copy.begin(2);
             copy.advance(seconds(60));
-            for (int attempt = 0; attempt < 2; ++attempt)
+            for (int attempt = 0; attempt < 2; ++attempt) {
                 COMPARE_TEXT(aborts ? copy.abort(2) : copy.response(copy.init("copy", copy.me)),
                              "NONE 101/0");
+            }
         }
     }
 

@@ -55,9 +55,10 @@ struct PartitionModel {
         marker.attributes |= records::BatchHeader::control_bit;
         const auto ended = producers.record(marker, 0, marker_value);
         log.push_back(std::nullopt);
-        if (ended && !ended->committed)
+        if (ended && !ended->committed) {
             aborted.add(
                 {ended->producer, ended->first_offset, ended->last_offset, ended->last_stable_offset});
+        }
         return true;
     }
     /// The number of records of each attempt that a read_committed consumer sees.
@@ -277,10 +278,12 @@ private:
         for (int i = 0; i < 40; ++i) {
             fixture_.commit();
             fixture_.perform();
-            for (const MarkerRequest& marking : std::exchange(fixture_.unmarked, {}))
-                for (const auto& to : marking.partitions)
+            for (const MarkerRequest& marking : std::exchange(fixture_.unmarked, {})) {
+                for (const auto& to : marking.partitions) {
                     if (at(to).mark(marking, coordinator_epoch_))
                         fixture_.core->marked(fixture_.now, marking.transactional_id, marking.producer, to);
+                }
+            }
             fixture_.advance(std::chrono::seconds(5));
         }
         for (ProducerIncarnation& app : apps_)
@@ -297,15 +300,17 @@ private:
         for (std::size_t i = 0; i < attempts_.size(); ++i) {
             const Attempt& attempt = attempts_[i];
             const int seen = visible[static_cast<int>(i)];
-            if (attempt.status == TransactionStatus::committed && seen != attempt.written)
+            if (attempt.status == TransactionStatus::committed && seen != attempt.written) {
                 return fmt::format("transaction {} was committed with {} records, {} are seen", i,
                                    attempt.written, seen);
+            }
             if ((attempt.status == TransactionStatus::aborted || attempt.status == TransactionStatus::open) &&
                 seen != 0)
                 return fmt::format("transaction {} was not committed, {} of its records are seen", i, seen);
-            if (attempt.status == TransactionStatus::unknown && seen != 0 && seen != attempt.written)
+            if (attempt.status == TransactionStatus::unknown && seen != 0 && seen != attempt.written) {
                 return fmt::format("transaction {} is not atomic: {} of {} records are seen", i, seen,
                                    attempt.written);
+            }
         }
         return {};
     }

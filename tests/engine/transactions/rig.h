@@ -52,9 +52,10 @@ struct TxnCoordinatorFixture {
         }
     }
     void mark() {
-        for (const MarkerRequest& entry : std::exchange(unmarked, {}))
+        for (const MarkerRequest& entry : std::exchange(unmarked, {})) {
             for (const auto& partition : entry.partitions)
                 core->marked(now, entry.transactional_id, entry.producer, partition);
+        }
     }
     void advance(base::Duration time) {
         now.clock += time;

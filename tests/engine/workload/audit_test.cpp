@@ -39,9 +39,10 @@ private slots:
                 const auto two = static_cast<std::int64_t>(rng.below(300));
                 QCOMPARE(others.insert(two), other.insert(two).second);
                 std::int64_t lacking = 0;
-                for (const std::int64_t number : other)
+                for (const std::int64_t number : other) {
                     lacking +=
                         number >= *single.begin() && number <= *single.rbegin() && !single.contains(number);
+                }
                 QCOMPARE(ranges.count_missing(others), lacking);
                 QCOMPARE(ranges.first(), *single.begin());
                 QCOMPARE(ranges.last(), *single.rbegin());

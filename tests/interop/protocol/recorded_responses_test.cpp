@@ -185,9 +185,10 @@ void RecordedResponsesTest::create(const std::string& name, int partitions, cons
     for (const auto& broker : server_->brokers())
         brokers += (brokers.empty() ? "" : ",") + std::to_string(broker.id);
     std::string assignments;
-    for (int index = 0; index < partitions; ++index)
+    for (int index = 0; index < partitions; ++index) {
         assignments += (index != 0 ? "," : "") + std::string(R"({"partitionIndex":)") +
                        std::to_string(index) + R"(,"brokerIds":[)" + brokers + "]}";
+    }
     const Json response = call_or_abort("CreateTopics", 7,
                                         R"({"timeoutMs":5000,"topics":[{"name":"@)" + name +
                                             R"(","numPartitions":-1,"replicationFactor":-1,"assignments":[)" +
@@ -212,9 +213,10 @@ void RecordedResponsesTest::initTestCase() {
         QStringList{QStringLiteral("--preset"), QStringLiteral("ha")});
     broker_ = std::make_unique<interop::Connection>(server_->brokers().front());
     const Json versions = call_or_abort("ApiVersions", 0, "{}");
-    for (const Json& row : *versions.object()->at("apiKeys").array())
+    for (const Json& row : *versions.object()->at("apiKeys").array()) {
         served_apis_.insert(std::string(
             wire::api_name(static_cast<std::int16_t>(std::stoi(row.object()->at("apiKey").number()->text)))));
+    }
     served_apis_.insert({"GetTelemetrySubscriptions", "PushTelemetry"}); // Served but not advertised.
     create("T1", 3);
     create("T2", 1, R"({"name":"cleanup.policy","value":"compact"})");
@@ -248,10 +250,11 @@ void RecordedResponsesTest::prepare(const std::string& section, const std::strin
         produce("T3", "n=2,pid=@pid,seq=2");
     }
     if (section == "fetch") produce("T1", "n=11"); // The acks-0 case wrote one more record.
-    if (name == "admin/scram-delete")
+    if (name == "admin/scram-delete") {
         call_or_abort("AlterUserScramCredentials", 0,
                       R"({"deletions":[],"upsertions":[{"name":"probe-u","mechanism":1,"iterations":4096,)"
                       R"("salt":"@bin:salt","saltedPassword":"@bin:salted"}]})");
+    }
     if (name == "groups/heartbeat-before-sync") join_a_group();
     if (name == "groups/commit-old-generation") {
         call_or_abort("SyncGroup", 3,
@@ -286,9 +289,10 @@ void RecordedResponsesTest::every_response_matches_kafka() {
         const std::string section = one.name.substr(0, one.name.find('/'));
         prepare(begun.insert(section).second ? section : "", one.name);
         const auto response = call(one.api, one.version, one.request);
-        if (one.name == "transactions/init")
+        if (one.name == "transactions/init") {
             for (const char* name : {"producerId", "producerEpoch"})
                 values_["@v:" + std::string(name)] = response->object()->at(name);
+        }
         ++compared;
         const auto found_differences =
             response ? interop::differences(one.response, *response)

@@ -35,18 +35,21 @@ void compare_objects(const Json::Object& expected, const Json::Object& actual, c
         else if (name != "records")
             compare(value, found->second, place, found_differences);
     }
-    for (const auto& [name, value] : actual)
-        if (!expected.contains(name) && name != "throttleTimeMs")
+    for (const auto& [name, value] : actual) {
+        if (!expected.contains(name) && name != "throttleTimeMs") {
             found_differences.push_back((path.empty() ? name : path + '.' + name) +
                                         ": not in Kafka's response, here " + to_text(value));
+        }
+    }
 }
 
 /// Pairs each expected element with the actual element that differs least.
 void compare_arrays(const Json::Array& expected, Json::Array actual, const std::string& path,
                     Differences& found_differences) {
-    if (expected.size() != actual.size())
+    if (expected.size() != actual.size()) {
         found_differences.push_back(path + ": " + std::to_string(actual.size()) + " elements, not " +
                                     std::to_string(expected.size()));
+    }
     for (std::size_t i = 0; i < expected.size() && !actual.empty(); ++i) {
         std::size_t best = 0;
         std::optional<Differences> least;

@@ -143,9 +143,10 @@ void TieredBroker::run_task(const Key& key) {
     if (!leader) return;
     Replica& replica = refreshed(key);
     const tiering::RemoteLog& remote_log = cache_.log(replica.partition);
-    if (!replica.task || replica.task->epoch() != leader->epoch())
+    if (!replica.task || replica.task->epoch() != leader->epoch()) {
         replica.task = std::make_shared<tiering::PartitionTask>(
             replica.partition, leader->epoch(), options_, static_cast<std::uint32_t>(world_.rng.next()));
+    }
     if (remote_log.latest_leader_epoch() > leader->epoch()) world_.count("turns of deposed leaders");
     const tiering::LeaderState state = leader_state(key);
     const auto step = replica.task->next(state, cache_, replica.view, {world_.now(), remote_.wall_ms()});
@@ -171,11 +172,12 @@ void TieredBroker::run_deleted_topics() {
 
 void TieredBroker::perform(const Key& key, const tiering::Step& step, std::function<void(StepResult)> done) {
     const HostId host = broker_.host();
-    if (const auto* write = std::get_if<tiering::WriteMetadata>(&step))
+    if (const auto* write = std::get_if<tiering::WriteMetadata>(&step)) {
         return remote_.write(host, *write, [this, done](StepResult result) {
             if (result.ok) apply_metadata(remote_.metadata().size());
             done(std::move(result));
         });
+    }
     if (const auto* remove = std::get_if<tiering::RemoveSegments>(&step))
         return remote_.remove(host, *remove, done);
     if (const auto* list = std::get_if<tiering::ListSegments>(&step)) return remote_.list(host, *list, done);

@@ -104,9 +104,10 @@ void TieredTopics::reconfigure(ControllerHost& controller) {
 void TieredTopics::create_or_delete_topic(ControllerHost& controller) {
     metadata::ControllerCore& core = controller.core();
     const metadata::TopicInfo* topic = core.image().topic(temporary_topic);
-    if (!topic)
+    if (!topic) {
         return controller.commit(core.create_topics(creation_request(temporary_topic, 1)).records,
                                  [](bool) {});
+    }
     remote_.checks().topic_deleted(topic->id);
     wire::DeleteTopicsRequest request;
     request.topic_names.emplace_back(temporary_topic);

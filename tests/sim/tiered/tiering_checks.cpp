@@ -81,18 +81,19 @@ void TieringChecks::check_log_start(const Key& key, const DataLog& log, const ti
     // A new leader's high watermark lags, but what its predecessor has copied is committed.
     const Offset committed = copied_until(key, log, {state.high_watermark, log.log_end()});
     const Record& newest = log.records().at(static_cast<std::size_t>(start.value - 1));
-    if (!policy.enabled && start <= log.local_log_start())
+    if (!policy.enabled && start <= log.local_log_start()) {
         world_.count("log starts moved by disabling");
-    else if (policy.retention_bytes >= 0 && (committed - start) * record_bytes >= policy.retention_bytes)
+    } else if (policy.retention_bytes >= 0 && (committed - start) * record_bytes >= policy.retention_bytes) {
         world_.count("log starts moved by size");
-    else if (policy.retention_ms >= 0 &&
-             cluster_.remote->wall_ms() - newest.timestamp_ms >= policy.retention_ms)
+    } else if (policy.retention_ms >= 0 &&
+               cluster_.remote->wall_ms() - newest.timestamp_ms >= policy.retention_ms) {
         world_.count("log starts moved by time");
-    else if (start <= expired_below_[key])
+    } else if (start <= expired_below_[key]) {
         world_.count("stale log starts corrected");
-    else if (!deleted_topics_.contains(key.first))
+    } else if (!deleted_topics_.contains(key.first)) {
         checks_.violate(
             fmt::format("partition {} drops the records below {} too early", key.second, start.value));
+    }
     records_deleted(key, start);
 }
 
@@ -101,9 +102,10 @@ void TieringChecks::deleting_local_segment(const Key& key, const DataLog& log) {
                                       log.segments()[1]};
     if (needed.empty() || deleted_topics_.contains(key.first)) return;
     world_.count("local segments offloaded");
-    if (const Offset missing = copied_until(key, log, needed); missing < needed.end)
+    if (const Offset missing = copied_until(key, log, needed); missing < needed.end) {
         checks_.violate(fmt::format("offset {} of partition {} is deleted locally without a durable copy",
                                     missing.value, key.second));
+    }
 }
 
 void TieringChecks::read(const StoredSegment& segment, const DataLog& log, Offset offset) {
@@ -113,9 +115,10 @@ void TieringChecks::read(const StoredSegment& segment, const DataLog& log, Offse
 }
 
 void TieringChecks::gap_reported(const Key& key, Offset end) {
-    if (end > expired_below_[key])
+    if (end > expired_below_[key]) {
         checks_.violate(
             fmt::format("offset {} of partition {} is in neither tier", end.value - 1, key.second));
+    }
 }
 
 void TieringChecks::written(const tiering::MetadataRecord& record) {
@@ -184,19 +187,22 @@ void TieringChecks::audit() {
         if (!image.topic(partition.topic_id) && !remote.empty())
             return violate(*remote.finished().begin()->second, "outlives its topic");
     }
-    for (const auto& [name, topic] : image.topics())
-        for (std::size_t i = 0; i < topic.partitions.size(); ++i)
+    for (const auto& [name, topic] : image.topics()) {
+        for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             audit_partition({topic.id, static_cast<std::int32_t>(i), name},
                             *cluster_.brokers.at(topic.partitions[i].leader.value));
+        }
+    }
 }
 
 void TieringChecks::audit_partition(const tiering::TopicIdPartition& partition, BrokerHost& leader) {
     const Key key{partition.topic_id, partition.partition};
     const DataLog& log = leader.disk().at(key);
     const tiering::TopicPolicy policy = leader.tiered().policy(key);
-    for (const auto& [position, segment] : cache_.log(partition).finished())
+    for (const auto& [position, segment] : cache_.log(partition).finished()) {
         if (!policy.enabled || !holds_live_records(store_.at(segment->id), log))
             return violate(*segment, "is kept although no record of it is needed");
+    }
     const std::string name = fmt::format("{}-{}", partition.topic, partition.partition);
     if (log.log_start() > expired_below_[key])
         return checks_.violate(fmt::format("{} has lost the records below {}", name, log.log_start().value));
@@ -204,9 +210,10 @@ void TieringChecks::audit_partition(const tiering::TopicIdPartition& partition, 
     const Offset copied = copied_until(key, log, {log.log_start(), needed});
     if (copied < needed)
         return checks_.violate(fmt::format("offset {} of {} is not in the remote tier", copied.value, name));
-    for (Offset offset = log.log_start(); offset < needed; offset += 1)
+    for (Offset offset = log.log_start(); offset < needed; offset += 1) {
         if (!leader.tiered().read(key, offset))
             return checks_.violate(fmt::format("offset {} of {} cannot be read", offset.value, name));
+    }
     audit_retention(cache_.log(partition).finished(), log, policy);
 }
 

@@ -65,12 +65,12 @@ void QuorumRunner::install_callbacks() {
 
 void QuorumRunner::print_request(HostId from, HostId to, const raft::Request& request) {
     const std::string head = fmt::format("{}   {} -> {} ", clock(), from, to);
-    if (const auto* vote = std::get_if<raft::VoteRequest>(&request))
+    if (const auto* vote = std::get_if<raft::VoteRequest>(&request)) {
         print(head + fmt::format("{} epoch {} log {}", vote->pre_vote ? "pre-vote?" : "vote?",
                                  vote->epoch.value, ends(vote->log)));
-    else if (const auto* begin = std::get_if<raft::BeginQuorumEpochRequest>(&request))
+    } else if (const auto* begin = std::get_if<raft::BeginQuorumEpochRequest>(&request)) {
         print(head + fmt::format("begin epoch {}", begin->epoch.value));
-    else if (const auto* end = std::get_if<raft::EndQuorumEpochRequest>(&request)) {
+    } else if (const auto* end = std::get_if<raft::EndQuorumEpochRequest>(&request)) {
         std::string order;
         for (const BrokerId id : end->successors) order += fmt::format(" {}", id.value);
         print(head + fmt::format("end epoch {}, successors{}", end->epoch.value, order));
@@ -86,12 +86,14 @@ void QuorumRunner::print_response(HostId from, HostId to, const raft::Response& 
     } else if (const auto* fetched = std::get_if<raft::FetchResponse>(&response)) {
         if (fetched->diverging) print(head + "diverging at " + ends(*fetched->diverging));
         if (fetched->snapshot) print(head + "fetch snapshot " + ends(*fetched->snapshot));
-        if (fetched->error != kafka::ErrorCode::none)
+        if (fetched->error != kafka::ErrorCode::none) {
             print(head + fmt::format("fetch refused{}, leader {} epoch {}", code(fetched->error),
                                      fetched->leader.value, fetched->epoch.value));
-        if (records > 0)
+        }
+        if (records > 0) {
             print(head + fmt::format("{} records from {}, high watermark {}", records,
                                      fetched->read_from.value, fetched->high_watermark.value));
+        }
     } else {
         const auto [error, epoch] =
             std::visit([](const auto& entry) { return std::pair(entry.error, entry.epoch); }, response);
@@ -120,23 +122,24 @@ std::string QuorumRunner::execute(const std::string& command) {
 }
 
 bool QuorumRunner::perform_fault(const Words& words) {
-    if (words[0] == "cut" || words[0] == "heal")
+    if (words[0] == "cut" || words[0] == "heal") {
         cut(words, words[0] == "heal");
-    else if (words[0] == "kill")
+    } else if (words[0] == "kill") {
         voter(words.at(1)).die(false);
-    else if (words[0] == "power-loss")
+    } else if (words[0] == "power-loss") {
         voter(words.at(1)).die(true);
-    else if (words[0] == "start")
+    } else if (words[0] == "start") {
         voter(words.at(1)).start();
-    else if (words[0] == "freeze")
+    } else if (words[0] == "freeze") {
         world_.freeze(std::stoi(words.at(1)));
-    else if (words[0] == "thaw")
+    } else if (words[0] == "thaw") {
         world_.thaw(std::stoi(words.at(1)));
-    else if (words[0] == "slow-disk")
+    } else if (words[0] == "slow-disk") {
         voter(words.at(1)).times() = {sim::ms(200), sim::ms(600), duration(words.at(2)),
                                       duration(words.at(2))};
-    else
+    } else {
         return false;
+    }
     return true;
 }
 

@@ -117,9 +117,10 @@ private:
         }
         world_.check();
         std::set<std::int32_t> epochs;
-        for (const auto& [id, node] : world_.replicas())
+        for (const auto& [id, node] : world_.replicas()) {
             if (node->leader && !epochs.insert(node->leader->epoch().value).second)
                 qFatal("two leaders in one epoch");
+        }
     }
 
     base::Rng rng_;

@@ -16,9 +16,10 @@ std::optional<std::string> option(const std::vector<std::string>& words, const s
 }
 
 kafka::ErrorCode error_named(const std::string& text) {
-    for (int code = -1; code < 140; ++code)
+    for (int code = -1; code < 140; ++code) {
         if (kafka::name(static_cast<kafka::ErrorCode>(code)) == text)
             return static_cast<kafka::ErrorCode>(code);
+    }
     return kafka::ErrorCode::unknown_server_error;
 }
 
@@ -70,37 +71,38 @@ private:
         World& world = *world_;
         const auto id = words.size() > 1 && std::isdigit(words[1][0]) ? number(words) : 0;
         const auto waiter = option(words, "waits");
-        if (verb == "produce")
+        if (verb == "produce") {
             world.produce(id, number(words, 2), waiter ? std::optional(std::stoull(*waiter)) : std::nullopt);
-        else if (verb == "fetch")
+        } else if (verb == "fetch") {
             world.fetch(id, std::stoll(option(words, "most").value_or("1000000")));
-        else if (verb == "elect" && words.size() > 2)
+        } else if (verb == "elect" && words.size() > 2) {
             world.elect(id, transcripts::numbers(words[2].substr(4)));
-        else if (verb == "elect")
+        } else if (verb == "elect") {
             world.elect(id);
-        else if (verb == "elect-uncleanly") {
+        } else if (verb == "elect-uncleanly") {
             unclean_ = true;
             world.elect(id, {id});
-        } else if (verb == "fence")
+        } else if (verb == "fence") {
             world.fence(id);
-        else if (verb == "unfence")
+        } else if (verb == "unfence") {
             world.unfence(id);
-        else if (verb == "accept")
+        } else if (verb == "accept") {
             world.accept(id);
-        else if (verb == "refuse")
+        } else if (verb == "refuse") {
             world.refuse(id, error_named(words.at(2)));
-        else if (verb == "crash" && option(words, "keeps"))
+        } else if (verb == "crash" && option(words, "keeps")) {
             world.crash(id, std::stoll(*option(words, "keeps")));
-        else if (verb == "crash")
+        } else if (verb == "crash") {
             world.crash(id);
-        else if (verb == "restart")
+        } else if (verb == "restart") {
             world.restart(id);
-        else if (verb == "reassign")
+        } else if (verb == "reassign") {
             world.reassign(transcripts::numbers(words.at(1)));
-        else if (verb == "delete")
+        } else if (verb == "delete") {
             world.delete_records(id, number(words, 2));
-        else
+        } else {
             return run_timer_command(words, known);
+        }
         return true;
     }
 

@@ -124,11 +124,12 @@ void World::fence(std::int32_t id) {
     }
     if (was_leader) {
         BrokerId next = base::no_broker;
-        for (const BrokerId node : assignment_.isr)
+        for (const BrokerId node : assignment_.isr) {
             if (active_.epoch(node)) {
                 next = node;
                 break;
             }
+        }
         assignment_.leader = next;
         assignment_.leader_epoch = LeaderEpoch(assignment_.leader_epoch.value + 1);
         ++assignment_.partition_epoch;
@@ -267,20 +268,20 @@ void World::fetch(std::int32_t id, std::int64_t max_records) {
     const replica::FetchState request = node.follower->fetch_state(node.log, node.high_watermark);
     replica::LeaderResponse response;
     std::vector<ListLog::Record> records;
-    if (!from.leader)
+    if (!from.leader) {
         response.code = ErrorCode::not_leader_or_follower;
-    else if (request.leader_epoch != from.leader->epoch())
+    } else if (request.leader_epoch != from.leader->epoch()) {
         response.code = request.leader_epoch < from.leader->epoch() ? ErrorCode::fenced_leader_epoch
                                                                     : ErrorCode::unknown_leader_epoch;
-    else {
+    } else {
         response.high_watermark = from.leader->high_watermark();
         response.log_start = from.log.log_start();
         const auto diverging = replica::divergence(from.log, request.last_fetched_epoch, request.offset);
-        if (request.offset < from.log.log_start() || (!diverging && request.offset > from.log.log_end()))
+        if (request.offset < from.log.log_start() || (!diverging && request.offset > from.log.log_end())) {
             response.code = ErrorCode::offset_out_of_range;
-        else if (diverging)
+        } else if (diverging) {
             response.diverging = *diverging;
-        else {
+        } else {
             for (Offset o = request.offset; o < from.log.log_end() && o - request.offset < max_records;
                  o += 1)
                 records.push_back(from.log.at(o));
@@ -290,9 +291,10 @@ void World::fetch(std::int32_t id, std::int64_t max_records) {
         }
     }
     if (response.code != ErrorCode::none) add_event(text_of(response.code));
-    if (response.diverging.known())
+    if (response.diverging.known()) {
         add_event(fmt::format("diverging: epoch {} ends at {} in {}", response.diverging.epoch.value,
                               response.diverging.end.value, from.id.value));
+    }
     const replica::FollowerStep step = node.follower->handle_response(request, response, node.log, now());
     using Do = replica::FollowerStep::Do;
     if (step.what == Do::nothing) return;
@@ -376,9 +378,10 @@ void World::check() const {
         for (const auto& [other_id, other] : replicas_) {
             const Offset from = std::max(node->log.log_start(), other->log.log_start());
             const Offset to = std::min(node->committed(), other->committed());
-            for (Offset o = from; o < to; o += 1)
+            for (Offset o = from; o < to; o += 1) {
                 RIPARIUM_ASSERT(node->log.at(o) == other->log.at(o),
                                 "logs agree below their high watermarks");
+            }
         }
     }
 }

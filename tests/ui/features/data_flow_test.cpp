@@ -38,9 +38,10 @@ ui::FlowInputs flowInputs(std::vector<api::TopicTraffic> traffic) {
 /// Returns the sorted edges as "FROM>TO RATE, ...".
 QString flowEdges(const ui::FlowGraph& graph) {
     QStringList edges;
-    for (const auto& [key, edge] : graph.edges)
+    for (const auto& [key, edge] : graph.edges) {
         edges << graph.find(key.first)->name + u'>' + graph.find(key.second)->name +
                      (edge.recordsRate ? u" %1"_s.arg(*edge.recordsRate) : QString());
+    }
     edges.sort();
     return edges.join(u", "_s);
 }
@@ -50,9 +51,10 @@ QString flowEdges(const ui::FlowInputs& inputs) {
 }
 
 bool flowNodesOverlap(const ui::FlowLayout& layout) {
-    for (const auto& [id, box] : layout.nodes)
+    for (const auto& [id, box] : layout.nodes) {
         for (const auto& [otherId, other] : layout.nodes)
             if (id != otherId && box.intersects(other)) return true;
+    }
     return false;
 }
 
@@ -263,11 +265,12 @@ private slots:
                 for (const auto& [otherKey, other] : layout.edges) {
                     const QPainterPath line =
                         QPainterPathStroker(QPen(Qt::black, 4)).createStroke(other.path());
-                    if (otherKey == key)
+                    if (otherKey == key) {
                         QVERIFY(line.intersects(route.label.adjusted(0, 0, 0, 6)));
-                    else
+                    } else {
                         QVERIFY2(!other.label.intersects(route.label) && !line.intersects(route.label),
                                  qPrintable(key.first + u'>' + key.second));
+                    }
                 }
             }
         }

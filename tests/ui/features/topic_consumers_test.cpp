@@ -13,10 +13,12 @@ namespace {
 /// "orders" and "empty" each have three partitions with the offsets 1000 to 25000.
 struct ConsumedTopics : rig::Context {
     ConsumedTopics() {
-        for (const char* topic : {"empty", "orders"})
-            for (const int partition : {0, 1, 2})
+        for (const char* topic : {"empty", "orders"}) {
+            for (const int partition : {0, 1, 2}) {
                 session->next.partitions.push_back(
                     {.key = {topic, partition}, .log_start_offset = 1'000, .high_watermark = 25'000});
+            }
+        }
         drain();
     }
     const api::Group billing{"billing", "Empty",

@@ -74,9 +74,10 @@ class ScenariosAndLabsTest : public QObject {
         QString all;
         const bool found = eventually([&] {
             all.clear();
-            for (const QWidget* it : window_->findChildren<QWidget*>())
+            for (const QWidget* it : window_->findChildren<QWidget*>()) {
                 if (it->isVisible())
                     all += it->property("text").toString() + it->property("plainText").toString();
+            }
             return all.contains(QString::fromUtf8(wanted));
         });
         if (!found) qWarning() << all;

@@ -99,9 +99,10 @@ void History::onEvents(const std::vector<api::Event>& events, quint64 dropped) {
         receivedAt_.push_back(bridge_.isFullBatch() && event.time_ms < baseMs_ ? 0 : drainTimeMs());
         if (const auto* moved = std::get_if<api::LeaderChanged>(&event.body))
             leaderChanges_[{moved->topic, moved->partition}] = event;
-        if (const auto* gone = std::get_if<api::TopicDeleted>(&event.body))
+        if (const auto* gone = std::get_if<api::TopicDeleted>(&event.body)) {
             std::erase_if(leaderChanges_,
                           [&](const auto& entry) { return entry.first.topic == gone->topic; });
+        }
     }
     while (events_.size() > max_events) {
         events_.pop_front();
@@ -140,9 +141,9 @@ bool History::changed(Frame& frame) const {
         for (const auto& [key, fault] : now.faults) frame.faults.push_back(fault);
         any = true;
     }
-    if (pendingChangedKeys_.size() > now.partitions.size() / 8)
+    if (pendingChangedKeys_.size() > now.partitions.size() / 8) {
         collectChangedPartitions(now.partitions, lastRecordedRows_.partitions, frame.partitions);
-    else
+    } else {
         for (const api::PartitionKey& key : pendingChangedKeys_) {
             const auto row = now.partitions.find(key);
             if (row == now.partitions.end()) continue;
@@ -150,6 +151,7 @@ bool History::changed(Frame& frame) const {
             if (old == lastRecordedRows_.partitions.end() || !sameForReplay(old->second, row->second))
                 frame.partitions.push_back(row->second);
         }
+    }
     for (const api::PartitionKey& key : pendingRemovedKeys_)
         if (!now.partitions.contains(key)) frame.gonePartitions.push_back(key);
     return any || !frame.partitions.empty() || !frame.gonePartitions.empty();

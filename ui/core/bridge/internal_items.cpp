@@ -88,11 +88,12 @@ std::map<api::BrokerKey, api::BrokerRow> shownBrokers(const api::RowStore& rows)
     for (auto& [key, broker] : brokers) broker.leaders = broker.replicas = 0;
     for (const auto& [key, partition] : rows.partitions) {
         if (isTopicHidden(key.topic)) continue;
-        for (const std::int32_t id : partition.replicas)
+        for (const std::int32_t id : partition.replicas) {
             if (const auto found = brokers.find({id}); found != brokers.end()) {
                 ++found->second.replicas;
                 found->second.leaders += partition.leader == id;
             }
+        }
     }
     return brokers;
 }

@@ -107,11 +107,12 @@ void SessionBridge::runConfirmed(const std::function<void()>& action) {
 
 void SessionBridge::submitIfConfirmed(const api::Command& command, const PendingRequest& request) {
     prompt_(command.impact(), request.context, [this, command, request](bool confirmed) {
-        if (confirmed)
+        if (confirmed) {
             runConfirmed([&] { submit(command, request.context, request.onResponse); });
-        else if (request.context)
+        } else if (request.context) {
             request.onResponse(api::Failed{base::ErrorCategory::aborted,
                                            tr("Cancelled. The change was not made.").toStdString()});
+        }
     });
 }
 
@@ -154,11 +155,12 @@ void SessionBridge::drainNow() {
     merge(rows_.load_generators, batch.load_generators, batch.removed_load_generators, loadGeneratorKeyOf);
     merge(rows_.groups, batch.groups, batch.removed_groups, groupKey);
 
-    if (batch.full || brokersMoved || faultsMoved || !batch.azs.empty())
+    if (batch.full || brokersMoved || faultsMoved || !batch.azs.empty()) {
         if (api::Reach now(rows_); now != reach_) {
             reach_ = std::move(now);
             emit reachChanged();
         }
+    }
     if (batch.cluster) emit clusterChanged();
     if (!batch.azs.empty()) emit azsChanged();
     if (brokersMoved) emit brokersChanged();

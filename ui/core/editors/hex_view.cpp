@@ -205,11 +205,12 @@ qint64 HexView::byteAt(const QPoint& point) const {
     const qint64 lineIndex =
         std::clamp<qint64>(verticalScrollBar()->value() + point.y() / g.lineHeight, 0, lineCount() - 1);
     int column = 0;
-    if (x >= g.textAt - g.charWidth)
+    if (x >= g.textAt - g.charWidth) {
         column = (x - g.textAt) / g.charWidth;
-    else
+    } else {
         while (column + 1 < perLine && x >= g.hexAt + hexColumn(column + 1) * g.charWidth - g.charWidth / 2)
             ++column;
+    }
     return std::min<qint64>(lineIndex * perLine + std::clamp(column, 0, perLine - 1), size() - 1);
 }
 

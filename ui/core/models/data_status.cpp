@@ -46,14 +46,16 @@ QString dataKindName(api::DataKind kind) {
 }
 
 QString refusalText(api::DataKind kind, const api::DataStatus& status) {
-    if (status.availability == api::Availability::unsupported)
+    if (status.availability == api::Availability::unsupported) {
         return DataStatusText::tr("%1: not supported by this cluster. %2")
             .arg(dataKindName(kind), qt(status.detail))
             .trimmed();
-    if (status.availability == api::Availability::not_authorized)
+    }
+    if (status.availability == api::Availability::not_authorized) {
         return DataStatusText::tr("%1: not authorized. %2")
             .arg(dataKindName(kind), qt(status.detail))
             .trimmed();
+    }
     return {};
 }
 

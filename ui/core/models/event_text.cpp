@@ -86,9 +86,10 @@ struct EventFormatter {
             .arg(readableName(event.topic), partitionCountText(event.partitions));
     }
     QString operator()(const api::TopicConfigChanged& event) const {
-        if (!event.value)
+        if (!event.value) {
             return EventText::tr("Topic %1: %2 was reset to its default")
                 .arg(readableName(event.topic), qt(event.key));
+        }
         return withNoEffectNote(EventText::tr("Topic %1: %2 is now %3")
                                     .arg(readableName(event.topic), qt(event.key), qt(*event.value)),
                                 event.key);
@@ -101,29 +102,31 @@ struct EventFormatter {
     QString operator()(const api::LeaderChanged& event) const {
         const QString reason = reasonText(event.reason, event.from);
         QString message;
-        if (event.to < 0)
+        if (event.to < 0) {
             return leaderLost(event);
-        else if (event.from < 0)
+        } else if (event.from < 0) {
             message = EventText::tr("%1 is led by broker %2, epoch %3")
                           .arg(partitionName(event))
                           .arg(event.to)
                           .arg(event.epoch);
-        else
+        } else {
             message = EventText::tr("Leader of %1 moved %2 → %3, epoch %4")
                           .arg(partitionName(event))
                           .arg(event.from)
                           .arg(event.to)
                           .arg(event.epoch);
+        }
         return reason.isEmpty() ? message : EventText::tr("%1: %2").arg(message, reason);
     }
     static QString leaderLost(const api::LeaderChanged& event) {
         const QString name = partitionName(event);
         if (event.from < 0) return EventText::tr("%1 has no leader").arg(name);
-        if (event.reason == api::LeaderChangeReason::broker_shutdown)
+        if (event.reason == api::LeaderChangeReason::broker_shutdown) {
             return EventText::tr(
                        "%1 has no leader: broker %2 is shutting down and no other replica is in sync")
                 .arg(name)
                 .arg(event.from);
+        }
         return EventText::tr("%1 has no leader: broker %2 was fenced and no other replica is in sync")
             .arg(name)
             .arg(event.from);
@@ -143,11 +146,12 @@ struct EventFormatter {
             .arg(partitionName(event), format::id(event.from), format::id(event.to));
     }
     QString operator()(const api::RecordsLost& event) const {
-        if (event.records == 1)
+        if (event.records == 1) {
             return EventText::tr(
                        "%1 lost an acknowledged record: the new leader, broker %2, does not have it")
                 .arg(partitionName(event))
                 .arg(event.broker);
+        }
         return EventText::tr("%1 lost %2 acknowledged records: the new leader, broker %3, does not have them")
             .arg(partitionName(event), format::number(event.records))
             .arg(event.broker);

@@ -141,10 +141,11 @@ QString outcomeText(const api::GroupOutcome& outcome) {
     QStringList parts;
     if (outcome.coordinator_moves && outcome.coordinator < 0)
         parts << GroupText::tr("it has no coordinator: members can neither join nor commit");
-    if (outcome.unread > 0)
+    if (outcome.unread > 0) {
         parts << GroupText::tr("%1 of %2 partitions cannot be read")
                      .arg(outcome.unread)
                      .arg(outcome.partitions);
+    }
     if (outcome.lost.size() == 1) parts << GroupText::tr("%1 also fails").arg(qt(outcome.lost[0]));
     if (outcome.lost.size() > 1)
         parts << GroupText::tr("%1 of its members also fail").arg(outcome.lost.size());

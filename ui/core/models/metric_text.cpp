@@ -59,9 +59,10 @@ QString seriesName(const api::Series& series) {
     QStringList parts;
     if (const auto id = metrics::broker_id_of(series.broker)) parts << nodeName({api::NodeKind::broker, *id});
     if (!series.group.empty()) parts << readableName(series.group).simplified();
-    if (!series.topic.empty())
+    if (!series.topic.empty()) {
         parts << (series.partition < 0 ? readableName(series.topic)
                                        : partitionName({series.topic, series.partition}));
+    }
     return parts.join(u" · "_s);
 }
 
@@ -107,13 +108,14 @@ QString ruleText(const api::FaultRule& rule) {
     if (rule.error != kafka::ErrorCode::none) what << qt(kafka::name(rule.error));
     if (rule.close == api::FaultRule::Close::before_handling) what << MetricText::tr("connection closed");
     if (rule.close == api::FaultRule::Close::after_handling) what << MetricText::tr("response dropped");
-    if (rule.when == percent)
+    if (rule.when == percent) {
         what << format::percent(rule.amount / 100.0);
-    else if (rule.amount == 1)
+    } else if (rule.amount == 1) {
         what << (rule.when == every ? MetricText::tr("always") : MetricText::tr("once"));
-    else
+    } else {
         what << (rule.when == every ? MetricText::tr("one in %1") : MetricText::tr("number %1 only"))
                     .arg(rule.amount);
+    }
     return which + u": "_s + what.join(u", "_s);
 }
 

@@ -180,13 +180,14 @@ void describePartitionProblem(const api::Problem& problem, qint64 nowMs, Problem
     case ProblemKind::writes_refused:
         out.title = single ? Problems::tr("%1 refuses writes").arg(which)
                            : Problems::tr("%1 refuse writes").arg(which);
-        if (set.needed && set.in_sync && *set.in_sync >= *set.needed)
+        if (set.needed && set.in_sync && *set.in_sync >= *set.needed) {
             detail << Problems::tr("a disk or a volume is full");
-        else if (set.needed && set.in_sync)
+        } else if (set.needed && set.in_sync) {
             detail
                 << Problems::tr("min.insync.replicas is %1, %2 in sync").arg(*set.needed).arg(*set.in_sync);
-        else
+        } else {
             detail << Problems::tr("fewer replicas are in sync than min.insync.replicas");
+        }
         break;
     case ProblemKind::writes_wait:
         out.title = single ? Problems::tr("%1 has stalled writes").arg(which)
@@ -198,14 +199,15 @@ void describePartitionProblem(const api::Problem& problem, qint64 nowMs, Problem
         detail << Problems::tr("min.insync.replicas has not been read");
         break;
     case ProblemKind::under_replicated:
-        if (set.in_sync && set.replicas)
+        if (set.in_sync && set.replicas) {
             out.title = (single ? Problems::tr("%1 has %2 of %3 replicas in sync")
                                 : Problems::tr("%1 have %2 of %3 replicas in sync"))
                             .arg(which)
                             .arg(*set.in_sync)
                             .arg(*set.replicas);
-        else
+        } else {
             out.title = Problems::tr("%1 are under-replicated").arg(which);
+        }
         detail << (set.needed
                        ? Problems::tr("writes still accepted: min.insync.replicas is %1").arg(*set.needed)
                        : Problems::tr("writes still accepted"));
@@ -217,11 +219,12 @@ void describePartitionProblem(const api::Problem& problem, qint64 nowMs, Problem
     }
     if (!causes.isEmpty() && problem.kind != ProblemKind::at_min_isr) detail.prepend(causes);
     out.detail = detail.join(u" · "_s);
-    if (problem.kind == ProblemKind::at_min_isr && problem.node)
+    if (problem.kind == ProblemKind::at_min_isr && problem.node) {
         out.links.push_back(
             {Problems::tr("What if broker %1 fails?").arg(problem.node->id), Remedy::what_if, {}});
-    else
+    } else {
         out.links.push_back(showPartitionsLink(problem));
+    }
 }
 
 QString recordCountText(std::int64_t n) {
@@ -362,7 +365,7 @@ ClientHealthText textOf(const api::ClientHealth& health) {
                 Problems::tr("requests for topic %1 fail with %2").arg(topic, qt(kafka::name(health.error))),
                 qt(kafka::message(health.error))};
     case api::ClientCause::no_response:
-        if (topic.isEmpty())
+        if (topic.isEmpty()) {
             return {
                 Problems::tr("No response"),
                 health.az.empty()
@@ -371,6 +374,7 @@ ClientHealthText textOf(const api::ClientHealth& health) {
                           .arg(QString::number(health.broker), qt(health.az)),
                 Problems::tr("It finds the new leaders when its requests time out. To shorten that, lower "
                              "request.timeout.ms, or socket.timeout.ms in librdkafka.")};
+        }
         return {
             Problems::tr("No response"),
             (!health.az.empty() ? Problems::tr("topic %1 does not respond, because AZ %2 is cut off")
@@ -441,9 +445,10 @@ QString causesText(const std::vector<api::NodeDiagnosis>& causes, qint64 nowMs) 
 
 ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint64 nowMs) {
     ProblemText out;
-    if (problem.fault)
+    if (problem.fault) {
         if (const auto fault = rows.faults.find(*problem.fault); fault != rows.faults.end())
             out.links.push_back({undoFaultText(fault->second), Remedy::undo_fault, problem.fault});
+    }
     switch (problem.kind) {
     case ProblemKind::client_unhealthy:
         return clientProblemText(problem);
@@ -528,9 +533,10 @@ QString lossText(const api::Loss& loss) {
 QString undoText(const api::WhatIf& whatIf, bool power) {
     const std::int64_t alone = whatIf.without_survivor();
     if (!power) return Problems::tr("You can undo this at any time in the Problems tab.");
-    if (alone == 0)
+    if (alone == 0) {
         return Problems::tr("Undoing the fault restores power. Acknowledged records are safe because other "
                             "in-sync replicas have them.");
+    }
     return Problems::tr("Undoing the fault restores power, but not unflushed data. All in-sync replicas of "
                         "%1 lose power. Brokers flush every %2 ms; later records are lost permanently, even "
                         "if acknowledged with acks=all.")

@@ -145,10 +145,11 @@ QByteArray recordCsvHeader() {
 QByteArray recordAsCsvLine(const api::Record& record, const DecodedJson& decoded) {
     QByteArray line = QByteArray::number(record.partition) + ',' + QByteArray::number(qint64{record.offset}) +
                       ',' + QByteArray::number(qint64{record.timestamp_ms}) + ',';
-    if (record.timestamp_ms >= 0)
+    if (record.timestamp_ms >= 0) {
         line += QDateTime::fromMSecsSinceEpoch(record.timestamp_ms, Qt::UTC)
                     .toString(Qt::ISODateWithMs)
                     .toLatin1();
+    }
     line += ',' + csvBytes(record.key, decoded.key) + ',' + csvBytes(record.value, decoded.value) + ',';
     if (!record.headers.empty()) line += csvField(QString::fromStdString(base::json_text(headersOf(record))));
     line += ',' + (decoded.key.isEmpty() ? QByteArray() : asQByteArray(bytesOf(record.key)).toBase64());

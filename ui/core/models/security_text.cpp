@@ -74,9 +74,10 @@ QString attemptedAccessText(const api::AccessRefused& denial) {
 }
 
 QString denyAclRemedy(const api::AccessRefused& denial) {
-    if (!denial.acl)
+    if (!denial.acl) {
         return SecurityText::tr("Riparium reserves this name for one of its services, so no ACL can "
                                 "allow it. Use another name.");
+    }
     return SecurityText::tr("Remove that ACL. A Deny ACL overrides every Allow.");
 }
 
@@ -375,22 +376,25 @@ QString deniedClientText(const api::AccessRefused& denial) {
 
 static QString rawDenialMessage(const api::AccessRefused& denial) {
     const QString subjectText = deniedClientText(denial);
-    if (denial.cause == api::RefusalCause::acl_missing)
+    if (denial.cause == api::RefusalCause::acl_missing) {
         return SecurityText::tr("%1 may not %2: no ACL allows it")
                    .arg(subjectText, attemptedAccessText(denial)) +
                (denial.detail.empty() ? QString() : u"; "_s + qt(denial.detail));
+    }
     if (denial.cause == api::RefusalCause::acl_denies) {
         const QString message =
             SecurityText::tr("%1 may not %2").arg(subjectText, attemptedAccessText(denial));
         return denial.acl ? SecurityText::tr("%1: denied by the ACL “%2”").arg(message, aclText(*denial.acl))
                           : message;
     }
-    if (denial.cause == api::RefusalCause::policy_missing)
+    if (denial.cause == api::RefusalCause::policy_missing) {
         return SecurityText::tr("%1 may not %2: no policy allows %3")
             .arg(subjectText, attemptedAccessText(denial), qt(denial.detail));
-    if (denial.cause == api::RefusalCause::policy_denies)
+    }
+    if (denial.cause == api::RefusalCause::policy_denies) {
         return SecurityText::tr("%1 may not %2: explicit deny: %3")
             .arg(subjectText, attemptedAccessText(denial), qt(denial.detail));
+    }
     if (denial.cause == api::RefusalCause::security_group)
         return SecurityText::tr("%1 may not connect: %2").arg(subjectText, qt(denial.detail));
     return denial.cause < api::RefusalCause::login_missing

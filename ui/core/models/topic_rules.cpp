@@ -34,32 +34,38 @@ NameValidation validateTopicName(const QString& name, const std::map<api::TopicK
         return invalidName(
             TopicRules::tr("“%1” is not allowed: use letters, digits, “.”, “_” and “-”.").arg(character));
     }
-    if (name.size() > 249)
+    if (name.size() > 249) {
         return invalidName(
             TopicRules::tr("A name has at most 249 characters; this one has %1.").arg(name.size()));
+    }
     const std::string plain = name.toStdString();
     if (topics.contains({plain}))
         return invalidName(TopicRules::tr("A topic with this name already exists."));
     const std::string metric = metricName(plain);
-    for (const auto& [key, row] : topics)
-        if (metricName(key.name) == metric)
+    for (const auto& [key, row] : topics) {
+        if (metricName(key.name) == metric) {
             return invalidName(
                 TopicRules::tr("This collides with “%1”: Kafka treats “.” and “_” as equal in metric names.")
                     .arg(QString::fromStdString(key.name)));
-    if (name.contains(QLatin1Char('.')) && name.contains(QLatin1Char('_')))
+        }
+    }
+    if (name.contains(QLatin1Char('.')) && name.contains(QLatin1Char('_'))) {
         return {NameValidation::Kind::warning,
                 TopicRules::tr("Mixing “.” and “_” makes collisions in metric names likely.")};
-    if (name.startsWith(QLatin1String("__")))
+    }
+    if (name.startsWith(QLatin1String("__"))) {
         return {NameValidation::Kind::warning,
                 TopicRules::tr("Names that start with “__” are usually internal topics.")};
+    }
     return {};
 }
 
 QString partitionsHint(int partitions, int brokers) {
-    if (brokers > 0 && partitions < brokers)
+    if (brokers > 0 && partitions < brokers) {
         return TopicRules::tr("Fewer partitions than brokers: %1 of %2 will lead none.")
             .arg(brokers - partitions)
             .arg(brokers);
+    }
     if (brokers > 1 && partitions % brokers != 0)
         return TopicRules::tr("Not a multiple of %1 brokers: some lead more than others.").arg(brokers);
     if (partitions > 1000) return TopicRules::tr("This many partitions slow down startup and failover.");

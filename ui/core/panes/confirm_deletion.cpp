@@ -21,9 +21,10 @@ struct ConfirmDeletion {
 QString ConfirmDeletion::impactText(const api::Impact& impact) {
     if (impact.risk == api::Risk::unclean_election && impact.count == 0)
         return tr("This runs an unclean election in every offline partition, which can lose records.");
-    if (impact.risk == api::Risk::write_records && impact.count == 0)
+    if (impact.risk == api::Risk::write_records && impact.count == 0) {
         return tr("This writes all records of the input, which can replace or delete the values of "
                   "existing keys.");
+    }
     return countedText(impact);
 }
 
@@ -125,9 +126,10 @@ DialogFrame* makeProductionDialog(const QString& clusterName, const api::Impact&
 
 /// Returns the nearest window of `context` that is still open, or else the one that the user works in.
 QWidget* windowForPrompt(QObject* context) {
-    for (QObject* it = context; it; it = it->parent())
+    for (QObject* it = context; it; it = it->parent()) {
         if (const auto* widget = qobject_cast<QWidget*>(it); widget && widget->window()->isVisible())
             return widget->window();
+    }
     return QApplication::activeModalWidget() ? QApplication::activeModalWidget()
                                              : QApplication::activeWindow();
 }

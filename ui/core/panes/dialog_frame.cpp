@@ -147,9 +147,10 @@ void DialogFrame::submit() {
     showError({});
     if (problem.message.isEmpty()) return act_();
     if (!problem.field) return;
-    for (QTabWidget* tabs : findChildren<QTabWidget*>())
+    for (QTabWidget* tabs : findChildren<QTabWidget*>()) {
         for (int index = 0; index < tabs->count(); ++index)
             if (tabs->widget(index)->isAncestorOf(problem.field)) tabs->setCurrentIndex(index);
+    }
     problem.field->setFocus();
     validate();
 }

@@ -9,11 +9,12 @@
 namespace ui {
 
 bool Page::find() {
-    for (FilterEdit* filter : findChildren<FilterEdit*>())
+    for (FilterEdit* filter : findChildren<FilterEdit*>()) {
         if (filter->isVisible() && filter->window() == window()) {
             filter->activate();
             return true;
         }
+    }
     return false;
 }
 

@@ -91,11 +91,12 @@ bool showUnavailable(EmptyState& empty, ClusterContext& cluster, const QString& 
 }
 
 bool showPending(EmptyState& empty, Poller& poller, const QString& failureTitle) {
-    if (!poller.failure().isEmpty())
+    if (!poller.failure().isEmpty()) {
         empty.offer(u"warning"_s, failureTitle, poller.failure(), PageParts::tr("Retry"),
                     [&poller] { poller.restart(); });
-    else if (!poller.hasResponse())
+    } else if (!poller.hasResponse()) {
         empty.offer(u"clock"_s, PageParts::tr("Loading…"));
+    }
     return !poller.failure().isEmpty() || !poller.hasResponse();
 }
 
@@ -108,10 +109,12 @@ Choice::Items brokerItems(const SessionBridge& bridge, const QString& all) {
 
 Choice::Items topicItems(const SessionBridge& bridge, const QString& all) {
     Choice::Items items = firstItem(all, QString());
-    for (const bool internal : {false, true})
-        for (const auto& [key, row] : bridge.topics())
+    for (const bool internal : {false, true}) {
+        for (const auto& [key, row] : bridge.topics()) {
             if (row.internal == internal && !isTopicHidden(key.name))
                 items.emplaceBack(readableName(key.name), qt(key.name));
+        }
+    }
     return items;
 }
 
@@ -142,9 +145,10 @@ void saveAs(QWidget* context, const QString& proposal, const QByteArray& content
         [context, content, isPrivate](const QString& path, const QString&) {
             folder = QFileInfo(path).dir();
             if (const QString why = isPrivate ? savePrivately(path, content) : saveFile(path, content);
-                !why.isEmpty())
+                !why.isEmpty()) {
                 showMessageBox(context->window(), PageParts::tr("Export"),
                                PageParts::tr("Could not write %1: %2").arg(path, why));
+            }
         });
 }
 

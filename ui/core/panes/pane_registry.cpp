@@ -19,9 +19,10 @@ void PaneRegistry::add(ActionInfo added) {
 
 std::vector<ActionInfo> PaneRegistry::actionsFor(const ClusterContext& cluster) const {
     std::vector<ActionInfo> all;
-    for (const ActionSource& source : sources_)
+    for (const ActionSource& source : sources_) {
         for (const ActionInfo& action : source.actions(cluster))
             if (action.appliesTo(&cluster)) all.push_back(action);
+    }
     return all;
 }
 
@@ -61,9 +62,10 @@ std::vector<const PaneInfo*> PaneRegistry::tabsOf(const PaneInfo& page, const Cl
 
 void showPanelTab(QWidget* window, const QString& pane, const QStringList& path) {
     // The panel belongs to ui/shell, which this folder must not include.
-    if (auto* panel = window->window()->findChild<QWidget*>(QStringLiteral("bottomPanel")))
+    if (auto* panel = window->window()->findChild<QWidget*>(QStringLiteral("bottomPanel"))) {
         QMetaObject::invokeMethod(panel, "reveal", Qt::DirectConnection, Q_ARG(QString, pane),
                                   Q_ARG(QStringList, path));
+    }
 }
 
 } // namespace ui

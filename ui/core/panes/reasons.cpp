@@ -13,10 +13,11 @@ struct Reasons {
 };
 
 QString disabledReason(const ClusterContext& cluster, bool capable, const QString& incapable) {
-    if (cluster.isExternal() && !cluster.isRunning())
+    if (cluster.isExternal() && !cluster.isRunning()) {
         return cluster.state() == api::ClusterState::failed
                    ? Reasons::tr("The cluster is not connected: see the message above.")
                    : Reasons::tr("Connecting to the cluster…");
+    }
     switch (cluster.state()) {
     case api::ClusterState::stopped:
         return Reasons::tr("The cluster is stopped: start it first (Ctrl+R).");
@@ -89,20 +90,21 @@ QString securityDisabledReason(const ClusterContext& cluster, bool api::Security
         !row.security.authority_file.empty())
         return {};
     QString incapable = Reasons::tr("This cluster does not support connection tests.");
-    if (part == &Abilities::listeners)
+    if (part == &Abilities::listeners) {
         incapable = Reasons::tr("The listeners of this cluster cannot be changed from here.");
-    else if (part == &Abilities::users)
+    } else if (part == &Abilities::users) {
         incapable = Reasons::tr("This cluster does not store SCRAM users.");
-    else if (part == &Abilities::certificates)
+    } else if (part == &Abilities::certificates) {
         incapable = Reasons::tr("This cluster has no certificate authority of its own.");
-    else if (part == &Abilities::acls)
+    } else if (part == &Abilities::acls) {
         incapable = Reasons::tr("This cluster has no authorizer, so all operations are allowed.");
-    else if (part == &Abilities::network_rules)
+    } else if (part == &Abilities::network_rules) {
         incapable = Reasons::tr("The network rules of this cluster cannot be changed from here.");
-    else if (part == &Abilities::keys) // Keys can also be changed while the cluster is stopped.
+    } else if (part == &Abilities::keys) { // Keys can also be changed while the cluster is stopped.
         return cluster.bridge().cluster().security.can.keys
                    ? QString()
                    : Reasons::tr("Only a cluster with a data folder of its own can be encrypted here.");
+    }
     return disabledReason(cluster, cluster.bridge().cluster().security.can.*part, incapable);
 }
 

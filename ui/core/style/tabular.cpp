@@ -25,9 +25,10 @@ Piece* shapePiece(const QFont& font, const QString& text) {
     const QFontMetricsF metrics(font);
     const qreal natural = metrics.horizontalAdvance(text);
     qreal advance = natural;
-    if (isAsciiDigit(text.front()))
+    if (isAsciiDigit(text.front())) {
         for (char16_t c = u'0'; c <= u'9'; ++c)
             advance = std::max(advance, metrics.horizontalAdvance(QChar(c)));
+    }
     // A symbol from a fallback font can raise the ascent of its line.
     QTextLayout layout(text, font);
     layout.beginLayout();

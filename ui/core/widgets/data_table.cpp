@@ -86,9 +86,10 @@ void DataTable::measure() {
     if (measured_.size() > 10'000) measured_.clear();
     const int first = std::max(0, rowAt(0));
     const int screenful = viewport()->height() / verticalHeader()->defaultSectionSize() + 2;
-    for (int row = first; row < std::min(model()->rowCount(), first + screenful); ++row)
+    for (int row = first; row < std::min(model()->rowCount(), first + screenful); ++row) {
         for (int column = 0; column < std::ssize(columns_); ++column)
             if (!isColumnHidden(column)) measureCell(model()->index(row, column));
+    }
     distributeWidth();
 }
 
@@ -104,11 +105,12 @@ void DataTable::measureCell(const QModelIndex& cell) {
                           : sizeHintForIndex(cell).width() + 2;
     Column& column = columns_[static_cast<std::size_t>(cell.column())];
     column.content = std::max(column.content, width);
-    if (cell.data(pillRole).isValid())
+    if (cell.data(pillRole).isValid()) {
         column.minimum = std::max(column.minimum, std::min(width, qRound(badgeWidth(text)) + 15));
-    else if (!text.isEmpty() && text.size() <= max_time_length && text.front().isDigit())
+    } else if (!text.isEmpty() && text.size() <= max_time_length && text.front().isDigit()) {
         // A figure can widen before it is measured again.
         column.minimum = std::max(column.minimum, width + fontMetrics().averageCharWidth());
+    }
 }
 
 void DataTable::distributeWidth() {
@@ -178,11 +180,12 @@ bool DataTable::eventFilter(QObject* watched, QEvent* event) {
         headerPressed_ =
             headerPressed_ || type == QEvent::MouseButtonPress || type == QEvent::MouseButtonDblClick;
         // The header sorts or moves only after this event, so save later.
-        if (type == QEvent::MouseButtonRelease)
+        if (type == QEvent::MouseButtonRelease) {
             QTimer::singleShot(0, this, [this] {
                 headerPressed_ = false;
                 if (!name_.isEmpty()) saveColumns();
             });
+        }
     }
     return QTableView::eventFilter(watched, event);
 }

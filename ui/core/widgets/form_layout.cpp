@@ -145,9 +145,10 @@ void FormLayout::setFieldVisible(QWidget* field, bool visible) {
     setRowVisible(row.cell, visible);
     // The first label keeps room for a hidden one, so that the fields do not move sideways.
     QWidget *first = labelForField(rows_.front().cell), *label = labelForField(row.cell);
-    if (first && label)
+    if (first && label) {
         first->setMinimumWidth(
             std::max({first->minimumWidth(), first->sizeHint().width(), label->sizeHint().width()}));
+    }
 }
 
 void FormLayout::onChange(const std::function<void()>& update) {

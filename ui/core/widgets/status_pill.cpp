@@ -38,9 +38,10 @@ QSize PillDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelInd
     QSize size = QStyledItemDelegate::sizeHint(option, index);
     if (!index.data(pillRole).isValid()) return size;
     size.setWidth(qRound(std::ceil(badgeWidth(index.data().toString()))) + 2 * pill_margin);
-    if (const QString note = index.data(pillNoteRole).toString(); !note.isEmpty())
+    if (const QString note = index.data(pillNoteRole).toString(); !note.isEmpty()) {
         size.rwidth() +=
             pill_margin + QFontMetrics(style::font(style::Text::caption)).horizontalAdvance(note);
+    }
     return size;
 }
 

@@ -210,14 +210,16 @@ void TimeChart::drawBackground(QPainter& painter) {
     painter.setRenderHint(QPainter::Antialiasing, false);
     painter.setFont(style::font(style::Text::caption));
     painter.setPen(c.textMuted);
-    if (content_.timeseries.empty())
+    if (content_.timeseries.empty()) {
         return painter.drawText(rect().adjusted(2 * chartInset, chartInset, -2 * chartInset, 0),
                                 Qt::AlignCenter | Qt::TextWordWrap, content_.emptyReason);
+    }
 
     double top = std::max(scale_.least, threshold_.value_or(0));
-    for (const TimeSeries& series : content_.timeseries)
+    for (const TimeSeries& series : content_.timeseries) {
         for (const double value : series.values)
             if (isDrawn(series) && std::isfinite(value)) top = std::max(top, value);
+    }
     top = roundedAxisMaximum(top, scale_.binary);
     const QRectF area = plot();
     for (const double share : {0.0, 0.5, 1.0}) {
@@ -260,9 +262,10 @@ void TimeChart::drawTimeAxis(QPainter& painter) const {
                                            : every >= 60 ? u"HH:mm"_s
                                                          : u"HH:mm:ss"_s);
         const double x = xOf(static_cast<double>(time));
-        if (x + captionMetrics().horizontalAdvance(text) / 2.0 < width() - 3)
+        if (x + captionMetrics().horizontalAdvance(text) / 2.0 < width() - 3) {
             painter.drawText(QRectF(x - room, area.bottom() + 4, 2 * room, 40),
                              Qt::AlignHCenter | Qt::AlignTop, text);
+        }
     }
 }
 
@@ -300,9 +303,10 @@ void TimeChart::drawSeries(QPainter& painter, double top) {
             } else if (used >= 24) {
                 painter.drawPolyline(piece);
             } else {
-                for (QPointF& point : piece)
+                for (QPointF& point : piece) {
                     point = {(point.x() - room.left()) / room.width(),
                              (room.bottom() - point.y()) / room.height()};
+                }
                 QLineSeries& line = library_->line(used++);
                 line.setPen(painter.pen());
                 line.replace(piece);
@@ -350,11 +354,12 @@ void TimeChart::drawOverlay(QPainter& painter) const {
         *crosshair_ <= until()) {
         const double x = xOf(static_cast<double>(*crosshair_));
         painter.fillRect(QRectF(x, plot().top(), 1, plot().height()), c.textMuted);
-        if (dragStartTime_)
+        if (dragStartTime_) {
             painter.fillRect(
                 QRectF(x, plot().top(), xOf(static_cast<double>(*dragStartTime_)) - x, plot().height())
                     .normalized(),
                 QColor(128, 128, 128, 50));
+        }
         note = format::timeWithDate(*crosshair_ * 1000, QDateTime::currentMSecsSinceEpoch()).chopped(4);
     }
     painter.setPen(c.textMuted);
@@ -367,9 +372,10 @@ void TimeChart::drawOverlay(QPainter& painter) const {
 void TimeChart::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton || content_.timeseries.empty()) return;
     if (plot().contains(event->position())) dragStartTime_ = timeAt(event->position().x());
-    for (std::size_t i = 0; i < content_.timeseries.size(); ++i)
+    for (std::size_t i = 0; i < content_.timeseries.size(); ++i) {
         if (legendOf(i).contains(event->pos()))
             isolate(isolatedSeries_ == content_.timeseries[i].name ? QString() : content_.timeseries[i].name);
+    }
 }
 
 void TimeChart::mouseMoveEvent(QMouseEvent* event) {
@@ -410,10 +416,12 @@ QString TimeChart::toolTipAt(const QPoint& at) const {
         return tr("Click a name to isolate its series (Space). Drag over the chart to zoom.");
     QStringList lines{format::absoluteTime(crosshair_.value_or(timeAt(at.x())) * 1000)};
     for (const TimeSeries& series : content_.timeseries) lines << series.name + u": "_s + valueOf(series);
-    for (const Mark& mark : content_.marks)
-        if (std::fabs(xOf(mark.time) - at.x()) <= 5 && lines.size() < 24)
+    for (const Mark& mark : content_.marks) {
+        if (std::fabs(xOf(mark.time) - at.x()) <= 5 && lines.size() < 24) {
             lines << u"■ "_s + mark.message +
                          (mark.more > 0 ? u" · "_s + tr("%1 more").arg(mark.more) : QString());
+        }
+    }
     return lines.join(u'\n');
 }
 

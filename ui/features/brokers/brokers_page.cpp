@@ -31,10 +31,11 @@ BrokersPage::BrokersPage(ClusterContext& cluster, QWidget* parent) : Page(parent
 
     connectTable();
     for (const auto changed : {&SessionBridge::clusterChanged, &SessionBridge::azsChanged,
-                               &SessionBridge::brokersChanged, &SessionBridge::controllersChanged})
+                               &SessionBridge::brokersChanged, &SessionBridge::controllersChanged}) {
         connect(&cluster_.bridge(), changed, this, [this] {
             if (isVisible()) refresh();
         });
+    }
     refresh();
 }
 

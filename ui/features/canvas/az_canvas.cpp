@@ -254,11 +254,12 @@ void AzCanvas::updateCutOffLabels(const api::RowStore& rows, qint64 nowMs) {
         const auto az = rows.azs.find(name);
         bool cut = az != rows.azs.end() && az->second.cut;
         std::optional<qint64> since;
-        for (const auto& [key, fault] : rows.faults)
+        for (const auto& [key, fault] : rows.faults) {
             if (fault.kind == api::FaultKind::az_cut && fault.az == name) {
                 cut = true;
                 since = fault.since_ms;
             }
+        }
         if (!cut) {
             made->setCut({});
             continue;

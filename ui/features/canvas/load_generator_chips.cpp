@@ -178,9 +178,10 @@ void LoadGeneratorChips::paintEvent(QPaintEvent*) {
 }
 
 void LoadGeneratorChips::advance(const api::RowStore& rows) {
-    for (const auto& [id, chip] : chips_)
+    for (const auto& [id, chip] : chips_) {
         if (const auto row = rows.load_generators.find({id}); row != rows.load_generators.end())
             chip->advance(row->second);
+    }
 }
 
 } // namespace ui

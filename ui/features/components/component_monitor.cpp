@@ -50,12 +50,13 @@ QString ComponentMonitor::usageText() const {
     for (const ComponentStatus& component : components_) {
         if (!component.process.is_set()) continue;
         const double cores = *component.process->cpu_cores;
-        if (*component.process->state == "RUNNING")
+        if (*component.process->state == "RUNNING") {
             parts << tr("%1 %2, %3 core")
                          .arg(qt(*component.name), format::bytes(*component.process->memory_bytes),
                               QString::number(cores, 'f', cores < 0.1 ? 2 : 1));
-        else
+        } else {
             parts << qt(*component.name) + u": "_s + stateText(component);
+        }
     }
     return parts.join(u" · "_s);
 }
@@ -81,9 +82,10 @@ void ComponentMonitor::onPolled(std::vector<ComponentStatus> components, const Q
 QString stateText(const ComponentStatus& component) {
     if (isInstalling(component))
         return ComponentMonitor::tr("Installing, %1").arg(format::percent(*component.fraction));
-    if (!isInstalled(component))
+    if (!isInstalled(component)) {
         return component.error->empty() ? ComponentMonitor::tr("Not installed")
                                         : ComponentMonitor::tr("Installation failed");
+    }
     if (!component.process.is_set()) return ComponentMonitor::tr("Installed");
     if (*component.process->state == "RUNNING") return ComponentMonitor::tr("Running");
     if (*component.process->state == "BACKING_OFF") return ComponentMonitor::tr("Waiting to restart");

@@ -104,10 +104,11 @@ void ComponentsPage::open(const QStringList&) {
 
 void ComponentsPage::showList() {
     std::vector<Line> lines;
-    for (const ComponentStatus& component : monitor_.components())
+    for (const ComponentStatus& component : monitor_.components()) {
         lines.push_back(
             componentLine(component, cluster_ ? cluster_->bridge().cluster().features.status(*component.name)
                                               : api::ServiceStatus()));
+    }
     list_->set(std::move(lines));
     if (list_->key().isEmpty() && !monitor_.components().empty())
         list_->select(qt(*monitor_.components().front().name));

@@ -72,9 +72,10 @@ void InstallDialog::install() {
 }
 
 void InstallDialog::reject() {
-    if (requesting_ || progress_->isVisible())
+    if (requesting_ || progress_->isVisible()) {
         account_.call(aws::riparium::CancelComponentInstall{component_.toStdString()}, &monitor_,
                       [&monitor = monitor_](const auto&) { monitor.refresh(); });
+    }
     QDialog::reject();
 }
 

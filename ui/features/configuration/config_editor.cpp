@@ -112,9 +112,10 @@ QLayout* ConfigEditor::buildTable() {
             });
     connect(table_, &DataTable::copyRequested, this, [this] {
         const api::ConfigEntry* it = model_.entry(current());
-        if (it)
+        if (it) {
             QGuiApplication::clipboard()->setText(
                 qt(it->name + '=' + model_.effectiveValue(*it).value_or("")));
+        }
     });
     auto* row = new QHBoxLayout;
     row->addWidget(categories_);
@@ -235,9 +236,10 @@ void ConfigEditor::send(const ConfigModel::Changes& changes, std::optional<Confi
 
 QString ConfigEditor::warning() const {
     if (model_.isEmpty()) return {}; // A restored draft has changes before the entries are loaded.
-    for (const auto& [name, value] : model_.changes())
+    for (const auto& [name, value] : model_.changes()) {
         if (model_.entry(model_.find(name))->restarts)
             return tr("%1 is read at startup. Saving triggers a rolling restart.").arg(qt(name));
+    }
     if (resource_.kind != api::ConfigResource::topic) return {};
     const auto wanted = model_.changes().find("min.insync.replicas");
     const auto topic = cluster_.bridge().topics().find({resource_.name});
@@ -363,17 +365,18 @@ void ConfigEditor::describeCurrent() {
 }
 
 void ConfigEditor::showEmptyState() {
-    if (!model_.isEmpty())
+    if (!model_.isEmpty()) {
         emptyState_->offer(u"search"_s, tr("No key matches"),
                            tr("The filter matches keys, values and documentation."), tr("Show all"), [this] {
                                filterEdit_->clear();
                                categories_->setCurrentRow(0);
                            });
-    else if (!showUnavailable(*emptyState_, cluster_, u"settings"_s, tr("No configuration to show"),
-                              unavailableReason_))
+    } else if (!showUnavailable(*emptyState_, cluster_, u"settings"_s, tr("No configuration to show"),
+                                unavailableReason_)) {
         emptyState_->set(u"settings"_s,
                          brokerError_.isEmpty() ? tr("Loading…") : tr("Could not load the configuration"),
                          brokerError_, {});
+    }
 }
 
 void ConfigEditor::refresh() {

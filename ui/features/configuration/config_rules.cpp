@@ -249,10 +249,11 @@ QString toStoredValue(const api::ConfigEntry& entry, const QString& text) {
 
 QString configValueError(const api::ConfigEntry& entry, const QString& text) {
     const QString stored = toStoredValue(entry, text);
-    if (const QStringList choices = choicesOf(entry); !choices.isEmpty())
+    if (const QStringList choices = choicesOf(entry); !choices.isEmpty()) {
         return choices.contains(stored)
                    ? QString()
                    : ConfigRules::tr("The value must be one of %1.").arg(choices.join(u", "_s));
+    }
     bool ok = true;
     if (entry.type == doubleType) stored.toDouble(&ok);
     if (!ok) return ConfigRules::tr("The value must be a number.");
@@ -262,9 +263,10 @@ QString configValueError(const api::ConfigEntry& entry, const QString& text) {
         return ConfigRules::tr("The maximum is %1.").arg(format::number(maxValueForType(entry)));
     if (ok) return {};
     const ValueUnit measure = valueUnitOf(qt(entry.name));
-    if (measure.kind == Quantity::duration)
+    if (measure.kind == Quantity::duration) {
         return ConfigRules::tr("The value must be a duration, such as “%1”.")
             .arg(quantityText(Quantity::duration, 7 * 86'400'000));
+    }
     if (measure.kind == Quantity::bytes)
         return ConfigRules::tr("The value must be a size, such as “1 GiB” or a number of bytes.");
     return ConfigRules::tr("The value must be an integer.");

@@ -27,10 +27,11 @@ ConfigurationPage::ConfigurationPage(ClusterContext& cluster, QWidget* parent)
 
 void ConfigurationPage::listBrokers() {
     Choice::Items items{{tr("All brokers"), QString()}};
-    for (const auto& [key, row] : cluster_.bridge().brokers())
+    for (const auto& [key, row] : cluster_.bridge().brokers()) {
         items.emplaceBack(row.az.empty() ? tr("Broker %1").arg(key.id)
                                          : tr("Broker %1 · AZ %2").arg(key.id).arg(qt(row.az)),
                           QString::number(key.id));
+    }
     brokerCombo_->setItems(items);
 }
 

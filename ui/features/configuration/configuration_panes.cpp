@@ -29,13 +29,14 @@ void addConfigurationPanes(PaneRegistry& registry) {
                           .data = {}}); // The editor shows when it read its entries.
     registry.add(ActionSource{[](const ClusterContext& cluster) {
         std::vector<ActionInfo> all;
-        for (const auto& [key, row] : cluster.bridge().brokers())
+        for (const auto& [key, row] : cluster.bridge().brokers()) {
             all.push_back(
                 ActionInfo{.id = u"broker.configuration.%1"_s.arg(key.id),
                            .title = ConfigurationPanes::tr("Configuration of broker %1").arg(key.id),
                            .run = [id = key.id](ClusterContext* of, QWidget*) {
                                of->go(u"configuration"_s, {QString::number(id)});
                            }});
+        }
         return all;
     }});
 }

@@ -30,9 +30,10 @@ std::optional<qint64> QuantityEdit::value() const {
 QString QuantityEdit::hint() const {
     if (isDefault()) return {};
     const auto number = value();
-    if (!number)
+    if (!number) {
         return kind_ == Quantity::duration ? tr("Type a time, such as 7 days or 12 h.")
                                            : tr("Type a size, such as 1 GiB or 500 MiB.");
+    }
     if (*number < 0) return tr("no limit");
     return kind_ == Quantity::duration ? tr("= %1 ms").arg(format::number(*number))
                                        : tr("= %1 bytes").arg(format::number(*number));

@@ -16,9 +16,10 @@ CauseTab::CauseTab(ClusterContext& cluster, QWidget* parent) : QScrollArea(paren
     style::styleLabel(cause_, style::Text::strong);
     column->addWidget(fix_ = makeNote("failureFix", style::Tone::muted, this));
     openRecord_ = makeLinkButton(tr("Open the record"), "openFailedRecord", this, [this] {
-        if (const auto record = failure_.record)
+        if (const auto record = failure_.record) {
             cluster_.go(u"topic"_s, {qt(record->topic), u"records"_s, format::id(record->partition),
                                      format::id(record->offset)});
+        }
     });
     addQueue_ = makeLinkButton(tr("Add a dead letter queue…"), "addDeadLetterQueue", this,
                                [this] { promptDeadLetterQueue(cluster_, this, connector_); });
@@ -49,9 +50,10 @@ void CauseTab::setConnector(const api::ConnectorStatus& connector) {
     connector_ = connector;
     failure_ = connector.failure.value_or(api::ConnectorFailure());
     QString cause = qt(failure_.cause);
-    if (failure_.task && failure_.record)
+    if (failure_.task && failure_.record) {
         cause.prepend(tr("Task %1 stopped at %2.").arg(*failure_.task).arg(recordPlace(*failure_.record)) +
                       u' ');
+    }
     setOptionalText(cause_, cause);
     setOptionalText(fix_, qt(failure_.fix));
     const bool hasRecord = failure_.record && connector.type == api::ConnectorType::sink;

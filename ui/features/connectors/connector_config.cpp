@@ -30,17 +30,19 @@ base::Result<api::ConnectProperties> parseConnectorJson(const QByteArray& text, 
                                                         qsizetype end) {
     QJsonParseError error;
     const QJsonObject root = QJsonDocument::fromJson(text.mid(begin, end - begin), &error).object();
-    if (error.error != QJsonParseError::NoError)
+    if (error.error != QJsonParseError::NoError) {
         return connectorConfigError(ConnectorConfig::tr("line %1: %2")
                                         .arg(text.left(begin + error.offset).count('\n') + 1)
                                         .arg(error.errorString()));
+    }
     const QJsonObject settings = root["config"_L1].toObject(root["connectorConfiguration"_L1].toObject(root));
     api::ConnectProperties config;
     for (auto it = settings.begin(); it != settings.end(); ++it) {
-        if (it->isObject() || it->isArray())
+        if (it->isObject() || it->isArray()) {
             return connectorConfigError(
                 ConnectorConfig::tr("%1 must be a string. Separate the items of a list with commas.")
                     .arg(it.key()));
+        }
         if (!it->isNull()) config[it.key().toStdString()] = it->toVariant().toString().toStdString();
     }
     if (const QString name = root["name"_L1].toString(root["connectorName"_L1].toString()); !name.isEmpty())

@@ -142,17 +142,19 @@ void ConnectorDetail::fillMenu(QMenu& menu) {
     const auto addChange = [&](const QString& text, const std::function<void()>& run) {
         menu.addAction(text, this, run)->setEnabled(connectorChangeDisabledReason(cluster_).isEmpty());
     };
-    if (!it.consumer_group.empty())
+    if (!it.consumer_group.empty()) {
         menu.addAction(tr("Show the consumer group"), this,
                        [this, it] { cluster_.go(u"group"_s, {qt(it.consumer_group)}); });
+    }
     if (!it.arn.empty())
         menu.addAction(tr("Copy ARN"), this, [it] { QGuiApplication::clipboard()->setText(qt(it.arn)); });
-    if (const std::optional<qint64> selected = tasks_->key().number())
+    if (const std::optional<qint64> selected = tasks_->key().number()) {
         addChange(tr("Restart task %1").arg(*selected),
                   [this, it, task = static_cast<std::int32_t>(*selected)] {
                       submitOrShowError(cluster_, api::ControlConnector{it.ref, Action::restart, task},
                                         banner_, [this] { emit changed(); });
                   });
+    }
     if (it.arn.empty()) addChange(tr("Stop"), [this, it] { control(it, Action::stop); });
     menu.addSeparator();
     addChange(tr("Delete…"), [this, it] {

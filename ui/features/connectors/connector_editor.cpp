@@ -160,26 +160,27 @@ void ConnectorEditor::showStatus() {
     };
     const QStringList invalid = draft_->invalidKeys();
     const auto isShown = [this](const QString& key) { return draft_->showsErrorsOf(key.toStdString()); };
-    if (!awaitedClass_.empty())
+    if (!awaitedClass_.empty()) {
         show(tr("Waiting for Kafka Connect to load %1… %2")
                  .arg(simpleClassName(awaitedClass_), draft_->pluginsFailure()));
-    else if (step_ == Step::choosing)
+    } else if (step_ == Step::choosing) {
         show(draft_->plugins().empty() ? tr("Waiting for Kafka Connect… %1").arg(draft_->pluginsFailure())
                                        : QString());
-    else if (step_ != Step::editing || !draft_->config().contains("connector.class"))
+    } else if (step_ != Step::editing || !draft_->config().contains("connector.class")) {
         show({});
-    else if (draft_->isValidating())
+    } else if (draft_->isValidating()) {
         show(tr("Validating…"));
-    else if (!draft_->failure().isEmpty())
+    } else if (!draft_->failure().isEmpty()) {
         show(draft_->failure(), style::Tone::bad);
-    else if (tabs_->currentWidget() == text_)
+    } else if (tabs_->currentWidget() == text_) {
         show(tr("The configuration is validated when you save it or leave this tab."));
-    else if (std::ranges::any_of(invalid, isShown))
+    } else if (std::ranges::any_of(invalid, isShown)) {
         show(tr("Check these settings: %1").arg(invalid.join(u", "_s)), style::Tone::bad);
-    else if (!invalid.isEmpty())
+    } else if (!invalid.isEmpty()) {
         show(tr("Still to fill in: %1").arg(invalid.join(u", "_s)));
-    else
+    } else {
         show(tr("The configuration is valid."), style::Tone::ok);
+    }
 }
 
 void ConnectorEditor::refresh() {
@@ -227,9 +228,10 @@ void ConnectorEditor::onSaved(const QString& failure) {
     setStep(Step::editing);
     if (!failure.isEmpty()) return showError(failure);
     accept();
-    if (draft_->isNew())
+    if (draft_->isNew()) {
         cluster_.navigator().open(
             {cluster_.key(), u"connectors"_s, {u"connectors"_s, qt(draft_->ref().name)}});
+    }
 }
 
 } // namespace ui

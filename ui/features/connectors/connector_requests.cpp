@@ -43,13 +43,15 @@ QString connectorCreateDisabledReason(const ClusterContext& cluster) {
     using State = api::ConnectRow::State;
     if (const QString reason = connectorChangeDisabledReason(cluster); !reason.isEmpty()) return reason;
     const api::ConnectRow& row = cluster.bridge().cluster().features.get<api::ConnectRow>();
-    if (row.state == State::off)
+    if (row.state == State::off) {
         return cluster.isExternal()
                    ? ConnectorRequests::tr("Add Kafka Connect to this cluster's connection first.")
                    : ConnectorRequests::tr("Enable Kafka Connect on the Connectors page first.");
-    if (cluster.isExternal() && row.url.empty())
+    }
+    if (cluster.isExternal() && row.url.empty()) {
         return ConnectorRequests::tr(
             "Create connectors of MSK Connect with the AWS console, the AWS CLI or Terraform.");
+    }
     if (row.state == State::running || row.state == State::starting) return {};
     return ConnectorRequests::tr("Kafka Connect is not running. The Connectors page shows the cause.");
 }
@@ -79,10 +81,11 @@ void controlConnector(ClusterContext& cluster, const api::ConnectorStatus& conne
 
 void updateConnector(ClusterContext& cluster, const api::ConnectorStatus& connector,
                      const api::ConnectProperties& config, QObject* context, const ConnectCallback& then) {
-    if (!isAccountConnector(cluster, connector))
+    if (!isAccountConnector(cluster, connector)) {
         return submitConnectCommand(
             cluster, api::PutConnector{.ref = connector.ref, .config = config, .replace = true}, context,
             then);
+    }
     const auto update = [=, &cluster](const aws::kafkaconnect::DescribeConnector::Response& described) {
         // Only the edits are applied, because the workers' configuration has masks and keys that MSK Connect
         // added.

@@ -62,10 +62,11 @@ QString connectorSummary(const api::ConnectorStatus& connector) {
     QStringList parts{simpleClassName(connector.connector_class)};
     if (connector.lag) parts << ConnectorText::tr("lag %1").arg(format::number(*connector.lag));
     if (!connector.arn.empty()) parts << u"MSK Connect"_s;
-    if (!connector.topics.empty())
+    if (!connector.topics.empty()) {
         parts << (connector.type == api::ConnectorType::sink ? ConnectorText::tr("reads %1")
                                                              : ConnectorText::tr("writes %1"))
                      .arg(toStringList(connector.topics).join(u", "_s));
+    }
     return parts.join(u" · "_s);
 }
 

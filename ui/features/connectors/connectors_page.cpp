@@ -38,10 +38,11 @@ void listConnectorItems(ClusterContext& cluster, QObject* context, const PageIte
         const auto* listed = response.get_if<api::ConnectorsResponse>();
         if (!listed) return;
         std::vector<PageItem> items;
-        for (const api::ConnectorStatus& it : listed->connectors)
+        for (const api::ConnectorStatus& it : listed->connectors) {
             items.push_back({qt(it.ref.name),
                              ConnectorsPage::tr("Connector"),
                              {u"connectors"_s, qt(it.ref.name), qt(it.ref.group)}});
+        }
         done(items);
     });
 }

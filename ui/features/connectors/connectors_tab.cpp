@@ -142,36 +142,37 @@ void ConnectorsTab::showEmptyState() {
     const auto enable = [this] { emit switch_.requested(true); };
     const QString icon = row_.state == State::failed ? u"warning"_s : u"plug"_s;
     const bool local = !cluster_.isExternal();
-    if (local && cluster_.layout().features.count(api::connect_workers_setting) == 0)
+    if (local && cluster_.layout().features.count(api::connect_workers_setting) == 0) {
         switch_.showOff(
             *empty_, icon, tr("Kafka Connect is off"),
             tr("Connectors move records between topics and databases, S3, search engines and other "
                "systems. Riparium runs them on Apache Kafka Connect workers, which need Java 17 or later."));
-    else if (!cluster_.isRunning())
+    } else if (!cluster_.isRunning()) {
         showUnavailable(*empty_, cluster_, icon, tr("No connectors to show"), notRunningReason(cluster_));
-    else if (!local && (row_.state == State::off || row_.state == State::failed))
+    } else if (!local && (row_.state == State::off || row_.state == State::failed)) {
         empty_->offer(icon, tr("No connectors to show"),
                       row_.state == State::off ? tr("Add Kafka Connect to this cluster's connection first.")
                                                : qt(row_.problem),
                       tr("Edit connection…"), [this] { cluster_.run(u"context.edit"_s); });
-    else if (row_.state == State::not_installed)
+    } else if (row_.state == State::not_installed) {
         empty_->offer(
             icon, tr("Kafka Connect is not installed"),
             tr("Riparium downloads it once for all your clusters. You see its size and licence first."),
             tr("Install…"), enable);
-    else if (row_.state == State::failed)
+    } else if (row_.state == State::failed) {
         empty_->offer(icon, tr("Kafka Connect cannot start"), qt(row_.problem), tr("Start Kafka Connect"),
                       enable);
-    else if (local && row_.state != State::running)
+    } else if (local && row_.state != State::running) {
         empty_->offer(icon, tr("Kafka Connect is starting…"),
                       row_.problem.empty() ? tr("The Workers tab shows the log.") : qt(row_.problem));
-    else if (!showPending(*empty_, *poller_, tr("Could not load the connectors")))
+    } else if (!showPending(*empty_, *poller_, tr("Could not load the connectors"))) {
         empty_->offer(
             icon, tr("No connectors"),
             tr("A source connector writes to topics, and a sink connector reads from them. Each kind of "
                "system needs its plugin."),
             connectorCreateDisabledReason(cluster_).isEmpty() ? tr("Create connector…") : QString(),
             [this] { ConnectorEditor::start(cluster_, this); });
+    }
     if (local && row_.state != State::failed)
         empty_->offerSecond(tr("Browse plugins"), [this] { cluster_.run(u"connector.plugins"_s); });
 }

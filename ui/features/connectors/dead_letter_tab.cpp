@@ -117,12 +117,13 @@ void DeadLetterTab::showEvent(QShowEvent*) {
 }
 
 void DeadLetterTab::load() {
-    if (usesDeadLetterQueue(connector_))
+    if (usesDeadLetterQueue(connector_)) {
         table_->empty().set(u"check"_s, tr("The dead letter queue is empty"), {}, {});
-    else
+    } else {
         table_->empty().set(u"topics"_s, tr("No dead letter queue"),
                             tr("A dead letter queue keeps bad records while the connector continues."),
                             cluster_.isReadOnly() ? QString() : tr("Add a dead letter queue…"));
+    }
     const auto topic = cluster_.bridge().topics().find({connector_.dead_letter_topic});
     openTopic_->setVisible(topic != cluster_.bridge().topics().end());
     if (openTopic_->isHidden() || scanning_ || loadedRecords_ == topic->second.records) return;
@@ -131,9 +132,10 @@ void DeadLetterTab::load() {
                    [this, count = topic->second.records](const std::vector<api::Record>& records,
                                                          const QString& failure) {
                        scanning_ = false;
-                       if (!failure.isEmpty())
+                       if (!failure.isEmpty()) {
                            return table_->empty().set(u"warning"_s, tr("Could not read the topic"), failure,
                                                       {});
+                       }
                        loadedRecords_ = count;
                        std::vector<Line> lines;
                        for (const api::Record& record : records) lines.push_back(deadLetterLine(record));

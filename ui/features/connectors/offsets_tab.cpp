@@ -65,18 +65,20 @@ std::optional<api::ConnectorOffset> editedOffset(const api::ConnectorOffset& bef
 /// A task fails before it delivers the earlier records of the same batch, so a skip can lose those too.
 QString skipConsequences(const api::FailedRecord& record, const std::vector<api::ConnectorOffset>& offsets) {
     std::int64_t committed = 0;
-    for (const api::ConnectorOffset& it : offsets)
+    for (const api::ConnectorOffset& it : offsets) {
         if (const auto sink = sinkPosition(it);
             sink && sink->topic == record.topic && sink->partition == record.partition)
             committed = sink->offset;
+    }
     QString text = OffsetsTab::tr("The connector continues after %1. The record stays in the topic.")
                        .arg(recordPlace(record));
-    if (committed < record.offset)
+    if (committed < record.offset) {
         text += u"\n\n"_s +
                 OffsetsTab::tr("Offsets %1 to %2 are not committed, so they are skipped too, and may never "
                                "reach the destination. To deliver them, add a dead letter queue instead.")
                     .arg(committed)
                     .arg(record.offset - 1);
+    }
     return text;
 }
 
@@ -163,13 +165,14 @@ void OffsetsTab::skipFailedRecord() {
     const auto confirm = [this, record = *connector_.failure->record](const api::ResponseBody& response) {
         if (const auto* failed = response.get_if<api::Failed>())
             banner_.showMessage(Banner::Kind::bad, failureMessage(*failed));
-        if (const auto* described = response.get_if<api::ConnectorOffsetsResponse>())
+        if (const auto* described = response.get_if<api::ConnectorOffsetsResponse>()) {
             confirmDeletion(cluster_, this,
                             {qt(connector_.ref.name), tr("Skip this record?"),
                              skipConsequences(record, described->offsets), tr("Skip")},
                             [this, ref = connector_.ref, record] {
                                 alter({ref, {sinkOffset(record, record.offset + 1)}});
                             });
+        }
     };
     skipRequest_.submit(cluster_, api::DescribeConnectorOffsets{connector_.ref}, confirm);
 }

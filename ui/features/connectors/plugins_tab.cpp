@@ -106,9 +106,10 @@ api::PluginPackage PluginsTab::selected() const {
 
 void PluginsTab::showPackages() {
     std::vector<Line> lines;
-    for (const api::PluginPackage& it : packages_)
+    for (const api::PluginPackage& it : packages_) {
         if (qt(it.name + ' ' + it.title + ' ' + it.summary).contains(filter_->text(), Qt::CaseInsensitive))
             lines.push_back(pluginLine(it, static_cast<int>(lines.size())));
+    }
     table_->set(std::move(lines));
     if (!showPending(table_->empty(), *poller_, tr("Could not load the plugins")))
         table_->empty().offer(u"search"_s, tr("No plugin matches the filter"));

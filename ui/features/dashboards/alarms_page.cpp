@@ -24,9 +24,10 @@ QString alarmValueText(const api::Alarm& alarm, double value, const api::Series&
 /// The latest sample. The tooltip has the statistic that the alarm compares with its threshold.
 LineCell latestSampleCell(const api::ClusterRow& cluster, const api::Alarm& alarm,
                           const api::AlarmStatus& status) {
-    if (!status.latest && !status.value)
+    if (!status.latest && !status.value) {
         if (const QString reason = missingMetricReason(cluster, alarm.what); !reason.isEmpty())
             return {AlarmsPage::tr("not available"), -1.0, reason};
+    }
     const QString evaluated = status.value
                                   ? AlarmsPage::tr("Evaluated value (%1 over %2): %3")
                                         .arg(statisticLabels().value(static_cast<int>(alarm.statistic)),
@@ -124,10 +125,11 @@ void AlarmsPage::refresh() {
     }
     std::ranges::sort(lines, {}, &Line::key);
     list_->set(std::move(lines));
-    if (!showPending(list_->empty(), *poller_, tr("Could not load alarms")))
+    if (!showPending(list_->empty(), *poller_, tr("Could not load alarms"))) {
         list_->empty().set(u"warning"_s, tr("No alarms"),
                            tr("An alarm watches a metric and notifies you when it crosses a threshold."),
                            tr("Add alarm…"));
+    }
     recommendedButton_->setVisible(
         poller_->hasResponse() &&
         std::ranges::any_of(metrics::recommended_alarms(), [this](const api::Alarm& it) {

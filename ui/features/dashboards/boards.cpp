@@ -106,9 +106,10 @@ metrics::Dashboard tieredStorageDashboard(const std::string& topicName) {
 
 std::vector<metrics::Dashboard> customDashboards() {
     std::vector<metrics::Dashboard> all;
-    for (const QVariant& text : QSettings().value("boards"_L1).toMap())
+    for (const QVariant& text : QSettings().value("boards"_L1).toMap()) {
         if (auto board = metrics::parse_dashboard(text.toString().toStdString()))
             all.push_back(std::move(*board));
+    }
     return all;
 }
 
@@ -146,16 +147,18 @@ QByteArray dashboardToSvg(const std::vector<TimeChart*>& charts) {
 
 QByteArray dashboardToCsv(const std::vector<TimeChart*>& charts) {
     QByteArray text = "time,chart,curve,value\r\n";
-    for (const TimeChart* chart : charts)
+    for (const TimeChart* chart : charts) {
         for (const TimeChart::TimeSeries& series : chart->content().timeseries) {
             QDateTime time = QDateTime::fromSecsSinceEpoch(chart->content().from, Qt::UTC);
             for (const double value : series.values) {
-                if (!std::isnan(value))
+                if (!std::isnan(value)) {
                     text += time.toString(Qt::ISODate).toUtf8() + ',' + csvField(chart->title()) + ',' +
                             csvField(series.name) + ',' + QByteArray::number(value, 'g', 8) + "\r\n";
+                }
                 time = time.addSecs(chart->content().step);
             }
         }
+    }
     return text;
 }
 

@@ -29,13 +29,15 @@ void keepColours(TimeChart::Content& content, const TimeChart::Content& before) 
     const auto isFree = [&](int colour) {
         return std::ranges::count(content.timeseries, colour, &TimeChart::TimeSeries::colour) == 0;
     };
-    for (TimeChart::TimeSeries& line : content.timeseries)
+    for (TimeChart::TimeSeries& line : content.timeseries) {
         if (const auto was = std::ranges::find(before.timeseries, line.name, &TimeChart::TimeSeries::name);
             line.colour < 0 && was != before.timeseries.end() && isFree(was->colour))
             line.colour = was->colour;
-    for (TimeChart::TimeSeries& line : content.timeseries)
+    }
+    for (TimeChart::TimeSeries& line : content.timeseries) {
         for (int colour = 0; line.colour < 0; ++colour)
             if (isFree(colour)) line.colour = colour;
+    }
 }
 
 } // namespace
@@ -152,11 +154,12 @@ void ChartSet::showNext() {
     keepColours(content, chart->content());
     chart->setContent(std::move(content));
     const metrics::Chart& it = std::ranges::find(entries_, chart, &Entry::widget)->chart;
-    if (const qint64 step = chart->content().step; step > 1)
+    if (const qint64 step = chart->content().step; step > 1) {
         chart->setNote(statisticLabels().value(static_cast<int>(it.statistic)) + u", "_s +
                        format::durationMs(1000 * step));
-    else
+    } else {
         chart->setNote(it.title.empty() ? QString() : qt(it.what.metric));
+    }
     emit shown(chart);
     if (!pendingUpdates_.empty()) nextUpdateTimer_.start(20ms);
 }
@@ -187,16 +190,17 @@ TimeChart::Content ChartSet::contentOf(const api::Selection& what, const api::Re
     const auto end =
         static_cast<double>(result->from_s + result->step_s * std::ssize(result->timeseries[0].values));
     const bool ofGroups = metrics::find_metric(what.metric)->has(api::Dimension::group);
-    for (const auto& [mark, group] : marks_)
+    for (const auto& [mark, group] : marks_) {
         if (mark.time >= static_cast<double>(result->from_s) && mark.time <= end &&
             (group.empty() || (ofGroups && (what.group.empty() || what.group == group))))
             content.marks.push_back(mark);
+    }
     // Paint the most severe markers last, on top.
     std::ranges::stable_sort(content.marks, {}, [&c = style::colors()](const TimeChart::Mark& mark) {
         return mark.colour == c.bad.shape ? 2 : mark.colour == c.warning.shape ? 1 : 0;
     });
     // The legend fits at least six series. With more, list the active and highest first.
-    if (content.timeseries.size() > 6)
+    if (content.timeseries.size() > 6) {
         std::ranges::stable_sort(
             content.timeseries, std::greater(), [](const TimeChart::TimeSeries& plotted) {
                 return std::pair(
@@ -204,6 +208,7 @@ TimeChart::Content ChartSet::contentOf(const api::Selection& what, const api::Re
                     std::accumulate(plotted.values.begin(), plotted.values.end(), 0.0,
                                     [](double most, double value) { return std::fmax(most, value); }));
             });
+    }
     return content;
 }
 
@@ -232,7 +237,7 @@ void ChartSet::collectEventMarkers() {
 
 /// The timeline starts with this process. Earlier faults and alarms are loaded from the logs.
 void ChartSet::loadMarksFromLogs() {
-    for (const char* category : {"fault", "alarm"})
+    for (const char* category : {"fault", "alarm"}) {
         cluster_.bridge().submit(
             api::ReadLogs{.category = category, .limit = 100}, this,
             [this](const api::ResponseBody& response) {
@@ -241,13 +246,16 @@ void ChartSet::loadMarksFromLogs() {
                 if (!result) return;
                 const auto& known = History::of(cluster_.bridge()).events();
                 const style::Colors& c = style::colors();
-                for (const auto& [id, line] : result->events)
-                    if (known.empty() || line.time_ms < known.front().time_ms)
+                for (const auto& [id, line] : result->events) {
+                    if (known.empty() || line.time_ms < known.front().time_ms) {
                         marks_.push_back({{static_cast<double>(line.time_ms) / 1000,
                                            line.level >= base::log::Level::warn ? c.bad.shape : c.textMuted,
                                            qt(line.text)},
                                           {}});
+                    }
+                }
             });
+    }
 }
 
 } // namespace ui

@@ -154,19 +154,21 @@ void DashboardsPage::showDashboard() {
         board = tieredStorageDashboard(resourceCombo_->text());
     else if (kind() == "cluster"_L1 || resourceCombo_->count() > 0)
         board = standardDashboard(kind(), qt(resourceCombo_->text()));
-    if (cluster_.isExternal()) // The charts that need a Prometheus port may stay empty.
+    if (cluster_.isExternal()) { // The charts that need a Prometheus port may stay empty.
         std::ranges::stable_partition(
             board.charts, [](const metrics::Chart& it) { return metrics::is_polled(it.what.metric); });
+    }
     for (const metrics::Dashboard& own : customDashboards())
         if (kind() == customDashboardPrefix + qt(own.name)) board = own;
     scroll_->setVisible(!board.charts.empty());
     emptyState_->setVisible(board.charts.empty());
-    if (board.name.empty())
+    if (board.name.empty()) {
         emptyState_->set(u"info"_s, tr("Nothing to show"),
                          tr("Topics and groups are listed while the cluster runs."), {});
-    else
+    } else {
         emptyState_->set(u"plus"_s, tr("This dashboard is empty"), tr("Add a chart for any MSK metric."),
                          tr("Add chart…"));
+    }
     if (std::exchange(dashboard_, board) == board) return;
     if (scroll_->isAncestorOf(focusWidget()))
         dashboardCombo_->setFocus(); // Otherwise focus would hop between charts and scroll.
@@ -271,9 +273,10 @@ void DashboardsPage::importBoard(const QString& path) {
     auto board = file.open(QIODevice::ReadOnly)
                      ? metrics::parse_dashboard(file.read(1 << 20).toStdString())
                      : base::Error(base::ErrorCategory::io, file.errorString().toStdString());
-    if (!board)
+    if (!board) {
         return banner_->showMessage(Banner::Kind::bad,
                                     tr("Could not import %1: %2").arg(path, qt(board.error().detail)));
+    }
     banner_->hide();
     for (const metrics::Dashboard& own : customDashboards())
         if (own.name == board->name && own != *board) board->name.clear(); // Keep the existing one.
@@ -313,21 +316,24 @@ void DashboardsPage::fillExportMenu(QMenu& menu) {
     menu.addAction(tr("Vector image (SVG)…"), this,
                    [=, this] { saveAs(this, stem + u".svg"_s, dashboardToSvg(charts_->charts())); });
     menu.addAction(tr("Values (CSV)…"), this, [=, this] {
-        for (const TimeChart* chart : charts_->charts())
-            if (chart->content().more > 0)
+        for (const TimeChart* chart : charts_->charts()) {
+            if (chart->content().more > 0) {
                 banner_->showMessage(
                     Banner::Kind::warning,
                     tr("The file contains only the displayed series. “%1” has %2 more that are omitted.")
                         .arg(chart->title(), format::number(chart->content().more)));
+            }
+        }
         saveAs(this, stem + u".csv"_s, dashboardToCsv(charts_->charts()));
     });
     menu.addSeparator();
     const bool isOpen = cluster_.bridge().cluster().watch.open_monitoring;
     const auto setOpen = [this](bool on) {
         submitOrShowError(cluster_, api::SetOpenMonitoring{on}, banner_, [this, on] {
-            if (on)
+            if (on) {
                 banner_->showMessage(Banner::Kind::info,
                                      tr("Each running broker serves /metrics on ports 11001 and 11002."));
+            }
         });
     };
     QAction* ports = menu.addAction(tr("Open monitoring for Prometheus"), this, [=] { setOpen(!isOpen); });
@@ -342,10 +348,11 @@ void DashboardsPage::fillExportMenu(QMenu& menu) {
         std::vector<api::BrokerRow> brokers;
         for (const auto& [key, row] : cluster_.bridge().brokers()) brokers.push_back(row);
         saveAs(this, u"prometheus.yml"_s, QByteArray::fromStdString(metrics::scrape_config(brokers)));
-        if (!isOpen && !cluster_.isExternal())
+        if (!isOpen && !cluster_.isExternal()) {
             banner_->showMessage(Banner::Kind::info,
                                  tr("Prometheus cannot scrape while open monitoring is disabled."),
                                  tr("Enable"), [setOpen] { setOpen(true); });
+        }
     });
     menu.addAction(tr("Standard dashboard for Grafana…"), this, [this] {
         saveAs(this, u"grafana.json"_s,

@@ -20,9 +20,10 @@ MetricFields::MetricFields(const SessionBridge& bridge, FormLayout& form, const 
     : QObject(form.parentWidget()), form_(form), cluster_(bridge.cluster()) {
     QWidget* parent = form.parentWidget();
     Choice::Items names;
-    for (const bool local : {true, false})
+    for (const bool local : {true, false}) {
         for (const metrics::Metric& it : metrics::catalogue())
             if (it.is_local == local) names.emplaceBack(qt(it.name), qt(it.name));
+    }
     // The current value may no longer exist, or the cluster may be stopped.
     const auto choice = [&](const QString& name, Choice::Items items, const QVariant& value) {
         if (std::ranges::count(items, value, &Choice::Items::value_type::second) == 0)

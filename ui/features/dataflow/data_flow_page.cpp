@@ -167,9 +167,10 @@ void DataFlowPage::apply(const Update& next) {
     QStringList notes = sources_->limitations() << next.layout.problem;
     if (next.limited)
         notes << DataFlow::tr("The graph is too large to show in full. Use the filter, or focus on a node.");
-    if (next.unusedTopics > 0)
+    if (next.unusedTopics > 0) {
         notes << DataFlow::tr("%1 topics without producers or consumers are hidden. The filter finds them.")
                      .arg(format::number(next.unusedTopics));
+    }
     setOptionalText(limitations_, notes.join(u' ').trimmed());
     splitter_->setVisible(!nodes.empty());
     empty_->setVisible(nodes.empty());
@@ -191,16 +192,17 @@ bool DataFlowPage::isFiltered() const {
 void DataFlowPage::showEmptyState() {
     const QString title = DataFlow::tr("No data flow yet");
     const bool local = !cluster_.isExternal();
-    if (!cluster_.isRunning())
+    if (!cluster_.isRunning()) {
         empty_->set(u"flow"_s, title, notRunningReason(cluster_),
                     local ? DataFlow::tr("Start cluster") : QString());
-    else if (isFiltered())
+    } else if (isFiltered()) {
         empty_->set(u"search"_s, DataFlow::tr("No matching nodes"), {}, DataFlow::tr("Show all"));
-    else
+    } else {
         empty_->set(u"flow"_s, title,
                     DataFlow::tr("Topics appear here with the applications, connectors and pipelines that "
                                  "write and read them."),
                     local ? DataFlow::tr("Load sample") : QString());
+    }
 }
 
 void DataFlowPage::runEmptyStateAction() {
@@ -215,11 +217,12 @@ void DataFlowPage::showSelected() {
     const FlowNode* node = view_->selected();
     const QString unselected = node ? QString() : DataFlow::tr("Select a node first.");
     focus_->setText(focusId_.isEmpty() ? DataFlow::tr("Focus") : DataFlow::tr("Show all"));
-    if (focusId_.isEmpty())
+    if (focusId_.isEmpty()) {
         enableUnless(focus_, unselected,
                      DataFlow::tr("Show only what is upstream and downstream of the selected node"));
-    else
+    } else {
         enableUnless(focus_, {});
+    }
     enableUnless(open_, node && node->page.isEmpty() ? DataFlow::tr("This system is outside Riparium.")
                                                      : unselected);
     enableUnless(export_, view_->graph().nodes.empty() ? DataFlow::tr("The graph is empty.") : QString());

@@ -65,10 +65,11 @@ public:
         for (const FlowStage& stage : inputs_.stages) addStage(stage);
         for (const auto& [id, group] : inputs_.groups) addGroup(id, group);
         // Without a commit, only fetches can show a rate, unless the stage is known to have failed.
-        for (const auto& [key, edge] : graph_.edges)
+        for (const auto& [key, edge] : graph_.edges) {
             if (graph_.find(key.second)->health == FlowHealth::failed &&
                 graph_.find(key.first)->kind == FlowKind::topic)
                 progress_.try_emplace(key, 0);
+        }
         if (inputs_.traffic)
             for (const api::TopicTraffic& traffic : *inputs_.traffic) addTraffic(traffic);
         for (const api::Client& client : inputs_.clients | std::views::reverse)
@@ -120,12 +121,13 @@ private:
 
     void addStage(const FlowStage& stage) {
         const QString id = addNode(stage.node);
-        for (const bool writes : {false, true})
+        for (const bool writes : {false, true}) {
             for (const QString& topic : writes ? stage.writes : stage.reads) {
                 if (!hasTopic(topic)) continue;
                 topicEdge(id, topic, writes).health = stage.node.health;
                 if (stage.usesSessionClient) sessionClientUsers_[{topic, writes}] << id;
             }
+        }
         if (hasTopic(stage.deadLetterTopic)) {
             topicEdge(id, stage.deadLetterTopic, true);
             graph_.nodes[topicNodeId(stage.deadLetterTopic)].caption = DataFlow::tr("Dead letter queue");
@@ -165,9 +167,10 @@ private:
 
     /// Returns the stage that the client belongs to, or an empty string.
     QString stageOf(const QString& client) const {
-        for (qsizetype end = client.lastIndexOf(u'-'); end > 0; end = client.lastIndexOf(u'-', end - 1))
+        for (qsizetype end = client.lastIndexOf(u'-'); end > 0; end = client.lastIndexOf(u'-', end - 1)) {
             if (const QString stage = stagesByApplication_.value(client.left(end)); !stage.isEmpty())
                 return stage;
+        }
         bool isTask = false;
         client.section(u'-', -1).toUInt(&isTask);
         const QString ofTask = isTask ? stagesByClient_.value(client.section(u'-', 0, -2)) : QString();

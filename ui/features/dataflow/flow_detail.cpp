@@ -66,10 +66,12 @@ void FlowDetail::setNode(const FlowGraph& graph, const FlowNode& node) {
     setOptionalText(problem_, node.problem);
     setOptionalText(statement_, node.statement);
     std::vector<Line> lines;
-    for (const bool upstream : {true, false})
-        for (const auto& [key, edge] : graph.edges)
+    for (const bool upstream : {true, false}) {
+        for (const auto& [key, edge] : graph.edges) {
             if ((upstream ? key.second : key.first) == node.id)
                 lines.push_back(flowEdgeLine(*graph.find(upstream ? key.first : key.second), edge, upstream));
+        }
+    }
     edges_->set(std::move(lines));
 }
 

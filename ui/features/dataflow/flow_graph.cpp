@@ -20,9 +20,10 @@ void keepNodes(FlowGraph& graph, const std::set<QString>& ids) {
 
 std::set<QString> reachableFrom(std::set<QString> ids, const std::multimap<QString, QString>& next) {
     QStringList pending(ids.begin(), ids.end());
-    while (!pending.isEmpty())
+    while (!pending.isEmpty()) {
         for (auto [at, end] = next.equal_range(pending.takeLast()); at != end; ++at)
             if (ids.insert(at->second).second) pending << at->second;
+    }
     return ids;
 }
 
@@ -53,10 +54,11 @@ FlowGraph filterGraph(FlowGraph graph, const FlowFilter& filter) {
     if (!filter.focus.isEmpty()) keepNodes(graph, lineageOf(graph, {filter.focus}));
     if (filter.text.isEmpty() && !filter.problemsOnly) return graph;
     std::set<QString> matches;
-    for (const auto& [id, node] : graph.nodes)
+    for (const auto& [id, node] : graph.nodes) {
         if (node.name.contains(filter.text, Qt::CaseInsensitive) &&
             (!filter.problemsOnly || node.health != FlowHealth::ok))
             matches.insert(id);
+    }
     std::set<QString> kept = matches;
     for (const auto& [key, edge] : graph.edges)
         if (matches.contains(key.first) || matches.contains(key.second)) kept.insert({key.first, key.second});
@@ -80,14 +82,16 @@ FlowGraph limitGraph(FlowGraph graph, std::size_t maxNodes) {
     // Rates play no part in the order, because every change of the selection would move the nodes.
     std::map<QString, int> degrees;
     std::multimap<std::pair<bool, int>, FlowEdgeKey> ranked;
-    for (const auto& [key, edge] : graph.edges)
+    for (const auto& [key, edge] : graph.edges) {
         ranked.emplace(
             std::pair(edge.health == FlowHealth::ok, std::max(++degrees[key.first], ++degrees[key.second])),
             key);
+    }
     FlowGraph limited;
-    for (const auto& node : graph.nodes)
+    for (const auto& node : graph.nodes) {
         if (node.second.health != FlowHealth::ok && limited.nodes.size() < maxNodes / 2)
             limited.nodes.insert(node);
+    }
     for (const auto& [rank, key] : ranked) {
         const std::size_t added = 2 - limited.nodes.count(key.first) - limited.nodes.count(key.second);
         if (limited.nodes.size() + added > maxNodes || limited.edges.size() == 2 * maxNodes) continue;

@@ -30,18 +30,20 @@ std::vector<FlowComponent> componentsOf(const FlowGraph& graph) {
     std::vector<FlowComponent> components;
     std::set<QString> seen;
     // Topics, which outlive their clients, determine the order.
-    for (const bool topics : {true, false})
+    for (const bool topics : {true, false}) {
         for (const auto& [id, node] : graph.nodes) {
             if ((node.kind == FlowKind::topic) != topics || !seen.insert(id).second) continue;
             FlowComponent& part = components.emplace_back(FlowComponent{{id}});
-            for (qsizetype next = 0; next < part.nodes.size(); ++next)
+            for (qsizetype next = 0; next < part.nodes.size(); ++next) {
                 for (auto [at, end] = incident.equal_range(part.nodes[next]); at != end; ++at) {
                     const auto& [from, to] = at->second;
                     if (from == at->first) part.edges.push_back(at->second);
                     if (const QString& other = from == at->first ? to : from; seen.insert(other).second)
                         part.nodes << other;
                 }
+            }
         }
+    }
     std::ranges::stable_partition(components, [](const FlowComponent& part) { return !part.edges.empty(); });
     std::ranges::stable_partition(components, [&graph](const FlowComponent& part) {
         return std::ranges::any_of(
@@ -248,11 +250,12 @@ FlowLayout layOutFlow(const FlowGraph& graph, const FlowLayoutOptions& options) 
         placeLabels(part);
     }
     FlowLayout layout = packComponents(components);
-    if (failed)
+    if (failed) {
         layout.problem = output ? DataFlow::tr("Graphviz failed or timed out, so the layout is simplified. "
                                                "Use the filter to show fewer nodes.")
                                 : DataFlow::tr("The program dot was not found, so the layout is simplified. "
                                                "Install the package graphviz.");
+    }
     return layout;
 }
 

@@ -127,10 +127,11 @@ private:
         QStringList lines{name};
         if (shape(name, large_).text != name) {
             qsizetype split = 0;
-            for (qsizetype i = 3; i < name.size(); ++i)
+            for (qsizetype i = 3; i < name.size(); ++i) {
                 if (name[i - 1].isPunct() &&
                     std::abs(2 * i - name.size()) < std::abs(2 * split - name.size()))
                     split = i;
+            }
             if (split > 0) lines = {name.left(split), name.mid(split)};
         }
         QPointF baseline(box.left(),
@@ -159,11 +160,13 @@ void paintFlow(QPainter& painter, FlowTextCache& texts, const FlowGraph& graph, 
     if (texts.size() > max_shaped_texts) texts.clear();
     FlowPainter flow(painter, texts, zoom);
     const auto isVisible = [&](const QRectF& box) { return box.adjusted(-10, -10, 10, 10).intersects(area); };
-    for (const bool highlighted : {false, true})
-        for (const auto& [key, route] : layout.edges)
+    for (const bool highlighted : {false, true}) {
+        for (const auto& [key, route] : layout.edges) {
             if (highlighted == (key.first == selected || key.second == selected) &&
                 isVisible(route.points.boundingRect()))
                 flow.drawEdge(graph.edges.at(key), route, highlighted);
+        }
+    }
     for (const auto& [key, route] : layout.edges)
         if (!route.label.isNull() && isVisible(route.label)) flow.drawLabel(graph.edges.at(key), route.label);
     for (const auto& [id, box] : layout.nodes)

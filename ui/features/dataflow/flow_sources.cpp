@@ -81,11 +81,13 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
                                   ? std::ranges::any_of(Health::of(bridge).clients(), isBehind)
                                   : isLagRising(lags.find(row.id));
         FlowGroup& group = all[row.id] = {.members = row.members, .isLagRising = isRising};
-        for (const api::GroupOffset& place : row.offsets)
-            if (!group.topics.contains(place.topic))
+        for (const api::GroupOffset& place : row.offsets) {
+            if (!group.topics.contains(place.topic)) {
                 group.topics[place.topic] = {
                     knowsLag ? api::lag_of(bridge.rows(), row.offsets, place.topic).records() : std::nullopt,
                     lags.commitRates().rate(row.id, place.topic, windowSeconds_ * qint64{1000}, now)};
+            }
+        }
     }
     for (const api::Group& described : groups_.groups) {
         if (!all.contains(described.id)) continue;
@@ -104,25 +106,28 @@ FlowInputs FlowSources::inputs() {
     FlowInputs all{.groups = groups(), .clients = Health::of(cluster_.bridge()).clients()};
     for (const FlowContributor* contributor : contributors_) contributor->addTo(all);
     for (const auto& [key, row] : cluster_.bridge().topics()) all.topics.push_back(row);
-    for (const auto& [key, row] : cluster_.bridge().partitions())
+    for (const auto& [key, row] : cluster_.bridge().partitions()) {
         if (const auto state = api::state_of(row, cluster_.bridge().reach());
             state >= api::PartitionState::writes_wait)
             all.unavailable[key.topic] = std::max(all.unavailable[key.topic], state);
+    }
     if (!cluster_.isExternal()) all.traffic = traffic_.traffic;
     return all;
 }
 
 QStringList FlowSources::limitations() const {
     QStringList all;
-    if (cluster_.isExternal())
+    if (cluster_.isExternal()) {
         all << DataFlow::tr("An external cluster does not report its producers, consumers without a group, "
                             "or request errors. Rates are estimated from offsets.")
             << dataUnavailableReason(cluster_.bridge().cluster(), api::DataKind::groups);
+    }
     if (traffic_.truncated)
         all << DataFlow::tr("Some clients are missing, because there were too many to count.");
-    for (const Poller* poller : reportedPollers_)
+    for (const Poller* poller : reportedPollers_) {
         if (!poller->failure().isEmpty())
             all << DataFlow::tr("The graph may be out of date: %1").arg(poller->failure());
+    }
     all.removeAll(QString());
     all.removeDuplicates();
     return all;

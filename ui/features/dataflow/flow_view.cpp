@@ -57,9 +57,10 @@ void FlowView::scrollTo(QPointF scenePoint, QPoint position) {
 }
 
 void FlowView::zoomBy(qreal steps, std::optional<QPoint> anchor) {
-    if (!anchor)
+    if (!anchor) {
         anchor =
             selected() ? mapFromScene(layout_.nodes.at(selected_).center()) : viewport()->rect().center();
+    }
     const QPointF fixed = mapToScene(*anchor);
     const qreal next = std::clamp(zoom() * std::pow(1.25, steps), min_flow_zoom, max_flow_zoom);
     autoFit_ = false;

@@ -159,10 +159,11 @@ std::vector<ActionInfo> nodeFaults(const ClusterContext& cluster, const NodeRef&
     make.command(u"thaw"_s, 1, Faults::tr("Thaw"), Faults::tr("Thaw %1").arg(name),
                  now.frozen ? QString() : Faults::tr("The node is not frozen."), api::ThawNode{node});
     addDiskFaultActions(make, node, name, now);
-    if (node.kind == api::NodeKind::broker)
+    if (node.kind == api::NodeKind::broker) {
         make.add(u"disk_lose"_s, 2, Faults::tr("Lose volume…"),
                  Faults::tr("Lose the volume of %1…").arg(name), {},
                  [loss](ClusterContext* of, QWidget* window) { confirmVolumeLoss(*of, loss, window); });
+    }
     std::vector<ActionInfo> all = make.take();
     for (ActionInfo& action : all)
         if (action.id.startsWith(u"fault.disk_")) action.category = Faults::tr("Disk");
@@ -257,9 +258,10 @@ std::vector<ActionInfo> allFaults(const ClusterContext& cluster) {
     };
     const api::RowStore& rows = cluster.bridge().rows();
     for (const auto& [name, az] : rows.azs) add(Faults::tr("Availability zones"), azFaults(cluster, name));
-    for (auto a = rows.azs.begin(); a != rows.azs.end(); ++a)
+    for (auto a = rows.azs.begin(); a != rows.azs.end(); ++a) {
         for (auto b = std::next(a); b != rows.azs.end(); ++b)
             add(Faults::tr("Links"), linkFaults(cluster, a->first, b->first));
+    }
     for (const auto& [key, row] : rows.brokers)
         add(Faults::tr("Brokers"), nodeFaults(cluster, {api::NodeKind::broker, key.id}));
     for (const auto& [key, row] : rows.controllers)

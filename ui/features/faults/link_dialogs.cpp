@@ -22,9 +22,10 @@ struct LinkDialogs {
 };
 
 api::LinkState injectedLinkState(const ClusterContext& cluster, const api::LinkKey& key) {
-    for (const auto& [id, fault] : cluster.bridge().faults())
+    for (const auto& [id, fault] : cluster.bridge().faults()) {
         if (fault.kind == api::FaultKind::link && fault.az == key.from_az && fault.to_az == key.to_az)
             return fault.link;
+    }
     return {};
 }
 

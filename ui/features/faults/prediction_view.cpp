@@ -41,9 +41,10 @@ std::vector<VerdictLine> linesOf(const api::WhatIf& prediction) {
     take(Outcome::untouched, u"✓"_s, style::Tone::ok);
 
     const bool isQuorumLost = prediction.quorum() == api::QuorumOutcome::lost;
-    for (; at < texts.size(); ++at)
+    for (; at < texts.size(); ++at) {
         lines.push_back(isQuorumLost ? VerdictLine{u"✕"_s, texts[at], style::Tone::bad}
                                      : VerdictLine{survivalMark, texts[at], survivalTone});
+    }
     return lines;
 }
 

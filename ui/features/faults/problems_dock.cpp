@@ -355,34 +355,36 @@ void ProblemsDock::refresh() {
         cards_[i]->set(problems[i].severity, textOf(problems[i], cluster_.bridge().rows(), now));
     for (std::size_t i = 0; i < pipelines.size(); ++i)
         cards_[problems.size() + i]->set(api::Severity::warning, pipelineProblemText(*pipelines[i]));
-    if (registryProblemCount(cluster_) > 0)
+    if (registryProblemCount(cluster_) > 0) {
         cards_.back()->set(api::Severity::warning,
                            {u"Schema Registry"_s,
                             qt(cluster_.bridge().cluster().features.get<api::SchemaRegistryRow>().problem),
                             {{.text = tr("Show schemas"), .remedy = {}}}});
+    }
     const bool running = cluster_.isRunning();
     title_->setText(tr("%n found, most urgent first", nullptr, static_cast<int>(count)));
     title_->setVisible(count > 0);
     healthyPlaceholder_->setVisible(count == 0);
     if (count > 0) return;
     const std::size_t alarms = cluster_.bridge().cluster().watch.alarms.size();
-    if (running && (alarms > 0 || !cluster_.bridge().faults().empty()))
+    if (running && (alarms > 0 || !cluster_.bridge().faults().empty())) {
         healthyPlaceholder_->set(
             u"warning"_s, alarms > 0 ? tr("%1 in ALARM").arg(alarms) : tr("A fault is active"),
             tr("All partitions have a leader and are in sync, but clients may still be affected."), {});
-    else if (cluster_.isExternal())
+    } else if (cluster_.isExternal()) {
         healthyPlaceholder_->set(running ? u"check"_s : u"cluster"_s,
                                  running ? tr("No problems") : tr("The cluster is not connected"),
                                  running ? tr("All partitions have a leader and are in sync.") : QString(),
                                  {});
-    else if (running)
+    } else if (running) {
         healthyPlaceholder_->set(
             u"check"_s, tr("No problems"),
             tr("All partitions have a leader and are in sync. Inject a fault from the Faults menu "
                "to see its effect here."),
             {});
-    else
+    } else {
         healthyPlaceholder_->set(u"cluster"_s, tr("The cluster is not running"), {}, {});
+    }
 }
 
 void ProblemsDock::onLinkClicked(std::size_t card, int link) {

@@ -48,9 +48,10 @@ QVariant OutcomeModel::data(const QModelIndex& index, int role) const {
         if (index.column() == partition) return partitionName(it.key);
         if (index.column() == outcome && it.assumes_quorum && it.outcome >= Outcome::leader_moves)
             return tr("depends on the quorum");
-        if (index.column() == outcome)
+        if (index.column() == outcome) {
             return it.outcome == it.before ? tr("%1 (already)").arg(displayName(it.outcome))
                                            : displayName(it.outcome);
+        }
         return outcomeDetail(it);
     }
     if (role == Qt::ForegroundRole && index.column() == outcome) {
@@ -184,9 +185,10 @@ void WhatIfDialog::showGroups(const api::Loss& loss, const api::WhatIf& predicti
     QStringList names;
     for (const api::GroupOutcome& outcome : hit) {
         QStringList members;
-        for (const api::Group& group : describedGroups_)
+        for (const api::Group& group : describedGroups_) {
             for (const api::GroupMember& member : group.members)
                 if (group.id == outcome.group) members << qt(member.client_id);
+        }
         members.removeDuplicates();
         const QString memberText = members.isEmpty() ? tr("none") : members.join(u", "_s);
         const QString text = outcomeText(outcome);

@@ -40,12 +40,13 @@ void ConsumersTab::refresh() {
     for (const api::Group& group : groups_) {
         std::set<std::string_view> members;
         std::set<std::int32_t> partitions;
-        for (const api::GroupMember& member : group.members)
+        for (const api::GroupMember& member : group.members) {
             for (const auto& assigned : member.partitions) {
                 if (assigned.topic != topic_) continue;
                 members.insert(member.id);
                 partitions.insert(assigned.partition);
             }
+        }
         for (const api::GroupOffset& committed : group.offsets)
             if (committed.topic == topic_) partitions.insert(committed.partition);
         if (partitions.empty()) continue;

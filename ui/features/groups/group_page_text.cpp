@@ -36,9 +36,10 @@ QString groupStateHelp(const std::string& state) {
     if (state == "Stable") return GroupPageText::tr("All members have their assignments and are consuming.");
     if (state == "Empty")
         return GroupPageText::tr("The group has no members. Its committed offsets are kept.");
-    if (state == "NotReady")
+    if (state == "NotReady") {
         return GroupPageText::tr(
             "Topics of the Kafka Streams application are missing or have the wrong number of partitions.");
+    }
     if (state == "PreparingRebalance")
         return GroupPageText::tr("Members are rejoining so that partitions can be reassigned.");
     if (state == "CompletingRebalance")

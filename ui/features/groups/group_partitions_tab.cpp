@@ -109,9 +109,10 @@ void GroupPartitionsTab::showPartitions() {
         const api::GroupMember* member = nullptr;
     };
     std::map<api::PartitionKey, PartitionProgress> places;
-    for (const api::GroupOffset& entry : group_.offsets)
+    for (const api::GroupOffset& entry : group_.offsets) {
         places[{entry.topic, entry.partition}] = {entry.offset, api::lag_of(cluster_.bridge().rows(), entry),
                                                   entry.state == api::CommitState::truncated};
+    }
     for (const api::GroupMember& member : group_.members)
         for (const auto& entry : member.partitions) places[{entry.topic, entry.partition}].member = &member;
     std::vector<Line> lines;
@@ -150,9 +151,10 @@ LineCell GroupPartitionsTab::timeLagCell(const api::PartitionKey& key, std::opti
     if (lag == 0) return {tr("0 s"), 0, how};
     const auto next = nextRecords_.find(key);
     if (!lag || next == nextRecords_.end()) return {QString(format::none), -1, how};
-    if (!next->second.timeMs)
+    if (!next->second.timeMs) {
         return {QString(format::none), -1,
                 tr("Not known: the next record cannot be read now, or has no timestamp.")};
+    }
     // Round to seconds, because it is polled every two seconds.
     const qint64 behind = std::max<qint64>(0, QDateTime::currentMSecsSinceEpoch() - *next->second.timeMs);
     return {format::durationMs(behind < 1000 ? behind : behind / 1000 * 1000), behind, how};

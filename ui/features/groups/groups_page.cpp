@@ -111,9 +111,10 @@ void GroupsPage::showEmptyState() {
     EmptyState& empty = list_->empty();
     if (showUnavailable(empty, cluster_, u"groups"_s, tr("No groups to show"), reason)) return;
     if (showPending(empty, *poller_, tr("Could not list consumer groups"))) return;
-    if (isListPartial_)
+    if (isListPartial_) {
         return empty.offer(u"groups"_s, tr("Could not list consumer groups"),
                            tr("Groups may be missing: a coordinator is offline."));
+    }
     empty.offer(u"groups"_s, tr("No consumer groups yet"),
                 cluster_.isExternal()
                     ? tr("Kafka lists only the groups on which you have the permission Describe.")

@@ -50,9 +50,10 @@ RebalanceDiagram::RebalanceDiagram(QWidget* parent) : QWidget(parent) {
 void RebalanceDiagram::setRebalance(api::GroupRebalanced it) {
     rebalance_ = std::move(it);
     QStringList descriptions;
-    for (const api::RebalanceParticipant& part : rebalance_.members)
+    for (const api::RebalanceParticipant& part : rebalance_.members) {
         if (const QString cause = causeText(part); !cause.isEmpty())
             descriptions << memberName(rebalance_, part) + u' ' + cause;
+    }
     setAccessibleName(descriptions.join(QStringLiteral(". ")));
     updateGeometry();
     update();

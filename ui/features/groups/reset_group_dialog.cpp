@@ -102,9 +102,10 @@ void ResetGroupDialog::findTime() {
     if (!wanted) return showPlanError(TimeEdit::help());
     api::FindOffsets request{{}, *wanted};
     for (const api::GroupOffset& place :
-         groupOffsetsOf(cluster_, group_)) // A deleted topic would stall the request.
+         groupOffsetsOf(cluster_, group_)) { // A deleted topic would stall the request.
         if (cluster_.bridge().partitions().contains({place.topic, place.partition}))
             request.places.push_back(place);
+    }
     showPlanError(tr("Looking up offsets…"));
     cluster_.bridge().submit(
         std::move(request), this, [this, number = requestSequence_](const api::ResponseBody& response) {
@@ -112,9 +113,10 @@ void ResetGroupDialog::findTime() {
             if (const auto* failed = response.get_if<api::Failed>())
                 return showPlanError(failureMessage(*failed));
             std::map<api::PartitionKey, std::int64_t> found;
-            if (const auto* result = response.get_if<api::OffsetsResponse>())
+            if (const auto* result = response.get_if<api::OffsetsResponse>()) {
                 for (const api::GroupOffset& entry : result->offsets)
                     found[{entry.topic, entry.partition}] = entry.offset;
+            }
             // Use the end offset if no record is that recent.
             propose([&found](const api::GroupOffset&, const api::PartitionRow& row) {
                 const auto at = found.find(row.key);
@@ -151,9 +153,10 @@ void ResetGroupDialog::copyFrom(const QString& name) {
         if (!isThere(entry)) places.push_back({entry.topic, entry.partition, -1});
     propose(places,
             [from](const api::GroupOffset& before, const api::PartitionRow&) -> std::optional<std::int64_t> {
-                for (const api::GroupOffset& entry : from->offsets)
+                for (const api::GroupOffset& entry : from->offsets) {
                     if (entry.topic == before.topic && entry.partition == before.partition)
                         return entry.offset;
+                }
                 return std::nullopt;
             });
 }
@@ -168,9 +171,10 @@ void ResetGroupDialog::propose(const std::vector<api::GroupOffset>& places,
     for (const api::GroupOffset& before : places) {
         const auto row = cluster_.bridge().partitions().find({before.topic, before.partition});
         if (row == cluster_.bridge().partitions().end()) continue; // The topic was deleted.
-        if (row->second.offsets_unknown)
+        if (row->second.offsets_unknown) {
             return showPlanError(tr("The offsets of %1 are unknown. Try again when its leader responds.")
                                      .arg(partitionName(row->first)));
+        }
 
         const std::int64_t first = row->second.log_start_offset;
         const std::int64_t end = std::max(first, row->second.high_watermark);
@@ -207,9 +211,10 @@ void ResetGroupDialog::showPlan() {
     std::vector<Line> lines;
     for (const auto& [key, place] : places) {
         std::optional<qint64> left;
-        if (place.after)
+        if (place.after) {
             left = api::lag_of(cluster_.bridge().rows(),
                                api::GroupOffset{key.topic, key.partition, *place.after});
+        }
 
         Line line(resetRowKey(key.topic, key.partition));
         line[OffsetResetColumn::topic] = {qt(key.topic)};

@@ -60,9 +60,10 @@ QString headingAnchor(const QString& heading) {
 
 QStringList linksIn(const QTextDocument& document) {
     QStringList links;
-    for (QTextBlock block = document.begin(); block.isValid(); block = block.next())
+    for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
         for (const QTextLayout::FormatRange& range : block.textFormats())
             if (const QString href = range.format.anchorHref(); !href.isEmpty()) links << href;
+    }
     return links;
 }
 

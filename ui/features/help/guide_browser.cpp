@@ -149,9 +149,10 @@ void GuideBrowser::highlight(const QStringList& words) {
     marked.setForeground(style::colors().warning.text);
     marked.setFontUnderline(true);
     QList<ExtraSelection> matches;
-    for (const QString& word : words)
+    for (const QString& word : words) {
         for (QTextCursor at = document()->find(word); !at.isNull(); at = document()->find(word, at))
             matches.append({at, marked});
+    }
     setExtraSelections(matches);
 }
 

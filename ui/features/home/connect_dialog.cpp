@@ -139,9 +139,10 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     defaultPort_->layout()->setContentsMargins(0, 0, 0, 0);
     fields->addWidget(defaultPort_);
     registryUrl_ = addServiceUrl(fields, u"Schema Registry"_s, u"schema.registry.url"_s, this);
-    for (const auto& [id, service] : serviceTexts())
+    for (const auto& [id, service] : serviceTexts()) {
         if (!service.urlTitle.isEmpty())
             serviceUrls_[id] = addServiceUrl(fields, service.urlTitle, service.urlName, this);
+    }
     const bool network = cluster.bridge().cluster().security.plan.reach == api::ListenerReach::network;
     fromOutside_ = new QCheckBox(
         network ? tr("The client runs on another machine") : tr("The client runs in a container"), this);
@@ -179,10 +180,12 @@ void ConnectDialog::loadMechanisms() {
     if (!plan.scram && !plan.sasl_plaintext) return;
     cluster_.bridge().submit(api::DescribeUsers{}, this, [this](const api::ResponseBody& response) {
         sha256OnlyUsers_.clear();
-        if (const auto* described = response.get_if<api::UsersResponse>())
-            for (const api::User& user : described->users)
+        if (const auto* described = response.get_if<api::UsersResponse>()) {
+            for (const api::User& user : described->users) {
                 if (!user.iterations.contains(api::ScramMechanism::sha_512))
                     sha256OnlyUsers_ << qt(user.name);
+            }
+        }
         showSnippets();
     });
 }
@@ -270,10 +273,12 @@ api::ListenerKind ConnectDialog::listener() const {
 
 QString ConnectDialog::bootstrap() const {
     const api::ClusterRow& row = cluster_.bridge().cluster();
-    for (const api::ListenerRow& it : row.security.listeners)
-        if (it.kind == listener() && !it.bootstrap.empty())
+    for (const api::ListenerRow& it : row.security.listeners) {
+        if (it.kind == listener() && !it.bootstrap.empty()) {
             return qt(fromOutside_->isChecked() && !it.public_bootstrap.empty() ? it.public_bootstrap
                                                                                 : it.bootstrap);
+        }
+    }
     // The cluster's own address has the plaintext port, which no other listener must show.
     return listener() == api::ListenerKind::plaintext ? qt(row.bootstrap) : QString();
 }
@@ -410,10 +415,11 @@ void ConnectDialog::saveFiles() {
 
 void ConnectDialog::testConnection() {
     if (!certificateRow_->isHidden() && certificate_->text().trimmed().isEmpty() &&
-        cluster_.bridge().cluster().security.plan.certificate == api::ClientCertificate::required)
+        cluster_.bridge().cluster().security.plan.certificate == api::ClientCertificate::required) {
         return showMessage(
             tr("Choose the client certificate first. You can issue one under Security, Certificates."),
             false);
+    }
     enableUnless(testButton_, tr("Connecting…"));
     api::TryConnection command;
     command.listener = listener();

@@ -71,10 +71,11 @@ void openExternalClientConfig(ClusterContext& cluster, QWidget* window) {
     const api::ClusterRow& row = cluster.bridge().cluster();
     QString description =
         ExternalClientConfig::tr("Clients connect with %1.").arg(protocolText(*row.external));
-    if (row.external->security_protocol != "PLAINTEXT")
+    if (row.external->security_protocol != "PLAINTEXT") {
         description +=
             u' ' + ExternalClientConfig::tr("Stored secrets are never shown. Fill in the credentials, "
                                             "and add certificates if the cluster needs them.");
+    }
     auto* dialog = new DialogFrame(
         ExternalClientConfig::tr("Client configuration for %1").arg(cluster.name()), description, window);
     auto* servers =

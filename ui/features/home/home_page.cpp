@@ -138,15 +138,17 @@ void showUnknownTotals(StatStrip& strip, const api::ClusterRow& cluster, const T
     if (!isKnown(cluster, api::DataKind::offsets))
         unknown(records, dataUnavailableReason(cluster, api::DataKind::offsets));
     if (!isBytesInKnown(cluster)) unknown(produce, dataUnavailableReason(cluster, api::DataKind::log_sizes));
-    if (!isBytesOutKnown(cluster))
+    if (!isBytesOutKnown(cluster)) {
         unknown(consume,
                 HomePage::tr("Kafka's APIs do not report this rate. Edit the connection and enter the "
                              "brokers' Prometheus ports."));
-    if (!isKnown(cluster, api::DataKind::log_sizes))
+    }
+    if (!isKnown(cluster, api::DataKind::log_sizes)) {
         unknown(storage, dataUnavailableReason(cluster, api::DataKind::log_sizes));
-    else if (!t.isSizeKnown || t.size == 0)
+    } else if (!t.isSizeKnown || t.size == 0) {
         strip.set(storage, format::bytes(t.used), {}, style::Tone::normal,
                   HomePage::tr("The brokers do not report the size of their disks."));
+    }
 }
 
 QString capitalised(QString word) {
@@ -438,9 +440,10 @@ void HomePage::refreshNextStep() {
         return;
     }
     nextStepStack_->setCurrentIndex(0);
-    if (cluster_.isExternal())
+    if (cluster_.isExternal()) {
         return stoppedPlaceholder_->set(u"plug"_s, capitalised(displayName(row)), {},
                                         row.state == api::ClusterState::failed ? tr("Try again") : QString());
+    }
     const bool moving = row.state == api::ClusterState::starting || row.state == api::ClusterState::stopping;
     const bool failed = row.state == api::ClusterState::failed;
     const QString name = cluster_.name();

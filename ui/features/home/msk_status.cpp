@@ -73,9 +73,10 @@ private:
     static QString progressText(const QString& state) {
         if (state == "CREATING"_L1)
             return tr("CREATING: the MSK API gives out bootstrap brokers once the cluster is ACTIVE.");
-        if (state == "UPDATING"_L1 || state == "REBOOTING_BROKER"_L1)
+        if (state == "UPDATING"_L1 || state == "REBOOTING_BROKER"_L1) {
             return tr("%1: a cluster operation is in progress. Brokers may restart one at a time.")
                 .arg(state);
+        }
         if (state == "DELETING"_L1) return tr("DELETING: the cluster and its data are being removed.");
         return {};
     }

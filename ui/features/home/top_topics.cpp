@@ -101,9 +101,10 @@ void TopTopics::refresh() {
     const double largest = rows.empty() ? 0 : rows.front()->records_in_rate;
     for (std::size_t i = 0; i < lines_.size(); ++i) {
         lines_[i]->setVisible(i < shown);
-        if (i < shown)
+        if (i < shown) {
             lines_[i]->set(*rows[i], api::is_record_count_upper_bound(cluster_.bridge().rows(), *rows[i]),
                            largest);
+        }
     }
 }
 

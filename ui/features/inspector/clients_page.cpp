@@ -163,19 +163,21 @@ void ClientsPage::open(const QStringList& path) {
 
 void ClientsPage::refresh() {
     clients_.clear();
-    for (const api::Client& it : Health::of(cluster_.bridge()).clients())
+    for (const api::Client& it : Health::of(cluster_.bridge()).clients()) {
         if (cluster_.isRunning() &&
             (it.health.state > api::ClientState::healthy || !isClientHidden(it.name.id)))
             clients_[RowKey::of(it.name)] = it;
+    }
     std::vector<Line> lines;
     for (const auto& [key, it] : clients_) lines.push_back(clientLine(it, cluster_.bridge().reach()));
     list_->set(std::move(lines));
     list_->ensureSelection();
     if (!showUnavailable(list_->empty(), cluster_, u"plug"_s, tr("No clients"),
-                         consumeDisabledReason(cluster_)))
+                         consumeDisabledReason(cluster_))) {
         list_->empty().offer(u"plug"_s, tr("No clients"),
                              tr("Clients are listed while connected and for five minutes afterwards."),
                              tr("Client configuration…"), [this] { cluster_.run(u"cluster.connect"_s); });
+    }
     showDetail();
 }
 

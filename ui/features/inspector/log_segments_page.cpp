@@ -29,18 +29,21 @@ enum class StoredBatchColumn {
 
 /// Returns the batch's transaction status, taken from its producer's next transaction marker in `all`.
 QString transactionStatusText(const api::StoredBatch& batch, const std::vector<api::StoredBatch>& all) {
-    for (const api::StoredBatch& it : all)
-        if (it.position > batch.position && it.producer_id == batch.producer_id && !it.control.empty())
+    for (const api::StoredBatch& it : all) {
+        if (it.position > batch.position && it.producer_id == batch.producer_id && !it.control.empty()) {
             return it.control == "COMMIT" ? LogSegmentsPage::tr("committed data")
                                           : LogSegmentsPage::tr("aborted data");
+        }
+    }
     return LogSegmentsPage::tr("in a transaction");
 }
 
 LineCell segmentStateCell(const api::SegmentFile& segment, bool isLast, bool isTiered) {
-    if (!segment.remote_location.empty() || !segment.local)
+    if (!segment.remote_location.empty() || !segment.local) {
         return {segment.local ? LogSegmentsPage::tr("local and remote") : LogSegmentsPage::tr("remote only"),
                 {},
                 qt(segment.remote_location)};
+    }
     if (isLast) return {LogSegmentsPage::tr("active")};
     return {isTiered ? LogSegmentsPage::tr("local only") : LogSegmentsPage::tr("closed")};
 }
@@ -137,20 +140,22 @@ void LogSegmentsPage::onResponse(const api::ResponseBody& response) {
     if (result) request_.segment = result->segment;
     showSegments();
     showBatches();
-    if (const auto& all = files_.batches; sought >= 0 && !all.empty())
+    if (const auto& all = files_.batches; sought >= 0 && !all.empty()) {
         batches_->select(
             std::ranges::lower_bound(all.begin(), all.end() - 1, sought, {}, &api::StoredBatch::last_offset)
                 ->base_offset);
+    }
     updateSelectors();
 }
 
 /// Seeks page by page, because the active segment has no index on disk and "Earlier" needs the page starts.
 void LogSegmentsPage::seek(std::int64_t offset) {
-    if (const auto& all = files_.segments; !all.empty())
+    if (const auto& all = files_.segments; !all.empty()) {
         read(std::ranges::upper_bound(all.begin() + 1, all.end(), offset, {},
                                       &api::SegmentFile::base_offset)[-1]
                  .base_offset,
              {0}, offset);
+    }
 }
 
 void LogSegmentsPage::open(const QStringList& path) {
@@ -171,10 +176,12 @@ void LogSegmentsPage::updateSelectors() {
         partition_->setMaximum(last);
     Choice::Items replicas;
     if (const auto row = bridge.partitions().find({topic_->text(), partition_->value()});
-        row != bridge.partitions().end())
-        for (const std::int32_t id : row->second.replicas)
+        row != bridge.partitions().end()) {
+        for (const std::int32_t id : row->second.replicas) {
             replicas.emplaceBack(
                 (id == row->second.leader ? tr("Broker %1, leader") : tr("Broker %1")).arg(id), id);
+        }
+    }
     broker_->setItems(replicas);
     if (request_.topic != topic_->text() || request_.partition != partition_->value())
         broker_->setCurrentIndex(0);
@@ -222,11 +229,12 @@ void LogSegmentsPage::showSegments() {
         qt(shown != files_.segments.end() && !shown->local ? shown->remote_location : files_.folder));
     QStringList notes;
     if (!files_.remote_error.empty() && !files_.batches.empty()) notes << qt(files_.remote_error);
-    if (const auto& it = files_.compacted)
+    if (const auto& it = files_.compacted) {
         notes << tr("Compaction at %1 left %2 of %3 records, %4 of %5.")
                      .arg(segmentTimeCell(it->at_ms).text, format::number(it->records_after),
                           format::number(it->records_before), format::bytes(it->bytes_after),
                           format::bytes(it->bytes_before));
+    }
     if (!files_.segments.empty() && files_.segment == files_.segments.back().base_offset)
         notes << tr("The active segment keeps its indexes in memory and is never compacted.");
     if (files_.torn_at >= 0) notes << tr("Incomplete batch at position %1.").arg(format::id(files_.torn_at));

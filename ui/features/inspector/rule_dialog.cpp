@@ -53,9 +53,10 @@ void addRule(ClusterContext& cluster, const api::FaultRule& rule, QWidget* windo
         Choice::Items items{{RuleDialog::tr("Respond normally"), 0},
                             {RuleDialog::tr("Close the connection"), int{closeConnectionId}},
                             {RuleDialog::tr("Drop the response"), int{dropResponseId}}};
-        if (capture::supports_error_injection(static_cast<std::int16_t>(api->number())))
+        if (capture::supports_error_injection(static_cast<std::int16_t>(api->number()))) {
             for (const kafka::ErrorCode code : capture::error_codes())
                 items.emplaceBack(qt(kafka::name(code)), static_cast<int>(code));
+        }
         std::sort(items.begin() + 3, items.end(),
                   [](const auto& a, const auto& b) { return a.first < b.first; });
         then->setItems(items);

@@ -163,16 +163,17 @@ void WirePage::refreshActions() {
                  tr("During a capture, brokers keep recent requests and responses in memory"));
     enableUnless(addRuleButton_, disabledReason, tr("Inject delays, errors or disconnects into requests"));
     enableUnless(export_, exchanges_.empty() ? tr("There is nothing to export.") : QString());
-    if (on || lastSequence_ > 0)
+    if (on || lastSequence_ > 0) {
         list_->empty().set(u"search"_s, tr("No matching requests yet"),
                            on ? tr("The capture is running.") : tr("The capture is stopped."), {});
-    else
+    } else {
         list_->empty().set(
             u"plug"_s, tr("Capture client requests"),
             disabledReason.isEmpty()
                 ? tr("Shows each request and response field by field, after TLS and authentication.")
                 : disabledReason,
             disabledReason.isEmpty() ? tr("Start capture") : QString());
+    }
 }
 
 Line WirePage::lineFor(const api::Exchange& it, const api::Exchange* way) const {
@@ -260,10 +261,11 @@ void WirePage::traceRecords() {
         api::FollowExchange{selected()->number}, this, [this](const api::ResponseBody& response) {
             const auto* result = response.get_if<api::WireResponse>();
             if (!paused_ || !result) return;
-            if (result->exchanges.empty())
+            if (result->exchanges.empty()) {
                 return banner_->showMessage(Banner::Kind::info,
                                             tr("This request was evicted from the capture buffer. Stop the "
                                                "capture to keep its contents."));
+            }
             exchanges_ = result->exchanges;
             lines_.clear();
             for (const api::Exchange& it : exchanges_) lines_.push_back(lineFor(it, &exchanges_[0]));

@@ -24,9 +24,10 @@ QString producerCountersText(const api::LoadGeneratorRow& row) {
     const std::int64_t waiting = row.sent - row.acknowledged - row.failed;
     QStringList parts{Purpose::tr("sent %1").arg(format::number(row.sent)),
                       Purpose::tr("acknowledged %1").arg(format::number(row.acknowledged))};
-    if (waiting > 0)
+    if (waiting > 0) {
         parts << (api::has_ended(row.state) ? Purpose::tr("outcome unknown %1").arg(format::number(waiting))
                                             : Purpose::tr("in flight %1").arg(format::number(waiting)));
+    }
     parts << Purpose::tr("failed %1").arg(format::number(row.failed));
     return parts.join(u" · "_s);
 }

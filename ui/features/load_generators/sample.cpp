@@ -24,11 +24,12 @@ struct Sample {
 /// go into a topic that may hold the user's records.
 std::string sampleTopicName(const ClusterContext& cluster) {
     const auto& topics = cluster.bridge().topics();
-    for (const char* name : {"orders", "sample-orders"})
+    for (const char* name : {"orders", "sample-orders"}) {
         if (const auto found = topics.find({name});
             found == topics.end() || (found->second.retention_bytes == sample_retention_bytes &&
                                       found->second.segment_bytes == sample_segment_bytes))
             return name;
+    }
     return {};
 }
 
@@ -42,14 +43,15 @@ std::vector<api::Command> sampleCommands(const ClusterContext& cluster, const st
     for (const api::StartLoadGenerators& wanted : generators) {
         const auto found =
             std::ranges::find_if(rows, [&](const auto& it) { return it.second.plan == wanted.plan; });
-        if (found == rows.end())
+        if (found == rows.end()) {
             commands.emplace_back(wanted);
-        else if (api::has_ended(found->second.state))
+        } else if (api::has_ended(found->second.state)) {
             commands.emplace_back(
                 api::ControlLoadGenerator{found->first.id, api::LoadGeneratorAction::start});
-        else if (found->second.state == api::LoadGeneratorState::paused)
+        } else if (found->second.state == api::LoadGeneratorState::paused) {
             commands.emplace_back(
                 api::ControlLoadGenerator{found->first.id, api::LoadGeneratorAction::resume});
+        }
     }
     return commands;
 }
@@ -86,9 +88,10 @@ void createAndStartSample(ClusterContext& cluster, const std::string& topic, QWi
 QString sampleDisabledReason(const ClusterContext& cluster) {
     if (QString reason = topicAdminDisabledReason(cluster); !reason.isEmpty()) return reason;
     const std::string topic = sampleTopicName(cluster);
-    if (topic.empty())
+    if (topic.empty()) {
         return Sample::tr(
             "The topics orders and sample-orders already exist. Start a producer for one instead.");
+    }
     const bool isRunning =
         cluster.bridge().topics().contains({topic}) && sampleCommands(cluster, topic).empty();
     return isRunning ? Sample::tr("The sample is already running.") : QString();

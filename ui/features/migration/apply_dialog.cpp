@@ -87,9 +87,10 @@ void ApplyDialog::reload() {
     resources_.reset();
     discardPlan();
     banner_->hide();
-    if (path_->text().trimmed().isEmpty())
+    if (path_->text().trimmed().isEmpty()) {
         return table_->showPlaceholder(u"document"_s, tr("Choose a document"),
                                        tr("To get a first one, use File > Export."));
+    }
     table_->showPlaceholder(u"clock"_s, tr("Reading the document…"));
     loadDocumentInPool(port_, expandUserPath(path_->text()), this,
                        [this, sequence = planSequence_](const base::Result<api::ClusterDocument>& document) {
@@ -151,9 +152,10 @@ QString ApplyDialog::applyDisabledReason() const {
 
 void ApplyDialog::updateControls() {
     QStringList warnings;
-    if (plan_)
+    if (plan_) {
         for (const api::ResourceChange& step : *plan_)
             if (step.action != PlanAction::impossible && !step.note.empty()) warnings << qt(step.note);
+    }
     warnings_->setNotes(warnings);
     setOptionalText(summary_, plan_ ? changeCountsText(*plan_, ChangeMode::plan) : QString());
     const int deletions = plan_ ? countPlanDeletions(*plan_) : 0;
@@ -167,11 +169,12 @@ void ApplyDialog::updateControls() {
 
 void ApplyDialog::confirmAndApply() {
     QStringList names, lines;
-    for (const api::ResourceChange& step : *plan_)
+    for (const api::ResourceChange& step : *plan_) {
         if (const auto part = destructivePart(step, cluster_.isProduction())) {
             names << (part->type == api::ResourceType::topic ? qt(part->name) : cluster_.name());
             lines << changeText(*part, ChangeMode::plan);
         }
+    }
     if (lines.isEmpty()) return apply();
     Deletion deletion{.name = names.size() == 1 ? names.front() : cluster_.name(),
                       .title = tr("Apply these changes to %1?").arg(cluster_.name()),
@@ -202,13 +205,14 @@ void ApplyDialog::apply() {
     updateControls();
     const auto onResponse = [this](const api::ResponseBody& response) {
         showError({});
-        if (const auto* done = response.get_if<api::PlanResponse>())
+        if (const auto* done = response.get_if<api::PlanResponse>()) {
             banner_->showMessage(Banner::Kind::info,
                                  tr("Applied %n change(s).", nullptr, countPlanSteps(done->changes)));
-        else if (const auto* failed = response.get_if<api::Failed>())
+        } else if (const auto* failed = response.get_if<api::Failed>()) {
             banner_->showMessage(Banner::Kind::bad, tr("The plan was not completed: %1\nThe table shows what "
                                                        "remains to be done.")
                                                         .arg(failureMessage(*failed)));
+        }
         plan();
     };
     cluster_.bridge().submit(api::ApplyResources{*resources_, prune_->isChecked(), plan_}, this, onResponse);

@@ -96,25 +96,28 @@ void CloneDialog::read() {
     banner_->progress(tr("Reading the resources of %1…").arg(source_.name()));
     source_.bridge().submit(api::DumpResources{}, this, [this](const api::ResponseBody& response) {
         if (const auto* dump = response.get_if<api::ResourcesResponse>()) return showDump(*dump);
-        if (const auto* failed = response.get_if<api::Failed>())
+        if (const auto* failed = response.get_if<api::Failed>()) {
             banner_->showMessage(Banner::Kind::bad,
                                  tr("Could not read the resources: %1").arg(failureMessage(*failed)),
                                  tr("Retry"), [this] { read(); });
+        }
     });
 }
 
 void CloneDialog::showDump(const api::ResourcesResponse& dump) {
-    if (const auto complete = api::check_complete(dump, api::DumpUse::clone); !complete)
+    if (const auto complete = api::check_complete(dump, api::DumpUse::clone); !complete) {
         return banner_->showMessage(Banner::Kind::bad, qt(complete.error().detail), tr("Retry"),
                                     [this] { read(); });
+    }
 
     api::LocalDocument clone = api::clone_of(dump, "clone");
     QStringList notes = toStringList(dump.warnings) + toStringList(clone.notes);
     notes.removeDuplicates();
     notes_->setNotes(notes);
-    if (!clone.document.layout)
+    if (!clone.document.layout) {
         return banner_->showMessage(Banner::Kind::bad, tr("%1 reported no brokers.").arg(source_.name()),
                                     tr("Retry"), [this] { read(); });
+    }
     banner_->hide();
     topicPatterns_ = clonedTopicPatterns(clone.document.resources);
     document_ = std::move(clone.document);

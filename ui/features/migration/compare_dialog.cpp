@@ -79,9 +79,10 @@ QLayout* CompareDialog::makeFilterRow() {
     auto* row = new QHBoxLayout;
     row->setSpacing(4);
     QList<std::pair<int, QString>> segments{{allResourceTypes, tr("All")}};
-    for (const api::ResourceList& list : api::resource_lists())
+    for (const api::ResourceList& list : api::resource_lists()) {
         if (const QString title = resourceFilterTitle(list.type); !title.isEmpty())
             segments.push_back({static_cast<int>(list.type), title});
+    }
     types_ = addSegments(*row, segments, allResourceTypes, this);
     row->addStretch();
     row->addWidget(filter_ = new FilterEdit(tr("Filter differences"), this), 1);
@@ -132,13 +133,14 @@ void CompareDialog::read(Side& side) {
         if (dump && std::ranges::all_of(dump->gaps, isOfJobs)) api::accept_gaps(*dump);
 
         const auto complete = dump ? api::check_complete(*dump, api::DumpUse::document) : base::Result<>();
-        if (!complete)
+        if (!complete) {
             side.failure = qt(complete.error().detail);
-        else if (dump)
+        } else if (dump) {
             side.contents = ComparedSide{name, false, dump->resources, toStringList(dump->warnings),
                                          api::brokers_of(*dump)};
-        else if (const auto* failed = response.get_if<api::Failed>())
+        } else if (const auto* failed = response.get_if<api::Failed>()) {
             side.failure = failureMessage(*failed);
+        }
         compare();
     };
     bridge->submit(api::DumpResources{}, this, onResponse);
@@ -159,11 +161,12 @@ bool CompareDialog::showPendingSide() {
                                 tr("Each side can be an open cluster, a saved context or a document."));
         return true;
     }
-    for (const Side& side : sides_)
+    for (const Side& side : sides_) {
         if (!side.contents) {
             table_->showPlaceholder(u"clock"_s, tr("Reading %1…").arg(side.picker->selectedName()));
             return true;
         }
+    }
     return false;
 }
 
@@ -204,17 +207,18 @@ void CompareDialog::showDifferences() {
     if (!differences_) return;
     const ComparedSide &left = *sides_[0].contents, &right = *sides_[1].contents;
     const QString compared = resourceCountsText(comparedResources(left, right));
-    if (differences_->empty() && !brokerDifferences(left, right).isEmpty())
+    if (differences_->empty() && !brokerDifferences(left, right).isEmpty()) {
         table_->showPlaceholder(u"info"_s, tr("Only the brokers differ"));
-    else if (compared.isEmpty())
+    } else if (compared.isEmpty()) {
         table_->showPlaceholder(u"info"_s, tr("Nothing to compare"),
                                 tr("No type of resource is available on both sides."));
-    else if (differences_->empty())
+    } else if (differences_->empty()) {
         table_->showPlaceholder(u"check"_s, tr("No differences"),
                                 tr("%1 and %2 have the same %3.").arg(left.name, right.name, compared));
-    else
+    } else {
         table_->showPlaceholder(u"search"_s, tr("No differences match the filter"),
                                 tr("Choose All and clear the filter to see the others."));
+    }
     table_->setChanges(std::move(shown));
 }
 

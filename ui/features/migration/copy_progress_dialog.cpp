@@ -152,9 +152,10 @@ void CopyProgressDialog::showProgress() {
     setOptionalText(problem_,
                     retrying ? tr("Retrying: %1").arg(qt(progress_.retrying)) : qt(progress_.failure));
     style::setTone(problem_, retrying ? style::Tone::warning : style::Tone::bad);
-    if (progress_.topics.empty())
+    if (progress_.topics.empty()) {
         topics_->empty().set(u"topics"_s, running_ ? tr("Listing the topics…") : tr("No topics were copied"),
                              {}, {});
+    }
     topics_->set(copyTopicLines(progress_));
     warnings_->setNotes(toStringList(progress_.warnings));
     stopButton_->setEnabled(isCopying());
@@ -170,10 +171,11 @@ void CopyProgressDialog::reject() {
 std::vector<CopyProgressDialog*> runningCopies(const QWidget& window,
                                                const std::optional<api::ClusterRef>& cluster) {
     std::vector<CopyProgressDialog*> copies;
-    for (CopyProgressDialog* copy : window.findChildren<CopyProgressDialog*>())
+    for (CopyProgressDialog* copy : window.findChildren<CopyProgressDialog*>()) {
         if (copy->isCopying() &&
             (!cluster || copy->request().source == *cluster || copy->request().target == *cluster))
             copies.push_back(copy);
+    }
     return copies;
 }
 
@@ -181,9 +183,10 @@ void confirmStoppingCopies(QWidget* parent, const std::vector<CopyProgressDialog
                            std::function<void()> then) {
     if (copies.empty()) return then();
     QStringList lines;
-    for (const CopyProgressDialog* copy : copies)
+    for (const CopyProgressDialog* copy : copies) {
         lines << CopyProgressDialog::tr("The copy from %1 to %2 is still running.")
                      .arg(copy->request().sourceName, copy->request().targetName);
+    }
     auto* box = new DialogFrame(CopyProgressDialog::tr("Stop copying?"), lines.join(u'\n'), parent);
     box->addText(CopyProgressDialog::tr(
         "The copied records stay on the target. Start the same copy again to continue after them."));

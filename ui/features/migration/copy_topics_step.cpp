@@ -68,11 +68,12 @@ CopyTopicsStep::CopyTopicsStep(QWidget* parent)
 void CopyTopicsStep::setSource(SessionBridge* source) {
     if (source_) source_->disconnect(this);
     source_ = source;
-    if (source_)
+    if (source_) {
         connect(source_, &SessionBridge::topicsChanged, this, [this] {
             if (matching_.empty()) return refresh();
             if (!refreshTimer_.isActive()) refreshTimer_.start();
         });
+    }
     refresh();
 }
 

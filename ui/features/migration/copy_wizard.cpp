@@ -132,9 +132,10 @@ QString CopyWizard::clustersProblem() const {
     if (!target_->hasSelection())
         return tr("Choose the target cluster. It must be open, or have a saved context.");
     if (source_->reference() == target_->reference()) return tr("The source and the target must differ.");
-    if (target_->isReadOnly())
+    if (target_->isReadOnly()) {
         return tr("%1 is read-only. To allow changes, open it and click “Read-only” above the page.")
             .arg(target_->selectedName());
+    }
     return source_->problem().isEmpty() ? target_->problem() : source_->problem();
 }
 

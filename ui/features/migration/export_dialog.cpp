@@ -36,10 +36,11 @@ void ExportDialog::read() {
     banner_->progress(tr("Reading the resources of %1…").arg(cluster_.name()));
     cluster_.bridge().submit(api::DumpResources{}, this, [this](const api::ResponseBody& response) {
         if (const auto* dump = response.get_if<api::ResourcesResponse>()) return showDump(*dump);
-        if (const auto* failed = response.get_if<api::Failed>())
+        if (const auto* failed = response.get_if<api::Failed>()) {
             banner_->showMessage(Banner::Kind::bad,
                                  tr("Could not read the resources: %1").arg(failureMessage(*failed)),
                                  tr("Retry"), [this] { read(); });
+        }
     });
 }
 
@@ -75,9 +76,10 @@ void ExportDialog::promptPath() {
 }
 
 void ExportDialog::save(const QString& path) {
-    if (const auto saved = port_.saveDocument(path, document_); !saved)
+    if (const auto saved = port_.saveDocument(path, document_); !saved) {
         return banner_->showMessage(Banner::Kind::bad,
                                     tr("Could not save the document: %1").arg(qt(saved.error().detail)));
+    }
     accept();
 }
 

@@ -48,10 +48,11 @@ public:
 using ChangeAction = api::ResourceChange::Action;
 
 QString changeActionName(ChangeAction action, ChangeMode mode) {
-    if (mode == ChangeMode::comparison)
+    if (mode == ChangeMode::comparison) {
         return action == ChangeAction::create   ? ResourceText::tr("Only on the right")
                : action == ChangeAction::remove ? ResourceText::tr("Only on the left")
                                                 : ResourceText::tr("Different");
+    }
     switch (action) {
     case ChangeAction::create:
         return ResourceText::tr("Create");
@@ -79,12 +80,13 @@ bool hasBothSides(const api::ResourceChange& change) {
 
 QString fieldsText(const api::ResourceChange& change) {
     QStringList parts;
-    for (const api::FieldChange& field : change.fields)
+    for (const api::FieldChange& field : change.fields) {
         parts << (hasBothSides(change)
                       ? u"%1 %2 → %3"_s.arg(qt(field.field), fieldValueText(field.before),
                                             fieldValueText(field.after))
                       : u"%1=%2"_s.arg(qt(field.field),
                                        fieldValueText(field.after ? field.after : field.before)));
+    }
     return parts.join(u", "_s);
 }
 
@@ -104,9 +106,10 @@ QString resourceFilterTitle(api::ResourceType type) {
 
 QString resourceCountsText(const api::ClusterResources& resources) {
     QStringList parts;
-    for (const api::ResourceList& list : api::resource_lists())
+    for (const api::ResourceList& list : api::resource_lists()) {
         if (const int count = list.size(resources); count >= 0)
             parts << ResourceText::of(list.type, count).counted;
+    }
     parts.removeAll(QString());
     return parts.join(u", "_s);
 }
@@ -171,11 +174,12 @@ std::vector<Line> changeLines(const std::vector<api::ResourceChange>& changes, C
         }
         const QString present = change.fields.empty() ? ResourceText::tr("exists") : fieldsText(change);
         const QString absent(format::none);
-        if (!change.note.empty())
+        if (!change.note.empty()) {
             add({}, {}, qt(change.note));
-        else
+        } else {
             add({}, change.action == ChangeAction::create ? absent : present,
                 change.action == ChangeAction::remove ? absent : present);
+        }
     }
     return lines;
 }
@@ -209,11 +213,12 @@ QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right)
             if (expected && list.size(side->resources) < 0) missing << ResourceText::of(list.type).plural;
         }
         missing.removeAll(QString());
-        if (!missing.isEmpty())
+        if (!missing.isEmpty()) {
             notes << (side->isDocument
                           ? ResourceText::tr("Not compared, because %1 does not declare them: %2.")
                           : ResourceText::tr("Not compared, because they could not be read from %1: %2."))
                          .arg(side->name, missing.join(u", "_s));
+        }
         for (const QString& warning : side->warnings) notes << u"%1: %2"_s.arg(side->name, warning);
     }
     return notes;

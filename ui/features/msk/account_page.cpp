@@ -35,17 +35,20 @@ void AccountPage::poll() {
     };
     const auto unknown = [this](const QString& why) {
         showError(why);
-        for (QWidget* part : findChildren<QWidget*>(Qt::FindDirectChildrenOnly))
+        for (QWidget* part : findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
             if (part->isEnabled() && part != banner_) {
                 part->setEnabled(false);
                 disabledWidgets_ << part;
             }
-        for (const EmptyState* empty : findChildren<EmptyState*>())
-            for (QWidget* words : empty->findChildren<QWidget*>())
+        }
+        for (const EmptyState* empty : findChildren<EmptyState*>()) {
+            for (QWidget* words : empty->findChildren<QWidget*>()) {
                 if (!words->isHidden()) {
                     words->hide();
                     hiddenTexts_ << words;
                 }
+            }
+        }
     };
     cluster_.account().adopt(cluster_.document(), cluster_.dataDir(), this, known, unknown);
 }

@@ -85,7 +85,7 @@ void ConfigurationsTab::refresh(const aws::kafka::Cluster& info) {
     clusterInfo_ = info;
     page_.callAws(aws::kafka::ListConfigurations(), [this](const auto& response) {
         auto before = std::exchange(revisions_, {});
-        for (const aws::kafka::Configuration& it : *response.configurations)
+        for (const aws::kafka::Configuration& it : *response.configurations) {
             for (qint64 number = 1; number <= *it.latest_revision->revision; ++number) {
                 const QString arn = qt(*it.arn);
                 const RowKey key = revisionKey(arn, number);
@@ -97,6 +97,7 @@ void ConfigurationsTab::refresh(const aws::kafka::Cluster& info) {
                                   showLines();
                               });
             }
+        }
         showLines();
     });
 }
@@ -109,7 +110,7 @@ bool ConfigurationsTab::isInUse(const Revision& revision) const {
 
 void ConfigurationsTab::showLines() {
     std::vector<Line> lines;
-    for (const auto& [key, it] : revisions_)
+    for (const auto& [key, it] : revisions_) {
         if (it.description.is_set()) {
             Line line(key);
             line[RevisionColumn::configuration] = {it.name, qint64(lines.size()), it.arn};
@@ -118,6 +119,7 @@ void ConfigurationsTab::showLines() {
             line[RevisionColumn::thisCluster] = {isInUse(it) ? tr("in use") : QString()};
             lines.push_back(std::move(line));
         }
+    }
     const RowKey last = lines.empty() ? RowKey() : lines.back().key;
     list_->set(std::move(lines));
     if (list_->key().isEmpty()) list_->select(last);

@@ -239,7 +239,7 @@ void CostPage::showCost(const aws::riparium::CostReport& cost) {
             .arg(format::byteRate(*cost.bytes_in), format::byteRate(*cost.bytes_out),
                  format::byteRate(*cost.replication_bytes), ratesRegion_, ratesDate_, verdict));
     std::vector<Line> lines;
-    for (const ComparedOption& option : comparedOptions(cost))
+    for (const ComparedOption& option : comparedOptions(cost)) {
         for (const auto& it : *option.estimate.lines) {
             const QString item = qt(*it.item);
             const double quantity = *it.quantity, amount = quantity * *it.rate;
@@ -255,6 +255,7 @@ void CostPage::showCost(const aws::riparium::CostReport& cost) {
             line[BillColumn::cost] = {known ? moneyText(amount) : QString(format::none), amount};
             lines.push_back(std::move(line));
         }
+    }
     bill_->set(std::move(lines));
     bill_->ensureSelection();
     showChart(cost);

@@ -67,13 +67,14 @@ IdentitiesPage::IdentitiesPage(ClusterContext& cluster, QWidget* parent)
         const auto show = [this, it](const auto& response) {
             showCredentials(qt(*it.name), *response.credentials);
         };
-        if (*it.kind == "Role")
+        if (*it.kind == "Role") {
             change(aws::sts::AssumeRole{.role_arn = *it.arn,
                                         .role_session_name = "riparium",
                                         .duration_seconds = seconds},
                    show);
-        else
+        } else {
             change(aws::sts::GetSessionToken{.duration_seconds = seconds, .user_name = it.name}, show);
+        }
     });
     remove_ = makeButton(tr("Remove…"), "removeIdentity", this, [this] { remove(); });
     QPushButton* add = makePrimaryButton(tr("Add…"), "addIdentity", this, [this] { this->add(); });
@@ -109,10 +110,11 @@ QWidget* IdentitiesPage::buildPolicy() {
             editor_->selectAll();
             editor_->insertPlainText(qt(*response.policy)); // Keeps the undo history.
         };
-        for (const auto& [title, use] : policyTemplateItems())
+        for (const auto& [title, use] : policyTemplateItems()) {
             menu.addAction(title, this, [this, insert, word = use.toString().toStdString()] {
                 callAws(aws::riparium::GetPolicyTemplate{arn(), word}, insert);
             });
+        }
     });
     save_ = makeButton(tr("Save"), "savePolicy", tab, [this] {
         change(inlinePolicyRequest(selected(), policy_->text(), editor_->toPlainText()));
@@ -237,18 +239,20 @@ void IdentitiesPage::check() {
         enableUnless(save_, tone == style::Tone::bad ? adviceText : isKept ? tr("No changes.") : QString());
     };
     const QStringList attached = qtList(*selected().attached);
-    if (text.trimmed().isEmpty())
+    if (text.trimmed().isEmpty()) {
         return showMessage(attached.isEmpty()
                                ? tr("Without a policy, all actions are denied. Start from a template.")
                                : tr("No inline policy. Attached policies: %1.").arg(attached.join(u", "_s)),
                            style::Tone::muted);
+    }
     callAws(aws::riparium::CheckPolicy{text.toStdString()}, [this, showMessage, text](const auto& response) {
         if (text != editor_->toPlainText()) return;
         constexpr qsizetype maxShown = 5;
         QStringList advice = qtList(*response.advice);
-        if (advice.size() > maxShown)
+        if (advice.size() > maxShown) {
             advice = advice.first(maxShown - 1)
                      << tr("%1 more will be shown when these are fixed.").arg(advice.size() - maxShown + 1);
+        }
         if (response.error.is_set()) return showMessage(qt(*response.error), style::Tone::bad);
         showMessage(advice.isEmpty() ? tr("Policy is valid.") : advice.join(u'\n'),
                     advice.isEmpty() ? style::Tone::ok : style::Tone::warning);
@@ -339,10 +343,11 @@ void IdentitiesPage::showCredentials(const QString& name, const aws::sts::Creden
                          qt(*credentials.access_key_id), qt(*credentials.secret_access_key),
                          qt(*credentials.session_token)));
     dialog->body().addWidget(profile);
-    if (endpoint_.isEmpty())
+    if (endpoint_.isEmpty()) {
         dialog->addText(tr("The AWS endpoint is off, so this profile works for Kafka clients only. Enable "
                            "the endpoint under AWS account to use it with the AWS CLI."),
                         style::Tone::muted);
+    }
     dialog->resizeInCharacters(100, 24);
     dialog->openWithAction(cluster(), tr("Copy and close"), [dialog, profile] {
         profile->copy();

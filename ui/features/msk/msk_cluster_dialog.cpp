@@ -45,10 +45,11 @@ MskClusterDialog::MskClusterDialog(AccountLink& account, QWidget* parent)
     for (QSpinBox* box : {brokers_, storage_})
         connect(box, &QSpinBox::valueChanged, this, &MskClusterDialog::updateForm);
     // Authentication requires TLS.
-    for (QCheckBox* login : {iam_, scram_})
+    for (QCheckBox* login : {iam_, scram_}) {
         connect(login, &QCheckBox::toggled, this, [this](bool on) {
             if (on) encryption_->choose(u"TLS"_s);
         });
+    }
     name_->selectAll();
     loadOptions();
 }
@@ -104,11 +105,12 @@ void MskClusterDialog::loadOptions() {
         aws::riparium::GetAccount(), this,
         [this](const auto& response) {
             Choice::Items types;
-            for (const auto& it : *response.instance_types)
+            for (const auto& it : *response.instance_types) {
                 types.emplaceBack(tr("%1 · %2 vCPU, %3 GiB, %4 partitions")
                                       .arg(qt(*it.name), format::number(*it.vcpus),
                                            format::number(*it.memory_gib), format::number(*it.partitions)),
                                   qt(*it.name));
+            }
             brokerType_->setItems(types);
             brokerType_->choose(u"kafka.m7g.large"_s);
             brokerType_->setMinimumWidth(
@@ -178,11 +180,12 @@ void importCluster(AccountLink& account, QWidget* window) {
             showMessageBox(window, title, MskClusterDialog::tr("%1 was not imported. %2").arg(path, why));
         };
         const auto done = [=](const auto& response) {
-            if (const QStringList guesses = qtList(*response.guesses); !guesses.isEmpty())
+            if (const QStringList guesses = qtList(*response.guesses); !guesses.isEmpty()) {
                 showMessageBox(window, title,
                                MskClusterDialog::tr("The cluster is imported as %1.")
                                    .arg(qt(*response.cluster_arn).section(u'/', 1, 1)),
                                u"• "_s + guesses.join(u"\n\n• "_s));
+            }
         };
         QFile file(path);
         if (!file.open(QIODevice::ReadOnly)) return refused(file.errorString());

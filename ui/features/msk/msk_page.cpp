@@ -201,9 +201,10 @@ void MskPage::refresh() {
 
 void MskPage::showCluster() {
     QStringList summary{awsConstantText(qt(*clusterInfo_.cluster_type)), region()};
-    if (clusterInfo_.provisioned.is_set())
+    if (clusterInfo_.provisioned.is_set()) {
         summary.insert(1, u"Apache Kafka "_s +
                               qt(*clusterInfo_.provisioned->current_broker_software_info->kafka_version));
+    }
     header_->setHeading(qt(*clusterInfo_.cluster_name), summary.join(u" · "_s));
     const LineCell state = awsStateCell(*clusterInfo_.state);
     header_->setStatus(state.text, *state.pill);
@@ -229,14 +230,16 @@ void MskPage::showCluster() {
 
 void MskPage::showCopyFields(const aws::kafka::GetBootstrapBrokers::Response& brokers) {
     QList<std::pair<QString, QString>> texts{{u"ARN"_s, qt(arn())}};
-    for (const auto& member : base::to_json(brokers))
+    for (const auto& member : base::to_json(brokers)) {
         texts.emplaceBack(tr("Bootstrap brokers, %1").arg(bootstrapListenerLabel(qt(member.key()))),
                           valueText(member.value()));
-    if (!endpoint_.isEmpty())
+    }
+    if (!endpoint_.isEmpty()) {
         texts.emplaceBack(
             tr("AWS CLI command"),
             u"aws --endpoint-url %1 --region %2 kafka describe-cluster-v2 --cluster-arn %3"_s.arg(
                 endpoint_, region(), qt(arn())));
+    }
     for (const auto& [label, text] : texts) {
         CopyField*& field = copyFields_[label];
         if (!field) {
@@ -246,9 +249,10 @@ void MskPage::showCopyFields(const aws::kafka::GetBootstrapBrokers::Response& br
         }
         field->setText(text);
     }
-    for (const auto& [label, field] : copyFields_)
+    for (const auto& [label, field] : copyFields_) {
         copyForm_->setRowVisible(field,
                                  std::ranges::count(texts, label, &std::pair<QString, QString>::first) > 0);
+    }
     copyForm_->parentWidget()->show();
 }
 
@@ -303,9 +307,10 @@ void MskPage::exportText() {
         style::setTone(exportNote_, tone);
         enableUnless(save_, text.isEmpty() ? remark : QString());
     };
-    if (!cluster().isRunning())
+    if (!cluster().isRunning()) {
         return show({}, tr("Start the cluster first. The export includes its topics, users and ACLs."),
                     style::Tone::muted);
+    }
     const auto onExported = [show](const auto& response) {
         const QString validationError = qt(*response.objection);
         show(qt(*response.text),

@@ -35,11 +35,12 @@ public:
         base::JsonObject out;
         for (const auto& [key, line] : patterns_) {
             base::JsonArray& patterns = out[key].emplace_array();
-            if (line->text() == patternsText(key))
+            if (line->text() == patternsText(key)) {
                 patterns = base::array_at(values_, key);
-            else
+            } else {
                 for (const QString& pattern : line->text().trimmed().split(separator, Qt::SkipEmptyParts))
                     patterns.emplace_back(pattern.toStdString());
+            }
         }
         for (const auto& [key, box] : switches_) out[key] = box->isChecked();
         return aws::read_response<Structure>(out).value();

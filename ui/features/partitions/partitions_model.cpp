@@ -227,9 +227,10 @@ QString PartitionsModel::toolTip(const api::PartitionRow& row, int column) const
     case size:
         if (row.size_unknown || !isKnown(bridge_.cluster(), api::DataKind::log_sizes))
             return dataUnavailableReason(bridge_.cluster(), api::DataKind::log_sizes);
-        if (row.remote)
+        if (row.remote) {
             return tr("%1 bytes on the leader, %2 in the remote store")
                 .arg(format::number(row.size), format::number(row.remote->size));
+        }
         return tr("%1 bytes on the leader").arg(format::number(row.size));
     }
     return {};
@@ -287,13 +288,15 @@ QVariant PartitionsModel::data(const QModelIndex& index, int role) const {
 
 QVariant PartitionsModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal) return {};
-    if (role == Qt::TextAlignmentRole)
+    if (role == Qt::TextAlignmentRole) {
         return QVariant::fromValue(
             Qt::Alignment((isNumber(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
+    }
     if (role == Qt::ToolTipRole && section == epoch) return tr("Leader epoch");
-    if (role == Qt::ToolTipRole && section == replicas)
+    if (role == Qt::ToolTipRole && section == replicas) {
         return tr("In assignment order. ★ preferred leader; filled: leader; outlined: in sync; hatched: "
                   "catching up; dashed ✕: offline. The colour shows the AZ");
+    }
     if (role != Qt::DisplayRole) return {};
     switch (section) {
     case partition:

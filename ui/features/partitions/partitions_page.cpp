@@ -163,10 +163,12 @@ void PartitionsPage::open(const QStringList& path) {
         InternalItems::instance().setShown(true);
     clearFilters();
     if (kind == "state"_L1) {
-        for (const QString& wanted : path.mid(1))
-            if (const auto state = partitionStateOf(wanted))
+        for (const QString& wanted : path.mid(1)) {
+            if (const auto state = partitionStateOf(wanted)) {
                 for (FilterChip* chip : chips_)
                     if (chip->key() == static_cast<int>(*state)) chip->setChecked(true);
+            }
+        }
     } else if (kind == "broker"_L1 || kind == "topic"_L1) {
         const Grouping grouping = kind == "topic"_L1 ? Grouping::topic : Grouping::broker;
         grouping_->button(static_cast<int>(grouping))->setChecked(true);
@@ -252,14 +254,15 @@ void PartitionsPage::refresh() {
             table_->setCurrentIndex(filter_.index(0, firstColumn));
         return;
     }
-    if (all > 0)
+    if (all > 0) {
         empty_->offer(u"search"_s, tr("No matching partitions"),
                       tr("%1 partitions are filtered out.").arg(format::number(all)),
                       tr("Show all partitions"), [this] { clearFilters(); });
-    else if (!showUnavailable(*empty_, cluster_, u"partition"_s, tr("No partitions to show"),
-                              notRunningReason(cluster_)))
+    } else if (!showUnavailable(*empty_, cluster_, u"partition"_s, tr("No partitions to show"),
+                                notRunningReason(cluster_))) {
         empty_->offer(u"partition"_s, tr("No partitions yet"), tr("A topic holds its records in partitions."),
                       tr("Create topic…"), [this] { cluster_.run(u"topic.create"_s); });
+    }
 }
 
 void PartitionsPage::refreshGroups() {

@@ -45,9 +45,10 @@ PartitionsTab::PartitionsTab(ClusterContext& cluster, QString topic, QWidget* pa
 }
 
 void PartitionsTab::choose(int partition) {
-    for (int row = 0; row < filter_.rowCount(); ++row)
+    for (int row = 0; row < filter_.rowCount(); ++row) {
         if (model_.row(filter_.mapToSource(filter_.index(row, firstColumn)).row()).key.partition == partition)
             table_->setCurrentIndex(filter_.index(row, firstColumn));
+    }
 }
 
 int PartitionsTab::unhealthy() const {

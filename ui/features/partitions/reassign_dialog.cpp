@@ -39,9 +39,10 @@ QVariant MovesModel::data(const QModelIndex& index, int role) const {
         if (index.column() == bytes) return it.size_unknown ? QString(format::none) : format::bytes(it.bytes);
         return brokerList(index.column() == before ? it.from : it.to);
     }
-    if (role == Qt::TextAlignmentRole)
+    if (role == Qt::TextAlignmentRole) {
         return QVariant::fromValue(
             Qt::Alignment((index.column() == bytes ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
+    }
     if (role != PartitionsModel::chipsRole || !chips) return {};
     const auto found = bridge_.partitions().find(it.key);
     api::PartitionRow row = found == bridge_.partitions().end() ? api::PartitionRow{} : found->second;
@@ -207,9 +208,10 @@ void ReassignDialog::refresh() {
         moves == 0 ? tr("Nothing to reassign.")
                    : tr("%1 partitions will be reassigned, copying %2. Reads and writes continue.")
                          .arg(format::number(moves), sumText(format::bytes(plan_.bytes), plan_.size_unknown));
-    if (plan_.partitions_lacking_brokers > 0)
+    if (plan_.partitions_lacking_brokers > 0) {
         summaryText += u' ' + tr("%1 would keep fewer replicas: there are not enough other brokers.")
                                   .arg(format::number(plan_.partitions_lacking_brokers));
+    }
     summary_->setText(summaryText);
     style::setTone(summary_,
                    plan_.partitions_lacking_brokers > 0 ? style::Tone::warning : style::Tone::normal);
@@ -271,10 +273,11 @@ void ReassignDialog::refreshProgress() {
 void ReassignDialog::cancelMoves() {
     api::ReassignPartitions command;
     const auto& store = cluster_.bridge().partitions();
-    for (const api::PlannedMove& it : plan_.moves)
+    for (const api::PlannedMove& it : plan_.moves) {
         if (const auto row = store.find(it.key);
             row != store.end() && !(row->second.adding.empty() && row->second.removing.empty()))
             command.moves.push_back({it.key.topic, it.key.partition, {}});
+    }
     if (command.moves.empty()) return;
     cancel_->setEnabled(false);
     cluster_.bridge().submit(std::move(command), this, [this](const api::ResponseBody& response) {

@@ -173,9 +173,10 @@ void ReplicaSync::paintLag(QPainter& painter, const QRectF& rect) const {
     painter.setPen(QPen(c.line, 1));
     painter.drawLine(plot.bottomLeft(), plot.bottomRight());
     qint64 largest = 0;
-    for (const ReplicaChip& chip : chips_)
+    for (const ReplicaChip& chip : chips_) {
         if (const auto* line = history_ ? history_->find(row_.key, chip.broker) : nullptr)
             for (const LagPoint& point : *line) largest = std::max(largest, point.lag);
+    }
     painter.setPen(c.textMuted);
     const QRectF number(plot.right() + 14, plot.top(), number_width - 14, plot.height());
     style::drawTabular(painter, number, Qt::AlignLeft,

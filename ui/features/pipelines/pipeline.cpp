@@ -54,11 +54,13 @@ std::vector<EventRecord> recordsOfEvent(const QByteArray& event) {
     };
     const base::JsonObject root = base::parse_object(event.toStdString()).value_or(base::JsonObject());
     std::vector<EventRecord> records;
-    for (const auto& [partition, batch] : base::object_at(root, "records"))
-        for (const base::Json& record : base::elements_of(batch))
+    for (const auto& [partition, batch] : base::object_at(root, "records")) {
+        for (const base::Json& record : base::elements_of(batch)) {
             records.push_back({qt(std::string(partition)),
                                base::number_at(base::members_of(record), "offset"), decode(record, "key"),
                                decode(record, "value")});
+        }
+    }
     std::ranges::stable_sort(records, {}, &EventRecord::partition);
     return records;
 }

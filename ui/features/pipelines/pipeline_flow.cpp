@@ -56,9 +56,10 @@ FlowStage pipelineStage(const PipelineStatus& pipeline, qint64 nowMs) {
     stage.clientIds << (pipeline.is_mapping() ? u"lambda-"_s + qt(pipeline.id) : qt(pipeline.group));
     if (pipeline.is_mapping()) return stage;
     stage.sink = externalNode(false, u"S3"_s, s3PathOf(pipeline).first());
-    if (pipeline.problem.empty() && pipeline.next_flush >= nowMs + 1000)
+    if (pipeline.problem.empty() && pipeline.next_flush >= nowMs + 1000) {
         stage.node.status =
             DataFlow::tr("flush in %1").arg(format::durationMs((pipeline.next_flush - nowMs) / 1000 * 1000));
+    }
     return stage;
 }
 
@@ -80,15 +81,17 @@ public:
 
     void addTo(FlowInputs& inputs) const override {
         const PipelineMonitor& monitor = PipelineMonitor::of(cluster_);
-        for (const PipelineStatus& it : monitor.pipelines())
+        for (const PipelineStatus& it : monitor.pipelines()) {
             if (!it.source.empty())
                 inputs.stages.push_back(pipelineStage(it, QDateTime::currentMSecsSinceEpoch()));
+        }
         if (replicators_.empty() || monitor.clusterArn().isEmpty()) return;
         QStringList topics;
         for (const auto& [key, row] : cluster_.bridge().topics()) topics << qt(key.name);
-        for (const auto& [arn, it] : replicators_)
+        for (const auto& [arn, it] : replicators_) {
             if (auto stage = replicatorStage(it.description, it.lag, monitor.clusterArn(), topics))
                 inputs.stages.push_back(std::move(*stage));
+        }
     }
 
 private:

@@ -141,10 +141,12 @@ QString formError(const MappingForm& form) {
 }
 
 QString settingsError(const MappingForm& form) {
-    for (const QString& pattern : filterPatterns(form))
-        if (!base::parse_object(pattern.toStdString()))
+    for (const QString& pattern : filterPatterns(form)) {
+        if (!base::parse_object(pattern.toStdString())) {
             return PipelineRequests::tr("The filter %1 is not a JSON object. Write each pattern on one line.")
                 .arg(pattern);
+        }
+    }
     return {};
 }
 
@@ -179,9 +181,10 @@ QList<aws::AnyRequest> createRequests(const MappingForm& form, const QString& cl
     if (form.startingPosition == "AT_TIMESTAMP"_L1) in.starting_position_timestamp = form.startingTimeMs;
     if (!form.group.isEmpty())
         in.amazon_managed_kafka_event_source_config.edit().consumer_group_id = form.group.toStdString();
-    if (!form.secretType.isEmpty())
+    if (!form.secretType.isEmpty()) {
         in.source_access_configurations.edit().push_back(
             {form.secretType.toStdString(), form.secretArn.toStdString()});
+    }
 
     QList<aws::AnyRequest> requests;
     if (form.function.isLocal()) requests << putFunctionRequest(form.function, clusterArn);

@@ -81,9 +81,10 @@ void addPipelinePanes(PaneRegistry& registry) {
 PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), monitor_(PipelineMonitor::of(cluster)) {
     toggle_ = makeButton({}, "togglePipeline", this, [this] {
-        if (const PipelineStatus* it = monitor_.pipeline(list_->key().name()))
+        if (const PipelineStatus* it = monitor_.pipeline(list_->key().name())) {
             change({aws::lambda::UpdateEventSourceMapping{.uuid = it->id, .enabled = it->is_disabled()},
                     it->region});
+        }
     });
     edit_ = makeButton(tr("Edit…"), "editPipeline", this, [this] { edit(); });
     createStream_ = makeButton(tr("Create stream…"), "createStream", this, [this] { createStream(); });
@@ -138,16 +139,17 @@ void PipelinesPage::showList() {
     const QString reason = isLoading ? tr("Loading the pipelines…") : unavailable;
     enableUnless(createMapping_, reason, tr("Invoke a Lambda function with a topic's records"));
     enableUnless(createStream_, reason, tr("Write a topic's records to S3 with Firehose"));
-    if (isLoading)
+    if (isLoading) {
         list_->empty().set(u"clock"_s, reason, {}, {});
-    else if (!unavailable.isEmpty())
+    } else if (!unavailable.isEmpty()) {
         list_->empty().set(u"info"_s, tr("Pipelines are not available"), unavailable, {});
-    else
+    } else {
         list_->empty().set(u"send"_s, tr("No pipelines"),
                            tr("An event source mapping invokes a Lambda function, a local command or a local "
                               "URL with a topic's records. A Firehose stream writes them to S3. Pipelines "
                               "that you create with the AWS CLI or Terraform also appear here."),
                            tr("Create mapping…"), tr("Create stream…"));
+    }
     showSelected();
 }
 

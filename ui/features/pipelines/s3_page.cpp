@@ -141,15 +141,16 @@ void S3Page::addLines(const aws::riparium::ObjectList& response) {
 
 void S3Page::showLines() {
     more_->setVisible(!nextToken_.isEmpty());
-    if (bucket_.isEmpty())
+    if (bucket_.isEmpty()) {
         list_->empty().set(
             u"folder"_s, tr("No buckets"),
             tr("Create a Firehose stream on the Lambda and Firehose page, or a bucket with the AWS CLI."),
             {});
-    else
+    } else {
         list_->empty().set(
             u"folder"_s, tr("No objects"),
             tr("A Firehose stream writes an object when its buffer is full or its interval ends."), {});
+    }
     list_->set(lines_);
     if (!objectKey_.isEmpty()) list_->select(objectKey_);
     // The table is hidden while it is empty, so it could not take the focus when the page was opened.

@@ -38,14 +38,16 @@ QString quotaHelp(const std::string& key) {
         return QuotaText::tr("Maximum produce rate per broker (producer_byte_rate).");
     if (key == "consumer_byte_rate")
         return QuotaText::tr("Maximum fetch rate per broker (consumer_byte_rate).");
-    if (key == "request_percentage")
+    if (key == "request_percentage") {
         return QuotaText::tr(
             "Maximum processing time per broker, where 100 % is one thread (request_percentage).");
+    }
     if (key == "controller_mutation_rate")
         return QuotaText::tr("Partitions created or deleted per second (controller_mutation_rate).");
-    if (key == "connection_creation_rate")
+    if (key == "connection_creation_rate") {
         return QuotaText::tr(
             "New connections per second from an IP address, per broker (connection_creation_rate).");
+    }
     return {};
 }
 

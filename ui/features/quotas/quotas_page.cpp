@@ -81,7 +81,7 @@ void QuotasPage::buildTables() {
 
 void QuotasPage::showThrottled() {
     std::vector<Line> lines;
-    for (const auto& [key, broker] : cluster_.bridge().brokers())
+    for (const auto& [key, broker] : cluster_.bridge().brokers()) {
         for (const api::ClientTraffic& client : broker.clients) {
             if (client.throttle_ms <= 0) continue;
             const QString name = client.client_id.empty() ? tr("(no client.id)") : qt(client.client_id);
@@ -96,6 +96,7 @@ void QuotasPage::showThrottled() {
                                                    client.throttle_ms};
             lines.push_back(std::move(line));
         }
+    }
     std::ranges::sort(lines, {}, &Line::key);
     throttled_->setVisible(cluster_.isRunning() && !cluster_.isExternal() &&
                            !(lines.empty() && quotas_.empty()));

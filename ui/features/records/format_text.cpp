@@ -23,10 +23,11 @@ QString missingSchemaText(const serde::Decoded& decoded) {
     const QString id = qt(serde::schema_id_text(decoded.frame->id));
     if (!decoded.schema)
         return FormatText::tr("The data starts like a record of schema %1, which was not looked up.").arg(id);
-    if (decoded.schema->status == Status::not_found)
+    if (decoded.schema->status == Status::not_found) {
         return FormatText::tr(
                    "The registry has no schema %1. It was deleted, or the producer uses another registry.")
             .arg(id);
+    }
     return FormatText::tr("Schema %1 is not available: %2").arg(id, qt(decoded.schema->error));
 }
 
@@ -204,12 +205,14 @@ QString undecodableText(const api::RecordsResponse& page) {
 
 QString decodeFailureText(const serde::Decoded& decoded) {
     QStringList lines;
-    for (const serde::Decoded::FailedAttempt& tried : decoded.tried)
-        if (tried.problem.why != serde::Problem::Why::no_schema)
+    for (const serde::Decoded::FailedAttempt& tried : decoded.tried) {
+        if (tried.problem.why != serde::Problem::Why::no_schema) {
             lines
                 << FormatText::tr("Not %1: %2").arg(formatName(tried.format), problemMessage(tried.problem));
-        else if (decoded.frame)
+        } else if (decoded.frame) {
             lines << missingSchemaText(decoded);
+        }
+    }
     return lines.join(u'\n');
 }
 

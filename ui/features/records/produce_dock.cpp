@@ -269,10 +269,11 @@ void ProduceDock::buildResult(QVBoxLayout* column) {
         result_->setText(text);
     });
     connect(result_, &QLabel::linkActivated, this, [this] {
-        if (lastResponse_)
+        if (lastResponse_) {
             cluster_.go(u"topic"_s,
                         {QString::fromStdString(activeCommand_.topic), u"records"_s,
                          QString::number(lastResponse_->partition), QString::number(lastResponse_->offset)});
+        }
     });
     resultNote_ = makeNote({}, this, style::Text::caption);
     inside->addWidget(result_);
@@ -322,9 +323,10 @@ int ProduceDock::partitionCount() const {
 
 void ProduceDock::fillPartitions() {
     const int count = partitionCount();
-    if (count > 0)
+    if (count > 0) {
         for (PayloadEdit* edit : {key_, value_})
             edit->setTopic(cluster_.bridge().topics().at({topic().toStdString()}));
+    }
     if (partition_->count() == count + 1) return;
     const QSignalBlocker quiet(partition_);
     const int chosen = partition_->currentIndex();
@@ -353,14 +355,15 @@ void ProduceDock::refreshDestination() {
     const int count = partitionCount();
     const auto key = key_->payload();
     QString text;
-    if (count > 0 && partition_->currentIndex() > 0)
+    if (count > 0 && partition_->currentIndex() > 0) {
         text = tr("→ partition %1, as chosen").arg(partition_->currentIndex() - 1);
-    else if (count > 0 && key)
+    } else if (count > 0 && key) {
         text = tr("→ partition %1  ·  murmur2 %2")
                    .arg(base::partition_of_key(*key, count))
                    .arg(format::id(base::murmur2(*key)));
-    else if (count > 0)
+    } else if (count > 0) {
         text = tr("→ any partition: there is no key");
+    }
     destination_->setText(text);
     destination_->setVisible(!text.isEmpty() && key_->isValid());
 }
@@ -480,11 +483,12 @@ QString ProduceDock::waitReasonText() const {
     if (activeCommand_.acks != -1) return tr("Waiting for the leader");
     if (row == rows.end()) return tr("Waiting for the in-sync replicas");
     const auto inSync = static_cast<int>(row->second.isr.size());
-    if (const auto needed = api::effective_min_isr(row->second); needed && inSync < *needed)
+    if (const auto needed = api::effective_min_isr(row->second); needed && inSync < *needed) {
         return tr("Waiting for in-sync replicas: partition %1 has %2, acks=all needs %3")
             .arg(*partition)
             .arg(inSync)
             .arg(*needed);
+    }
     return tr("Waiting for the in-sync replicas of partition %1").arg(*partition);
 }
 

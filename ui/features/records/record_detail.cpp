@@ -213,11 +213,12 @@ QString RecordDetail::origin(const api::Record& record) {
     parts << (record.compression == api::Compression::none ? tr("not compressed")
                                                            : codecName(record.compression));
     parts << tr("batch of %1").arg(format::number(record.batch_count));
-    if (record.producer_id >= 0)
+    if (record.producer_id >= 0) {
         parts << tr("producer %1 epoch %2 sequence %3")
                      .arg(record.producer_id)
                      .arg(record.producer_epoch)
                      .arg(record.sequence);
+    }
     if (record.transactional) parts << tr("transactional");
     if (record.leader_epoch >= 0) parts << tr("leader epoch %1").arg(record.leader_epoch);
     return parts.join(u" · "_s);
@@ -231,9 +232,10 @@ void RecordDetail::setViewSettings(TopicViewSettings* reading) {
 
 void RecordDetail::showMismatch() {
     QStringList reasons;
-    if (record_ && viewSettings_)
+    if (record_ && viewSettings_) {
         for (const auto which : {TopicViewSettings::key, TopicViewSettings::value})
             reasons << mismatchText(viewSettings_->recordDecoder(), *record_, which);
+    }
     setOptionalText(mismatchLabel_, reasons.join(u'\n').trimmed());
 }
 
@@ -306,18 +308,19 @@ void RecordDetail::refresh(bool whole) {
 
 void RecordDetail::showText(const serde::Decoded& decoded) {
     using serde::Format;
-    if (!part())
+    if (!part()) {
         text_->setPlainText(partChoice_->currentIndex() == 0
                                 ? tr("null: no value; in a compacted topic a tombstone")
                                 : tr("null: no key"));
-    else if (decoded.format == Format::hex)
+    } else if (decoded.format == Format::hex) {
         text_->setPlainText(hexText(part()->bytes(), 4096));
-    else if (decoded.format == Format::text || decoded.format == Format::json)
+    } else if (decoded.format == Format::text || decoded.format == Format::json) {
         text_->setPlainText(displayText(base::as_bytes(decoded.text)));
-    else if (const auto tree = decoded.tree())
+    } else if (const auto tree = decoded.tree()) {
         text_->setPlainText(displayText(base::as_bytes(tree->pretty())));
-    else
+    } else {
         text_->setPlainText(displayText(base::as_bytes(decoded.text)));
+    }
 }
 
 void RecordDetail::showFormat(const serde::Decoded& decoded) {

@@ -163,9 +163,10 @@ void fillViewMenu(QMenu* menu, TopicViewSettings* reading, QWidget* window) {
     format(TopicViewSettings::value, RecordViewMenu::tr("Value: %1"));
     menu->addSeparator();
     menu->addAction(RecordViewMenu::tr("Add a column…"), reading, [=] { promptForColumn(reading, window); });
-    for (const QString& path : reading->columns())
+    for (const QString& path : reading->columns()) {
         menu->addAction(RecordViewMenu::tr("Remove column %1").arg(path), reading,
                         [=] { reading->removeColumn(path); });
+    }
     menu->addSeparator();
     addIsolation(menu, reading);
     menu->addSeparator();

@@ -195,9 +195,10 @@ std::pair<QString, RecordsModel::BadgeKind> RecordsModel::badge(const api::Recor
 bool RecordsModel::beginsBatch(int row) const {
     if (!showBatches_) return false;
     constexpr int farthest = 200;
-    for (int above = row - 1; above >= std::max(0, row - farthest); --above)
+    for (int above = row - 1; above >= std::max(0, row - farthest); --above) {
         if (record(above).partition == record(row).partition)
             return record(above).batch_offset != record(row).batch_offset;
+    }
     return false;
 }
 
@@ -284,9 +285,10 @@ QVariant RecordsModel::data(const QModelIndex& index, int role) const {
 
 QVariant RecordsModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal) return {};
-    if (role == Qt::TextAlignmentRole)
+    if (role == Qt::TextAlignmentRole) {
         return QVariant::fromValue(
             Qt::Alignment((isNumber(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
+    }
     if (role == Qt::ToolTipRole && section == partition) return tr("Partition");
     if (role != Qt::DisplayRole) return {};
     switch (section) {

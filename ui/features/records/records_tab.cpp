@@ -383,25 +383,28 @@ QString RecordsTab::statusText() const {
         parts << tr("as of %1").arg(scannedAt_.toString(Qt::ISODate));
     if (state_ == State::live) parts << tr("live");
     if (state_ == State::paused) parts << tr("paused: nothing is read until you resume");
-    if (lastResponse_.cancelled)
+    if (lastResponse_.cancelled) {
         parts << (std::holds_alternative<api::LiveTail>(request_.start)
                       ? tr("stopped")
                       : tr("stopped before the end: there may be more"));
+    }
     // `total` counts offsets, and compaction and transactions leave offsets without a record.
     parts << (lastResponse_.total > 0 && (!lastResponse_.finished || lastResponse_.cancelled ||
                                           lastResponse_.scanned == lastResponse_.total)
                   ? tr("scanned %1 of %2")
                         .arg(format::number(lastResponse_.scanned), format::number(lastResponse_.total))
                   : tr("scanned %1").arg(format::number(lastResponse_.scanned)));
-    if (isFiltered())
+    if (isFiltered()) {
         parts << (lastResponse_.next.empty() ? tr("matched %1") : tr("matched %1 so far: see the next page"))
                      .arg(format::number(lastResponse_.matched));
+    }
     if (request_.read_committed) parts << tr("committed records only");
     if (model_.dropped() > 0) parts << tr("the last %1 are kept").arg(format::number(model_.rowCount()));
-    if (elapsedMs_ > 0 || lastResponse_.bytes_read > 0)
+    if (elapsedMs_ > 0 || lastResponse_.bytes_read > 0) {
         parts << tr("%1 read in %2")
                      .arg(format::bytes(lastResponse_.bytes_read),
                           format::durationMs(std::max<qint64>(1, elapsedMs_)));
+    }
     return parts.join(u" · "_s);
 }
 
@@ -492,22 +495,22 @@ void RecordsTab::refreshPages() {
 
 void RecordsTab::refreshEmpty() {
     const QString reason = consumeDisabledReason(cluster_);
-    if (!reason.isEmpty())
+    if (!reason.isEmpty()) {
         empty_->set(u"play"_s, tr("No records to show"), reason,
                     cluster_.state() == api::ClusterState::stopped ? tr("Start the cluster") : QString());
-    else if (!rejectReason_.isEmpty())
+    } else if (!rejectReason_.isEmpty()) {
         empty_->set(u"warning"_s, tr("Nothing was read"), rejectReason_, {});
-    else if (!failure_.isEmpty())
+    } else if (!failure_.isEmpty()) {
         empty_->set(u"warning"_s, tr("The records could not be read"), failure_, {});
-    else if (state_ == State::live || state_ == State::paused)
+    } else if (state_ == State::live || state_ == State::paused) {
         empty_->set(u"play"_s, tr("Waiting for records"), tr("They appear here as they arrive."),
                     tr("Produce a record"));
-    else if (state_ == State::reading)
+    } else if (state_ == State::reading) {
         empty_->set(u"search"_s, tr("Reading…"), statusText(), {});
-    else if (lastResponse_.undecodable > 0)
+    } else if (lastResponse_.undecodable > 0) {
         empty_->set(u"warning"_s, tr("No record matches %1").arg(scannedFilter_),
                     undecodableText(lastResponse_), {});
-    else if (isFiltered())
+    } else if (isFiltered()) {
         empty_->set(u"search"_s, tr("No record matches %1").arg(scannedFilter_),
                     tr("0 matches in %1 of %2 records.")
                             .arg(format::number(lastResponse_.scanned), format::number(lastResponse_.total)) +
@@ -517,17 +520,18 @@ void RecordsTab::refreshEmpty() {
                                          "schema. For other formats, use a "
                                          "filter such as $.total > 10.")),
                     {});
-    else if (records() > 0)
+    } else if (records() > 0) {
         empty_->set(u"document"_s, tr("No records here"),
                     tr("The topic has records, but none after this position in the selected partitions."),
                     {});
-    else if (std::ranges::any_of(lastResponse_.ends,
-                                 [](const api::RecordPosition& end) { return end.offset > 0; }))
+    } else if (std::ranges::any_of(lastResponse_.ends,
+                                   [](const api::RecordPosition& end) { return end.offset > 0; })) {
         empty_->set(u"document"_s, tr("No records are left"),
                     tr("All records were deleted, by retention or manually."), tr("Produce a record"));
-    else
+    } else {
         empty_->set(u"document"_s, tr("No records here yet"),
                     tr("Produce one here, or connect a producer to the cluster."), tr("Produce a record"));
+    }
 }
 
 const api::Record* RecordsTab::current() const {

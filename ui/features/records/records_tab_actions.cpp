@@ -90,10 +90,11 @@ void RecordsTab::showHeaderMenu(const QPoint& at) {
     const int column = table_->horizontalHeader()->logicalIndexAt(at);
     const QString path = viewSettings_.columns().value(column - RecordsModel::columns);
     auto* menu = new QMenu(this);
-    if (column == RecordsModel::key || column == RecordsModel::value)
+    if (column == RecordsModel::key || column == RecordsModel::value) {
         fillFormatMenu(menu, &viewSettings_,
                        column == RecordsModel::key ? TopicViewSettings::key : TopicViewSettings::value,
                        window());
+    }
     if (!path.isEmpty())
         menu->addAction(tr("Remove this column"), this, [=, this] { viewSettings_.removeColumn(path); });
     menu->addAction(tr("Add a column…"), this, [this] { promptForColumn(&viewSettings_, window()); });
@@ -205,21 +206,23 @@ void RecordsTab::write(const QString& path, bool asCsv) {
     if (written && asCsv) written = file.write(recordCsvHeader()) >= 0;
     // The file may be imported later, so use log order and omit control and aborted records.
     std::vector<const api::Record*> records;
-    for (int row = 0; row < model_.rowCount(); ++row)
+    for (int row = 0; row < model_.rowCount(); ++row) {
         if (const api::Record& it = model_.record(row);
             it.control.empty() && it.transaction_status != api::TransactionStatus::aborted)
             records.push_back(&it);
+    }
     std::ranges::sort(records, {},
                       [](const api::Record* it) { return std::pair(it->partition, it->offset); });
     for (const api::Record* it : records)
         written = written && file.write(exportedRecordLine(*it, viewSettings_.recordDecoder(), asCsv)) >= 0;
-    if (!written || !file.commit())
+    if (!written || !file.commit()) {
         showMessageBox(window(), tr("Export records"),
                        tr("%1 could not be written: %2").arg(path, file.errorString()));
-    else if (std::ssize(records) < model_.rowCount())
+    } else if (std::ssize(records) < model_.rowCount()) {
         showMessageBox(
             window(), tr("Export records"),
             tr("Written: %1. Markers and records known to be aborted were left out.").arg(records.size()));
+    }
 }
 
 } // namespace ui

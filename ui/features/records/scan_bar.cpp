@@ -226,11 +226,13 @@ void ScanBar::resizeEvent(QResizeEvent* event) {
 // In a narrow window, only the start position stays in the first row.
 void ScanBar::arrange() {
     int taken = 0;
-    for (const QHBoxLayout* row : {firstRow_, secondRow_})
-        for (int i = 0; i < row->count(); ++i)
+    for (const QHBoxLayout* row : {firstRow_, secondRow_}) {
+        for (int i = 0; i < row->count(); ++i) {
             if (QWidget* widget = row->itemAt(i)->widget();
                 widget && widget != filter_ && !widget->isHidden())
                 taken += widget->sizeHint().width() + row->spacing();
+        }
+    }
     const bool below = taken + filter_->minimumWidth() > width();
     const bool isBelow = firstRow_->indexOf(filter_) < 0;
     if (below == isBelow) return;
@@ -290,12 +292,13 @@ void ScanBar::fillFilters() {
         });
     save->setEnabled(!now.isEmpty() && !filterProblem_);
     filtersMenu_->addSeparator();
-    for (const QString& text : viewSettings_->filters())
+    for (const QString& text : viewSettings_->filters()) {
         filtersMenu_->addAction(fontMetrics().elidedText(text, Qt::ElideRight, 420).replace(u'&', "&&"_L1),
                                 this, [=, this] {
                                     filter_->setText(text);
                                     requestScan();
                                 });
+    }
     if (viewSettings_->filters().isEmpty())
         filtersMenu_->addAction(tr("No saved filters"))->setEnabled(false);
 }
@@ -477,9 +480,10 @@ void ScanBar::refresh() {
             : tr("Partitions %1")
                   .arg(fontMetrics().elidedText(partitionsText(selectedPartitions_), Qt::ElideRight, 120)));
     keyChip_->setVisible(key_.has_value());
-    if (key_)
+    if (key_) {
         keyChip_->setText(
             fontMetrics().elidedText(tr("key %1").arg(cellText(*key_, 60)), Qt::ElideRight, 160) + u"  ✕"_s);
+    }
     live_->setText(state_ == State::live ? tr("Pause") : state_ == State::paused ? tr("Resume") : tr("Live"));
     live_->setIcon(style::icon(state_ == State::live ? u"pause"_s : u"play"_s));
     stop_->setIcon(style::icon(u"stop"_s));

@@ -98,9 +98,10 @@ void SendManyDialog::showSchemas() {
     QStringList names;
     bool failed = false;
     for (const SubjectWatch* watch : {&keys_.watch, &values_.watch}) {
-        if (const api::SchemaResponse* found = watch->schema())
+        if (const api::SchemaResponse* found = watch->schema()) {
             names << u"%1 v%2 (%3)"_s.arg(watch->subject(), QString::number(found->schema.version),
                                           schemaTypeTitle(found->source.type));
+        }
         failed = failed || (watch->state() == SubjectWatch::State::unknown && !watch->failure().isEmpty());
     }
     const bool raw = withoutSchema_->isChecked();

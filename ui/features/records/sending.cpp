@@ -111,10 +111,11 @@ QString Sending::Settings::prepare(api::ProduceRecord& record, qint64 number) co
         if (!encoder || !payload || hasSchemaId(*payload, serde::find_schema_header(record.headers, part)))
             continue;
         auto encoded = encoder->encode(base::as_text(*payload));
-        if (!encoded)
+        if (!encoded) {
             return (isKey ? tr("The key of record %1 does not match the schema: %2")
                           : tr("The value of record %1 does not match the schema: %2"))
                 .arg(format::number(number), encodingErrorText(encoded.error()));
+        }
         payload = std::move(*encoded);
     }
     return {};
@@ -145,15 +146,17 @@ QString Sending::editProblem(const serde::RecordDraft& draft, qint64 line) const
 
         const QString member = QString::fromLatin1(isKey ? "key" : "value");
         const auto& encoder = isKey ? settings_.keys : settings_.values;
-        if (!encoder)
+        if (!encoder) {
             return tr("Line %1: %2 was edited, but there is no schema to encode it. Choose a topic with a "
                       "schema, or remove %2Base64 to send it as text.")
                 .arg(format::number(line), member);
+        }
 
         const auto encoded = encoder->encode(base::as_text(isKey ? *draft.key : *draft.value));
-        if (!encoded)
+        if (!encoded) {
             return tr("Line %1: the edited %2 does not match the schema: %3")
                 .arg(format::number(line), member, encodingErrorText(encoded.error()));
+        }
     }
     return {};
 }

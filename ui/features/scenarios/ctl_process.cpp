@@ -34,9 +34,10 @@ QProcess* startCtl(const QStringList& arguments, QObject* context, const CtlCall
     const auto onError = [process, done, owner = QPointer(context)](QProcess::ProcessError error) {
         if (error != QProcess::FailedToStart) return;
         process->deleteLater();
-        if (owner)
+        if (owner) {
             done({}, CtlProcess::tr("Cannot start ripariumctl. Install it beside riparium or on PATH. After "
                                     "app/run, wait until it is built."));
+        }
     };
     QObject::connect(process, &QProcess::errorOccurred, process, onError, Qt::QueuedConnection);
     const QString name = u"ripariumctl"_s;
@@ -61,9 +62,10 @@ void CtlProcess::start(const QStringList& arguments) {
                   {u"time_ms"_s, QDateTime::currentMSecsSinceEpoch()}});
     });
     connect(process_, &QProcess::readyReadStandardOutput, this, [this] {
-        while (process_ && process_->canReadLine())
+        while (process_ && process_->canReadLine()) {
             if (const auto line = QJsonDocument::fromJson(process_->readLine()); line.isObject())
                 addEvent(line.object());
+        }
     });
     events_.clear();
     addEvent({{u"event"_s, u"started"_s}});

@@ -33,11 +33,12 @@ ScenarioCard::ScenarioCard(const QJsonObject& scenario, QWidget* parent)
     showState(*verdict_, u"running"_s);
     status_ =
         addResultText(*body(), tr("Waiting until the application processes records…"), style::Text::body);
-    if (!scenario[u"warning"].toString().isEmpty())
+    if (!scenario[u"warning"].toString().isEmpty()) {
         addResultText(*body(),
                       tr("This cluster detects failures faster than MSK. For Kafka's timings, copy the "
                          "command and run it without --data-dir."),
                       style::Text::caption, style::Tone::warning);
+    }
     body()->addLayout(failures_);
     auto* columns = new QHBoxLayout;
     auto* steps = new QVBoxLayout;

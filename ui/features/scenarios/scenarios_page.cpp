@@ -70,9 +70,10 @@ ScenariosPage::ScenariosPage(ClusterContext& cluster, QWidget* parent)
         QGuiApplication::clipboard()->setText(u"ripariumctl "_s + quotedCommand(arguments({})));
     });
     openReport_ = makeButton(tr("Open report"), "openReport", this, [this] {
-        if (!QDesktopServices::openUrl(QUrl::fromLocalFile(report_)))
+        if (!QDesktopServices::openUrl(QUrl::fromLocalFile(report_))) {
             errors_->showMessage(Banner::Kind::warning,
                                  tr("No browser was found. The report is %1.").arg(report_));
+        }
     });
     stop_ = makeButton(tr("Stop scenario"), "stopScenario", this, [this] { process_.stop(); });
     run_ = makePrimaryButton(tr("Run scenario"), "runScenario", this, [this] { run(); });
@@ -146,11 +147,12 @@ void ScenariosPage::open(const QStringList& path) {
 void ScenariosPage::listBuiltIn() {
     runCtl({u"scenario"_s, u"list"_s, u"-o"_s, u"json"_s}, this,
            [this](const QByteArray& output, const QString& error) {
-               if (!error.isEmpty())
+               if (!error.isEmpty()) {
                    return errors_->showMessage(Banner::Kind::bad, error, tr("Try again"), [this] {
                        errors_->hide();
                        listBuiltIn();
                    });
+               }
                for (const QJsonValue entry : QJsonDocument::fromJson(output).array()) {
                    const QString name = entry[u"name"].toString();
                    descriptions_[name] = scenarioText(entry[u"description"].toString());
@@ -210,17 +212,19 @@ void ScenariosPage::run() {
 void ScenariosPage::saveFaults() {
     const QStringList steps = recordedFaultSteps(History::of(cluster_.bridge()).events(), cluster_.layout(),
                                                  lastRunEndMs_, QDateTime::currentMSecsSinceEpoch());
-    if (steps.isEmpty())
+    if (steps.isEmpty()) {
         return errors_->showMessage(Banner::Kind::info,
                                     tr("No fault was injected since the cluster's start or the last "
                                        "scenario. Use the Faults menu first."));
+    }
     errors_->hide();
     const auto save = [this, steps](const QString& file, const QString&) {
         runCtl({u"dump"_s, u"--data-dir"_s, cluster_.dataDir()}, this,
                [=, this](const QByteArray& dump, QString error) {
-                   if (error.isEmpty())
+                   if (error.isEmpty()) {
                        error = saveFile(
                            file, recordedScenario(QString::fromUtf8(dump), application(), steps).toUtf8());
+                   }
                    if (!error.isEmpty()) return errors_->showMessage(Banner::Kind::bad, error);
                    choose(file);
                    errors_->showMessage(Banner::Kind::info,

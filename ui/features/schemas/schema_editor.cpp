@@ -42,9 +42,10 @@ std::map<SchemaDraft, SchemaDraft>& schemaDraftsOf(ClusterContext& cluster) {
 void SchemaEditor::start(ClusterContext& cluster, QWidget* window, SchemaDraft original,
                          const QString& note) {
     original.definition.text = prettySchema(original.definition).toStdString();
-    for (SchemaEditor* editor : window->findChildren<SchemaEditor*>())
+    for (SchemaEditor* editor : window->findChildren<SchemaEditor*>()) {
         if (editor->isVisible() && &editor->cluster_ == &cluster && editor->original_ == original)
             return editor->activateWindow();
+    }
     showDialog(cluster, new SchemaEditor(cluster, std::move(original), note, window));
 }
 
@@ -147,9 +148,10 @@ void SchemaEditor::load(const SchemaDraft& shown) {
 void SchemaEditor::openFile(const QString& path) {
     constexpr auto limit = static_cast<qint64>(serde::max_schema_bytes);
     QFile file(path);
-    if (!QFileInfo(path).isFile() || file.size() > limit)
+    if (!QFileInfo(path).isFile() || file.size() > limit) {
         return showVerdict(tr("Could not open the file"),
                            tr("Choose a regular file of at most %1.").arg(format::bytes(limit)));
+    }
     if (!file.open(QIODevice::ReadOnly))
         return showVerdict(tr("Could not open the file"), file.errorString());
     for (int type = 0; type < type_->count(); ++type)

@@ -21,10 +21,12 @@ public:
     }
 
     void addTo(FlowInputs& inputs) const override {
-        for (const api::SubjectSummary& it : subjects_.subjects)
-            if (it.type && it.latest_version > 0)
+        for (const api::SubjectSummary& it : subjects_.subjects) {
+            if (it.type && it.latest_version > 0) {
                 inputs.schemas[it.name] =
                     u"%1 v%2"_s.arg(schemaTypeTitle(*it.type).section(u' ', 0, 0)).arg(it.latest_version);
+            }
+        }
     }
 
 private:

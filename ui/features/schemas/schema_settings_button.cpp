@@ -19,11 +19,12 @@ template <class Enum>
 Choice* addSettingChoice(DialogFrame& dialog, const QString& label, std::optional<Enum> value,
                          std::optional<Enum> inherited) {
     Choice::Items items;
-    if (inherited)
+    if (inherited) {
         items.emplaceBack(SchemaSettingsButton::tr("Global setting (%1)").arg(qt(serde::name_of(*inherited))),
                           QString());
-    else if (!value)
+    } else if (!value) {
         items.emplaceBack(QString(format::none), QString());
+    }
     for (const char* name : enum_names(Enum())) items.emplaceBack(qt(name), qt(name));
     return dialog.form().addChoice(label, items, value ? qt(serde::name_of(*value)) : QString());
 }
@@ -36,9 +37,10 @@ std::vector<api::Command> settingsCommands(const std::string& subject, const api
     // A read-only mode refuses a change of the level, so it is entered last and left first.
     const bool locks =
         after.mode == serde::RegistryMode::read_only || after.mode == serde::RegistryMode::read_only_override;
-    if (after.mode != before.mode)
+    if (after.mode != before.mode) {
         commands.emplace(locks ? commands.end() : commands.begin(),
                          api::SetSchemaMode{subject, after.mode, force});
+    }
     return commands;
 }
 

@@ -40,10 +40,12 @@ QStringList alignLines(const QStringList& before, const QStringList& after) {
         const auto common = [&](qsizetype row, qsizetype column) -> std::uint16_t& {
             return lengths[static_cast<std::size_t>(row * (columns + 1) + column)];
         };
-        for (qsizetype r = rows - 1; r >= 0; --r)
-            for (qsizetype c = columns - 1; c >= 0; --c)
+        for (qsizetype r = rows - 1; r >= 0; --r) {
+            for (qsizetype c = columns - 1; c >= 0; --c) {
                 common(r, c) = same(r, c) ? static_cast<std::uint16_t>(common(r + 1, c + 1) + 1)
                                           : std::max(common(r + 1, c), common(r, c + 1));
+            }
+        }
         while (i < rows && j < columns) {
             if (same(i, j)) {
                 lines << u"  "_s + after[j++];

@@ -116,9 +116,10 @@ void SchemaTopicsTab::refreshTable() {
     std::vector<Line> lines;
     for (const auto& [key, row] : cluster_.bridge().topics()) {
         QStringList versions;
-        if (const auto seen = idsByTopic_.find(key.name); seen != idsByTopic_.end())
+        if (const auto seen = idsByTopic_.find(key.name); seen != idsByTopic_.end()) {
             for (const serde::SchemaId& id : seen->second)
                 if (versionsById_.contains(id)) versions << u"v%1"_s.arg(versionsById_.at(id));
+        }
         versions.removeDuplicates();
         const QString strategy = namingStrategy(subject_, key.name, usesGlue(cluster_));
         if (!strategy.isEmpty() || !versions.isEmpty()) {

@@ -176,22 +176,23 @@ void SchemasPage::refresh() {
 void SchemasPage::refreshEmptyState() {
     const QString icon = u"document"_s;
     const QString unreadable = schemaReadDisabledReason(cluster_);
-    if (!cluster_.isExternal() && !cluster_.layout().features.is_enabled(api::schema_registry_setting))
+    if (!cluster_.isExternal() && !cluster_.layout().features.is_enabled(api::schema_registry_setting)) {
         switch_->showOff(
             *empty_, icon, tr("Schema Registry is off"),
             tr("It stores the Avro, Protobuf and JSON schemas of your records, and works with Confluent's "
                "serializers."));
-    else if (!cluster_.isRunning())
+    } else if (!cluster_.isRunning()) {
         showUnavailable(*empty_, cluster_, icon, tr("No schemas to show"), unreadable);
-    else if (cluster_.isExternal() && !unreadable.isEmpty())
+    } else if (cluster_.isExternal() && !unreadable.isEmpty()) {
         empty_->offer(icon, tr("No schemas to show"), unreadable, tr("Edit connection…"),
                       [this] { cluster_.run(u"context.edit"_s); });
-    else if (!showPending(*empty_, *poller_, tr("Could not load the schemas")))
+    } else if (!showPending(*empty_, *poller_, tr("Could not load the schemas"))) {
         empty_->offer(
             icon, tr("No schemas"),
             tr("Serializers register their schemas when they first produce. You can also write one, or "
                "infer it from JSON records."),
             cluster_.isReadOnly() ? QString() : tr("Register schema…"), [this] { register_->click(); });
+    }
 }
 
 } // namespace ui

@@ -48,9 +48,10 @@ SubjectView::SubjectView(ClusterContext& cluster, QWidget* parent)
 
 void SubjectView::buildHeader() {
     QPushButton* edit = makeButton(tr("New version…"), "newSchemaVersion", this, [this] {
-        if (const auto* shown = chosen(version_))
+        if (const auto* shown = chosen(version_)) {
             SchemaEditor::start(cluster_, window(), {subject_.toStdString(), shown->definition},
                                 readOnlyReason(cluster_));
+        }
     });
     auto* deleteButton =
         new MenuButton(tr("Delete"), "deleteSchema", this, [this](QMenu& menu) { fillDeleteMenu(menu); });
@@ -207,9 +208,10 @@ void SubjectView::loadReferences(const api::SchemaVersion& shown) {
             lines.push_back(std::move(line));
         };
         for (const serde::SchemaReference& it : outgoing) add(tr("Refers to"), it);
-        if (const auto* found = response.get_if<api::ReferrersResponse>())
+        if (const auto* found = response.get_if<api::ReferrersResponse>()) {
             for (const api::SubjectVersion& it : found->referrers)
                 add(tr("Referenced by"), {{}, it.subject, it.version});
+        }
         if (const auto* failed = response.get_if<api::Failed>())
             banner_->showMessage(Banner::Kind::warning, failureMessage(*failed));
         references_->empty().set(u"document"_s, tr("No references"),

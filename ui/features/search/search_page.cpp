@@ -136,9 +136,10 @@ void SearchPage::showResult() {
     hits_->set(std::move(lines));
     status_->setText(statusText());
     progress_->setVisible(search_->isRunning());
-    if (search_->isRunning())
+    if (search_->isRunning()) {
         progress_->setValue(qRound(100 * (static_cast<double>(result.topicsDone) + result.topicProgress) /
                                    static_cast<double>(result.topics.size())));
+    }
     showWarnings();
     refreshBar();
 }
@@ -158,15 +159,16 @@ void SearchPage::showWarnings() {
     QStringList messages = result.failures.mid(0, maxNamed);
     if (result.failures.size() > maxNamed)
         messages << tr("Other topics that could not be searched: %1").arg(result.failures.size() - maxNamed);
-    if (std::ssize(result.hits) >= TopicSearch::maxHits)
+    if (std::ssize(result.hits) >= TopicSearch::maxHits) {
         messages << tr("The search ended at %1 matches. Narrow the filter or select fewer topics.")
                         .arg(format::number(TopicSearch::maxHits));
-    else if (!result.limited.isEmpty())
+    } else if (!result.limited.isEmpty()) {
         messages << tr("There may be more matches in %1. Raise the limit per topic or narrow the filter.")
                         .arg(result.limited.mid(0, maxNamed).join(u", "_s) +
                              (result.limited.size() > maxNamed
                                   ? u" (+%1)"_s.arg(result.limited.size() - maxNamed)
                                   : QString()));
+    }
     if (messages.isEmpty()) return warnings_->hide();
     warnings_->showMessage(result.failures.isEmpty() ? Banner::Kind::info : Banner::Kind::warning,
                            messages.join(u'\n'));
@@ -175,16 +177,17 @@ void SearchPage::showWarnings() {
 void SearchPage::showEmptyState() {
     const SearchResult& result = search_->result();
     EmptyState& empty = hits_->empty();
-    if (const QString reason = consumeDisabledReason(cluster_); !reason.isEmpty())
+    if (const QString reason = consumeDisabledReason(cluster_); !reason.isEmpty()) {
         empty.set(u"search"_s, tr("No records to search"), reason, {});
-    else if (search_->isRunning())
+    } else if (search_->isRunning()) {
         empty.set(u"search"_s, tr("Searching…"), {}, {});
-    else if (result.topics.isEmpty())
+    } else if (result.topics.isEmpty()) {
         empty.set(u"search"_s, tr("Search several topics"),
                   tr("Select the topics, type a text or a filter expression, and press Enter."), {});
-    else
+    } else {
         empty.set(u"search"_s, result.cancelled ? tr("The search was stopped") : tr("No matching records"),
                   {}, {});
+    }
 }
 
 void SearchPage::openHit() {

@@ -55,22 +55,24 @@ void TopicPicker::showEvent(QShowEvent* event) {
 
 void TopicPicker::refresh() {
     std::vector<Line> lines;
-    for (const auto& [key, row] : bridge_.topics())
+    for (const auto& [key, row] : bridge_.topics()) {
         if (!row.internal) {
             Line line(qt(key.name));
             line[TopicPickerColumn::topics] = {qt(key.name), {}, qt(key.name)};
             lines.push_back(std::move(line));
         }
+    }
     model_.set(std::move(lines));
     emit changed();
 }
 
 QStringList TopicPicker::topics() const {
     QStringList names;
-    for (int row = 0; row < filtered_.rowCount(); ++row)
+    for (int row = 0; row < filtered_.rowCount(); ++row) {
         if (const QString name = filtered_.index(row, firstColumn).data().toString();
             checked_.isChecked(name))
             names << name;
+    }
     return names;
 }
 

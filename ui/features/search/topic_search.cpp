@@ -65,18 +65,20 @@ void TopicSearch::onResponse(const api::ResponseBody& response) {
     settings_->recordDecoder().addSchemas(page->schemas);
     for (const api::Record& record : page->records) addHit(record);
     result_.scanned = scannedBefore_ + page->scanned;
-    if (page->total > 0)
+    if (page->total > 0) {
         result_.topicProgress =
             std::min(1.0, static_cast<double>(page->scanned) / static_cast<double>(page->total));
+    }
     if (!page->finished) return;
     if (page->cancelled) { // The cluster is stopping.
         request_.reset();
         result_.cancelled = true;
         return;
     }
-    if (page->undecodable > 0)
+    if (page->undecodable > 0) {
         result_.failures << QStringLiteral("%1: %2").arg(result_.topics.at(result_.topicsDone),
                                                          undecodableText(*page));
+    }
     if (!page->next.empty()) result_.limited << result_.topics.at(result_.topicsDone);
     finishTopic(page->failure ? failureMessage(*page->failure) : QString());
 }

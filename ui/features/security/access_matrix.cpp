@@ -85,9 +85,10 @@ void AccessMatrix::setRules(const std::vector<api::Acl>& acls, const QString& fi
     truncateToLimit(down, max_principals, wasCut);
     truncateToLimit(across, max_resources, wasCut);
     auto withoutAcls = across.empty() ? std::vector<api::ResourcePattern>() : patternsWithoutAcls(acls);
-    for (const api::ResourcePattern& pattern : withoutAcls)
+    for (const api::ResourcePattern& pattern : withoutAcls) {
         across.insert(std::ranges::upper_bound(across, pattern.kind, {}, &api::ResourcePattern::kind),
                       pattern);
+    }
     if (down == principals_ && across == resources_ && withoutAcls == withoutAcls_ && wasCut == truncated_)
         return;
     beginResetModel();
@@ -98,13 +99,14 @@ void AccessMatrix::setRules(const std::vector<api::Acl>& acls, const QString& fi
     queries_.clear();
     cells_.clear();
     verdicts_.clear();
-    for (const std::string& principal : principals_)
+    for (const std::string& principal : principals_) {
         for (const api::ResourcePattern& resource : resources_) {
             const std::size_t first = queries_.size();
             for (const api::Operation operation : api::operations_of(resource.kind).subspan(1))
                 queries_.push_back({principal, "127.0.0.1", operation, resource});
             cells_.push_back({first, queries_.size() - first});
         }
+    }
     endResetModel();
 }
 

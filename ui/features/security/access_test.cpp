@@ -141,9 +141,10 @@ void AccessTest::runCheck() {
         enableUnless(field, reason);
     const auto wanted = query();
     style::styleLabel(resultLabel_, style::Text::body, style::Tone::muted);
-    if (!reason.isEmpty() || !wanted)
+    if (!reason.isEmpty() || !wanted) {
         return resultLabel_->setText(reason.isEmpty() ? tr("Enter a principal and a resource to test access.")
                                                       : reason);
+    }
     cluster_.bridge().submit(api::CheckAccess{{*wanted}}, this,
                              [this, number](const api::ResponseBody& response) {
                                  if (number != requestSequence_) return;

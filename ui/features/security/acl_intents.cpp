@@ -35,9 +35,10 @@ std::vector<api::Acl> aclsFor(const Access& access) {
     switch (access.intent) {
     case ClientRole::produce:
         rules.allow(topic, {Operation::write, Operation::describe});
-        if (!access.transactionalId.empty())
+        if (!access.transactionalId.empty()) {
             rules.allow({ResourceKind::transactional_id, access.transactionalId, PatternKind::literal},
                         {Operation::write, Operation::describe});
+        }
         break;
     case ClientRole::consume:
         rules.allow(topic, {Operation::read, Operation::describe});

@@ -39,14 +39,16 @@ void AclPreview::setAcls(std::vector<api::Acl> acls) {
 
 std::vector<api::Acl> AclPreview::acls() const {
     std::vector<api::Acl> all = planned_;
-    if (keepOthersAccess_->isChecked())
+    if (keepOthersAccess_->isChecked()) {
         for (const api::ResourcePattern& resource : newlyRestricted())
             all.push_back({resource, "User:*", "*", api::Operation::all, true});
+    }
     return all;
 }
 
 QString AclPreview::problem() const {
-    for (const api::Acl& acl : planned_) switch (api::lint_acl(acl)) {
+    for (const api::Acl& acl : planned_) {
+        switch (api::lint_acl(acl)) {
         case api::AclLintWarning::principal_type:
             return tr("The principal must start with “User:” (case-sensitive).");
         case api::AclLintWarning::space_in_subject:
@@ -58,6 +60,7 @@ QString AclPreview::problem() const {
         case api::AclLintWarning::none:
             break;
         }
+    }
     return {};
 }
 

@@ -216,9 +216,10 @@ void AclsTab::remove(const api::Acl& acl) {
                                return other != acl && covers(other.resource, acl.resource);
                            });
         QString message = tr("Removed the ACL “%1”.").arg(aclText(acl));
-        if (opens)
+        if (opens) {
             message += u' ' + tr("It was the last ACL for %1, which is now open to all clients.")
                                   .arg(resourceText(acl.resource));
+        }
         list_->banner().showMessage(opens ? Banner::Kind::warning : Banner::Kind::info, message, tr("Undo"),
                                     [this, acl] { list_->submit(api::AddAcls{{acl}}, {}); });
     };
@@ -239,9 +240,10 @@ void AclsTab::importList() {
 void AclsTab::readList(const QString& path) {
     constexpr qint64 limit = 16 << 20;
     QFile file(path);
-    if (!file.open(QIODevice::ReadOnly))
+    if (!file.open(QIODevice::ReadOnly)) {
         return showMessageBox(window(), tr("Import ACLs"),
                               tr("%1 could not be read: %2").arg(path, file.errorString()));
+    }
     const auto acls = api::parse_acl_list(file.read(limit).toStdString());
     if (!acls) return list_->banner().showMessage(Banner::Kind::bad, qt(acls.error().detail));
     if (acls->empty())

@@ -66,9 +66,10 @@ QString validityText(const api::Certificate& certificate, qint64 nowMs) {
     const qint64 days = std::abs(certificate.until_ms - nowMs) / day_ms;
     if (certificate.revoked) return CertificatesTab::tr("revoked");
     if (nowMs < certificate.from_ms) return CertificatesTab::tr("not valid yet");
-    if (nowMs >= certificate.until_ms)
+    if (nowMs >= certificate.until_ms) {
         return days == 0 ? CertificatesTab::tr("expired today")
                          : CertificatesTab::tr("expired %1 days ago").arg(days);
+    }
     return days == 0   ? CertificatesTab::tr("expires today")
            : days == 1 ? CertificatesTab::tr("for 1 more day")
                        : CertificatesTab::tr("for %1 more days").arg(format::number(days));
@@ -238,9 +239,10 @@ void CertificatesTab::promptCertificate(const std::optional<api::Certificate>& r
         if (renewed) command = api::RenewCertificate{renewed->serial, days->value(), path, secret};
         dialog->run(cluster_, std::move(command),
                     [self = QPointer(this), renewed](const api::ResponseBody& response) {
-                        if (const auto* files = response.get_if<api::FilesResponse>(); files && self)
+                        if (const auto* files = response.get_if<api::FilesResponse>(); files && self) {
                             self->showWrittenFiles(*files, renewed ? tr("Wrote the renewed %1 to %2.")
                                                                    : tr("Wrote %1 to %2."));
+                        }
                     });
     });
 }

@@ -33,9 +33,10 @@ void DefaultAccessBar::refresh() {
     const api::ClusterRow& row = cluster_.bridge().cluster();
     const bool open = row.security.open_without_acl;
     deny_->setChecked(!open);
-    if (row.outdated.empty() && std::exchange(restartPending_, false))
+    if (row.outdated.empty() && std::exchange(restartPending_, false)) {
         banner_.showMessage(Banner::Kind::info, open ? tr("Access is now allowed by default.")
                                                      : tr("Access is now denied by default."));
+    }
     explanation_->setText(
         open ? tr("Every client can use any topic, group or transactional ID that has no ACL.")
              : tr("Only super users can use a resource that has no ACL."));
@@ -65,11 +66,12 @@ void DefaultAccessBar::apply(bool deny) {
     cluster_.bridge().submit(std::move(command), this, [this, deny](const api::ResponseBody& response) {
         applying_ = false;
         restartPending_ = !cluster_.bridge().cluster().outdated.empty();
-        if (const auto* failed = response.get_if<api::Failed>())
+        if (const auto* failed = response.get_if<api::Failed>()) {
             banner_.showMessage(Banner::Kind::bad, failureMessage(*failed));
-        else
+        } else {
             banner_.showMessage(Banner::Kind::info, deny ? tr("Access is now denied by default.")
                                                          : tr("Access is now allowed by default."));
+        }
         refresh();
     });
 }

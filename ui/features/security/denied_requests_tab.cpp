@@ -99,9 +99,10 @@ DeniedRequestsTab::DeniedRequestsTab(ClusterContext& cluster, QWidget* parent)
 
     connect(list_, &TableCard::selectionChanged, this, &DeniedRequestsTab::refreshDetail);
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
-        if (const Refusal* it = refusals_.find(list_->key().name()))
+        if (const Refusal* it = refusals_.find(list_->key().name())) {
             QGuiApplication::clipboard()->setText(
                 u"%1 %2\n%3"_s.arg(it->key, summaryLabel_->text(), denialRemedy(it->event)));
+        }
     });
     connect(&refusals_, &Refusals::changed, this, &DeniedRequestsTab::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &DeniedRequestsTab::refreshDetail);

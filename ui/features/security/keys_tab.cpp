@@ -91,14 +91,15 @@ const api::KeyRow* KeysTab::current() const {
 void KeysTab::showKeys() {
     const api::AtRestRow row = atRest().value_or(api::AtRestRow());
     primaryButton_->setText(!atRest() ? tr("Encrypt…") : cluster_.isLocked() ? tr("Unlock") : tr("Rotate"));
-    if (atRest())
+    if (atRest()) {
         list_->setEmptyText({tr("Encrypted and locked"),
                              tr("Provide the master key to list the keys and start the cluster."),
                              primaryButton_->text()});
-    else
+    } else {
         list_->setEmptyText({tr("Not encrypted at rest"),
                              tr("Anyone with access to the data folder can read all records."),
                              primaryButton_->text()});
+    }
     masterKeyLabel_->setText(row.master.entry.empty() ? tr("Master key file: %1").arg(qt(row.master.file))
                                                       : tr("The master key is in the system keyring"));
     masterKeyLabel_->setVisible(row.master != api::MasterKeyLocation());
@@ -175,11 +176,12 @@ void KeysTab::encryptWithKeyring() {
     list_->banner().progress(tr("Waiting for the system keyring…"));
     cluster_.keyring().write(
         entry, newMasterKey(), this, [this, entry](const QString& secret, const QString& failure) {
-            if (!failure.isEmpty())
+            if (!failure.isEmpty()) {
                 return list_->banner().showMessage(Banner::Kind::bad,
                                                    tr("Nothing was encrypted: the keyring could not store "
                                                       "the key (%1). Store it in a file instead.")
                                                        .arg(failure));
+            }
             rewrite(api::UseMasterKey{{{}, entry.toStdString()}, secret.toStdString()},
                     tr("The cluster is encrypted at rest."));
         });
@@ -254,11 +256,12 @@ void KeysTab::saveMasterKey() {
     promptSavePath(
         this, tr("Master key"), cluster_.name() + u".key"_s, {tr("All files (*)")},
         [this, entry = qt(atRest()->master.entry)](const QString& path, const QString&) {
-            if (QFileInfo::exists(path))
+            if (QFileInfo::exists(path)) {
                 return list_->banner().showMessage(Banner::Kind::bad,
                                                    tr("%1 was not overwritten: it may be the only key of "
                                                       "another cluster. Choose a new name.")
                                                        .arg(path));
+            }
             cluster_.keyring().read(entry, this, [this, path](const QString& secret, QString failure) {
                 failure = failure.isEmpty()
                               ? savePrivately(path, secret.toLatin1() + '\n')

@@ -102,11 +102,12 @@ QString ListenersTab::consequence() const {
                       : cluster_.layout().broker_count() == 1
                           ? tr("The broker restarts, and clients wait until it is back.")
                           : tr("A rolling restart follows. Clients keep using the other brokers.");
-    if (!closed.isEmpty())
+    if (!closed.isEmpty()) {
         message +=
             u' ' +
             tr("Clients that use %1 will be disconnected. Update them first (see Client configuration).")
                 .arg(closed.join(u", "_s));
+    }
     return message;
 }
 

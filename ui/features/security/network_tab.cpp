@@ -73,7 +73,7 @@ void NetworkTab::showRules() {
     if (row.network_rules) {
         list_->setEmptyText(
             {tr("No client can connect"), tr("Add a rule to allow inbound connections."), add_->text()});
-        for (const api::NetworkRuleRow& it : *row.network_rules)
+        for (const api::NetworkRuleRow& it : *row.network_rules) {
             if (std::ranges::count(lines, RowKey(qt(it.rule)), &Line::key) == 0) {
                 Line line(qt(it.rule));
                 line[NetworkRuleColumn::addressesAndPorts] = {qt(it.rule)};
@@ -81,6 +81,7 @@ void NetworkTab::showRules() {
                                                                 qlonglong(it.admitted)};
                 lines.push_back(std::move(line));
             }
+        }
     } else if (!row.security_groups.empty()) {
         list_->setEmptyText({tr("Security groups decide who connects"), securityGroups_->text(), {}});
     } else {

@@ -20,13 +20,14 @@ void Refusals::onEventsAppended(int count) {
     const std::size_t fresh = std::min(static_cast<std::size_t>(count), eventList.size());
     const qint64 clearedMs = QSettings().value(clearedKey()).toLongLong();
     bool any = false;
-    for (std::size_t i = eventList.size() - fresh; i < eventList.size(); ++i)
+    for (std::size_t i = eventList.size() - fresh; i < eventList.size(); ++i) {
         if (const auto* refused = std::get_if<api::AccessRefused>(&eventList[i].body)) {
             if (eventList[i].time_ms <= clearedMs && history_.isReplayed(history_.firstNumber() + i))
                 continue;
             add(*refused, eventList[i].time_ms);
             any = true;
         }
+    }
     if (any) emit changed();
 }
 

@@ -50,9 +50,10 @@ SecurityPage::SecurityPage(ClusterContext& cluster, QWidget* parent) : Page(pare
 
 void SecurityPage::open(const QStringList& path) {
     if (path.isEmpty()) return;
-    for (int tab = 0; tab < tabs_->count(); ++tab)
+    for (int tab = 0; tab < tabs_->count(); ++tab) {
         if (tabs_->widget(tab)->objectName() == path.front() && tabs_->isTabVisible(tab))
             tabs_->setCurrentIndex(tab);
+    }
     if (path.front() == "refusals"_L1 && path.size() > 1)
         deniedRequests_->selectClient(path[1].toStdString());
 }
@@ -67,12 +68,13 @@ void SecurityPage::refresh() {
         return summary_->setText(tr("Riparium connects with %1").arg(protocolText(*external)));
     const api::SecurityRow& row = cluster_.bridge().cluster().security;
     QStringList open;
-    for (const api::ListenerKind kind : api::listener_kinds)
+    for (const api::ListenerKind kind : api::listener_kinds) {
         if ((row.plan.is_open(kind) && cluster_.bridge().cluster().outdated.empty()) ||
             std::ranges::any_of(row.listeners, [&](const api::ListenerRow& it) {
                 return it.kind == kind && !it.bootstrap.empty();
             }))
             open << listenerTitle(kind);
+    }
     summary_->setText(tr("Listeners: %1").arg(open.join(u", "_s)));
     const int refused = deniedRequests_->count();
     tabs_->setTabText(tabs_->indexOf(deniedRequests_),

@@ -80,9 +80,10 @@ void UserDialog::addTopicAccess() {
     enum { both, produce, consume };
     QComboBox* topic = form().addEditableChoice(tr("Access to topic"), aclTopicSuggestions(cluster_.bridge()),
                                                 tr("optional"));
-    if (!cluster_.isExternal() && cluster_.bridge().cluster().security.open_without_acl)
+    if (!cluster_.isExternal() && cluster_.bridge().cluster().security.open_without_acl) {
         form().setHint(topic, tr("Topics without ACLs stay open to all users. To close them, turn on “Deny "
                                  "by default” on the ACLs tab."));
+    }
     Choice* role = form().addChoice(
         tr("Role"), Choice::numbered({tr("Producer and consumer"), tr("Producer"), tr("Consumer")}));
     QLineEdit* group = form().addLine(tr("Consumer group"));

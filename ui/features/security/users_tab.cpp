@@ -90,11 +90,12 @@ void UsersTab::add(const QString& proposed) {
             return list_->banner().showMessage(Banner::Kind::info, tr("Added %1.").arg(dialog->name()));
         const ConnectAs connectAs{api::ListenerKind::scram, dialog->name(), dialog->password()};
         if (const api::ListenerPlan& plan = cluster_.bridge().cluster().security.plan;
-            !plan.scram && !plan.sasl_plaintext)
+            !plan.scram && !plan.sasl_plaintext) {
             return list_->banner().showMessage(
                 Banner::Kind::warning,
                 tr("Added %1, but no SCRAM listener is enabled yet.").arg(connectAs.user),
                 tr("Show listeners"), [this] { cluster_.go(u"security"_s, {u"listeners"_s}); });
+        }
         list_->banner().showMessage(
             Banner::Kind::info, tr("%1 can log in now.").arg(connectAs.user), tr("Client configuration…"),
             [this, connectAs] { openDialog(cluster_, new ConnectDialog(cluster_, connectAs, window())); });

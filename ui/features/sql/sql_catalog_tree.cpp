@@ -134,9 +134,10 @@ void SqlCatalogTree::addQuery(QTreeWidgetItem* group, const api::SqlQuery& query
         addSqlItem(group, qt(query.id), query.state == "RUNNING" ? QString() : qt(query.state),
                    qt(query.state + '\n' + query.statement));
     item->setData(catalogNameColumn, Qt::UserRole, QStringList{u"query"_s, qt(query.id)});
-    if (query.state != "RUNNING")
+    if (query.state != "RUNNING") {
         item->setData(catalogNoteColumn, pillRole,
                       pillValue(query.state == "PAUSED" ? style::colors().neutral : style::colors().bad));
+    }
 }
 
 void SqlCatalogTree::setFilter(const QString& text) {
@@ -202,12 +203,14 @@ void SqlCatalogTree::addQueryActions(QMenu* menu, const api::SqlQuery& query) {
     menu->addAction(tr("Explain"), this, statement(u"EXPLAIN"_s));
     menu->addAction(tr("Copy statement to the editor"), this,
                     [this, query] { emit editRequested(qt(query.statement)); });
-    if (!query.sink_topics.empty())
+    if (!query.sink_topics.empty()) {
         menu->addAction(tr("Go to topic"), this,
                         [this, query] { cluster_.go(u"topic"_s, {qt(query.sink_topics.front())}); });
-    if (!query.group.empty())
+    }
+    if (!query.group.empty()) {
         menu->addAction(tr("Go to consumer group"), this,
                         [this, query] { cluster_.go(u"group"_s, {qt(query.group)}); });
+    }
     menu->addSeparator();
     if (query.state == "PAUSED")
         addChange(menu, tr("Resume"), statement(u"RESUME"_s));

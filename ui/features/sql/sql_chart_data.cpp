@@ -63,9 +63,10 @@ SqlChartData sqlChartData(const SqlResultModel& result, SqlChartColumns columns)
         }
         std::optional<double> x = hasBars ? 0 : static_cast<double>(row->number);
         if (axis && !hasBars) x = sqlChartNumber(sqlChartCell(*row, columns.x));
-        if (x)
+        if (x) {
             groups[name].try_emplace(*x, row->tombstone ? std::nullopt
                                                         : sqlChartNumber(sqlChartCell(*row, columns.y)));
+        }
     }
     for (const auto& [json, points] : groups) {
         const QString name = qt(api::sql_value_text(std::string(json))).left(100);

@@ -18,9 +18,10 @@ QString sqlHtmlTable(const QList<QStringList>& rows) {
     for (const QStringList& row : rows.mid(0, max_table_rows)) {
         const QString tag = html.isEmpty() ? u"th"_s : u"td"_s;
         html += u"<tr>"_s;
-        for (const QString& cell : row)
+        for (const QString& cell : row) {
             html +=
                 u"<%1 align=left style='padding: 2px 18px 2px 0'>%2</%1>"_s.arg(tag, cell.toHtmlEscaped());
+        }
         html += u"</tr>"_s;
     }
     if (rows.size() > max_table_rows) html += u"<tr><td>…</td></tr>"_s;
@@ -85,19 +86,21 @@ QString SqlDiagnosticsView::dropsHtml(const api::SqlDiagnosticsResponse& query) 
 QString SqlDiagnosticsView::inputsHtml(const api::SqlDiagnosticsResponse& query) {
     QList<QStringList> rows{
         {tr("Partition"), tr("Start offset"), tr("Position"), tr("End offset"), tr("Lag")}};
-    for (const api::SqlInputPartition& it : query.inputs)
+    for (const api::SqlInputPartition& it : query.inputs) {
         rows.push_back({qt(it.topic) + u'-' + format::id(it.partition),
                         it.start_offset ? format::id(*it.start_offset) : QString(format::none),
                         format::id(it.position), format::id(it.end_offset),
                         format::number(std::max<std::int64_t>(0, it.end_offset - it.position))});
+    }
     return sqlHtmlTable(rows);
 }
 
 QString SqlDiagnosticsView::tasksHtml(const api::SqlDiagnosticsResponse& query) {
     QList<QStringList> rows{{tr("Partition"), tr("Stream time"), tr("Next window closes")}};
-    for (const api::SqlTaskTime& it : query.tasks)
+    for (const api::SqlTaskTime& it : query.tasks) {
         rows.push_back({format::id(it.partition), format::dateTime(it.stream_time_ms),
                         it.window_close_ms ? format::dateTime(*it.window_close_ms) : QString(format::none)});
+    }
     return sqlHtmlTable(rows);
 }
 

@@ -43,9 +43,10 @@ void SqlHistory::setDraft(const QString& text) {
     const std::string typed = text.toStdString();
     std::string script = typed;
     const auto tokens = api::sql_tokens(typed);
-    for (auto it = tokens.rbegin(); it != tokens.rend(); ++it)
+    for (auto it = tokens.rbegin(); it != tokens.rend(); ++it) {
         if (it->kind == api::SqlToken::Kind::comment && base::statement_has_secret(it->text))
             script.replace(it->offset, it->text.size(), " ");
+    }
     const auto all = api::split_sql(script);
     for (auto it = all.rbegin(); it != all.rend(); ++it)
         if (base::statement_has_secret(it->text)) script.erase(it->offset, it->text.size());

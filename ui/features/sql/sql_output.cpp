@@ -108,13 +108,14 @@ void SqlOutput::showResult(const api::SqlStatement& statement, const api::SqlRes
     messages_->moveCursor(QTextCursor::End);
     confirmation_.clear();
     if (result.error) return refresh();
-    if (result.cursor || !result.columns.empty())
+    if (result.cursor || !result.columns.empty()) {
         startResult(statement, result);
-    else if (!runner_.rows().isOpen())
+    } else if (!runner_.rows().isOpen()) {
         tabs_->setCurrentWidget(messages_);
-    else
+    } else {
         confirmation_ =
             u"✓ "_s + qt(result.message.empty() ? statement.text : result.message).left(200).simplified();
+    }
     if (qt(statement.text).startsWith("EXPLAIN"_L1, Qt::CaseInsensitive)) tabs_->setCurrentWidget(messages_);
     if (!result.cursor && !result.query_id.empty()) diagnose(qt(result.query_id));
     refresh();

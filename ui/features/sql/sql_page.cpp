@@ -33,10 +33,11 @@ void listSqlItems(ClusterContext& cluster, QObject* context, const PageItemsCall
         const auto* listed = response.get_if<api::SqlCatalogResponse>();
         if (!listed) return;
         std::vector<PageItem> items;
-        for (const api::SqlSource& it : listed->sources)
+        for (const api::SqlSource& it : listed->sources) {
             items.push_back({qt(it.name),
                              it.table ? SqlPage::tr("SQL table") : SqlPage::tr("SQL stream"),
                              {u"source"_s, qt(it.name)}});
+        }
         for (const api::SqlQuery& it : listed->queries)
             items.push_back({qt(it.id), SqlPage::tr("SQL query"), {u"query"_s, qt(it.id)}});
         done(items);
@@ -149,29 +150,32 @@ void SqlPage::refresh() {
 void SqlPage::explainState() {
     const QString icon = u"sql"_s, problem = qt(row().problem).left(600);
     const auto editConnection = [this] { cluster_.run(u"context.edit"_s); };
-    if (row().state == SqlState::installing)
+    if (row().state == SqlState::installing) {
         return state_->offer(icon, tr("Installing SQL…"), qt(row().install_step), tr("Cancel"), [this] {
             installCancelled_ = true;
             cluster_.bridge().submit(api::CancelSqlInstall{});
         });
+    }
     if (showUnavailable(*state_, cluster_, icon, tr("SQL is unavailable"), notRunningReason(cluster_)))
         return;
     if (row().state == SqlState::starting)
         return state_->offer(icon, tr("Waiting for the SQL server…"), problem);
     if (!row().managed)
         return state_->offer(icon, tr("SQL is unavailable"), problem, tr("Edit connection…"), editConnection);
-    if (cluster_.isReadOnly())
+    if (cluster_.isReadOnly()) {
         return state_->offer(
             icon, tr("SQL is off"),
             tr("A SQL server writes to the cluster, and this connection is read-only. You can name "
                "an existing ksqlDB server instead."),
             tr("Edit connection…"), editConnection);
+    }
     if (row().state == SqlState::failed)
         return state_->offer(icon, tr("SQL is unavailable"), problem, tr("Try again"), [this] { enable(); });
     QString about = tr("Filter, join and aggregate topics with SQL that is compatible with ksqlDB.");
-    if (cluster_.isExternal())
+    if (cluster_.isExternal()) {
         about +=
             u' ' + tr("The server runs on this computer, and creates its internal topics in the cluster.");
+    }
     if (row().download_bytes == 0 && row().state == SqlState::off)
         return switch_->showOff(*state_, icon, tr("SQL is off"), about);
     about += u"\n\n"_s + tr("Riparium downloads Kafka Streams and other open-source libraries (%1) into your "

@@ -159,10 +159,11 @@ QVariant SqlResultModel::data(const QModelIndex& index, int role) const {
     const auto column = static_cast<std::size_t>(index.column());
     if (role == Qt::DisplayRole) return cellText(row, column).replace(u'\n', u' ');
     if (role == Qt::TextAlignmentRole) return alignment(index.column());
-    if (role == Qt::ToolTipRole)
+    if (role == Qt::ToolTipRole) {
         return row.tombstone
                    ? tr("This key was deleted from the table, or no longer matches WHERE or HAVING.")
                    : cellText(row, column);
+    }
     if (role != Qt::ForegroundRole) return {};
     if (row.tombstone) return style::colors().warning.text;
     return column == numberColumn || row.values[column - firstValueColumn] == "null"

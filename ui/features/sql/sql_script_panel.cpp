@@ -85,9 +85,10 @@ void SqlScriptPanel::refresh() {
 void SqlScriptPanel::confirmAndRun(const std::vector<api::SqlStatement>& statements) {
     constexpr int max_listed = 20;
     editor_->setFocus();
-    for (const api::SqlStatement& it : statements)
+    for (const api::SqlStatement& it : statements) {
         if (cluster_.isReadOnly() && api::sql_may_write(it.text))
             return showOutcome(it, {.error = api::SqlError{readOnlyReason(cluster_).toStdString()}});
+    }
     if (!cluster_.isProduction()) return run(statements);
     const QStringList deletions = sqlDeletions(statements, runner_.variables());
     if (deletions.isEmpty()) return run(statements);
@@ -161,21 +162,24 @@ void SqlScriptPanel::fillScriptMenu(QMenu* menu) {
     });
     menu->addAction(tr("Query a topic with SQL…"), this, [this] { cluster_.run(u"sql.topic"_s); });
     menu->addSeparator();
-    for (const SqlExample& example : sqlExamples())
+    for (const SqlExample& example : sqlExamples()) {
         menu->addAction(tr("Example: %1").arg(example.title), this,
                         [this, example] { editor_->appendStatements(example.script); });
+    }
 }
 
 void SqlScriptPanel::openFile(const QString& path) {
     constexpr qint64 max_script_bytes = 1 << 20;
     QFile file(path);
-    if (!QFileInfo(path).isFile() || file.size() > max_script_bytes)
+    if (!QFileInfo(path).isFile() || file.size() > max_script_bytes) {
         return banner_->showMessage(
             Banner::Kind::bad,
             tr("Choose a file of at most 1 MiB. Run larger ones with ripariumctl sql -f."));
-    if (!file.open(QIODevice::ReadOnly | QIODevice::Text))
+    }
+    if (!file.open(QIODevice::ReadOnly | QIODevice::Text)) {
         return banner_->showMessage(Banner::Kind::bad,
                                     tr("Could not read %1: %2").arg(path, file.errorString()));
+    }
     file_ = path;
     editor_->selectAll(); // Unlike setCode(), this lets Undo bring the draft back.
     editor_->insertPlainText(QString::fromUtf8(file.read(max_script_bytes)));

@@ -28,11 +28,13 @@ bool isSqlInsertQuery(const api::SqlCatalogResponse& catalog, const std::string&
 const api::SqlSource* nextDerivedSqlSource(const api::SqlCatalogResponse& catalog,
                                            const api::SqlSource& parent,
                                            const std::set<const api::SqlSource*>& visited) {
-    for (const std::string& id : parent.read_queries)
-        for (const api::SqlSource& it : catalog.sources)
+    for (const std::string& id : parent.read_queries) {
+        for (const api::SqlSource& it : catalog.sources) {
             if (!visited.contains(&it) && std::ranges::count(it.write_queries, id) &&
                 !isSqlInsertQuery(catalog, id))
                 return &it;
+        }
+    }
     return nullptr;
 }
 
@@ -70,10 +72,12 @@ QStringList sqlDropStatements(const api::SqlCatalogResponse& catalog, const std:
             path.push_back(derived);
             continue;
         }
-        for (const auto* ids : {&source.read_queries, &source.write_queries})
-            for (const std::string& id : *ids)
+        for (const auto* ids : {&source.read_queries, &source.write_queries}) {
+            for (const std::string& id : *ids) {
                 if (isSqlInsertQuery(catalog, id))
                     terminations << u"TERMINATE %1;"_s.arg(qt(api::quote_sql_name(id)));
+            }
+        }
         drops << (source.table ? u"DROP TABLE %1;"_s : u"DROP STREAM %1;"_s)
                      .arg(qt(api::quote_sql_name(source.name)));
         path.pop_back();

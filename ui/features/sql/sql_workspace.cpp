@@ -88,9 +88,10 @@ void SqlWorkspace::queryTopic(const QString& topic) {
     script_->banner().progress(tr("Reading records of %1…").arg(topic));
     inference_.submit(cluster_, api::InferSqlStream{topic.toStdString()},
                       [propose, select, print](const api::ResponseBody& response) {
-                          if (const auto* inferred = response.get_if<api::SqlInferenceResponse>())
+                          if (const auto* inferred = response.get_if<api::SqlInferenceResponse>()) {
                               propose(qt(inferred->statement) + u'\n' + select.arg(qt(inferred->name)),
                                       toStringList(inferred->warnings));
+                          }
                           if (const auto* failed = response.get_if<api::Failed>())
                               propose(print, {failureMessage(*failed)});
                       });

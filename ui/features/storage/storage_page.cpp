@@ -193,10 +193,11 @@ void StoragePage::enable(const api::RemoteStoreConfig& store,
                 reportToDialog(failed ? failureMessage(*failed) : QString());
             else if (failed)
                 banner_->showMessage(Banner::Kind::bad, failureMessage(*failed));
-            if (!failed)
+            if (!failed) {
                 banner_->showMessage(
                     Banner::Kind::info,
                     tr("Tiered storage is on. Open a topic to tier it, or create a tiered topic."));
+            }
         });
 }
 

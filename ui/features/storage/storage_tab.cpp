@@ -93,11 +93,12 @@ void StorageTab::showNote(const api::TopicRow& topic) {
         api::local_retention(topic.local_retention_bytes, topic.retention_bytes) == topic.retention_bytes;
     QStringList notes;
     if (!totals.remote.copy_disabled && !totals.offline) {
-        if (totals.remote.segments + totals.remote.copy_lag_segments == 0)
+        if (totals.remote.segments + totals.remote.copy_lag_segments == 0) {
             notes << tr("No segment has been copied yet. A segment is copied once it closes, at %1 or after "
                         "%2.")
                          .arg(quantityText(Quantity::bytes, topic.segment_bytes),
                               quantityText(Quantity::duration, topic.segment_ms));
+        }
         if (keepsAllLocally) notes << tr("Set a shorter local retention to free space on the brokers.");
     }
     const QString error = totals.error();
@@ -115,11 +116,12 @@ void StorageTab::showEmptyState() {
     if (const QString reason = readDisabledReason(cluster_, api::DataKind::topic_configs);
         !topic || !reason.isEmpty())
         return empty.set(icon, tr("No tiers to show"), reason, {});
-    if (topic->remote_storage)
+    if (topic->remote_storage) {
         return empty.set(icon, tr("This topic is tiered"),
                          tr("Kafka's protocol reports only local sizes. The Tiered storage dashboard reads "
                             "remote sizes from the brokers' Prometheus ports."),
                          {});
+    }
     if (topic->internal) return empty.set(icon, title, tr("Internal topics stay on the brokers."), {});
     const QString unavailable = tieringUnavailableReason(cluster_, topic->cleanup_policy);
     if (topic->cleanup_policy.find("compact") != std::string::npos)

@@ -17,9 +17,10 @@ TieringFields::TieringFields(const api::TopicRow* topic, QWidget* parent)
     grid_->setContentsMargins(0, 0, 0, 0);
     for (const int column : {1, 3}) grid_->setColumnStretch(column, 1);
     const api::TopicRow row = topic ? *topic : api::TopicRow();
-    if (topic)
+    if (topic) {
         addRow(tr("Total retention"), "retention", tr("Limits each partition across both tiers."),
                row.retention_ms, row.retention_bytes);
+    }
     addRow(tr("Local retention"), "local.retention",
            tr("Limits what brokers keep of each partition after copying it. By default, it equals the total "
               "retention."),

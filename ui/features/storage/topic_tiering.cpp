@@ -38,9 +38,10 @@ QString remoteDeletionWarning(const ClusterContext& cluster, const std::string& 
         TopicTiering::tr("All remote segments of the topic are deleted. This cannot be undone.");
     const TierTotals totals = tierTotalsOf(cluster.bridge().rows(), topic);
     // Only leaders report the remote tier, so the count could be too low while a partition is offline.
-    if (totals.remoteOnlyRecords > 0 && !totals.offline)
+    if (totals.remoteOnlyRecords > 0 && !totals.offline) {
         warning += u' ' + TopicTiering::tr("Records that exist only there and will be lost: %1.")
                               .arg(format::number(totals.remoteOnlyRecords));
+    }
     return warning;
 }
 
@@ -83,9 +84,10 @@ void editTopicTiering(ClusterContext& cluster, const api::TopicRow& topic, QWidg
 }
 
 void disableTopicTiering(ClusterContext& cluster, const std::string& topic, Banner* banner) {
-    if (!cluster.isExternal())
+    if (!cluster.isExternal()) {
         return confirmDisablingTiering(
             cluster, topic, cluster.layout().broker_config.contains("riparium.kafka.version"), banner);
+    }
     const auto described = [&cluster, topic, banner](const api::ResponseBody& response) {
         if (const auto* failed = response.get_if<api::Failed>())
             banner->showMessage(Banner::Kind::bad, failureMessage(*failed));

@@ -94,10 +94,11 @@ void LogsPage::addClusterButtons(QBoxLayout& row) {
 }
 
 void LogsPage::addClusterSources(QBoxLayout& column) {
-    if (cluster_->isExternal())
+    if (cluster_->isExternal()) {
         column.insertWidget(1, makeNote(tr("Kafka's protocol gives no access to broker logs. The cluster's "
                                            "log has the changes that Riparium has observed."),
                                         this));
+    }
     column.addWidget(componentLog_ = new ComponentLogView(cluster_->account(), this), 1);
     connect(&ComponentMonitor::of(cluster_->account()), &ComponentMonitor::updated, this,
             &LogsPage::listSources);
@@ -132,10 +133,11 @@ void LogsPage::listSources() {
         sources.emplaceBack(nodeName({api::NodeKind::broker, key.id}), u"broker-%1"_s.arg(key.id));
     for (const auto& [key, row] : cluster_->bridge().controllers())
         sources.emplaceBack(nodeName({api::NodeKind::controller, key.id}), u"controller-%1"_s.arg(key.id));
-    for (const ComponentStatus& it : ComponentMonitor::of(cluster_->account()).components())
+    for (const ComponentStatus& it : ComponentMonitor::of(cluster_->account()).components()) {
         if (const QString name = qt(*it.name);
             isInstalled(it) && serviceText(*it.name).componentLogs.isEmpty())
             sources.emplaceBack(name, QString(component_source_prefix + name));
+    }
     source_->setItems(sources << program);
 }
 
@@ -209,11 +211,12 @@ void LogsPage::onResponse(const api::LogsResponse& response) {
     if (full && !isReload) return reload(); // Too far behind to append.
     if (!isReload && response.events.empty()) return;
     if (isReload) lines_.clear();
-    if (isReload)
+    if (isReload) {
         full ? banner_->showMessage(Banner::Kind::info,
                                     tr("Showing the newest %1 lines. Filters search the whole log.")
                                         .arg(format::number(pageSize)))
              : banner_->hide();
+    }
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     for (const auto& [id, it] : response.events) {
         Line line(RowKey::of(LogLineKey{id, it.time_ms}));

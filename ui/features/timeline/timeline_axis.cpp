@@ -79,11 +79,12 @@ void TimelineAxis::paintTicks(QPainter& painter) const {
     const QRectF area = plot();
     const qint64 span = nowMs_ - from();
     qint64 step = steps.back();
-    for (const qint64 it : steps)
+    for (const qint64 it : steps) {
         if (static_cast<double>(it) * area.width() / static_cast<double>(std::max<qint64>(1, span)) >= 84) {
             step = it;
             break;
         }
+    }
     painter.setFont(style::font(style::Text::caption));
     for (qint64 t = (from() / step + 1) * step; t <= nowMs_; t += step) {
         const qreal x = xOf(t);

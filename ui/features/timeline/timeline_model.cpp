@@ -101,13 +101,15 @@ QString mergedMessage(const TimelineGroup& group) {
     return std::visit(
         Overloaded{
             [&](const api::LeaderChanged& it) {
-                if (it.to < 0)
+                if (it.to < 0) {
                     return withReason(Timeline::tr("%1 partitions lost their leader").arg(n),
                                       reasonText(it.reason, it.from));
-                if (it.from < 0)
+                }
+                if (it.from < 0) {
                     return withReason(
                         Timeline::tr("%1 partitions are led by broker %2").arg(n, list(group.to)),
                         reasonText(it.reason));
+                }
                 return withReason(
                     Timeline::tr("%1 leaders moved %2 → %3").arg(n).arg(it.from).arg(list(group.to)),
                     reasonText(it.reason, it.from));

@@ -292,11 +292,12 @@ void TimelinePanel::refresh() {
     axis_->setWindow(last, qint64{60'000} * range_->number());
     stack_->setCurrentWidget(filter_.rowCount() > 0 ? static_cast<QWidget*>(table_) : empty_);
     if (filter_.rowCount() > 0) return;
-    if (model_.rowCount() > 0)
+    if (model_.rowCount() > 0) {
         empty_->set(u"search"_s, tr("No matching events"), {}, tr("Show all events"));
-    else
+    } else {
         empty_->set(u"log"_s, tr("No events yet"),
                     tr("Elections, ISR changes, faults and settings appear here as they happen."), {});
+    }
 }
 
 void TimelinePanel::onCurrentChanged(const QModelIndex& index) {

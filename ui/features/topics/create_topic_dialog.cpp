@@ -146,9 +146,10 @@ api::CreateTopic CreateTopicDialog::command() const {
             if (value) command.configs[key] = *value;
     }
     if (cleanup_->currentIndex() > 0) command.configs["cleanup.policy"] = cleanup_->text();
-    for (const PairTable::Pair& pair : overrides_->pairs())
+    for (const PairTable::Pair& pair : overrides_->pairs()) {
         command.configs[pair.key.trimmed().toStdString()] =
             pair.value.value_or(QString()).trimmed().toStdString();
+    }
     return command;
 }
 

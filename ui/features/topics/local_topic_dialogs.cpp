@@ -80,12 +80,13 @@ void promptCleanTopic(ClusterContext& cluster, const api::TopicRow& topic, QWidg
     const auto showResult = [window](const api::ResponseBody& response) {
         const auto* cleaned = response.get_if<api::CleanupResponse>();
         if (!cleaned) return;
-        for (const auto& [name, removed] : cleaned->topics)
+        for (const auto& [name, removed] : cleaned->topics) {
             showMessageBox(
                 window, LocalTopic::tr("Cleaned %1").arg(qt(name)),
                 LocalTopic::tr("Expired offsets: %1. Records removed by compaction: %2. Size removed: %3.")
                     .arg(format::number(removed.expired_offsets), format::number(removed.compacted_records),
                          format::bytes(removed.bytes)));
+        }
     };
     dialog->openWithAction(cluster, LocalTopic::tr("Run now"), [=, &cluster, name = topic.name] {
         dialog->run(cluster, api::CleanTopics{{name}}, showResult);

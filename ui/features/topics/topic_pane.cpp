@@ -137,9 +137,10 @@ void TopicPane::refresh() {
     // A stopped cluster may not list its topics. The Records tab explains that case.
     const bool gone = !it && cluster_.isRunning();
     stack_->setCurrentWidget(gone ? static_cast<QWidget*>(notFoundState_) : tabs_);
-    if (gone)
+    if (gone) {
         notFoundState_->set(u"topics"_s, tr("There is no topic “%1”").arg(topic_),
                             tr("It was deleted or has not been created."), tr("Show all topics"));
+    }
     if (!it) {
         summaryLabel_->clear();
         return;

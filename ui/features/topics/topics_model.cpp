@@ -86,9 +86,10 @@ void TopicsModel::merge(const std::vector<api::TopicKey>& changed, const std::ve
         rows_.remove(place.row);
         endRemoveRows();
     }
-    for (const api::TopicKey& key : changed)
+    for (const api::TopicKey& key : changed) {
         if (const auto found = bridge_.topics().find(key); found != bridge_.topics().end())
             upsert(key, found->second);
+    }
     updateScale();
 }
 
@@ -223,9 +224,10 @@ QVariant TopicsModel::data(const QModelIndex& index, int role) const {
 
 QVariant TopicsModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal) return {};
-    if (role == Qt::TextAlignmentRole)
+    if (role == Qt::TextAlignmentRole) {
         return QVariant::fromValue(Qt::Alignment(
             (section >= partitions && section <= rate ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
+    }
     if (role != Qt::DisplayRole) return {};
     switch (section) {
     case name:

@@ -127,9 +127,10 @@ void TopicsPane::refresh() {
                  tr("Export the filtered table with unformatted numbers"));
     summary_->setText(summary());
     if (filter_.rowCount() > 0) return;
-    if (!filterEdit_->text().isEmpty())
+    if (!filterEdit_->text().isEmpty()) {
         return empty_->offer(u"search"_s, tr("Nothing matches “%1”").arg(filterEdit_->text()), {},
                              tr("Clear the filter"), [this] { filterEdit_->clear(); });
+    }
     if (showUnavailable(*empty_, cluster_, u"topics"_s, tr("No topics to show"), reason)) return;
     empty_->offer(u"topics"_s, tr("No topics yet"),
                   tr("A topic holds records in partitions; producers write to it."), tr("Create topic…"),
@@ -177,10 +178,12 @@ void TopicsPane::fillTopicMenu(QMenu& menu) {
                                       [this, name] { ProduceDraft::of(cluster_).proposeTopic(name); });
     produce->setEnabled(produceDisabledReason(cluster_).isEmpty());
     produce->setToolTip(produceDisabledReason(cluster_));
-    for (const auto& [id, service] : serviceTexts())
-        if (!service.topicAction.isEmpty())
+    for (const auto& [id, service] : serviceTexts()) {
+        if (!service.topicAction.isEmpty()) {
             menu.addAction(service.topicAction, this,
                            [this, name, page = service.page] { cluster_.go(page, {u"topic"_s, name}); });
+        }
+    }
     menu.addAction(tr("Copy name"), this, [name] { QGuiApplication::clipboard()->setText(name); });
     menu.addSeparator();
     const auto addLocalAction = [&](const QString& title, auto prompt) {

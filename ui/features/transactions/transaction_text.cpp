@@ -45,20 +45,24 @@ const style::StateColors& transactionStateColors(const api::Transaction& transac
 
 QString transactionStateHelp(const api::Transaction& transaction) {
     const std::string& state = transaction.state;
-    if (isHanging(transaction))
+    if (isHanging(transaction)) {
         return TransactionText::tr("Hanging transaction: its coordinator no longer tracks it. "
                                    "read_committed consumers are blocked until you abort it.");
-    if (state == "Ongoing")
+    }
+    if (state == "Ongoing") {
         return TransactionText::tr(
             "The transaction is in progress. The coordinator aborts it if it times out.");
-    if (state.starts_with("Prepare"))
+    }
+    if (state.starts_with("Prepare")) {
         return TransactionText::tr(
             "The outcome is decided, and markers are being written to each partition.");
+    }
     if (state.starts_with("Complete"))
         return TransactionText::tr("The last transaction with this ID has completed.");
-    if (state == "Empty")
+    if (state == "Empty") {
         return TransactionText::tr(
             "No transaction has started since the producer initialized or was fenced by a manual abort.");
+    }
     return {};
 }
 

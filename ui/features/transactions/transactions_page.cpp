@@ -80,9 +80,10 @@ void TransactionsPage::buildTables() {
     connect(list_->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &TransactionsPage::refreshCurrent);
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
-        if (const api::Transaction* it = current())
+        if (const api::Transaction* it = current()) {
             QGuiApplication::clipboard()->setText(isHanging(*it) ? QString::number(it->producer_id)
                                                                  : qt(it->id));
+        }
     });
     partitions_->onActivated([this](const RowKey& key) {
         const auto place = key.as<api::PartitionKey>();
@@ -97,9 +98,10 @@ void TransactionsPage::buildTables() {
 
 api::DescribeTransactions TransactionsPage::nextRequest() const {
     api::DescribeTransactions command;
-    for (const auto& [key, row] : cluster_.bridge().partitions())
+    for (const auto& [key, row] : cluster_.bridge().partitions()) {
         if (row.last_stable_offset && *row.last_stable_offset < row.high_watermark)
             command.held_back.emplace_back(key.topic, key.partition);
+    }
     return command;
 }
 
@@ -167,7 +169,7 @@ void TransactionsPage::refreshCurrent() {
 void TransactionsPage::showTransactionPartitions(const api::Transaction* transaction) {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     std::vector<Line> lines;
-    if (transaction)
+    if (transaction) {
         for (const api::TransactionPartition& place : transaction->places) {
             const auto row = cluster_.bridge().partitions().find({place.topic, place.partition});
             std::optional<qint64> stable, watermark;
@@ -188,6 +190,7 @@ void TransactionsPage::showTransactionPartitions(const api::Transaction* transac
             line[TransactionPartitionColumn::lastWrite] = {written, qlonglong{place.written_ms.value_or(-1)}};
             lines.push_back(std::move(line));
         }
+    }
     std::ranges::sort(lines, {}, &Line::key);
     partitions_->setVisible(!lines.empty());
     partitions_->set(std::move(lines));
@@ -198,10 +201,10 @@ void TransactionsPage::showEmptyState() {
                                                  : consumeDisabledReason(cluster_);
     EmptyState& empty = list_->empty();
     if (showUnavailable(empty, cluster_, u"transaction"_s, tr("No transactions to show"), reason)) return;
-    if (!transactions_.empty())
+    if (!transactions_.empty()) {
         empty.offer(u"search"_s, tr("No open transactions"), {}, tr("Show all"),
                     [this] { onlyOpen_->setChecked(false); });
-    else if (!showPending(empty, *poller_, tr("Could not list transactions")))
+    } else if (!showPending(empty, *poller_, tr("Could not list transactions"))) {
         empty.offer(
             u"transaction"_s, tr("No transactions yet"),
             cluster_.isExternal()
@@ -209,6 +212,7 @@ void TransactionsPage::showEmptyState() {
                 : tr("A producer with a transactional.id can write to several partitions atomically. "
                      "read_committed consumers see all of the records or none."),
             tr("Client configuration…"), [this] { cluster_.run(u"cluster.connect"_s); });
+    }
 }
 
 void TransactionsPage::confirmAbort() {

@@ -90,7 +90,7 @@ void addPreferencesActions(PaneRegistry& registry) {
                             .needsCluster = false,
                             .run = show({}),
                             .keywords = u"settings, options"_s});
-    for (const PaneInfo* pane : registry.panes(PaneArea::preferences))
+    for (const PaneInfo* pane : registry.panes(PaneArea::preferences)) {
         registry.add(ActionInfo{.id = u"preferences."_s + pane->id,
                                 .title = pane->title + u'…',
                                 .icon = pane->icon,
@@ -98,6 +98,7 @@ void addPreferencesActions(PaneRegistry& registry) {
                                 .run = show(pane->id),
                                 .keywords = pane->keywords,
                                 .page = pane->id});
+    }
 }
 
 } // namespace ui

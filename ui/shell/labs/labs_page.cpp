@@ -99,11 +99,12 @@ Card* LabsPage::makeRow(const QJsonObject& lab, const QString& name, const QStri
     auto* card = new Card(this);
     card->setObjectName(name);
     auto* progress = new StatusPill(card);
-    if (done > 0)
+    if (done > 0) {
         progress->set(tr("Steps done: %1 of %2").arg(done).arg(lab[u"steps"].toInt()), style::colors().info);
-    else if (score >= 0)
+    } else if (score >= 0) {
         progress->set(tr("Finished, %1 of %2 correct").arg(score).arg(lab[u"questions"].toInt()),
                       style::colors().ok);
+    }
     auto* heading = new QHBoxLayout;
     heading->setSpacing(8);
     heading->addWidget(makeNote(title, card, style::Text::title, style::Tone::normal), 1);
@@ -124,19 +125,21 @@ Card* LabsPage::makeRow(const QJsonObject& lab, const QString& name, const QStri
     card->body()->setSpacing(2);
     card->body()->addLayout(heading);
     card->body()->addWidget(makeNote(lab[u"summary"].toString().remove(u'`'), card));
-    if (!missing.isEmpty())
+    if (!missing.isEmpty()) {
         card->body()->addWidget(makeNote(tr("Needs a download first: %1").arg(missing.join(u", "_s)), card,
                                          style::Text::body, style::Tone::warning));
+    }
     return card;
 }
 
 void LabsPage::start(const QStringList& words, const QStringList& missing) {
-    if (!missing.isEmpty())
+    if (!missing.isEmpty()) {
         return promptInstall(window_.openClusters().account(), this, missing[0],
                              tr("The lab needs this component."), [=, this] {
                                  open({});
                                  start(words, missing.mid(1));
                              });
+    }
     lab_.start(labArguments(words));
     showLabDock(window_);
 }

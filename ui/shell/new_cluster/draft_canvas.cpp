@@ -121,10 +121,12 @@ void DraftCard::paintEvent(QPaintEvent*) {
     // The drag handle.
     painter.setPen(Qt::NoPen);
     painter.setBrush(c.textFaint);
-    for (int row = 0; row < 3; ++row)
-        for (int column = 0; column < 2; ++column)
+    for (int row = 0; row < 3; ++row) {
+        for (int column = 0; column < 2; ++column) {
             painter.drawEllipse(QPointF(inside.right() - 38 + column * 5, inside.bottom() - 14 + row * 5),
                                 1.3, 1.3);
+        }
+    }
 }
 
 void DraftCard::mousePressEvent(QMouseEvent* event) {
@@ -287,9 +289,10 @@ void DraftCanvas::setProblems(const std::vector<api::LayoutProblem>& problems) {
     for (std::size_t a = 0; a < columns_.size(); ++a) {
         QString message;
         const std::string path = "azs[" + std::to_string(a) + "]";
-        for (const api::LayoutProblem& problem : problems)
+        for (const api::LayoutProblem& problem : problems) {
             if (problem.path.starts_with(path) && message.isEmpty())
                 message = QString::fromStdString(problem.message);
+        }
         columns_[a]->setProblem(message);
     }
 }

@@ -140,10 +140,11 @@ void LayoutDraft::moveBroker(int id, int az) {
 }
 
 int LayoutDraft::azOf(int id) const {
-    for (std::size_t a = 0; a < layout_.azs.size(); ++a)
+    for (std::size_t a = 0; a < layout_.azs.size(); ++a) {
         if (std::ranges::find(layout_.azs[a].brokers, id, &api::BrokerLayout::id) !=
             layout_.azs[a].brokers.end())
             return static_cast<int>(a);
+    }
     return -1;
 }
 
@@ -165,9 +166,10 @@ QString LayoutDraft::subnet(int az) const {
 QString LayoutDraft::bootstrap() const {
     QStringList servers;
     const int port = layout_.listeners.plaintext ? layout_.plaintext_port : 9094; // MSK's TLS port.
-    for (std::size_t a = 0; a < layout_.azs.size(); ++a)
+    for (std::size_t a = 0; a < layout_.azs.size(); ++a) {
         for (std::size_t b = 0; b < layout_.azs[a].brokers.size(); ++b)
             servers << u"%1:%2"_s.arg(address(static_cast<int>(a), static_cast<int>(b))).arg(port);
+    }
     return servers.join(u',');
 }
 

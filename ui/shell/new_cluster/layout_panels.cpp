@@ -102,25 +102,27 @@ void FaultToleranceCard::setClusterLayout(const api::ClusterLayout& layout) {
     // Matches the engine's default: one replica per AZ, or per broker in a single AZ, up to three.
     const std::size_t spread = layout.azs.size() > 1 ? layout.azs.size() : layout.broker_count();
     const std::size_t replicas = std::min<std::size_t>(spread, 3);
-    if (replicas > 1)
+    if (replicas > 1) {
         brokerFailureRow_->set(ToleranceLevel::full, tr("One broker fails"),
                                tr("a new leader is elected within a second; writes continue"));
-    else if (layout.broker_count() > 1)
+    } else if (layout.broker_count() > 1) {
         brokerFailureRow_->set(ToleranceLevel::half, tr("One broker fails"),
                                tr("its partitions go offline; the others stay available"));
-    else
+    } else {
         brokerFailureRow_->set(ToleranceLevel::none, tr("The broker fails"),
                                tr("the cluster is down until it returns; no data is lost"));
-    if (layout.azs.size() > 2)
+    }
+    if (layout.azs.size() > 2) {
         azFailureRow_->set(ToleranceLevel::full, tr("One AZ fails"),
                            tr("leaders move to the other AZs, writes continue, and the quorum survives"));
-    else if (layout.azs.size() == 2)
+    } else if (layout.azs.size() == 2) {
         azFailureRow_->set(
             ToleranceLevel::half, tr("One AZ fails"),
             tr("losing AZ b is tolerated; losing AZ a (two of three controllers) breaks the quorum"));
-    else
+    } else {
         azFailureRow_->set(ToleranceLevel::none, tr("The AZ fails"),
                            tr("the cluster is down until it returns; no data is lost"));
+    }
     topicDefaultsLabel_->setText(
         replicas > 2 ? tr("New topics have 3 replicas; 2 must be in sync to accept acks=all.")
         : replicas == 2

@@ -107,9 +107,10 @@ QWidget* NewClusterDialog::buildSize() {
     const QStringList titles = {tr("Single broker"), tr("Three brokers, one AZ"), tr("High availability"),
                                 tr("High availability × 2")};
     QWidgetList presets, zones;
-    for (const std::string_view name : api::preset_names())
+    for (const std::string_view name : api::preset_names()) {
         presets << makeSegmentButton(titles.value(presets.size()), u"preset."_s + qt(name), *presets_,
                                      int(presets.size()));
+    }
     fields->add(tr("Preset"), presets.front(), presets.mid(1));
     connect(presets_, &QButtonGroup::idClicked, this, [this](int preset) {
         draft_.usePreset(qt(api::preset_names()[static_cast<std::size_t>(preset)]));

@@ -68,22 +68,27 @@ CommandPalette::CommandPalette(const PaneRegistry& registry, OpenClusters& openC
         if (cluster ? !page || page->appliesTo(*cluster) : !action.needsCluster)
             addActionEntry(action, cluster, window);
     }
-    if (cluster)
+    if (cluster) {
         for (const ActionInfo& action : registry.actionsFor(*cluster))
             addActionEntry(action, cluster, window);
-    for (const auto& other : openClusters.clusters())
-        if (other.get() != cluster)
+    }
+    for (const auto& other : openClusters.clusters()) {
+        if (other.get() != cluster) {
             entries_.push_back({.title = other->name(),
                                 .kind = tr("Cluster"),
                                 .run = [c = other.get()] { c->go(u"home"_s); },
                                 .icon = u"cluster"_s});
-    for (const api::Context& context : openClusters.contexts().all())
+        }
+    }
+    for (const api::Context& context : openClusters.contexts().all()) {
         if (const QString key = OpenClusters::contextKey(QString::fromStdString(context.name));
-            !openClusters.find(key))
+            !openClusters.find(key)) {
             entries_.push_back({.title = QString::fromStdString(context.name),
                                 .kind = tr("External cluster"),
                                 .run = [&openClusters, key] { openClusters.show(key); },
                                 .icon = u"plug"_s});
+        }
+    }
 
     queryEdit_->installEventFilter(this);
     connect(queryEdit_, &QLineEdit::textChanged, this, &CommandPalette::filter);
@@ -96,7 +101,7 @@ CommandPalette::CommandPalette(const PaneRegistry& registry, OpenClusters& openC
 }
 
 void CommandPalette::addPanes(const PaneRegistry& registry, ClusterContext& cluster, QWidget* window) {
-    for (const PaneArea area : {PaneArea::page, PaneArea::panel})
+    for (const PaneArea area : {PaneArea::page, PaneArea::panel}) {
         for (const PaneInfo* pane : registry.panes(area)) {
             if (pane->perApplication || !pane->appliesTo(cluster)) continue;
             const auto show = [&cluster, window, area, id = pane->id] {
@@ -111,6 +116,7 @@ void CommandPalette::addPanes(const PaneRegistry& registry, ClusterContext& clus
                                 .keywords = pane->keywords});
             if (pane->listItems) loadItems(*pane, cluster);
         }
+    }
 }
 
 void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
@@ -138,11 +144,12 @@ void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
 void CommandPalette::loadItems(const PaneInfo& pane, ClusterContext& cluster) {
     pane.listItems(cluster, this,
                    [this, &cluster, page = pane.id, icon = pane.icon](const std::vector<PageItem>& items) {
-                       for (const PageItem& item : items)
+                       for (const PageItem& item : items) {
                            entries_.push_back({.title = item.name,
                                                .kind = item.kind,
                                                .run = [&cluster, page, item] { cluster.go(page, item.path); },
                                                .icon = icon});
+                       }
                        showLoadedEntries();
                    });
 }
@@ -230,10 +237,11 @@ void CommandPalette::filter(const QString& text) {
         break;
     }
     disabledReasonLabel_->setVisible(!disabledReasonLabel_->text().isEmpty());
-    if (found.empty())
+    if (found.empty()) {
         noMatches_->set(u"search"_s, tr("Nothing matches “%1”").arg(text.trimmed()),
                         tr("Type a Kafka term or part of a name, such as “lag”, “kill 2” or “retention.ms”."),
                         {});
+    }
     results_->setCurrentWidget(found.empty() ? static_cast<QWidget*>(noMatches_) : list_);
 }
 

@@ -34,9 +34,10 @@ Sidebar::Sidebar(const PaneRegistry& registry, OpenClusters& openClusters, Navig
 
     constexpr int icon_and_count = 92; // Pixels beside the longest title.
     int widest = 0;
-    for (const PaneInfo* pane : registry_.panes(PaneArea::page))
+    for (const PaneInfo* pane : registry_.panes(PaneArea::page)) {
         if (!pane->perApplication && pane->parent.isEmpty())
             widest = std::max(widest, fontMetrics().horizontalAdvance(pane->title));
+    }
     setFixedWidth(std::max(fontMetrics().height() * 13, widest + icon_and_count));
 
     connect(tabs_, &PageTabs::pageSelected, this, &Sidebar::choosePage);

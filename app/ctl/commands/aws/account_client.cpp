@@ -34,18 +34,20 @@ std::filesystem::path default_account_folder() {
 
 iam::Pairs parameters_as_text(const base::JsonObject& input) {
     iam::Pairs pairs;
-    for (const auto& [name, value] : input)
+    for (const auto& [name, value] : input) {
         pairs.emplace_back(std::string(name),
                            value.is_string() ? std::string(value.as_string()) : base::json_text(value));
+    }
     return pairs;
 }
 
 /// The labels of a REST route take their members out of the body.
 aws_sdk::ServiceRequest service_request_of(const aws::OperationName& operation, base::JsonObject input) {
-    if (operation.route.empty())
+    if (operation.route.empty()) {
         return {.path = "/",
                 .target = fmt::format("{}.{}", operation.service, operation.name),
                 .json = base::json_text(input)};
+    }
     const std::size_t space = operation.route.find(' ');
     std::string path(operation.route.substr(space + 1));
     for (std::size_t open = path.find('{'); open != path.npos; open = path.find('{')) {
@@ -67,16 +69,18 @@ base::Result<AccountClient> AccountClient::open(const Invocation& call) {
     client.folder_ =
         std::filesystem::absolute(call.value(account_option.name).value_or(default_account_folder()), error)
             .lexically_normal();
-    if (!exists(client.folder_ / local::account_store_file, error))
+    if (!exists(client.folder_ / local::account_store_file, error)) {
         return account_client_error(fmt::format(
             "There is no AWS account in {}. Pass the folder of 'ripariumctl aws serve' as --account DIR.",
             client.folder_.string()));
+    }
     const auto store = gateway::load_account_store(client.folder_);
     if (!store) return store.error();
     client.url_ = fmt::format("http://127.0.0.1:{}", store->journal.port);
-    if (!store->iam.root_keys.empty())
+    if (!store->iam.root_keys.empty()) {
         std::tie(client.credentials_.access_key_id, client.credentials_.secret_access_key) =
             *store->iam.root_keys.begin();
+    }
     for (const auto& [arn, cluster] : store->msk.clusters)
         client.clusters_.emplace_back(cluster.info.name, arn);
     return client;
@@ -87,9 +91,10 @@ base::Result<std::string> AccountClient::cluster_arn(const std::string& name) co
     for (const auto& [cluster, arn] : clusters_)
         if (cluster == name || arn == name) found.push_back(arn);
     if (found.size() == 1) return found[0];
-    if (found.empty())
+    if (found.empty()) {
         return account_client_error(fmt::format(
             "The account has no cluster {}. 'aws kafka list-clusters-v2' lists its clusters.", name));
+    }
     return account_client_error(
         fmt::format("Several clusters are named {}. Use one of these ARNs: {}", name, fmt::join(found, " ")));
 }
@@ -110,11 +115,12 @@ base::Result<std::string> AccountClient::call_by_name(const std::string& service
                           operation.find_first_of("{\r\n") == operation.npos;
     const auto format =
         is_route ? gateway::WireFormat{operation} : gateway::wire_format_of(service, operation);
-    if (!format)
+    if (!format) {
         return account_client_error(
             fmt::format("{} has no operation {} here. Spell it as AWS's API reference does, such as 'kafka "
                         "ListClustersV2'. For S3, give a route, such as 'PUT /bucket'.",
                         service, operation));
+    }
     aws_sdk::ServiceRequest request = service_request_of({service, operation, format->route}, input);
     if (format->takes_form) {
         request = {.path = "/", .form = parameters_as_text(input)};
@@ -133,11 +139,12 @@ base::Result<std::string> AccountClient::fetch(std::string_view service, const s
     signed_request.timeout = timeout;
     signed_request.max_response_bytes = 256 << 20;
     const auto response = http::fetch(signed_request);
-    if (!response)
+    if (!response) {
         return account_client_error(
             fmt::format("The AWS endpoint at {}. Start it with 'ripariumctl aws serve "
                         "--data-dir {}', or enable it in the window.",
                         response.error().detail, folder_.string()));
+    }
     if (response->status / 100 == 2) return response->body;
     const auto [name, message] = aws_sdk::parse_service_error(*response);
     return account_client_error(fmt::format("{} ({})", message.empty() ? "The request failed." : message,

@@ -63,12 +63,13 @@ base::Result<> ClusterAccount::open() {
     if (!link) return link.error();
     std::error_code error;
     if (const fs::path other = base::text_at(*link, "account");
-        fs::exists(other, error) && !fs::exists(folder_, error))
+        fs::exists(other, error) && !fs::exists(folder_, error)) {
         return base::Error(
             base::ErrorCategory::refused,
             fmt::format(
                 "This cluster belongs to the AWS account in {}. To give it its own account, delete {}.",
                 other.string(), (data_dir / local::account_file).string()));
+    }
     cluster_arn_ = options_.declared ? options_.declared->cluster_arn : base::text_at(*link, "arn");
     if (cluster_arn_.empty()) {
         cluster_arn_ =
@@ -115,9 +116,10 @@ base::Result<> ClusterAccount::update_store() {
     }
     if (options_.declared) gateway::apply_declared_identities(*options_.declared, store->iam);
     std::vector<std::string> outdated; // The ARN has changed, or the data folder has moved.
-    for (const auto& [arn, cluster] : store->msk.clusters)
+    for (const auto& [arn, cluster] : store->msk.clusters) {
         if (cluster.adopted && (arn != cluster_arn_ || cluster.folder != folder_.parent_path()))
             outdated.push_back(arn);
+    }
     for (const std::string& arn : outdated) store->erase_cluster(arn);
     if (*store == before) return {}; // A write ends the approval of MSK Connect's plugins (decision 0115).
     return platform::write_private_file(file, base::json_text(gateway::store_document(*store)));
@@ -130,10 +132,11 @@ base::Result<> ClusterAccount::write_profiles(const gateway::IamStore& store) {
     std::string text;
     for (const auto& [name, key] : *profiles) {
         // In a stranger's folder, a line break could add credential_process, which runs a command.
-        if ((name + key.access_key + key.secret).find_first_of("\r\n") != std::string::npos)
+        if ((name + key.access_key + key.secret).find_first_of("\r\n") != std::string::npos) {
             return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("A name or an access key in {} contains a line break. Remove it.",
                                            (folder_ / local::account_store_file).string()));
+        }
         text += fmt::format("[{}]\naws_access_key_id = {}\naws_secret_access_key = {}\n", name,
                             key.access_key, key.secret);
         if (!key.token.empty()) text += fmt::format("aws_session_token = {}\n", key.token);

@@ -33,11 +33,12 @@ int components_list(const Invocation& call) {
 /// Ctrl+C needs no handler: child processes end with this process, and the next attempt cleans up.
 base::Result<> install_with_progress(const components::Component& component,
                                      const std::filesystem::path& cache) {
-    if (!components::is_installed(component, cache))
+    if (!components::is_installed(component, cache)) {
         std::cerr << fmt::format("Installing {} {} into {}\nSize: {} to download, {} on disk\nLicence: {}\n",
                                  component.program, component.version, cache.string(),
                                  approximate_megabytes(component.download_bytes),
                                  approximate_megabytes(component.installed_bytes), component.licence);
+    }
     ProgressLine line;
     const auto show = [&](const components::InstallProgress& progress) {
         line.update(fmt::format("{:3.0f}% {}", progress.fraction * 100, progress.step));
@@ -47,9 +48,10 @@ base::Result<> install_with_progress(const components::Component& component,
 
 int components_change(const Invocation& call) {
     const components::Component* component = components::find_component(call.arguments[0]);
-    if (!component)
+    if (!component) {
         return report_failure(fmt::format(
             "There is no component named {}. Run 'ripariumctl components list'.", call.arguments[0]));
+    }
     const std::filesystem::path cache = components::default_cache_folder();
     const bool installs = call.command_name == "components install";
     const bool was_installed = components::is_installed(*component, cache);

@@ -71,10 +71,11 @@ std::string cost_text(const aws::riparium::CostReport& report, bool has_details)
         const std::string& type = *option.instance_type;
         totals.row({title, type.empty() ? "-" : fmt::format("{} x {}", *option.brokers, type),
                     cost_number(option.total)});
-        for (const aws::riparium::CostLine& line : *option.lines)
+        for (const aws::riparium::CostLine& line : *option.lines) {
             bill.row({title, *line.item, cost_number(line.quantity),
                       line.rate.is_set() ? fmt::to_string(*line.rate) : "-",
                       line.rate.is_set() ? fmt::format("{:.2f}", *line.rate * *line.quantity) : "-"});
+        }
     }
     return fmt::format(
         "{}{}{}\nMean traffic: {:.0f} bytes/s written, {:.0f} bytes/s read.\n"

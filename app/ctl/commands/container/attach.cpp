@@ -33,9 +33,10 @@ int stay_attached(local::Attachment& attachment, const platform::Signals& signal
         const auto refreshed = attachment.refresh();
         if (!refreshed && !refreshed.error().is(base::ErrorCategory::network))
             return report_failure(refreshed.error().detail);
-        if (std::exchange(was_connected, refreshed.has_value()) != refreshed.has_value())
+        if (std::exchange(was_connected, refreshed.has_value()) != refreshed.has_value()) {
             std::cerr << (refreshed ? "Attached again.\n"
                                     : "The connection is lost. Trying again every second.\n");
+        }
     }
 }
 

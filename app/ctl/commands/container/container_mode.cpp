@@ -134,19 +134,21 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
     if (!token) return token.error();
     config_ = std::move(*config);
     token_ = std::move(*token);
-    if (call.has("--listeners") && (config_.plan || config_.certificate))
+    if (call.has("--listeners") && (config_.plan || config_.certificate)) {
         return container_error(
             "--listeners needs --preset or a cluster file, and replaces KAFKA_LISTENERS, "
             "KAFKA_ADVERTISED_LISTENERS and KAFKA_SSL_CLIENT_AUTH. Use either it or the variables.");
+    }
     platform::unset_variable("RIPARIUM_TOKEN"); // Keeps it out of what helpers log about their environment.
     for (local::PublishedListener& listener : config_.listeners) {
         listener.addresses =
             platform::own_addresses_of(listener.bound.is_wildcard() ? "" : listener.bound.host);
-        if (listener.addresses.empty())
+        if (listener.addresses.empty()) {
             return container_error(fmt::format("KAFKA_LISTENERS: {} is not an IPv4 address or a name of this "
                                                "container. Listen on {}://0.0.0.0:{}.",
                                                listener.bound.host, listener.bound.name,
                                                listener.bound.port));
+        }
     }
     // A volume can hold other files, such as lost+found.
     if (options.data_dir.empty()) options.data_dir = std::filesystem::path(config_.log_dir) / "riparium";
@@ -155,9 +157,10 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
     options.published = config_.listeners;
     options.adapt_defaults =
         ContainerDefaults{file_names_plaintext(call), call.has("--aws"), config_.certificate};
-    if (!token_.empty())
+    if (!token_.empty()) {
         options.entry_points.push_back(
             {"attach", api::ListenerReach::network, api::Authentication::token, api::Rights::owner});
+    }
     options.cluster_id = config_.cluster_id;
     options.default_port = local::DefaultPortPolicy::never;
     if (auto usable = prepare_volume(); !usable) return usable;
@@ -170,22 +173,25 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
 base::Result<> ContainerMode::prepare_volume() {
     const std::filesystem::path volume = data_dir_.parent_path();
     std::error_code error;
-    if (exists(volume / "meta.properties", error))
+    if (exists(volume / "meta.properties", error)) {
         return container_error(fmt::format(
             "{} holds the data of Apache Kafka, which Riparium cannot start on. Use a new volume, "
             "and bring the topics over with 'ripariumctl copy'.",
             volume.string()));
+    }
     create_directories(data_dir_, error);
     if (!error && !platform::can_access(data_dir_, platform::Access::all))
         error.assign(errno, std::generic_category());
-    if (error == std::errc::read_only_file_system)
+    if (error == std::errc::read_only_file_system) {
         return container_error(
             fmt::format("{} is read-only. Mount a writable volume there.", volume.string()));
-    if (error)
+    }
+    if (error) {
         return container_error(fmt::format(
             "The user {0} cannot write to {1}: {2}. Run 'chown -R {0}' on the volume, or start the "
             "container as its owner with --user.",
             platform::user_id(), data_dir_.string(), error.message()));
+    }
     if (auto safe = local::check_safe_to_write(data_dir_); !safe) return safe;
     remove(data_dir_ / ready_marker, error);
     // `attach` listens on the same addresses, so avoid the low ranges that the host's own clusters take.
@@ -251,14 +257,17 @@ base::Result<> ContainerMode::update_users(const api::ClusterLayout& layout, loc
     options.entry_points.clear();
     ClusterRunner runner(layout, options);
     if (auto started = runner.execute(api::StartCluster{}); !started) return started;
-    for (const std::string& user : std::exchange(removed_users_, {}))
+    for (const std::string& user : std::exchange(removed_users_, {})) {
         if (auto removed = runner.execute(api::RemoveUser{user});
             !removed && !removed.error().is(base::ErrorCategory::not_found))
             return removed;
-    for (const auto& [user, password] : config_.passwords)
-        if (const auto created = runner.execute(api::SetUser{user, password}); !created)
+    }
+    for (const auto& [user, password] : config_.passwords) {
+        if (const auto created = runner.execute(api::SetUser{user, password}); !created) {
             return container_error(fmt::format("Cannot create the user {} of the JAAS configuration: {}",
                                                user, created.error().detail));
+        }
+    }
     return {};
 }
 
@@ -271,10 +280,12 @@ base::Result<> ContainerMode::on_ready(const ClusterRunner& runner) {
         remote_access_ = std::move(*opened);
     }
     const std::int32_t broker = runner.first_broker_id();
-    for (const auto& [kind, bound, advertised, addresses, is_own] : config_.listeners)
-        if (runner.cluster().security.plan.is_open(kind))
+    for (const auto& [kind, bound, advertised, addresses, is_own] : config_.listeners) {
+        if (runner.cluster().security.plan.is_open(kind)) {
             base::log::info("app", "{} listens on port {}, and advertises {}:{}", bound.name,
                             bound.port_of(broker), advertised.host_of(broker), advertised.port_of(broker));
+        }
+    }
     const std::ofstream marker(data_dir_ / ready_marker);
     return {};
 }

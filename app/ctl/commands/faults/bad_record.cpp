@@ -35,9 +35,10 @@ int write_bad_record(const Invocation& call) {
     const auto written = cluster.send_request<api::ProduceResponse>(*record, subject);
     if (!written) return cluster.exit_code();
     if (written->failure) return report_error(*written->failure, subject);
-    if (call.wants_json())
+    if (call.wants_json()) {
         return print_json(boost::json::object{
             {"topic", bad.topic}, {"partition", written->partition}, {"offset", written->offset}});
+    }
     return report_done(fmt::format("Wrote the record to {}-{} at offset {}.", bad.topic, written->partition,
                                    written->offset));
 }

@@ -44,9 +44,10 @@ int link_heal(const Invocation& call) {
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
     const auto faults = cluster.rows().faults;
-    for (const auto& [key, fault] : faults)
+    for (const auto& [key, fault] : faults) {
         if (fault.kind == api::FaultKind::link && !cluster.send_request(api::LiftFault{key}))
             return cluster.exit_code();
+    }
     return report_done("Restored all links.");
 }
 

@@ -73,9 +73,10 @@ int rule_remove(const Invocation& call) {
     BlockingSession cluster(call);
     const auto response = cluster.send_request<api::RulesResponse>(api::DescribeRules{});
     if (!response) return cluster.exit_code();
-    for (const api::RuleStatus& it : response->rules)
+    for (const api::RuleStatus& it : response->rules) {
         if (std::to_string(it.key.id) == call.arguments[0])
             return cluster.execute(api::LiftFault{it.key}, fmt::format("Deleted fault rule {}.", it.key.id));
+    }
     return report_failure(fmt::format("There is no rule {}. 'ripariumctl fault-rule list' lists the rules.",
                                       call.arguments[0]));
 }

@@ -96,9 +96,10 @@ const char* generator_kind(const api::LoadGeneratorRow& row) {
 
 boost::json::object generator_json(const api::LoadGeneratorRow& row) {
     boost::json::array errors;
-    for (const api::LoadGeneratorError& it : row.errors)
+    for (const api::LoadGeneratorError& it : row.errors) {
         errors.push_back(
             {{"message", it.what}, {"detail", it.detail}, {"count", it.count}, {"last_ms", it.last_ms}});
+    }
     const auto or_null = [](auto us) { return us ? boost::json::value(*us) : boost::json::value(); };
     return {{"name", row.name},
             {"kind", generator_kind(row)},
@@ -145,9 +146,10 @@ int control_generator(const Invocation& call) {
     if (!cluster) return cluster.exit_code();
     const auto& rows = cluster.rows().load_generators;
     const auto found = std::ranges::find(rows, name, [](const auto& entry) { return entry.second.name; });
-    if (found == rows.end())
+    if (found == rows.end()) {
         return report_failure(fmt::format(
             "There is no load generator {}. 'ripariumctl load-generator list' lists them.", name));
+    }
     const api::LoadGeneratorKey key = found->first;
     if (!cluster.send_request(api::ControlLoadGenerator{key.id, Action})) return cluster.exit_code();
     // Wait for the end, so that the counters are final and `start` or `remove` can follow.

@@ -41,13 +41,14 @@ int print_segment_batches(const Invocation& call, BlockingSession& cluster, api:
         const auto page = cluster.send_request<api::LogFilesResponse>(request);
         if (!page) return cluster.exit_code();
         error = printable(page->remote_error);
-        if (page->segment != request.segment)
+        if (page->segment != request.segment) {
             return report_failure(
                 error.empty() ? fmt::format("No segment starts at offset {}. Omit --segment to list them.",
                                             request.segment)
                               : error);
-        for (const api::StoredBatch& batch : page->batches)
-            if (call.wants_json())
+        }
+        for (const api::StoredBatch& batch : page->batches) {
+            if (call.wants_json()) {
                 all.push_back({{"position", batch.position},
                                {"size", batch.size},
                                {"base_offset", batch.base_offset},
@@ -57,11 +58,13 @@ int print_segment_batches(const Invocation& call, BlockingSession& cluster, api:
                                {"compression", batch.compression},
                                {"crc_matches", batch.crc_matches},
                                {"marker", batch.control}});
-            else
+            } else {
                 table.row({std::to_string(batch.position), std::to_string(batch.size),
                            std::to_string(batch.base_offset), std::to_string(batch.last_offset),
                            std::to_string(batch.records), std::to_string(batch.leader_epoch),
                            batch.compression, batch.crc_matches ? "ok" : "WRONG", batch.control});
+            }
+        }
         if (page->torn_at >= 0)
             error = fmt::format("The batch at position {} is incomplete or malformed.", page->torn_at);
         request.position = page->next_position;
@@ -82,14 +85,16 @@ int show_segments(const Invocation& call) {
     if (!cluster) return cluster.exit_code();
     api::ReadLogFiles request{call.arguments[0], static_cast<std::int32_t>(*partition), *broker};
     const auto found = cluster.rows().partitions.find({request.topic, request.partition});
-    if (found == cluster.rows().partitions.end())
+    if (found == cluster.rows().partitions.end()) {
         return report_error(base::Error(kafka::ErrorCode::unknown_topic_or_partition),
                             fmt::format("partition {}-{}", request.topic, request.partition));
+    }
     const api::PartitionRow& row = found->second;
     if (request.broker == 0) request.broker = row.leader >= 0 ? row.leader : row.replicas.front();
-    if (std::ranges::count(row.replicas, request.broker) == 0)
+    if (std::ranges::count(row.replicas, request.broker) == 0) {
         return report_failure(fmt::format("Broker {} has no replica of this partition. Choose one of {}.",
                                           request.broker, fmt::join(row.replicas, ", ")));
+    }
     if (!call.has("--segment")) return print_segment_list(call, cluster, request);
     request.segment = *segment;
     return print_segment_batches(call, cluster, request);

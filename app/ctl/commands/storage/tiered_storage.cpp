@@ -80,20 +80,23 @@ int tiered_storage_status(const Invocation& call) {
     const std::string store = local::remote_store_location(cluster.rows().cluster);
     const api::Reach reach(cluster.rows());
     boost::json::array partitions, problems;
-    for (const auto& [key, row] : cluster.rows().partitions)
+    for (const auto& [key, row] : cluster.rows().partitions) {
         if (row.remote && (topic.empty() || key.topic == topic))
             partitions.push_back(local::partition_json(row, reach));
+    }
     std::string problem_lines;
-    for (const api::Problem& problem : api::problems_of(cluster.rows()))
+    for (const api::Problem& problem : api::problems_of(cluster.rows())) {
         if (const std::string line = remote_problem_text(problem); !line.empty()) {
             problems.push_back(local::problem_json(problem));
             problem_lines += line;
         }
-    if (call.wants_json())
+    }
+    if (call.wants_json()) {
         return print_json(boost::json::object{{"enabled", !store.empty()},
                                               {"remote_store", store},
                                               {"partitions", partitions},
                                               {"problems", problems}});
+    }
     if (store.empty()) return print("Tiered storage is off. Run 'ripariumctl tiered-storage enable'.\n");
     if (!topic.empty() && !cluster.rows().topics.at({topic}).remote_storage)
         return print(fmt::format("Topic {} is not tiered. Set remote.storage.enable=true on it.\n", topic));

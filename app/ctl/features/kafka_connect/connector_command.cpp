@@ -52,9 +52,10 @@ int connector_list(const Invocation& call) {
     BlockingSession session(call, BlockingSession::Rows::with);
     const auto listed = list_connectors(session);
     if (!listed) return session.exit_code();
-    if (!call.wants_json())
+    if (!call.wants_json()) {
         return listed->connectors.empty() ? report_done("No connectors.")
                                           : print(connector_table(listed->connectors));
+    }
     boost::json::array list;
     for (const api::ConnectorStatus& it : listed->connectors) list.push_back(connector_json(it));
     return print_json(list);
@@ -100,9 +101,10 @@ int validate_connector(BlockingSession& session, api::ValidateConnector command)
     if (!validated) return session.exit_code();
     for (const std::string& notice : validated->notices) report_done("Notice: " + printable(notice));
     int exit_code = 0;
-    for (const api::ConnectorConfigKey& key : validated->keys)
+    for (const api::ConnectorConfigKey& key : validated->keys) {
         for (const std::string& error : key.errors)
             exit_code = report_failure(printable(key.name + ": " + error));
+    }
     return exit_code != 0 ? exit_code : report_done("The configuration is valid.");
 }
 
@@ -116,9 +118,10 @@ int connector_create(const Invocation& call) {
     const api::ConnectorRef ref{(*config)["name"], {}};
     if (ref.name.empty())
         return usage_error("connector create requires a name, as an argument or in the file.");
-    if (!config->contains("connector.class"))
+    if (!config->contains("connector.class")) {
         return usage_error("Set connector.class with --config or in the --file. 'ripariumctl connector "
                            "classes' lists them.");
+    }
     BlockingSession session(call);
     if (call.has("--dry-run")) return validate_connector(session, {ref, *config});
     if (!save_connector(session, {ref, *config, call.has("--replace"), false})) return session.exit_code();
@@ -136,9 +139,10 @@ int connector_update(const Invocation& call) {
     BlockingSession session(call);
     auto connector = select_connector(call, session);
     if (!connector) return session.exit_code();
-    for (const std::string& key : call.values("--unset"))
+    for (const std::string& key : call.values("--unset")) {
         if (connector->config.erase(key) == 0)
             return report_failure(printable(fmt::format("{} is not set. Nothing was changed.", key)));
+    }
     config->merge(connector->config);
     if (!save_connector(session, {connector->ref, *config, true, false})) return session.exit_code();
     return report_done(fmt::format("Updated connector {}.", printable(connector->ref.name)));
@@ -201,9 +205,10 @@ int connector_restart(const Invocation& call) {
 }
 
 std::string worker_log_line(const api::WorkerLogEvent& event, bool as_json) {
-    if (!as_json)
+    if (!as_json) {
         return fmt::format("{} {:5} {} {}\n", time_text(event.time_ms), event.level, event.worker,
                            event.message);
+    }
     return base::json_text(boost::json::object{{"time_ms", event.time_ms},
                                                {"level", event.level},
                                                {"worker", event.worker},
@@ -256,9 +261,10 @@ int print_connector_offsets(const Invocation& call, BlockingSession& session, co
 /// Fails if moving the offset would also skip records that the sink has not delivered.
 base::Result<api::ConnectorOffset> offset_after_failed_record(BlockingSession& session,
                                                               const api::ConnectorStatus& connector) {
-    if (!connector.failure || !connector.failure->record)
+    if (!connector.failure || !connector.failure->record) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "No record is known to have stopped this connector. Use --set instead.");
+    }
     const api::FailedRecord& record = *connector.failure->record;
     const auto committed =
         session.request<api::ConnectorOffsetsResponse>(api::DescribeConnectorOffsets{connector.ref});
@@ -269,13 +275,14 @@ base::Result<api::ConnectorOffset> offset_after_failed_record(BlockingSession& s
         return it.offset == at.offset &&
                boost::json::parse(it.partition, ignored) == boost::json::parse(at.partition, ignored);
     };
-    if (record.offset > 0 && std::ranges::none_of(committed->offsets, is_at_record))
+    if (record.offset > 0 && std::ranges::none_of(committed->offsets, is_at_record)) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("Earlier records have not been delivered, and would be skipped too. To keep them, "
                         "set errors.tolerance=all and errors.deadletterqueue.topic.name. To skip them, pass "
                         "--set {}:{}={}.",
                         record.topic, record.partition, record.offset + 1));
+    }
     return sink_connector_offset(record.topic, record.partition, record.offset + 1);
 }
 
@@ -289,9 +296,10 @@ int connector_offsets(const Invocation& call) {
     const auto connector = select_connector(call, session);
     if (!connector) return session.exit_code();
     if (changes == 0) return print_connector_offsets(call, session, connector->ref);
-    if (call.has("--set") && connector->type == api::ConnectorType::source)
+    if (call.has("--set") && connector->type == api::ConnectorType::source) {
         return report_failure(
             "--set is for sinks. For a source, edit what --output json prints, and pass it with --file.");
+    }
     if (call.has("--skip")) {
         const auto next = offset_after_failed_record(session, *connector);
         if (!next) return report_failure(printable(next.error().detail));

@@ -27,9 +27,10 @@ base::Result<base::JsonObject> parse_connector_json(const std::string& path, std
     boost::system::error_code error;
     boost::json::parser parser;
     const std::size_t end = parser.write(text, error);
-    if (error)
+    if (error) {
         return connector_file_error(path, fmt::format("line {} is not valid JSON.",
                                                       1 + std::ranges::count(text.substr(0, end), '\n')));
+    }
     boost::json::value json = parser.release();
     if (!json.is_object()) return connector_file_error(path, "a JSON object is expected.");
     return std::move(json.get_object());
@@ -51,10 +52,11 @@ base::Result<api::ConnectProperties> read_connector_file(const Invocation& call)
     if (!json) return json.error();
     api::ConnectProperties config;
     for (const auto& [key, value] : json->contains("config") ? base::object_at(*json, "config") : *json) {
-        if (value.is_structured() || value.is_null())
+        if (value.is_structured() || value.is_null()) {
             return connector_file_error(
                 *path,
                 fmt::format("{} must be a string. Separate list items with commas.", std::string(key)));
+        }
         config[std::string(key)] = value.is_string()   ? std::string(value.get_string())
                                    : value.is_double() ? fmt::format("{}", value.get_double())
                                                        : boost::json::serialize(value);
@@ -75,9 +77,10 @@ base::Result<std::vector<api::ConnectorOffset>> read_connector_offsets(const Inv
         const std::size_t colon = text.find(':'), equals = text.find('=', colon);
         const std::int64_t partition = integer(text.substr(colon + 1, equals - colon - 1)).value_or(-1),
                            offset = integer(text.substr(equals + 1)).value_or(-1);
-        if (colon == 0 || equals == text.npos || partition < 0 || offset < 0)
+        if (colon == 0 || equals == text.npos || partition < 0 || offset < 0) {
             return base::Error(base::ErrorCategory::invalid_argument,
                                "--set must be TOPIC:PARTITION=OFFSET, such as orders:0=42.");
+        }
         offsets.push_back(sink_connector_offset(text.substr(0, colon), partition, offset));
     }
     const auto path = call.value("--file");

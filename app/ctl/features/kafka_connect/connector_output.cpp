@@ -40,9 +40,10 @@ boost::json::object connector_failure_json(const api::ConnectorFailure& failure)
                              {"config_key", failure.config_key},
                              {"record", nullptr},
                              {"trace", failure.trace}};
-    if (const auto& record = failure.record)
+    if (const auto& record = failure.record) {
         json["record"] = {
             {"topic", record->topic}, {"partition", record->partition}, {"offset", record->offset}};
+    }
     return json;
 }
 
@@ -68,13 +69,14 @@ boost::json::object connector_json(const api::ConnectorStatus& connector) {
     boost::json::object& config = json["config"].emplace_object();
     for (const auto& [key, value] : connector.config) config[key] = value;
     boost::json::array& tasks = json["tasks"].emplace_array();
-    for (const api::ConnectorTask& task : connector.tasks)
+    for (const api::ConnectorTask& task : connector.tasks) {
         tasks.push_back({{"id", task.id},
                          {"state", task.state},
                          {"health", connector_health_name(task.health)},
                          {"worker", task.worker},
                          {"az", task.az},
                          {"records", known_or_null(task.records)}});
+    }
     return json;
 }
 
@@ -93,9 +95,10 @@ std::string connector_table(const std::vector<api::ConnectorStatus>& connectors)
 
 std::string connector_failure_text(const api::ConnectorFailure& failure) {
     std::string text = connector_line("Cause:", failure.cause);
-    if (const auto& record = failure.record)
+    if (const auto& record = failure.record) {
         text += connector_line("Record:", fmt::format("topic {}, partition {}, offset {}", record->topic,
                                                       record->partition, record->offset));
+    }
     return text + connector_line("Setting:", failure.config_key) + connector_line("Fix:", failure.fix) +
            connector_line("Exception:", failure.root_exception.substr(0, failure.root_exception.find('\n')));
 }
@@ -112,9 +115,10 @@ std::string connector_text(const api::ConnectorStatus& connector) {
     text += connector_line("Dead letter queue:", connector.dead_letter_topic);
     for (const std::string& notice : connector.notices) text += connector_line("Notice:", notice);
     Table tasks{"TASK", "HEALTH", "WORKER", "AZ", "RECORDS"};
-    for (const api::ConnectorTask& task : connector.tasks)
+    for (const api::ConnectorTask& task : connector.tasks) {
         tasks.row({std::to_string(task.id), connector_health_name(task.health), printable(task.worker),
                    task.az.empty() ? "-" : task.az, known_or_dash(task.records)});
+    }
     if (!connector.tasks.empty()) text += '\n' + tasks.text();
     text += '\n';
     for (const auto& [key, value] : connector.config) text += printable(key + '=' + value) + '\n';

@@ -73,18 +73,20 @@ base::Result<> install_plugin_with_progress(const kafka_connect::PluginSource& s
 int plugin_install(const Invocation& call) {
     const std::string& argument = call.arguments[0];
     auto source = kafka_connect::parse_plugin_source(argument);
-    if (std::error_code ignored; !source && std::filesystem::exists(argument, ignored))
+    if (std::error_code ignored; !source && std::filesystem::exists(argument, ignored)) {
         source = kafka_connect::parse_plugin_source(
             std::filesystem::absolute(argument, ignored).lexically_normal());
+    }
     if (!source) return report_failure(source.error().detail);
 
     const bool is_pinned = source->kind == kafka_connect::PluginSource::Kind::catalogue;
     const api::PluginPackage pinned =
         plugin_package(is_pinned ? source->name : std::string(components::connect_worker));
-    if (!is_plugin_installed(pinned))
+    if (!is_plugin_installed(pinned)) {
         std::cerr << fmt::format("Installing {} {} into {}\nSize: up to {} MB to download\nLicence: {}\n",
                                  pinned.title, pinned.version, components::default_cache_folder().string(),
                                  pinned.download_bytes / 1'000'000, pinned.licence);
+    }
     if (const auto installed = install_plugin_with_progress(*source); !installed)
         return report_failure(installed.error().detail);
 

@@ -59,9 +59,10 @@ firehose_destination(const Invocation& call, const std::string& region) {
 
 int firehose_create(const Invocation& call) {
     if (!call.has("--bucket")) return usage_error("firehose create requires --bucket NAME.");
-    if (call.value("--bucket")->find_first_of(":/") != std::string::npos)
+    if (call.value("--bucket")->find_first_of(":/") != std::string::npos) {
         return usage_error(
             "--bucket takes only the bucket's name, such as lake. Put a folder into --prefix.");
+    }
     if (call.has("--cluster") != call.has("--topic") ||
         (call.has("--from-beginning") && !call.has("--topic")))
         return usage_error("To read a topic, give both --cluster NAME and --topic TOPIC.");
@@ -136,9 +137,10 @@ int firehose_describe(const Invocation& call) {
     line("Problem:", status.problem);
     line("Fix:", status.fix);
     Table table{"TIME", "RECORDS", "BYTES", "OBJECT"};
-    for (const pipelines::BatchSummary& batch : status.batches)
+    for (const pipelines::BatchSummary& batch : status.batches) {
         table.row({time_text(batch.time), std::to_string(batch.records), std::to_string(batch.bytes),
                    batch.key.empty() ? batch.error : fmt::format("s3://{}/{}", batch.bucket, batch.key)});
+    }
     if (!status.batches.empty()) text += '\n' + table.text();
     return print(text + pipeline_log_text(status));
 }

@@ -64,12 +64,14 @@ std::optional<aws::lambda::CreateEventSourceMapping> mapping_request(const Invoc
         if (text) *member = *integer(*text);
     }
     ValueReader values(call);
-    if (call.has("--window"))
+    if (call.has("--window")) {
         request.maximum_batching_window_in_seconds =
             (values.duration_ms("--window", 0, 300'000, 0) + 999) / 1000;
-    if (call.has("--max-record-age"))
+    }
+    if (call.has("--max-record-age")) {
         request.maximum_record_age_in_seconds =
             values.duration_ms("--max-record-age", 60'000, 604'800'000, 0) / 1000;
+    }
     if (!values.ok()) return std::nullopt;
     request.starting_position = call.has("--from-beginning") ? "TRIM_HORIZON" : "LATEST";
     if (const auto text = call.value("--from-time")) {
@@ -185,10 +187,11 @@ int mapping_describe(const Invocation& call) {
     line("Problem:", status.problem);
     line("Fix:", status.fix);
     Table table{"BATCH", "TIME", "RECORDS", "MS", "ATTEMPTS", "OFFSETS", "ERROR"};
-    for (const pipelines::BatchSummary& batch : status.batches)
+    for (const pipelines::BatchSummary& batch : status.batches) {
         table.row({std::to_string(batch.id), time_text(batch.time), std::to_string(batch.records),
                    std::to_string(batch.duration_ms), std::to_string(batch.attempts), batch.offsets,
                    batch.error});
+    }
     if (!status.batches.empty()) text += '\n' + table.text();
     return print(text + pipeline_log_text(status));
 }

@@ -110,21 +110,24 @@ base::Result<serde::SchemaDefinition, int> schema_definition_of(const Invocation
     if (path != "-") file.open(path, std::ios::binary);
     std::istream& in = path == "-" ? std::cin : file;
     in.read(definition.text.data(), std::ssize(definition.text));
-    if (!in.eof())
+    if (!in.eof()) {
         return report_failure(printable(
             fmt::format("Cannot read {}: {}.", path,
                         in ? "a schema has at most 1 MiB" : "it is missing or not a readable file")));
+    }
     definition.text.resize(static_cast<std::size_t>(in.gcount()));
     return definition;
 }
 
 /// Not every registry accepts a reference to the latest version.
 void pin_schema_references(SelectedRegistry& registry, serde::SchemaDefinition& definition) {
-    for (serde::SchemaReference& it : definition.references)
-        if (it.version == serde::latest_version)
+    for (serde::SchemaReference& it : definition.references) {
+        if (it.version == serde::latest_version) {
             if (const auto found =
                     registry.request(&RegistryClient::get_schema, {{}, it.subject, it.version}))
                 it.version = found->schema.version;
+        }
+    }
 }
 
 int schema_list(const Invocation& call) {
@@ -208,9 +211,10 @@ int schema_check(const Invocation& call) {
     const auto check = registry.request(&RegistryClient::check_schema, {call.arguments[0], *definition});
     if (!check) return exit_trouble;
     std::vector<std::string> messages = check->incompatibilities;
-    if (check->invalid)
+    if (check->invalid) {
         messages.push_back(
             fmt::format("{} is invalid: {}", call.arguments[1], serde::describe(*check->invalid)));
+    }
     const int printed =
         call.wants_json()  ? print_json({{"valid", !check->invalid},
                                          {"compatible", messages.empty()},

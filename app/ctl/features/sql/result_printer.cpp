@@ -66,9 +66,10 @@ std::string ResultPrinter::text(const std::vector<api::SqlResultRow>& rows) {
             cells.push_back(value != "null" ? cell(api::sql_value_text(value)) : is_table ? "NULL" : "");
         if (row.tombstone && is_table) cells.emplace_back("(tombstone)");
     }
-    for (const Cells& cells : lines)
+    for (const Cells& cells : lines) {
         for (std::size_t i = 0; i < widths_.size(); ++i)
             widths_[i] = std::clamp(width_of(cells[i]), widths_[i], max_width);
+    }
     for (const Cells& cells : lines) out += line(cells);
     return out;
 }

@@ -98,9 +98,11 @@ private:
         const api::SqlCompletion completion =
             api::complete_sql(script, input_.size() + cursor, *catalog_, topics_);
         std::vector<std::string> matches;
-        for (const api::SqlCandidate& candidate : completion.candidates) // Readline has its own word breaks.
+        for (const api::SqlCandidate& candidate :
+             completion.candidates) { // Readline has its own word breaks.
             matches.push_back(printable(
                 (script.substr(0, completion.offset) + candidate.text).erase(0, input_.size() + start)));
+        }
         return matches;
     }
 

@@ -106,13 +106,15 @@ StatementRunner::StatementRunner(const Invocation& call, BlockingSession& sessio
 }
 
 int StatementRunner::run_file(const std::string& path) {
-    if (open_files_ == max_open_scripts)
+    if (open_files_ == max_open_scripts) {
         return report_failure(printable(path) +
                               ": RUN SCRIPT is nested too deeply. Does a script run itself?");
+    }
     const auto text = read_input_file(path, max_script_mib);
-    if (!text)
+    if (!text) {
         return sql_interrupt ? exit_code_of_interrupt()
                              : report_failure(printable(path + ": " + text.error().detail));
+    }
     ++open_files_;
     const int code = run_script(*text, path == "-" ? "<stdin>" : path);
     --open_files_;
@@ -193,9 +195,10 @@ int StatementRunner::print_cursor(const api::SqlResultResponse& result, const Pl
 
 void StatementRunner::explain_silence(const std::string& query_id, const std::string& statement) {
     const api::SqlStatementKind kind = api::sql_statement_kind(statement);
-    if (kind == api::SqlStatementKind::print)
+    if (kind == api::SqlStatementKind::print) {
         return print_sql_note(
             "No records yet. Without FROM BEGINNING, PRINT shows only new records. Ctrl+C stops it.");
+    }
     if (kind != api::SqlStatementKind::push_query) return;
     const auto diagnostics = session_.request<api::SqlDiagnosticsResponse>(api::DiagnoseSqlQuery{query_id});
     if (sql_interrupt) return;

@@ -44,10 +44,12 @@ std::string alarm_message_time(base::TimestampMs time) {
 /// Unlike the API, a message writes the members of a dimension in lower case.
 JsonArray message_dimensions(const JsonObject& metric) {
     JsonArray dimensions;
-    for (const Json& one : base::array_at(metric, "Dimensions"))
-        if (const JsonObject* dimension = one.if_object())
+    for (const Json& one : base::array_at(metric, "Dimensions")) {
+        if (const JsonObject* dimension = one.if_object()) {
             dimensions.push_back(
                 JsonObject{{"value", text_at(*dimension, "Value")}, {"name", text_at(*dimension, "Name")}});
+        }
+    }
     return dimensions;
 }
 
@@ -150,9 +152,10 @@ std::string publish_alarm_notification(const pipelines::AwsClient& aws, const Al
 
 std::string alarm_action_problem(const std::string& alarm_arn, const std::string& action) {
     const std::vector<std::string> fields = base::split(action, ':');
-    if (fields.size() != 6 || !action.starts_with("arn:aws:sns:") || fields[5].empty())
+    if (fields.size() != 6 || !action.starts_with("arn:aws:sns:") || fields[5].empty()) {
         return "Riparium supports only SNS topics as alarm actions. Name a topic, and subscribe the target "
                "to it.";
+    }
     if (const std::string_view region = iam::region_of(alarm_arn); fields[3] != region)
         return fmt::format("The topic must be in the alarm's region, {}.", region);
     if (fields[4] != iam::account_id)

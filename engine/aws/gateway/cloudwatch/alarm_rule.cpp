@@ -20,9 +20,10 @@ std::vector<aws::monitoring::MetricDataQuery> alarm_queries(const aws::monitorin
         throw MathError{"Exactly one of the parameters MetricName and Metrics must be specified."};
     if (!alarm.metrics->empty()) return *alarm.metrics;
     if (!alarm.namespace_.is_set() || !alarm.period.is_set() ||
-        alarm.statistic.is_set() == alarm.extended_statistic.is_set())
+        alarm.statistic.is_set() == alarm.extended_statistic.is_set()) {
         throw MathError{"An alarm on one metric needs a Namespace, a Period and either a Statistic or an "
                         "ExtendedStatistic."};
+    }
     const aws::monitoring::MetricStat stat{
         .metric = aws::monitoring::Metric{alarm.namespace_, alarm.metric_name, alarm.dimensions},
         .period = alarm.period,
@@ -59,9 +60,10 @@ AlarmRule AlarmRule::parse(const base::JsonObject& definition) {
         throw MathError{"Riparium does not support anomaly detection.", true};
 
     const auto comparison = base::parse_enum<api::Comparison>(comparisons, alarm.comparison_operator);
-    if (!comparison || !alarm.threshold.is_set())
+    if (!comparison || !alarm.threshold.is_set()) {
         throw MathError{
             "Without a ThresholdMetricId, an alarm needs a Threshold and a ComparisonOperator for it."};
+    }
     rule.comparison = *comparison;
     rule.threshold = *alarm.threshold;
     if (std::ranges::count(rule.queries, true, &MetricQuery::returns_data) != 1)
@@ -75,9 +77,10 @@ AlarmRule AlarmRule::parse(const base::JsonObject& definition) {
 
 std::int32_t AlarmRule::step_s() const {
     constexpr std::int32_t max_steps = 400;
-    for (const std::int32_t step : {1, 10, 60})
+    for (const std::int32_t step : {1, 10, 60}) {
         if (period_s % step == 0 && period_s / step * (periods + extra_alarm_periods) <= max_steps)
             return step;
+    }
     return period_s;
 }
 
@@ -108,10 +111,11 @@ AlarmVerdict AlarmRule::evaluate(const Datapoints& points, const TimeRange& with
             ? "No datapoints were received."
             : fmt::format("{} out of the last {} datapoints were {} the threshold ({}). The latest was {}.",
                           breaches, real, words[which], threshold, points.rbegin()->second)};
-    if (absent > 0)
+    if (absent > 0) {
         verdict.reason +=
             fmt::format(" {} of {} periods had no data, and TreatMissingData is {}.", absent, periods,
                         metrics::missing_data_words[static_cast<std::size_t>(missing_data)]);
+    }
     if (real == 0)
         verdict.state = metrics::state_without_data(missing_data, current);
     else if (breaches + (missing_data == MissingData::breaching ? absent : 0) >= datapoints_to_alarm)

@@ -92,9 +92,10 @@ private:
     CborToken next() {
         static const cbor_callbacks callbacks = cbor_token_callbacks();
         CborToken token;
-        if (!rest_.empty())
+        if (!rest_.empty()) {
             rest_.remove_prefix(
                 cbor_stream_decode(base::as_bytes(rest_).data(), rest_.size(), &callbacks, &token).read);
+        }
         return token;
     }
 

@@ -22,9 +22,10 @@ void CloudWatchMonitor::on_tick() {
     std::vector<pipelines::PipelineStatus> statuses = gateway_.mappings().statuses();
     std::ranges::move(gateway_.firehose().statuses(), std::back_inserter(statuses));
     history_.record(gateway_.now() / 1000, statuses);
-    for (const auto& [key, alarm] : gateway_.store().cloudwatch.alarms)
+    for (const auto& [key, alarm] : gateway_.store().cloudwatch.alarms) {
         if (const auto& entry = entry_of(alarm); !entry->is_running && entry->due <= gateway_.clock().now())
             evaluate(entry);
+    }
     if (std::exchange(has_unsaved_transitions_, false)) gateway_.save_progress();
 }
 
@@ -67,12 +68,13 @@ void CloudWatchMonitor::evaluate(const std::shared_ptr<Evaluation>& evaluation) 
     }
     const std::string region(iam::region_of(evaluation->alarm.arn));
     // A starting cluster cannot read its history yet. That must not change the state and repeat the actions.
-    for (const MetricQuery& query : rule.queries)
+    for (const MetricQuery& query : rule.queries) {
         if (const ClusterReconciler* cluster = find_cluster_metric(gateway_, region, query.metric).reconciler;
             cluster && cluster->is_starting()) {
             evaluation->due = {};
             return;
         }
+    }
     // Ticks are about a second apart, so half a second of slack keeps the interval.
     evaluation->due = gateway_.clock().now() +
                       std::min(max_evaluation_interval, std::chrono::seconds(rule.period_s)) -
@@ -94,12 +96,13 @@ void CloudWatchMonitor::evaluate(const std::shared_ptr<Evaluation>& evaluation) 
             } catch (const MathError& error) {
                 verdict.reason = error.message;
             }
-            for (const MetricQuery& query : rule.queries)
+            for (const MetricQuery& query : rule.queries) {
                 if (const std::string problem =
                         query.expression.empty() ? find_cluster_metric(gateway_, region, query.metric).problem
                                                  : "";
                     !problem.empty())
                     verdict.reason += ' ' + problem;
+            }
             apply(*entry, std::move(verdict));
         });
 }
@@ -114,13 +117,15 @@ void CloudWatchMonitor::apply(Evaluation& evaluation, AlarmVerdict verdict) {
         std::string(base::name_of_enum(metrics::state_words, after)), evaluation.status.verdict.reason,
         evaluation.status.since};
     has_unsaved_transitions_ = true;
-    if (before == api::AlarmState::alarm || after == api::AlarmState::alarm)
+    if (before == api::AlarmState::alarm || after == api::AlarmState::alarm) {
         gateway_.add_note("CloudWatch", fmt::format("The alarm {} is in the state {}.", evaluation.alarm.name,
                                                     transition.state));
+    }
     // The actions may have been changed or disabled since the evaluation began.
-    for (const auto& [key, alarm] : store.alarms)
+    for (const auto& [key, alarm] : store.alarms) {
         if (alarm.arn == evaluation.alarm.arn)
             actions_.run(alarm, base::name_of_enum(metrics::state_words, before), transition);
+    }
 }
 
 } // namespace gateway

@@ -30,9 +30,10 @@ void MetricHistory::record(std::int64_t second, const std::vector<pipelines::Pip
             one.samples.pop_front();
     }
     std::erase_if(series_, [](const Series& one) { return one.samples.empty(); });
-    for (const pipelines::PipelineStatus& status : statuses)
+    for (const pipelines::PipelineStatus& status : statuses) {
         if (const auto metric = lag_metric_of(status); metric && status.lag)
             add(status.region, *metric, {second, static_cast<double>(*status.lag)});
+    }
 }
 
 void MetricHistory::add(const std::string& region, const CloudWatchMetric& metric,
@@ -63,9 +64,10 @@ std::vector<CloudWatchMetric> MetricHistory::metrics(const std::string& region) 
 std::vector<MetricSample> MetricHistory::samples(const std::string& region,
                                                  const CloudWatchMetric& metric) const {
     std::vector<MetricSample> all;
-    for (const Series& one : series_)
+    for (const Series& one : series_) {
         if ((region.empty() || one.region == region) && one.metric == metric)
             all.insert(all.end(), one.samples.begin(), one.samples.end());
+    }
     return all;
 }
 

@@ -78,9 +78,10 @@ MathValue apply_operator(double (*apply)(double, double), const MathValue& left,
     for (std::size_t i = 0; i < result.all.size(); ++i) {
         Datapoints times = std::exchange(result.all[i].points, {});
         if (other.has_series()) times.insert(other.all[0].points.begin(), other.all[0].points.end());
-        for (const auto& [time, unused] : times)
+        for (const auto& [time, unused] : times) {
             set_point(result.all[i].points, time,
                       apply(left.at(i, time).value_or(0), right.at(i, time).value_or(0)));
+        }
     }
     return result;
 }
@@ -177,11 +178,12 @@ MathValue choose_series(const MathArguments& given) {
         return given.size() == 3 ? given[2] : MathValue{MathValue::series, 0, {MetricSeries()}};
     }
     MathValue result = given[0];
-    for (const auto& [time, condition] : std::exchange(result.all[0].points, {}))
+    for (const auto& [time, condition] : std::exchange(result.all[0].points, {})) {
         if (condition != 0)
             set_point(result.all[0].points, time, given[1].at(0, time).value_or(0));
         else if (given.size() == 3)
             set_point(result.all[0].points, time, given[2].at(0, time).value_or(std::nan("")));
+    }
     return result;
 }
 
@@ -209,9 +211,10 @@ public:
         require_math(value.has_series(), "The result must be a time series or an array of time series.");
         rest_ = outer;
         period_s_ = outer_period_s;
-        for (MetricSeries& one : value.all)
+        for (MetricSeries& one : value.all) {
             one.label =
                 value.kind == MathValue::array ? query->series.label + ' ' + one.label : query->series.label;
+        }
         return results_[id] = std::move(value);
     }
 
@@ -251,11 +254,13 @@ private:
             take(next->token);
             const MathValue right = expression(next->precedence + (next->token != "^"));
             // One time series is combined with every series of an array.
-            if (left.has_series() && right.has_series())
+            if (left.has_series() && right.has_series()) {
                 for (const auto& [one, many] :
-                     {std::pair<const MathValue*, const MathValue*>(&left, &right), {&right, &left}})
+                     {std::pair<const MathValue*, const MathValue*>(&left, &right), {&right, &left}}) {
                     if (one->kind == MathValue::series)
                         charge(std::ssize(one->all[0].points) * std::ssize(many->all));
+                }
+            }
             left = charged(apply_operator(next->apply, left, right));
         }
         --depth_;
@@ -272,9 +277,10 @@ private:
     }
 
     MathValue operand() {
-        if (take("-"))
+        if (take("-")) {
             return apply_operator([](double a, double b) { return a - b; }, {},
                                   expression(unary_minus_precedence));
+        }
         if (take("(")) {
             MathValue inner = expression(0);
             require_math(take(")"), "\")\" is missing.");
@@ -288,13 +294,14 @@ private:
             }
             return array;
         }
-        for (const std::string_view quote : {"\"", "'"})
+        for (const std::string_view quote : {"\"", "'"}) {
             if (take(quote)) {
                 const std::string text(rest_.substr(0, rest_.find(quote)));
                 rest_.remove_prefix(text.size());
                 require_math(take(quote), "A closing quote is missing.");
                 return {MathValue::text, 0, {}, text};
             }
+        }
         if (!rest_.empty() && (rest_[0] == '.' || (rest_[0] >= '0' && rest_[0] <= '9'))) {
             MathValue number;
             const auto read = std::from_chars(rest_.data(), rest_.data() + rest_.size(), number.number);
@@ -347,9 +354,10 @@ private:
         if (name == "IF") return choose_series(given);
         if (name == "FILL") {
             takes(given.size() == 2 && given[0].has_series(), "a time series or an array, and a filler");
-            for (const MetricSeries& one : given[0].all)
+            for (const MetricSeries& one : given[0].all) {
                 charge(std::max<std::int64_t>(0, range_.end_s - range_.first_period(one.period_s)) /
                        one.period_s);
+            }
             return fill_series(given[0], given[1], range_);
         }
         if (name == "TIME_SERIES") {
@@ -369,10 +377,11 @@ private:
         takes(given.empty() || (given.size() == 1 && given[0].kind == MathValue::text),
               "nothing or one string");
         MathValue array{MathValue::array};
-        for (const MathQuery& query : queries_)
+        for (const MathQuery& query : queries_) {
             if (query.expression.empty() &&
                 (given.empty() || query.id.find(given[0].word) != std::string::npos))
                 array.all.push_back(query.series);
+        }
         return array;
     }
 

@@ -16,9 +16,10 @@ std::vector<MetricQuery> parse_queries(const std::vector<aws::monitoring::Metric
         if (std::ranges::count(queries, query.id, &MetricQuery::id) > 0)
             throw MathError{fmt::format("The ID {} is used by more than one query.", query.id)};
         if (query.expression.empty() != one.metric_stat.is_set() ||
-            !base::read_json(base::to_json(*one.metric_stat->metric), query.metric, {}))
+            !base::read_json(base::to_json(*one.metric_stat->metric), query.metric, {})) {
             throw MathError{
                 fmt::format("The query {} must have either an Expression or a MetricStat.", query.id)};
+        }
         query.label = one.label.value_or(query.expression.empty() ? query.metric.name : query.id);
         query.statistic = *one.metric_stat->stat;
         const std::int64_t period_s = one.metric_stat->period.value_or(*one.period);
@@ -59,9 +60,10 @@ Datapoints period_statistics(const std::vector<MetricSample>& samples, const Met
                              const TimeRange& range) {
     const std::int64_t first = range.first_period(query.period_s);
     std::map<std::int64_t, metrics::Tally> periods;
-    for (const MetricSample& sample : samples)
+    for (const MetricSample& sample : samples) {
         if (sample.second >= first && sample.second < range.end_s)
             periods[range.period_start(sample.second, query.period_s)].add(sample.value);
+    }
     const double minutes = std::max(1, query.period_s / 60);
     Datapoints points;
     for (const auto& [start, tally] : periods) {

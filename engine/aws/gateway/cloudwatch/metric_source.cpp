@@ -25,11 +25,13 @@ std::vector<MetricSample> gateway_samples(AwsGateway& gateway, const std::string
                                           const CloudWatchMetric& metric) {
     if (!is_gateway_metric(metric)) return {};
     std::vector<MetricSample> samples = gateway.cloudwatch().history().samples(region, metric);
-    for (const auto& [arn, entry] : gateway.store().msk.replicators)
+    for (const auto& [arn, entry] : gateway.store().msk.replicators) {
         if (const Replicator* replicator = gateway.replicator(arn);
-            replicator && metric.name == "MessageLag" && metric.dimension("ReplicatorName") == entry.name)
+            replicator && metric.name == "MessageLag" && metric.dimension("ReplicatorName") == entry.name) {
             for (const auto& [second, lag] : replicator->lags())
                 samples.push_back({second, static_cast<double>(lag)});
+        }
+    }
     return samples;
 }
 

@@ -47,11 +47,12 @@ const components::Component& named_component(const std::string& name) {
 
 /// Installing is the user's consent, which no AWS credentials can give.
 const components::Component& component_to_change(const Call& call, const std::string& name) {
-    if (!call.by_owner)
+    if (!call.by_owner) {
         throw ApiError{403,
                        "AccessDeniedException",
                        "Components can be changed only in the window or with 'ripariumctl components'.",
                        {}};
+    }
     return named_component(name);
 }
 

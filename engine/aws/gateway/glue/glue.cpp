@@ -79,9 +79,10 @@ aws::glue::DeleteRegistry::Response delete_registry(Call& call, const aws::glue:
 
 JsonObject list_registries(Call& call, const aws::glue::ListRegistries&) {
     std::vector<aws::glue::RegistryListItem> all;
-    for (const auto& [arn, registry] : call.store().glue.registries)
+    for (const auto& [arn, registry] : call.store().glue.registries) {
         if (arn.starts_with(call.arn("glue", "")))
             all.push_back(describe_registry<aws::glue::RegistryListItem>(registry));
+    }
     return page(call, aws::glue::ListRegistries::Response{.registries = all});
 }
 
@@ -137,9 +138,10 @@ aws::glue::GetSchema::Response get_schema(Call& call, const aws::glue::GetSchema
 aws::glue::UpdateSchema::Response update_schema(Call& call, const aws::glue::UpdateSchema& in) {
     GlueSchema& schema = schema_of(call, in.schema_id);
     const bool moves_checkpoint = in.schema_version_number.is_set() || in.compatibility.is_set();
-    if (!moves_checkpoint && !in.description.is_set())
+    if (!moves_checkpoint && !in.description.is_set()) {
         throw_invalid_input(
             "At least one of Compatibility, Description or SchemaVersionNumber has to be provided.");
+    }
     if (moves_checkpoint) {
         const GlueVersion& checkpoint =
             *version_of(call, {in.schema_id, {}, in.schema_version_number}).version;

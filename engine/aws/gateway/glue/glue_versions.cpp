@@ -66,19 +66,22 @@ aws::glue::DeleteSchemaVersions::Response delete_versions(Call& call,
     GlueSchema& schema = schema_of(call, in.schema_id);
     const std::string& range = in.versions; // The model allows "N" and "N-M", with up to six digits.
     const std::int32_t first = std::stoi(range), last = std::stoi(range.substr(range.find('-') + 1));
-    if (last < first || last - first >= max_deleted_versions)
+    if (last < first || last - first >= max_deleted_versions) {
         throw_invalid_input(
             fmt::format("Versions must be an ascending range of at most {} versions.", max_deleted_versions));
+    }
     if (first == 1) throw_invalid_input("Cannot delete the first version of a schema. Use DeleteSchema.");
-    if (first <= schema.checkpoint && schema.checkpoint <= last)
+    if (first <= schema.checkpoint && schema.checkpoint <= last) {
         throw_invalid_input(
             fmt::format("Cannot delete checkpoint version {}. Move the checkpoint with UpdateSchema first.",
                         schema.checkpoint));
+    }
     const aws::glue::ErrorDetails missing{"EntityNotFoundException", "Schema version is not found."};
     std::vector<aws::glue::SchemaVersionErrorItem> errors;
-    for (std::int32_t number = first; number <= last; ++number)
+    for (std::int32_t number = first; number <= last; ++number) {
         if (std::erase_if(schema.versions, [&](const GlueVersion& it) { return it.number == number; }) == 0)
             errors.push_back({.version_number = number, .error_details = missing});
+    }
     return {.schema_version_errors = errors};
 }
 
@@ -126,12 +129,14 @@ typename Request::Response metadata_response(const Request& in, const GlueSchema
 aws::glue::PutSchemaVersionMetadata::Response put_metadata(Call& call,
                                                            const aws::glue::PutSchemaVersionMetadata& in) {
     const auto [schema, version] = selected_version(call, in);
-    if (std::ranges::any_of(version->metadata, std::bind_front(metadata_matches, in.metadata_key_value)))
+    if (std::ranges::any_of(version->metadata, std::bind_front(metadata_matches, in.metadata_key_value))) {
         throw_api_error("AlreadyExistsException",
                         "Resource already exist for " + describe_pair(in.metadata_key_value, *version));
-    if (version->metadata.size() >= max_metadata_pairs)
+    }
+    if (version->metadata.size() >= max_metadata_pairs) {
         throw_api_error("ResourceNumberLimitExceededException",
                         "Your resource limits for Schema Version Metadata have been exceeded.");
+    }
     version->metadata.push_back(
         {*in.metadata_key_value.metadata_key, *in.metadata_key_value.metadata_value, call.now});
     return metadata_response(in, *schema, *version);

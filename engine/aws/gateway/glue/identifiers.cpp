@@ -15,9 +15,10 @@ std::string describe_schema_id(const aws::glue::SchemaId& id) {
 }
 
 std::string schema_arn(const Call& call, const aws::glue::SchemaId& id) {
-    if (id.schema_arn.is_set() && (id.schema_name.is_set() || id.registry_name.is_set()))
+    if (id.schema_arn.is_set() && (id.schema_name.is_set() || id.registry_name.is_set())) {
         throw_invalid_input(
             "One of (registryName and schemaName) or schemaArn has to be provided, both cannot be provided.");
+    }
     if (id.schema_arn.is_set()) return *id.schema_arn;
     if (!id.schema_name.is_set())
         throw_invalid_input("At least one of (registryName and schemaName) or schemaArn has to be provided.");
@@ -49,9 +50,10 @@ void throw_quota_exceeded(std::string_view resources) {
 std::string registry_arn(const Call& call, const aws::glue::RegistryId& id) {
     const int given = id.registry_name.is_set() + id.registry_arn.is_set();
     const Shape* shape = call.operation->model->input.member("RegistryId");
-    if (given > 1 || (given == 0 && shape && shape->required))
+    if (given > 1 || (given == 0 && shape && shape->required)) {
         throw_invalid_input(
             "One of registryName or registryArn has to be provided, both cannot be provided.");
+    }
     return id.registry_arn.value_or(
         call.arn("glue", "registry/" + id.registry_name.value_or(default_registry)));
 }

@@ -18,9 +18,10 @@ constexpr base::Duration max_check_time = std::chrono::seconds(2);
 
 serde::SchemaPtr parse_definition(serde::SchemaType format, const std::string& definition) {
     const auto parsed = serde::parse_schema({format, definition, {}});
-    if (!parsed)
+    if (!parsed) {
         throw_invalid_input(fmt::format("Schema definition of {} data format is invalid: {}",
                                         serde::name_of(format), serde::describe(parsed.error())));
+    }
     return *parsed;
 }
 
@@ -44,10 +45,11 @@ std::string first_incompatibility(const GlueSchema& schema, const serde::Schema&
     const base::Instant deadline = clock.now() + max_check_time;
     for (const GlueVersion& earlier : schema.versions) {
         if (earlier.failed || earlier.number < first) continue;
-        if (clock.now() > deadline)
+        if (clock.now() > deadline) {
             throw_api_error("ResourceNumberLimitExceededException",
                             "The schema has too many versions to check. Move its checkpoint to a later "
                             "version with UpdateSchema.");
+        }
         const std::vector<std::string> messages = serde::check_compatibility(
             level, proposed, *parse_definition(schema.format, earlier.definition), earlier.number);
         if (!messages.empty()) return messages[0];
@@ -64,11 +66,12 @@ void check_version_quotas(const Call& call, const GlueSchema& schema, std::size_
     }
     if (count >= max_versions || schema.next_version > max_version_number)
         throw_quota_exceeded("schema versions");
-    if (bytes > max_stored_bytes)
+    if (bytes > max_stored_bytes) {
         throw_api_error("ResourceNumberLimitExceededException",
                         fmt::format("Riparium stores at most {} MiB of schema definitions in an account. "
                                     "Delete unused schemas or versions.",
                                     max_stored_bytes >> 20U));
+    }
 }
 
 } // namespace
@@ -86,19 +89,21 @@ const GlueVersion& register_definition(const Call& call, const aws::glue::Schema
                                        const std::string& definition) {
     GlueSchema& schema = schema_of(call, id);
     if (const GlueVersion* known = find_by_definition(schema, definition)) return *known;
-    if (schema.compatibility == GlueCompatibility::disabled && !schema.versions.empty())
+    if (schema.compatibility == GlueCompatibility::disabled && !schema.versions.empty()) {
         throw_invalid_input(fmt::format("Compatibility DISABLED does not allow versioning. SchemaId: "
                                         "SchemaId(schemaArn={}, schemaName={}, registryName={})",
                                         id.schema_arn.value_or("null"), id.schema_name.value_or("null"),
                                         id.registry_name.value_or("null")));
+    }
     check_version_quotas(call, schema, definition.size());
     const serde::SchemaPtr parsed = parse_definition(schema.format, definition);
     const std::string reason = first_incompatibility(schema, *parsed, call.gateway.clock());
     // Glue's responses have no member for the reason.
-    if (!reason.empty())
+    if (!reason.empty()) {
         call.add_note(fmt::format("Version {} of the schema {} has the status FAILURE. {}",
                                   schema.next_version, glue_name(schema.arn),
                                   base::as_utf8(reason.substr(0, 1000))));
+    }
     schema.updated = call.now;
     schema.versions.push_back({.id = random_uuid(),
                                .number = schema.next_version++,

@@ -50,10 +50,11 @@ void ConnectReconciler::reconcile() {
             polls_[connector.cluster_arn].due = {};
     }
     // A cluster can have the workers of a connector that was deleted while the cluster was out of reach.
-    for (const auto& [arn, entry] : gateway_.store().msk.clusters)
+    for (const auto& [arn, entry] : gateway_.store().msk.clusters) {
         if (const ClusterReconciler* cluster = gateway_.reconciler(arn);
             cluster && cluster->rows().cluster.features.get<api::ConnectRow>().billed_mcus > 0)
             clusters.insert(arn);
+    }
     std::erase_if(polls_,
                   [&](const auto& it) { return !it.second.is_pending && !clusters.contains(it.first); });
     for (const std::string& arn : clusters) poll(arn);
@@ -93,20 +94,23 @@ void ConnectReconciler::on_polled(const std::string& cluster_arn, const api::Res
     if (!cluster || !listed) return;
     auto& stored = gateway_.store().connect.connectors;
     std::map<std::string, Observation> observations;
-    for (const auto& [arn, connector] : stored)
+    for (const auto& [arn, connector] : stored) {
         if (connector.cluster_arn == cluster_arn && runs_[arn].idle_since <= polls_[cluster_arn].began)
             observations[arn] = {};
+    }
     for (const api::WorkerGroupStatus& group : listed->groups) {
         if (Observation* seen = find_in(observations, group.connector_arn))
             seen->group = group;
         else if (!group.connector_arn.empty() && !stored.contains(group.connector_arn))
             cluster->send_command(api::DeleteWorkerGroup{group.name}, [](const api::ResponseBody&) {});
     }
-    if (const auto* statuses = connectors.get_if<api::ConnectorsResponse>())
-        for (const api::ConnectorStatus& status : statuses->connectors)
+    if (const auto* statuses = connectors.get_if<api::ConnectorsResponse>()) {
+        for (const api::ConnectorStatus& status : statuses->connectors) {
             if (Observation* seen = find_in(observations, status.arn);
                 seen && stored.at(status.arn).name == status.ref.name)
                 seen->status = status;
+        }
+    }
     const Problem unapproved = missing_approval(gateway_.options().folder);
     for (auto& [arn, seen] : observations) {
         seen.suspension = unapproved;
@@ -130,11 +134,12 @@ void ConnectReconciler::step(Connector& connector, Observation seen) {
     spec.environment = worker_environment(gateway_, connector);
     const CustomPlugin& plugin = store.plugins.at(connector.settings.plugin_arn);
     if (!plugin.location.is_installed_plugin()) spec.plugin_folders = {plugins_.folder_of(plugin).string()};
-    if (const auto loadable = check_java_version(connector, plugin); !loadable && connector.settings.strict)
+    if (const auto loadable = check_java_version(connector, plugin); !loadable && connector.settings.strict) {
         seen.rejection = {
             "InvalidInput.InvalidCustomPlugin",
             "UnsupportedClassVersionError: " + loadable.error().detail +
                 " Strict mode is on, so your newer Java does not help. Use an older release of the plugin."};
+    }
     seen.now = gateway_.clock().now();
     seen.wall_ms = gateway_.now();
     if (connector.phase == ConnectorPhase::creating && !seen.fatal)
@@ -142,12 +147,13 @@ void ConnectReconciler::step(Connector& connector, Observation seen) {
     if (const auto command = runs_[connector.arn].lifecycle.step(connector, spec, seen))
         send(connector, *command);
     if (connector == before) return;
-    if (connector.failure != before.failure)
+    if (connector.failure != before.failure) {
         gateway_.add_note("MSK Connect", fmt::format("The connector {} has failed: {}", connector.name,
                                                      connector.failure.message));
-    else if (connector.settings == before.settings && connector.workers() != before.workers())
+    } else if (connector.settings == before.settings && connector.workers() != before.workers()) {
         gateway_.add_note("MSK Connect", fmt::format("Autoscaling changed the worker count of {} to {}.",
                                                      connector.name, connector.workers()));
+    }
     gateway_.save_progress();
 }
 
@@ -159,9 +165,10 @@ void ConnectReconciler::send(const Connector& connector, const api::Command& com
         run.idle_since = gateway_.clock().now();
         run.lifecycle.on_response(command, response, run.idle_since);
         if (!response.get_if<api::Failed>()) polls_[cluster_arn].due = {};
-        if (const auto* saved = response.get_if<api::ConnectorSavedResponse>())
+        if (const auto* saved = response.get_if<api::ConnectorSavedResponse>()) {
             for (const std::string& notice : saved->notices)
                 gateway_.add_note("MSK Connect", name + ": " + notice);
+        }
     };
     gateway_.reconciler(connector.cluster_arn)->send_command(command, then);
 }
@@ -171,16 +178,18 @@ void ConnectReconciler::publish(const Connector& connector, const Observation& s
     if (gateway_.clock().now() < run.publish_at && connector.phase != ConnectorPhase::deleting) return;
     run.publish_at =
         gateway_.clock().now() + std::chrono::seconds(3); // Each delivery saves the account store.
-    for (const auto& [metric, value] : connector_metrics(connector, seen))
+    for (const auto& [metric, value] : connector_metrics(connector, seen)) {
         gateway_.cloudwatch().history().add(std::string(iam::region_of(connector.arn)), metric,
                                             {gateway_.now() / 1000, value});
+    }
     ClusterReconciler& cluster = *gateway_.reconciler(connector.cluster_arn);
-    for (const auto& read : run.logs.begin_reads(connector))
+    for (const auto& read : run.logs.begin_reads(connector)) {
         cluster.send_command(read.second, [this, arn = connector.arn,
                                            destination = read.first](const api::ResponseBody& response) {
             if (Connector* current = find_in(gateway_.store().connect.connectors, arn))
                 runs_.at(arn).logs.on_read(gateway_, *current, destination, response);
         });
+    }
 }
 
 } // namespace gateway::msk_connect

@@ -20,9 +20,10 @@ metric_values(const api::WorkerGroupStatus& group, const api::ConnectorStatus& s
         return status.type == type ? status.records_rate : std::nullopt;
     };
     double memory = 0;
-    for (const api::WorkerStatus& worker : group.workers)
+    for (const api::WorkerStatus& worker : group.workers) {
         if (worker.state == api::WorkerStatus::State::running)
             memory += static_cast<double>(worker.memory_bytes);
+    }
     return {
         {"WorkerCount", running_workers(group)},
         {"CpuUtilization", cpu_percent(group, mcus)},
@@ -44,11 +45,13 @@ std::vector<std::pair<CloudWatchMetric, double>> connector_metrics(const Connect
     std::vector<std::pair<CloudWatchMetric, double>> all;
     if (!seen.group) return all;
     for (const auto& [name, value] : metric_values(*seen.group, seen.status.value_or(api::ConnectorStatus()),
-                                                   connector.settings.capacity.mcus()))
-        if (value)
+                                                   connector.settings.capacity.mcus())) {
+        if (value) {
             all.emplace_back(
                 CloudWatchMetric{connect_namespace, name, {MetricDimension{"ConnectorName", connector.name}}},
                 *value);
+        }
+    }
     return all;
 }
 

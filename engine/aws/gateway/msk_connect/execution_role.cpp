@@ -43,9 +43,10 @@ Problem missing_worker_permission(AwsGateway& gateway, const Connector& connecto
     };
     require(ResourceType::cluster, AclOperation::unknown, {});
     require(ResourceType::topic, AclOperation::create, spec.properties.at("config.storage.topic"));
-    for (const char* key : {"config.storage.topic", "offset.storage.topic", "status.storage.topic"})
+    for (const char* key : {"config.storage.topic", "offset.storage.topic", "status.storage.topic"}) {
         for (const AclOperation operation : {AclOperation::describe, AclOperation::read, AclOperation::write})
             require(ResourceType::topic, operation, spec.properties.at(key));
+    }
     for (const AclOperation operation : {AclOperation::describe, AclOperation::read})
         require(ResourceType::group, operation, spec.properties.at("group.id"));
     if (denial.empty()) return {};

@@ -18,11 +18,13 @@ namespace gateway::msk_connect {
 namespace {
 
 void require_unused(const Call& call, const std::string& resource_arn) {
-    for (const auto& [arn, connector] : call.store().connect.connectors)
-        if (connector.uses(resource_arn))
+    for (const auto& [arn, connector] : call.store().connect.connectors) {
+        if (connector.uses(resource_arn)) {
             throw_bad_request({},
                               fmt::format("The connector {} uses {}. Delete or update the connector first.",
                                           connector.name, resource_arn));
+        }
+    }
 }
 
 template <class Summary>
@@ -57,13 +59,15 @@ void check_plugin_location(const Call& call, const S3Location& location) {
     // An HTTP client or server may resolve these segments, which would read another object than the
     // authorized one.
     const std::string path = '/' + location.key + '/';
-    for (const char* segment : {"//", "/./", "/../"})
+    for (const char* segment : {"//", "/./", "/../"}) {
         if (path.find(segment) != path.npos)
             throw_bad_request({}, "fileKey must not have an empty segment, \".\" or \"..\".");
+    }
     check_plugin_bucket(call, location);
-    if (!location.is_installed_plugin())
+    if (!location.is_installed_plugin()) {
         require_api_action(call, location.version.empty() ? "s3:GetObject" : "s3:GetObjectVersion",
                            location.bucket_arn + '/' + location.key);
+    }
 }
 
 /// An account without plugins and worker configurations has no code or settings that came from elsewhere.
@@ -188,9 +192,10 @@ void remove_connect_tags(Call& call, const aws::kafkaconnect::UntagResource& in)
 } // namespace
 
 void check_plugin_bucket(const Call& call, const S3Location& location) {
-    if (call.is_strict() && location.is_installed_plugin())
+    if (call.is_strict() && location.is_installed_plugin()) {
         throw_bad_request({}, "The bucket riparium-plugins does not exist on AWS. Strict mode is on, so "
                               "upload the plugin to a bucket of your own.");
+    }
 }
 
 void require_resource(const Call& call, const std::string& arn, bool exists) {
@@ -202,15 +207,18 @@ NamedResource new_resource(const Call& call, std::string_view type, NamedResourc
                            const std::vector<const NamedResource*>& others) {
     constexpr std::size_t quota = 100;
     const std::string& name = resource.name;
-    if (!is_valid_name(name) || !is_valid_name(call.region))
+    if (!is_valid_name(name) || !is_valid_name(call.region)) {
         throw_bad_request({},
                           "A name can have letters, digits, '.', '_' and '-', and must not start with '.'.");
-    if (std::ranges::count(others, name, &NamedResource::name) > 0)
+    }
+    if (std::ranges::count(others, name, &NamedResource::name) > 0) {
         throw ApiError{
             409, "ConflictException", fmt::format("A resource with the name {} already exists.", name), {}};
-    if (others.size() >= quota)
+    }
+    if (others.size() >= quota) {
         throw_bad_request(
             {}, fmt::format("The quota is {} resources of the type {}. Delete one first.", quota, type));
+    }
     resource.arn = call.arn("kafkaconnect", fmt::format("{}/{}/{}-1", type, name, random_uuid()));
     resource.creation_time = base::iso_time(call.now);
     ResourceTags tags;

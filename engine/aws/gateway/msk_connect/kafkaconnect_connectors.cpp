@@ -19,9 +19,10 @@ namespace {
 Connector& connector_of(const Call& call, const std::string& arn,
                         const aws::Member<std::string>& version = {}) {
     Connector& connector = resource_in(call, call.store().connect.connectors, arn);
-    if (version.value_or(connector.current_version) != connector.current_version)
+    if (version.value_or(connector.current_version) != connector.current_version) {
         throw_bad_request(
             {}, "currentVersion is not the connector's current version. Get it from DescribeConnector.");
+    }
     return connector;
 }
 
@@ -40,9 +41,10 @@ std::string requested_plugin(const Call& call, const Connector& connector, const
     const CustomPlugin& plugin =
         resource_in(call, call.store().connect.plugins,
                     referenced_arn(*reference.custom_plugin_arn, *reference.revision));
-    if (plugin.state != PluginState::active)
+    if (plugin.state != PluginState::active) {
         throw_bad_request({}, fmt::format("The plugin {} is {}. A connector needs an ACTIVE plugin.",
                                           plugin.name, base::enum_name(plugin.state)));
+    }
     if (const auto loadable = check_java_version(connector, plugin); !loadable)
         call.add_note(loadable.error().detail);
     return plugin.arn;
@@ -53,10 +55,11 @@ void check_worker_quota(const Call& call, const Connector& connector, const Capa
     std::int32_t workers = capacity.max_workers();
     for (const Connector* other : resources_in(call, call.store().connect.connectors))
         if (other != &connector) workers += other->settings.capacity.max_workers();
-    if (workers > quota)
+    if (workers > quota) {
         throw_bad_request({}, fmt::format("The connectors could have {} workers, but the quota is {}. Delete "
                                           "a connector, or lower its capacity.",
                                           workers, quota));
+    }
 }
 
 /// Returns the connector's settings with those of CreateConnector or UpdateConnector in their place.
@@ -90,9 +93,10 @@ ConnectorSettings requested_settings(const Call& call, const Request& in, const 
 void add_worker_setting(auto& out, const ConnectorSettings& settings) {
     out.capacity = from_store<aws::kafkaconnect::CapacityDescription>(settings.capacity);
     out.plugins.edit().push_back({aws::kafkaconnect::CustomPluginDescription{settings.plugin_arn, 1}});
-    if (!settings.worker_configuration_arn.empty())
+    if (!settings.worker_configuration_arn.empty()) {
         out.worker_configuration.edit() = {.revision = 1,
                                            .worker_configuration_arn = settings.worker_configuration_arn};
+    }
 }
 
 // ---- The cluster
@@ -104,10 +108,11 @@ std::pair<std::string, api::ListenerKind> find_bootstrap_servers(const Call& cal
     for (const auto& [arn, entry] : call.store().msk.clusters) {
         const ClusterReconciler* cluster = call.gateway.reconciler(arn);
         if (!cluster || !cluster->is_running()) continue;
-        for (const api::ListenerRow& listener : cluster->rows().cluster.security.listeners)
+        for (const api::ListenerRow& listener : cluster->rows().cluster.security.listeners) {
             for (const std::string& address :
                  base::split(listener.bootstrap + ',' + listener.public_bootstrap, ','))
                 if (!address.empty() && addresses.contains(address)) return {arn, listener.kind};
+        }
     }
     throw_bad_request(
         {}, fmt::format("The bootstrap servers {} belong to no running cluster of this account. Riparium "
@@ -127,16 +132,18 @@ void resolve_connector_cluster(const Call& call, const aws::kafkaconnect::Create
     const auto [needed, suffix] = connector.uses_iam   ? std::pair(ListenerKind::iam, "SaslIam")
                                   : connector.uses_tls ? std::pair(ListenerKind::tls, "Tls")
                                                        : std::pair(ListenerKind::plaintext, "");
-    if (listener != needed)
+    if (listener != needed) {
         throw_bad_request(
             {}, fmt::format("The bootstrap servers do not match authenticationType and encryptionType. "
                             "Change those, or use the cluster's BootstrapBrokerString{}.",
                             suffix));
+    }
     if (needed == ListenerKind::tls &&
         call.gateway.reconciler(arn)->rows().cluster.security.plan.certificate ==
-            api::ClientCertificate::required)
+            api::ClientCertificate::required) {
         throw_bad_request({}, "The cluster requires a client certificate, which MSK Connect does not "
                               "support. Use IAM authentication.");
+    }
     connector.cluster_arn = arn;
 }
 
@@ -224,9 +231,10 @@ template <class Request>
 typename Request::Response start_operation(const Call& call, const Request& in,
                                            std::string_view required_state, ConnectorOperation operation) {
     Connector& connector = connector_of(call, in.connector_arn);
-    if (connector.state() != required_state)
+    if (connector.state() != required_state) {
         throw_bad_request({}, fmt::format("The connector is {}, but {} needs the state {}.",
                                           connector.state(), call.operation->name, required_state));
+    }
     operation.arn =
         fmt::format("arn:aws:kafkaconnect:{}:{}:connector-operation/{}/{}/{}", iam::region_of(connector.arn),
                     iam::account_id, connector.name, connector.id(), random_uuid());
@@ -241,9 +249,10 @@ auto update_connector(Call& call, const aws::kafkaconnect::UpdateConnector& in) 
                skips_validation = *in.skip_health_validation,
                of_workers = uses_default || in.capacity.is_set() || in.plugins.is_set() ||
                             in.worker_configuration.is_set();
-    if (of_workers == in.connector_configuration.is_set())
+    if (of_workers == in.connector_configuration.is_set()) {
         throw_bad_request({}, "Specify either connectorConfiguration or a worker setting: capacity, plugins "
                               "or the worker configuration.");
+    }
     if (uses_default && in.worker_configuration.is_set())
         throw_bad_request({}, "Specify either workerConfiguration or useDefaultWorkerConfiguration.");
     if (connector.paused && !skips_validation)
@@ -321,9 +330,10 @@ auto describe_connector_operation(Call& call, const aws::kafkaconnect::DescribeC
 
 JsonObject list_connector_operations(Call& call, const aws::kafkaconnect::ListConnectorOperations& in) {
     std::vector<aws::kafkaconnect::ConnectorOperationSummary> all;
-    for (const ConnectorOperation& operation : connector_of(call, in.connector_arn).operations)
+    for (const ConnectorOperation& operation : connector_of(call, in.connector_arn).operations) {
         all.insert(all.begin(),
                    connector_operation_summary<aws::kafkaconnect::ConnectorOperationSummary>(operation));
+    }
     return call.page(aws::kafkaconnect::ListConnectorOperations::Response{.connector_operations = all});
 }
 

@@ -51,9 +51,10 @@ void fail_attempt(Connector& connector, const Problem& cause, base::TimestampMs 
 /// Returns why a worker is not running, if it has already been restarted `min_restarts` times.
 Problem worker_problem(const api::WorkerGroupStatus& group, std::int32_t min_restarts) {
     if (!group.problem.empty()) return {"WorkerFailed", group.problem};
-    for (const api::WorkerStatus& worker : group.workers)
+    for (const api::WorkerStatus& worker : group.workers) {
         if (worker.state == api::WorkerStatus::State::backing_off && worker.restarts >= min_restarts)
             return {"WorkerFailed", worker.problem};
+    }
     return {};
 }
 
@@ -137,9 +138,10 @@ std::optional<api::Command> Lifecycle::missing_command(const Connector& connecto
     if (applied_.paused != connector.paused)
         return control(connector.paused ? Action::pause : Action::resume);
     if (connector.has_active_operation() &&
-        connector.operations.back().type == ConnectorOperationType::restart && !attempt_.has_restarted)
+        connector.operations.back().type == ConnectorOperationType::restart && !attempt_.has_restarted) {
         return control(connector.operations.back().only_failed_tasks ? Action::restart_failed
                                                                      : Action::restart);
+    }
     return std::nullopt;
 }
 

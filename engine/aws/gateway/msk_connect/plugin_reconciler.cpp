@@ -17,9 +17,10 @@ namespace {
 
 base::Result<PluginFile> check_installed_plugin(const std::string& name) {
     for (const api::PluginPackage& package :
-         kafka_connect::PluginStore(components::default_cache_folder()).list())
+         kafka_connect::PluginStore(components::default_cache_folder()).list()) {
         if (package.name == name && package.state == api::PluginPackage::State::installed)
             return PluginFile();
+    }
     return base::Error(base::ErrorCategory::not_found,
                        fmt::format("The plugin {0} is not installed. Run `ripariumctl plugin install {0}`, "
                                    "and create the custom plugin again.",
@@ -47,11 +48,12 @@ base::Result<PluginFile> download_plugin(const pipelines::AwsClient& aws, const 
     request.timeout = std::chrono::minutes(5);
     request.max_response_bytes = 512 << 20;
     const auto response = aws.send("s3", std::move(request), stop);
-    if (!response)
+    if (!response) {
         return base::Error(base::ErrorCategory::not_found,
                            fmt::format("s3://{}/{} cannot be read: {} Delete the plugin, and create it again "
                                        "when the object is available.",
                                        bucket, from.key, response.error().message));
+    }
     const base::Bytes content = base::as_bytes(response->body);
     platform::PosixDisk disk;
     if (const auto made = disk.make_folder(file.parent_path()); !made) return made.error();
@@ -78,9 +80,10 @@ base::Result<PluginFile> copy_plugin(const pipelines::AwsClient& aws, const Cust
 
 void remove_other_plugins(const std::filesystem::path& root, const std::set<std::string>& kept_ids) {
     std::error_code ignored;
-    if (const auto entries = platform::PosixDisk().list(root))
+    if (const auto entries = platform::PosixDisk().list(root)) {
         for (const platform::DirectoryEntry& entry : *entries)
             if (!kept_ids.contains(entry.name)) std::filesystem::remove_all(root / entry.name, ignored);
+    }
 }
 
 } // namespace

@@ -27,9 +27,10 @@ base::Result<> deliver_to_log_group(AwsGateway& gateway, const Connector& connec
     const std::string name = connector.logs.log_group.value_or(""),
                       stream = connector.name + '-' + connector.id();
     const LogGroup* group = find_in(gateway.store().logs.groups, name);
-    if (!group)
+    if (!group) {
         return base::Error(base::ErrorCategory::not_found,
                            fmt::format("The log group {} does not exist. Create it.", name));
+    }
     LogFiles files(gateway.disk(), log_group_folder(gateway.options().folder, *group));
     if (!files.streams().contains(stream))
         if (const auto created = files.create_stream(stream, gateway.now()); !created) return created;
@@ -100,9 +101,10 @@ void WorkerLogDelivery::on_read(AwsGateway& gateway, Connector& connector, Desti
     const WorkerEvents batch = first_batch(log->events);
     const auto delivered = deliveries[static_cast<std::size_t>(destination)](gateway, connector, batch);
     const std::string name(base::enum_name(destination)), problem = delivered ? "" : delivered.error().detail;
-    if (std::exchange(state.problem, problem) != problem && !delivered)
+    if (std::exchange(state.problem, problem) != problem && !delivered) {
         gateway.add_note("WorkerLogs", fmt::format("The logs of the connector {} are not delivered to {}: {}",
                                                    connector.name, name, problem));
+    }
     if (!delivered) return;
     connector.delivered_logs[name] = batch.back().sequence;
     gateway.save_progress();

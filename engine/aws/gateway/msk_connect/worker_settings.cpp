@@ -38,17 +38,19 @@ base::Error invalid_setting(std::string message) {
 } // namespace
 
 base::Result<std::vector<std::string>> check_worker_properties(const msk::Properties& properties) {
-    for (const char* key : {"key.converter", "value.converter"})
+    for (const char* key : {"key.converter", "value.converter"}) {
         if (!properties.contains(key) || properties.at(key).empty())
             return invalid_setting(fmt::format("A worker configuration must set {}.", key));
+    }
     std::vector<std::string> unlisted;
     for (const auto& [key, value] : properties) {
         const bool of_producer = key.starts_with("producer."),
                    of_client = of_producer || key.starts_with("consumer.");
         const std::string name = of_client ? key.substr(key.find('.') + 1) : key;
-        if (starts_with_any(name, reserved_prefixes))
+        if (starts_with_any(name, reserved_prefixes)) {
             return invalid_setting(
                 fmt::format("MSK Connect does not allow {} in a worker configuration. Remove it.", key));
+        }
         if (of_client && !starts_with_any(name, client_keys) &&
             !starts_with_any(name, of_producer ? producer_keys : consumer_keys))
             unlisted.push_back(key);
@@ -63,9 +65,10 @@ base::Result<> check_connector_settings(const ConnectorSettings& settings) {
         return invalid_setting("connectorConfiguration must set connector.class.");
     const auto& scaling = settings.capacity.scaling;
     if (scaling && scaling->max_tasks != 1 &&
-        starts_with_any(type->second, "io.debezium.connector.mysql. io.debezium.connector.postgresql."))
+        starts_with_any(type->second, "io.debezium.connector.mysql. io.debezium.connector.postgresql.")) {
         return invalid_setting("This Debezium connector runs only one task, but autoscaling sets tasks.max "
                                "to 2 or more. Use provisionedCapacity.");
+    }
     return {};
 }
 
@@ -102,9 +105,10 @@ api::WorkerGroupSpec worker_group_spec(const ConnectStore& store, const Connecto
                        {"status.storage.topic", internal("status")},
                        {"key.converter", "org.apache.kafka.connect.storage.StringConverter"},
                        {"value.converter", "org.apache.kafka.connect.storage.StringConverter"}};
-    if (const std::string& custom = connector.settings.worker_configuration_arn; !custom.empty())
+    if (const std::string& custom = connector.settings.worker_configuration_arn; !custom.empty()) {
         for (const auto& [key, value] : store.worker_configurations.at(custom).properties)
             spec.properties[key] = value;
+    }
     if (connector.settings.strict) spec.properties[api::strict_worker_property] = "true";
     return spec;
 }

@@ -52,9 +52,10 @@ JsonObject declaration_of(const EventSourceMapping& mapping) {
     if (mapping.settings.starting_position == "AT_TIMESTAMP")
         request["StartingPositionTimestamp"] = base::iso_time(mapping.start_ms);
     make_at(request, declared_group) = mapping.group;
-    if (!mapping.schema_registry.uri.empty())
+    if (!mapping.schema_registry.uri.empty()) {
         make_at(request, "AmazonManagedKafkaEventSourceConfig.SchemaRegistryConfig") =
             to_json(mapping.schema_registry);
+    }
     if (!mapping.tags.empty()) request["Tags"] = to_json(mapping.tags);
     return request;
 }
@@ -81,15 +82,17 @@ JsonObject declaration_of(const std::string& name, const LocalFunction& function
 
 /// The validation drops unknown members, which in a file are misspellings.
 void require_known_members(const Json& given, const Json& valid) {
-    if (given.is_array() && valid.is_array())
+    if (given.is_array() && valid.is_array()) {
         for (std::size_t i = 0; i < given.get_array().size(); ++i)
             require_known_members(given.at(i), valid.at(i));
+    }
     if (!given.is_object() || !valid.is_object()) return;
     for (const auto& member : given.get_object()) {
         const Json* known = valid.get_object().if_contains(member.key());
-        if (!known)
+        if (!known) {
             refuse_declaration(
                 fmt::format("{} is an unknown key. Correct or remove it.", std::string(member.key())));
+        }
         require_known_members(member.value(), *known);
     }
 }
@@ -147,12 +150,14 @@ DeclaredPipelines::DeclaredPipelines(AwsGateway& gateway, const std::string& arn
     const AccountStore& store = gateway.store();
     for (const auto& [name, function] : store.lambda.local_functions)
         add(DeclaredType::function, declaration_of(name, function), {}, arn);
-    for (const auto& [uuid, mapping] : store.lambda.mappings)
+    for (const auto& [uuid, mapping] : store.lambda.mappings) {
         if (mapping.settings.cluster_arn == arn)
             add(DeclaredType::mapping, declaration_of(mapping), uuid, mapping.arn);
-    for (const auto& [stream_arn, stream] : store.firehose.streams)
+    }
+    for (const auto& [stream_arn, stream] : store.firehose.streams) {
         if (*stream.msk_source->msk_cluster_arn == arn)
             add(DeclaredType::firehose, declaration_of(stream), std::to_string(stream.version), stream_arn);
+    }
 }
 
 bool DeclaredPipelines::is_function_used(const std::string& name) const {
@@ -177,30 +182,35 @@ api::ResourcesResponse DeclaredPipelines::dump() const {
             JsonObject declaration = existing.declaration;
             if (const std::string url = text_at(declaration, declared_registry); !url.empty())
                 make_at(declaration, declared_registry) = api::with_address_placeholder(cluster_, url);
-            if (text_at(declaration, "url").find_first_of("@?") == std::string::npos)
+            if (text_at(declaration, "url").find_first_of("@?") == std::string::npos) {
                 specs.push_back(api::pipeline_spec(section.type, declaration));
-            else
+            } else {
                 response.warnings.push_back(fmt::format("Function {} was left out, because its URL may hold "
                                                         "a secret. Add it with 'ripariumctl function add'.",
                                                         key.second));
+            }
         }
     }
-    for (const auto& [uuid, mapping] : gateway_.store().lambda.mappings)
+    for (const auto& [uuid, mapping] : gateway_.store().lambda.mappings) {
         if (const std::string servers = fmt::format("{}", fmt::join(mapping.settings.bootstrap_servers, ","));
-            api::with_address_placeholder(cluster_, servers) != servers)
+            api::with_address_placeholder(cluster_, servers) != servers) {
             response.warnings.push_back(
                 fmt::format("Mapping {} was left out, because it reads the cluster as self-managed Kafka. "
                             "Create it with the cluster's ARN to include it.",
                             uuid));
+        }
+    }
     return response;
 }
 
 JsonObject DeclaredPipelines::bind(DeclaredType type, JsonObject request, const Existing* old) const {
     for (const char* member : {"EventSourceArn", "SelfManagedEventSource", "DeliveryStreamType",
-                               "MSKSourceConfiguration.MSKClusterARN"})
-        if (base::value_at(request, member))
+                               "MSKSourceConfiguration.MSKClusterARN"}) {
+        if (base::value_at(request, member)) {
             refuse_declaration(
                 fmt::format("The source is the cluster that the file is applied to. Remove {}.", member));
+        }
+    }
     if (type == DeclaredType::mapping) request["EventSourceArn"] = arn_;
     if (type == DeclaredType::firehose) {
         request["DeliveryStreamType"] = "MSKAsSource";
@@ -237,10 +247,11 @@ void DeclaredPipelines::plan_one(const JsonObject& declaration, api::ResourceCha
         const auto before = current.extract(field);
         if (before ? before.mapped() == value : value == "[]" || value.empty()) continue;
         change.fields.push_back({field, before ? std::optional(before.mapped()) : std::nullopt, value});
-        if (old && !is_updatable_field(change.type, field))
+        if (old && !is_updatable_field(change.type, field)) {
             refuse_declaration(fmt::format("A file cannot change {} of {}. Declare the current value, or "
                                            "delete it first with 'ripariumctl {}'.",
                                            field, change.name, api::resource_type_name(change.type)));
+        }
     }
     if (old) return;
     if (change.type == DeclaredType::function) {
@@ -252,12 +263,14 @@ void DeclaredPipelines::plan_one(const JsonObject& declaration, api::ResourceCha
             {"approval", std::nullopt,
              "required: ripariumctl approval grant " + gateway_.options().folder.string()});
     }
-    for (const auto& [arn, stream] : gateway_.store().firehose.streams)
+    for (const auto& [arn, stream] : gateway_.store().firehose.streams) {
         if (change.type == DeclaredType::firehose && stream.name == change.name &&
-            iam::region_of(arn) == region_)
+            iam::region_of(arn) == region_) {
             refuse_declaration(fmt::format(
                 "The account has a stream {} with another source. Delete it, or choose another name.",
                 change.name));
+        }
+    }
 }
 
 /// Deletions come first, because a new mapping may take over a consumer group.
@@ -266,11 +279,13 @@ api::PlanResponse DeclaredPipelines::plan(const api::ClusterResources& resources
     for (const api::PipelineSection& section : api::pipeline_sections) {
         const auto& specs = resources.*section.list;
         if (!specs) continue;
-        for (const auto& [key, existing] : existing_)
+        for (const auto& [key, existing] : existing_) {
             if (key.first == section.type && key.first != DeclaredType::function &&
-                std::ranges::count(*specs, key.second, &api::PipelineSpec::name) == 0)
+                std::ranges::count(*specs, key.second, &api::PipelineSpec::name) == 0) {
                 response.changes.push_back(
                     {prune ? DeclaredAction::remove : DeclaredAction::keep, key.first, key.second, {}, {}});
+            }
+        }
         for (const api::PipelineSpec& spec : *specs) {
             api::ResourceChange change{DeclaredAction::create, section.type, spec.name, {}, {}};
             try {
@@ -300,9 +315,10 @@ void DeclaredPipelines::add_function(const JsonObject& request, const Account::C
     gateway_.run(call, [name = text_at(request, "name")](Call& it) {
         LocalFunction function;
         it.read(function);
-        if (!function.role_arn.empty())
+        if (!function.role_arn.empty()) {
             function.role_arn = check_service_role(it, function.role_arn, "lambda.amazonaws.com",
                                                    it.arn("lambda", "function:" + name));
+        }
         it.store().lambda.local_functions.emplace(name, function);
         return JsonObject();
     });
@@ -319,9 +335,10 @@ void DeclaredPipelines::apply(const api::ClusterResources& resources, const api:
         }
         gateway_.call_as_owner(creating_operation(step.type).first, operation, base::json_text(input), done);
     };
-    if (step.action == DeclaredAction::remove)
+    if (step.action == DeclaredAction::remove) {
         return old ? send(is_mapping ? "DeleteEventSourceMapping" : "DeleteDeliveryStream", {})
                    : done(true, {});
+    }
     const auto& specs =
         *(resources.*std::ranges::find(api::pipeline_sections, step.type, &api::PipelineSection::type)->list);
     const JsonObject declaration =

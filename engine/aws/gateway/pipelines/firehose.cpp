@@ -26,9 +26,10 @@ std::string delivery_stream_arn(const Call& call, const std::string& name) {
 
 DeliveryStream& delivery_stream_of(const Call& call, const std::string& name) {
     DeliveryStream* stream = find_in(call.store().firehose.streams, delivery_stream_arn(call, name));
-    if (!stream)
+    if (!stream) {
         throw_api_error("ResourceNotFoundException",
                         fmt::format("Firehose {} under account {} not found.", name, iam::account_id));
+    }
     return *stream;
 }
 
@@ -45,9 +46,10 @@ void require_direct_put(const DeliveryStream& stream) {
 void add_stream_role(const Call& call, DeliveryStream& stream, const std::string& role_arn) {
     if (role_arn.empty() && call.caller != iam::root_arn)
         throw_invalid_argument("The parameter RoleARN is required.");
-    if (!role_arn.empty())
+    if (!role_arn.empty()) {
         stream.roles[role_arn] = check_service_role(call, role_arn, "firehose.amazonaws.com",
                                                     delivery_stream_arn(call, stream.name));
+    }
 }
 
 /// Replaces the members of an S3 destination's description that `changes` has, and adds the defaults.
@@ -66,9 +68,10 @@ void apply_destination(const Call& call, DeliveryStream& stream, const std::stri
     for (const auto& member : call.in) {
         const std::string_view name = member.key();
         if (!name.ends_with("Destination" + suffix)) continue;
-        if (!name.starts_with("S3") && !name.starts_with("ExtendedS3"))
+        if (!name.starts_with("S3") && !name.starts_with("ExtendedS3")) {
             throw_invalid_argument(
                 fmt::format("Riparium does not support {}. Use ExtendedS3Destination{}.", name, suffix));
+        }
         given.push_back(member.value().as_object());
     }
     if (given.size() != 1)
@@ -94,9 +97,10 @@ void apply_source(const Call& call, const aws::firehose::CreateDeliveryStream& i
     if ((type != "DirectPut" && type != "MSKAsSource") || in.kinesis_stream_source_configuration.is_set() ||
         in.database_source_configuration.is_set())
         throw_invalid_argument("Riparium supports only the stream types MSKAsSource and DirectPut.");
-    if (in.msk_source_configuration.is_set() != (type == "MSKAsSource"))
+    if (in.msk_source_configuration.is_set() != (type == "MSKAsSource")) {
         throw_invalid_argument(
             "Give MSKSourceConfiguration together with the DeliveryStreamType MSKAsSource.");
+    }
     stream.direct_put = in.direct_put_source_configuration;
     call.read("MSKSourceConfiguration", stream.msk_source.optional);
     if (!stream.msk_source.is_set()) return;
@@ -122,9 +126,10 @@ void apply_stream_tags(DeliveryStream& stream, const std::vector<aws::firehose::
         if (tag.key->starts_with("aws:")) throw_invalid_argument("A tag key cannot start with \"aws:\".");
         stream.tags[*tag.key] = *tag.value;
     }
-    if (stream.tags.size() > max_tags)
+    if (stream.tags.size() > max_tags) {
         throw_api_error("LimitExceededException",
                         fmt::format("A stream can have at most {} tags.", max_tags));
+    }
 }
 
 JsonObject store_new_stream(DeliveryStream stream, Call& call,
@@ -132,13 +137,15 @@ JsonObject store_new_stream(DeliveryStream stream, Call& call,
     constexpr std::size_t max_streams = 100; // Each has a thread.
     auto& streams = call.store().firehose.streams;
     const std::string arn = delivery_stream_arn(call, stream.name);
-    if (streams.contains(arn))
+    if (streams.contains(arn)) {
         throw_api_error("ResourceInUseException", fmt::format("Firehose {} under accountId {} already exists",
                                                               stream.name, iam::account_id));
-    if (streams.size() >= max_streams)
+    }
+    if (streams.size() >= max_streams) {
         throw_api_error(
             "LimitExceededException",
             fmt::format("An account can have at most {} streams. Delete one first.", max_streams));
+    }
     stream.start_offsets = start;
     streams[arn] = std::move(stream);
     return call.encode(aws::firehose::CreateDeliveryStream::Response{.delivery_stream_arn = arn});
@@ -206,29 +213,32 @@ Response firehose_page(std::vector<Item> items, std::int64_t limit) {
 aws::firehose::ListDeliveryStreams::Response
 list_delivery_streams(Call& call, const aws::firehose::ListDeliveryStreams& in) {
     std::vector<std::string> names;
-    for (const auto& [arn, stream] : call.store().firehose.streams)
+    for (const auto& [arn, stream] : call.store().firehose.streams) {
         if (const std::string type = delivery_stream_type(stream);
             iam::region_of(arn) == call.region && in.delivery_stream_type.value_or(type) == type &&
             stream.name > *in.exclusive_start_delivery_stream_name)
             names.emplace_back(stream.name);
+    }
     return firehose_page<aws::firehose::ListDeliveryStreams::Response>(names, in.limit.value_or(10));
 }
 
 void update_destination(Call& call, const aws::firehose::UpdateDestination& in) {
     DeliveryStream& stream = delivery_stream_of(call, in.delivery_stream_name);
-    if (in.current_delivery_stream_version_id != std::to_string(stream.version))
+    if (in.current_delivery_stream_version_id != std::to_string(stream.version)) {
         throw_api_error("ConcurrentModificationException",
                         fmt::format("The current version of the stream {} is {}. Describe it and try again.",
                                     stream.name, stream.version));
+    }
     if (in.destination_id != firehose_destination_id)
         throw_invalid_argument(fmt::format("The stream's only destination is {}.", firehose_destination_id));
     // Anyone but the root must be allowed to use the source's role, because a change can redirect what it
     // reads.
     if (stream.msk_source.is_set() && call.caller != iam::root_arn) {
         const std::string role = *stream.msk_source->authentication_configuration->role_arn;
-        if (role.empty())
+        if (role.empty()) {
             throw_invalid_argument(
                 "The stream's source has no role, so only the account root can change the stream.");
+        }
         add_stream_role(call, stream, role);
     }
     apply_destination(call, stream, "Update");

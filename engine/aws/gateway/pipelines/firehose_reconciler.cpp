@@ -65,10 +65,12 @@ DeliveryProblem source_denial(AwsGateway& gateway, const DeliveryStream& stream,
                               "127.0.0.1"};
     for (const iam::ClusterAction* action : {iam::action_for(ResourceType::cluster, AclOperation::unknown),
                                              iam::action_for(ResourceType::topic, AclOperation::describe),
-                                             iam::action_for(ResourceType::topic, AclOperation::read)})
-        if (!access->decide(caller, *action, topic, gateway.now()).allowed)
+                                             iam::action_for(ResourceType::topic, AclOperation::read)}) {
+        if (!access->decide(caller, *action, topic, gateway.now()).allowed) {
             return denial_problem(named_role, "MSK.AccessDenied", action->name,
                                   iam::resource_arn(cluster, action->resource, topic));
+        }
+    }
     return {};
 }
 
@@ -84,17 +86,18 @@ void add_msk_source(AwsGateway& gateway, const DeliveryStream& stream, pipelines
     config.cannot_read = source_denial(gateway, stream, cluster);
     if (config.cannot_read) return;
     auto connection = msk_connection(gateway, cluster, {}, {ServiceRoute::Kind::private_link});
-    if (connection)
+    if (connection) {
         config.connection = std::move(*connection);
-    else if (connection.error().is(base::ErrorCategory::unavailable))
+    } else if (connection.error().is(base::ErrorCategory::unavailable)) {
         config.cannot_read = {"MSK.ConnectionFailed", "The cluster is not running.",
                               "Start the cluster. Delivery resumes by itself."};
-    else if (connection.error().is(base::ErrorCategory::permission_denied))
+    } else if (connection.error().is(base::ErrorCategory::permission_denied)) {
         config.cannot_read = {"MSK.ConnectionFailed", connection.error().detail,
                               "Delivery resumes by itself."};
-    else
+    } else {
         config.cannot_read = {"MSK.AccessDenied", "The cluster has no listener that Firehose can use.",
                               "Enable IAM authentication on the cluster. Delivery resumes by itself."};
+    }
 }
 
 } // namespace
@@ -169,12 +172,13 @@ void FirehoseReconciler::reconcile() {
                 config.cannot_read = pipelines::firehose_source_problem(*failure, query.topics[0]);
             config.start = stream.start_offsets;
         }
-        if (running.worker)
+        if (running.worker) {
             running.worker->configure(std::move(config));
-        else
+        } else {
             running.worker = std::make_unique<pipelines::DeliveryWorker>(
                 stream_identity(gateway_, arn, stream),
                 gateway_.upstream().client(std::string(iam::region_of(arn))), std::move(config));
+        }
     }
     for (auto& [id, running] : running_)
         if (!ids.contains(id)) stopping_.emplace_back(std::move(running.worker))->request_stop();
@@ -189,9 +193,10 @@ void FirehoseReconciler::remove_unused_spools() const {
     const auto entries = disk.list(spools_folder(gateway_));
     if (!entries) return;
     std::error_code ignored;
-    for (const platform::DirectoryEntry& entry : *entries)
+    for (const platform::DirectoryEntry& entry : *entries) {
         if (!running_.contains(entry.name))
             std::filesystem::remove_all(spools_folder(gateway_) / entry.name, ignored);
+    }
 }
 
 pipelines::DeliveryWorker* FirehoseReconciler::worker_of(const std::string& stream_arn) const {
@@ -232,9 +237,10 @@ std::string FirehoseReconciler::problem(const std::string& stream_arn) const {
 base::Result<> FirehoseReconciler::put_records(const std::string& stream_arn,
                                                const std::vector<std::string>& records) {
     pipelines::DeliveryWorker* worker = worker_of(stream_arn);
-    if (!worker || gateway_.store().firehose.streams.at(stream_arn).msk_source.is_set())
+    if (!worker || gateway_.store().firehose.streams.at(stream_arn).msk_source.is_set()) {
         return base::Error(base::ErrorCategory::not_found,
                            fmt::format("There is no Direct PUT stream {}. Create it.", stream_arn));
+    }
     return worker->put_records(records);
 }
 

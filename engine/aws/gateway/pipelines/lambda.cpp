@@ -77,9 +77,10 @@ void check_source_access(const MappingSettings& settings) {
         const bool is_login = for_msk || access.type == "SASL_SCRAM_256_AUTH" || access.type == "BASIC_AUTH";
         const bool is_known =
             is_login || access.type.starts_with("VPC_") || access.type == "SERVER_ROOT_CA_CERTIFICATE";
-        if (settings.cluster_arn.empty() ? !is_known : !for_msk)
+        if (settings.cluster_arn.empty() ? !is_known : !for_msk) {
             throw_invalid_mapping(fmt::format(
                 "The source access type {} is not supported for this event source.", access.type));
+        }
         if (is_login && ++logins > 1)
             throw_invalid_mapping("SourceAccessConfigurations can have only one authentication method.");
     }
@@ -98,27 +99,31 @@ bool is_destination_arn(const std::string& arn) {
 void check_error_handling(const Call& call, const MappingSettings& settings) {
     const std::string& destination = settings.destination;
     const bool to_kafka = destination.starts_with("kafka://");
-    if (!destination.empty() && !to_kafka && !is_destination_arn(destination))
+    if (!destination.empty() && !to_kafka && !is_destination_arn(destination)) {
         throw_invalid_mapping(
             "The on-failure destination must be an SQS queue, an SNS topic, an S3 bucket or kafka://TOPIC.");
-    for (const std::string& topic : settings.topics)
+    }
+    for (const std::string& topic : settings.topics) {
         if (destination == "kafka://" + topic)
             throw_invalid_mapping("The on-failure destination cannot be the source topic.");
+    }
     for (const std::string& topic : settings.topics) {
         // AWS's model allows this character, and librdkafka would take the name for a regular expression.
         if (topic.starts_with('^')) throw_invalid_mapping("Topics must have a topic's name, not a pattern.");
         reject_service_topic(topic, "InvalidParameterValueException");
     }
-    if (to_kafka)
+    if (to_kafka) {
         reject_service_topic(destination.substr(destination.find("//") + 2),
                              "InvalidParameterValueException");
+    }
     const std::int32_t age = settings.max_record_age_s.value_or(-1);
     if (age >= 0 && age < 60) throw_invalid_mapping("MaximumRecordAgeInSeconds must be -1, or 60 to 604800.");
     const bool gives_up = age >= 0 || settings.max_retries.value_or(-1) >= 0;
-    if (gives_up && destination.empty())
+    if (gives_up && destination.empty()) {
         call.add_note(
             "The mapping has no on-failure destination, so it keeps retrying where AWS would discard "
             "the records.");
+    }
     const aws::MappingErrorHandling handling{settings.max_retries.value_or(-1), age, settings.bisect == true,
                                              !settings.response_types.empty(), destination};
     if (!settings.provisioned_pollers.empty() || !handling.required_pollers()) return;
@@ -179,18 +184,20 @@ void apply_mapping_request(const Call& call, const Request& in, EventSourceMappi
     if (registry.is_set()) apply_registry_config(call, to_json(*registry), mapping);
     const auto& group = msk.is_set() ? msk->consumer_group_id : self_managed->consumer_group_id;
     if (mapping.group.empty()) mapping.group = group.value_or(uuid_of(mapping.arn));
-    if (base::is_service_topic(mapping.group))
+    if (base::is_service_topic(mapping.group)) {
         throw_invalid_mapping(
             "The ConsumerGroupId is reserved for one of Riparium's services. Choose another.");
+    }
     if (group.value_or(mapping.group) != mapping.group)
         throw_invalid_mapping("The ConsumerGroupId cannot be changed. Create another mapping.");
     if (!in.destination_config->on_success->destination->empty())
         throw_invalid_mapping("An event source mapping cannot have an on-success destination.");
 
     if (settings.filters.size() > 10) throw_invalid_mapping("A mapping can have at most 10 filter patterns.");
-    for (const FilterPattern& filter : settings.filters)
+    for (const FilterPattern& filter : settings.filters) {
         if (const auto parsed = pipelines::EventFilter::parse({filter.pattern}); !parsed)
             throw_invalid_mapping(parsed.error().detail);
+    }
     check_source_access(settings);
     check_error_handling(call, settings);
 }
@@ -202,7 +209,7 @@ void check_unique(const Call& call, const EventSourceMapping& mapping) {
             other.settings.bootstrap_servers != settings.bootstrap_servers)
             continue;
         if (other.group == mapping.group ||
-            (other.function_arn == mapping.function_arn && other.settings.topics == settings.topics))
+            (other.function_arn == mapping.function_arn && other.settings.topics == settings.topics)) {
             throw ApiError{
                 409,
                 "ResourceConflictException",
@@ -210,6 +217,7 @@ void check_unique(const Call& call, const EventSourceMapping& mapping) {
                             "update or delete the existing mapping with UUID {}",
                             other.group == mapping.group ? "consumer group ID" : "function and topic", uuid),
                 {}};
+        }
     }
 }
 
@@ -222,17 +230,19 @@ JsonObject with_function_role(Call& call, const std::string& arn,
     };
     if (const LocalFunction* own =
             find_in(call.store().lambda.local_functions, pipelines::function_name(arn))) {
-        if (own->role_arn.empty() && call.caller != iam::root_arn)
+        if (own->role_arn.empty() && call.caller != iam::root_arn) {
             throw_invalid_mapping(
                 "The local function has no role, so only the account root can use it in a mapping.");
+        }
         return then(call, own->role_arn.empty() ? std::string() : checked(call, own->role_arn));
     }
     Upstream& upstream = call.gateway.upstream();
-    if (!upstream.may_have_resources())
+    if (!upstream.may_have_resources()) {
         throw_invalid_mapping(
             fmt::format("Function does not exist: {}. Create it, or define a local function with "
                         "'ripariumctl function add'.",
                         arn));
+    }
     upstream.run_in_background([self = call.shared_from_this(),
                                 aws = upstream.client(std::string(iam::region_of(arn))), arn, checked,
                                 then](const std::stop_token& stop) -> Upstream::Continuation {
@@ -254,13 +264,15 @@ JsonObject with_function_role(Call& call, const std::string& arn,
 void check_event_source(const Call& call, const aws::lambda::CreateEventSourceMapping& in) {
     const std::string& source = *in.event_source_arn;
     auto endpoints = *in.self_managed_event_source->endpoints;
-    if (source.empty() == endpoints["KAFKA_BOOTSTRAP_SERVERS"].empty())
+    if (source.empty() == endpoints["KAFKA_BOOTSTRAP_SERVERS"].empty()) {
         throw_invalid_mapping(
             "Specify either EventSourceArn, or SelfManagedEventSource with KAFKA_BOOTSTRAP_SERVERS.");
+    }
     if (source.empty()) require_local_or_root(call, "self-managed Kafka", "an EventSourceArn");
-    if (!source.empty() && !call.store().msk.clusters.contains(source))
+    if (!source.empty() && !call.store().msk.clusters.contains(source)) {
         throw_invalid_mapping(
             fmt::format("The event source {} is not an MSK cluster of this account.", source));
+    }
     if (!in.topics.is_set()) throw_invalid_mapping("A Kafka event source needs the parameter Topics.");
     if (!in.starting_position.is_set())
         throw_invalid_mapping("A Kafka event source needs the parameter StartingPosition.");
@@ -281,9 +293,10 @@ JsonObject store_new_mapping(const EventSourceMapping& mapping, const std::strin
                              const std::optional<pipelines::StartOffsets>& start) {
     check_unique(call, mapping);
     constexpr std::size_t max_mappings = 100; // Each has a Kafka client with its threads.
-    if (call.store().lambda.mappings.size() >= max_mappings)
+    if (call.store().lambda.mappings.size() >= max_mappings) {
         throw_invalid_mapping(fmt::format(
             "An account can have at most {} mappings for Kafka. Delete one first.", max_mappings));
+    }
     EventSourceMapping& stored = call.store().lambda.mappings[uuid_of(mapping.arn)] = mapping;
     stored.role_arn = role;
     stored.start_offsets = start;

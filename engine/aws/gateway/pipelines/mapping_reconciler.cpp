@@ -64,14 +64,18 @@ MappingProblem access_problem(std::string reason, const std::string& text) {
 std::optional<MappingProblem> configure_poller(AwsGateway& gateway, const EventSourceMapping& mapping,
                                                const std::string& role, pipelines::PollerConfig& config) {
     const MappingSettings& settings = mapping.settings;
-    if (!config.function.blocked.empty())
+    if (!config.function.blocked.empty()) {
         return MappingProblem{"Function call failed", config.function.blocked,
                               "Approve the local function if you trust it, or remove it."};
-    if (!settings.cluster_arn.empty())
-        if (std::string denial = cluster_lookup_denial(gateway, role, settings.cluster_arn); !denial.empty())
+    }
+    if (!settings.cluster_arn.empty()) {
+        if (std::string denial = cluster_lookup_denial(gateway, role, settings.cluster_arn);
+            !denial.empty()) {
             return MappingProblem{
                 "Cluster failed to authorize Lambda", std::move(denial),
                 "Attach the managed policy AWSLambdaMSKExecutionRole to the function's role."};
+        }
+    }
     auto connection = mapping_connection(gateway, settings, role);
     if (!connection) return access_problem("Connection error", connection.error().detail);
     if (!mapping.schema_registry.uri.empty()) {
@@ -103,20 +107,23 @@ base::Result<pipelines::SourceConnection>
 mapping_connection(AwsGateway& gateway, const MappingSettings& settings, const std::string& role) {
     if (!settings.cluster_arn.empty()) {
         SourceLogin login{.role_arn = role};
-        for (const SourceAccess& access : settings.source_access)
+        for (const SourceAccess& access : settings.source_access) {
             (access.type == "SASL_SCRAM_512_AUTH" ? login.scram_secret_arn : login.certificate_secret_arn) =
                 access.uri;
+        }
         return msk_connection(gateway, settings.cluster_arn, login, {ServiceRoute::Kind::cluster_interfaces});
     }
 
     auto connection =
         self_managed_connection(gateway, settings.bootstrap_servers, poller_placement(settings));
     if (!connection) return connection;
-    for (const SourceAccess& access : settings.source_access)
-        if (!access.type.starts_with("VPC_"))
+    for (const SourceAccess& access : settings.source_access) {
+        if (!access.type.starts_with("VPC_")) {
             if (const auto added = add_source_secret(gateway, role, access.type, access.uri, *connection);
                 !added)
                 return added.error();
+        }
+    }
     return connection;
 }
 
@@ -161,10 +168,11 @@ void MappingReconciler::reconcile_mapping(const std::string& uuid, EventSourceMa
         }
     }
     if (should_run) problem = configure_poller(gateway_, *mapping, role_of(*mapping), config);
-    if (should_run && !problem)
+    if (should_run && !problem) {
         if (const auto failure = running.start_lookup.poll(
                 gateway_, config.connection, starting_position_of(*mapping), mapping->start_offsets))
             problem = pipelines::mapping_source_problem(*failure);
+    }
     should_run = should_run && !problem && mapping->start_offsets;
     if (should_run) config.start = *mapping->start_offsets;
     if (running.poller) {
@@ -227,10 +235,11 @@ pipelines::FunctionTarget MappingReconciler::function_target(const std::string& 
     target.command = own->command;
     target.url = own->url;
     target.timeout = std::chrono::seconds(std::max(1, own->timeout_s));
-    if (!local::ApprovalStore().contains(local_function_approval(folder, *own)))
+    if (!local::ApprovalStore().contains(local_function_approval(folder, *own))) {
         target.blocked = fmt::format(
             "The local function {} is not approved. Review it with 'ripariumctl approval list {}'.", name,
             folder.string());
+    }
     if (target.command.empty()) return target;
 
     target.environment = gateway_.function_trust().environment(std::chrono::seconds(1));
@@ -242,11 +251,12 @@ pipelines::FunctionTarget MappingReconciler::function_target(const std::string& 
     constexpr base::TimestampMs week = 7 * 86'400'000LL;
     const base::TimestampMs expiry = started_ + ((gateway_.now() - started_) / week + 2) * week;
     const std::string access_key = service_session_key(gateway_.store(), name, own->role_arn);
-    if (own->role_arn.empty())
+    if (own->role_arn.empty()) {
         target.environment["AWS_SHARED_CREDENTIALS_FILE"] = folder / "credentials";
-    else
+    } else {
         target.environment.merge(
             session_environment(gateway_, role_session_arn(own->role_arn, name), access_key, expiry));
+    }
     target.environment["AWS_ENDPOINT_URL"] = gateway_.endpoint();
     return target;
 }

@@ -38,9 +38,10 @@ FoundSchema await_glue_schema(AwsGateway* gateway, const std::string& registry, 
     auto found = promise->get_future();
     gateway->loop().post([=] { promise->set_value(find_glue_schema(gateway->store().glue, registry, id)); });
     // The loop stops before the pollers do.
-    while (found.wait_for(std::chrono::milliseconds(50)) != std::future_status::ready)
+    while (found.wait_for(std::chrono::milliseconds(50)) != std::future_status::ready) {
         if (stop.stop_requested())
             return base::Error(base::ErrorCategory::aborted, "The mapping is stopping.");
+    }
     return found.get();
 }
 
@@ -76,19 +77,23 @@ base::Result<> check_registry_config(const SchemaRegistryConfig& config) {
     const std::string& uri = config.uri;
     const bool is_url =
         (uri.starts_with("http://") || uri.starts_with("https://")) && uri.find_first_of("@?#,") == uri.npos;
-    if (config.is_glue() ? uri.find(":registry/") == uri.npos : !is_url)
+    if (config.is_glue() ? uri.find(":registry/") == uri.npos : !is_url) {
         return registry_config_error("SchemaRegistryURI must be the ARN of a Glue registry, or an HTTP or "
                                      "HTTPS URL without credentials.");
-    if (config.record_format.empty() || config.validations.empty())
+    }
+    if (config.record_format.empty() || config.validations.empty()) {
         return registry_config_error(
             "SchemaRegistryConfig needs EventRecordFormat and SchemaValidationConfigs.");
-    if (config.is_glue() && !config.access.empty())
+    }
+    if (config.is_glue() && !config.access.empty()) {
         return registry_config_error(
             "A Glue registry is accessed with the function's role. Remove AccessConfigs.");
+    }
     for (const SourceAccess& access : config.access) {
-        if (access.type == "OAUTHBEARER_AUTH")
+        if (access.type == "OAUTHBEARER_AUTH") {
             return registry_config_error(
                 "Riparium does not support OAUTHBEARER_AUTH. Use BASIC_AUTH or CLIENT_CERTIFICATE_TLS_AUTH.");
+        }
         if (std::ranges::count(config.access, access.type, &SourceAccess::type) > 1)
             return registry_config_error(fmt::format("AccessConfigs can have {} only once.", access.type));
     }
@@ -99,15 +104,17 @@ base::Result<pipelines::SchemaValidation>
 schema_validation(AwsGateway& gateway, const SchemaRegistryConfig& config, const std::string& role) {
     if (const auto checked = check_registry_config(config); !checked) return checked.error();
     if (config.is_glue()) {
-        for (const char* action : {"glue:GetRegistry", "glue:GetSchemaVersion"})
+        for (const char* action : {"glue:GetRegistry", "glue:GetSchemaVersion"}) {
             if (const std::string denial = role_denial(gateway, role, action, config.uri); !denial.empty())
                 return registry_config_error(denial + ". Allow it in the role's policy.");
+        }
         if (!gateway.store().glue.registries.contains(config.uri)) return missing_glue_registry(config.uri);
     }
     pipelines::SourceConnection secrets; // They have the same form as the secrets for brokers.
-    for (const SourceAccess& access : config.access)
+    for (const SourceAccess& access : config.access) {
         if (const auto added = add_source_secret(gateway, role, access.type, access.uri, secrets); !added)
             return added.error();
+    }
     pipelines::SchemaValidation validation{.registry = config.uri,
                                            .credentials = std::move(secrets.properties),
                                            .delivers_json = config.record_format == "JSON"};
@@ -126,9 +133,10 @@ pipelines::SchemaLookup schema_lookup(AwsGateway& gateway, const pipelines::Sche
                                 .certificate_pem = secrets["ssl.certificate.pem"],
                                 .key_pem = secrets["ssl.key.pem"],
                                 .key_password = secrets["ssl.key.password"]};
-    if (secrets.contains("sasl.username"))
+    if (secrets.contains("sasl.username")) {
         request.headers.emplace_back("authorization", "Basic " + encode_blob(secrets["sasl.username"] + ':' +
                                                                              secrets["sasl.password"]));
+    }
     return std::bind_front(fetch_confluent_schema, std::move(request));
 }
 

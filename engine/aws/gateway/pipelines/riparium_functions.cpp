@@ -33,9 +33,10 @@ aws::riparium::PutLocalFunction::Response put_local_function(Call& call,
     if (function.command.empty() == function.url.empty() || function.command.find('\0') != std::string::npos)
         throw_api_error("ValidationException", "Specify either a command or a URL.");
     const bool is_http = function.url.starts_with("http://") || function.url.starts_with("https://");
-    if (!function.url.empty() && (!is_http || http::host_and_port(function.url) == "the URL"))
+    if (!function.url.empty() && (!is_http || http::host_and_port(function.url) == "the URL")) {
         throw_api_error("ValidationException",
                         "The URL is not valid. Use one such as http://127.0.0.1:9000/.");
+    }
     const local::ApprovalStore approvals;
     const api::Approval approval = local_function_approval(call.gateway.options().folder, function);
     if (!call.by_owner && (call.caller != iam::root_arn || !approvals.contains(approval)))
@@ -72,21 +73,23 @@ JsonObject list_local_functions(Call& call, const aws::riparium::ListLocalFuncti
 aws::riparium::GetFunctionCredentials::Response
 get_function_credentials(Call& call, const aws::riparium::GetFunctionCredentials& in) {
     constexpr std::int64_t session_seconds = 12 * 3600;
-    if (call.caller != iam::root_arn || call.has_session_token)
+    if (call.caller != iam::root_arn || call.has_session_token) {
         throw ApiError{403,
                        "AccessDeniedException",
                        "Only the root's access key can get a function's credentials. Use sts:AssumeRole.",
                        {}};
+    }
     std::string role = iam::role_arn(in.role_arn.substr(in.role_arn.rfind('/') + 1));
     // This runs for every invocation, so a missing role is noted and logged only once.
     const bool is_noted = std::ranges::any_of(call.store().journal.notes, [&](const JournalNote& note) {
         return note.operation == call.operation->name && note.text.find(role + ' ') != std::string::npos;
     });
-    if (is_noted && !call.is_strict() && !is_known_role(call.gateway, role))
+    if (is_noted && !call.is_strict() && !is_known_role(call.gateway, role)) {
         role.clear();
-    else
+    } else {
         role = check_service_role(call, role, "lambda.amazonaws.com",
                                   call.arn("lambda", "function:" + in.function_name));
+    }
     const std::string session = role_session_arn(role, in.function_name);
     auto environment = call.gateway.function_trust().environment(base::Duration::zero());
     environment.merge(session_environment(call.gateway, session, "ASIA" + random_id(16),
@@ -102,11 +105,12 @@ std::shared_ptr<const pipelines::BatchContent> kept_batch(const Call& call, cons
     if (!call.store().lambda.mappings.contains(uuid))
         throw_api_error("ResourceNotFoundException", fmt::format("There is no mapping {}.", uuid));
     auto content = call.gateway.mappings().monitor(uuid)->content(batch_id);
-    if (!content)
+    if (!content) {
         throw_api_error(
             "ResourceNotFoundException",
             fmt::format("Batch {} is not kept. Only the latest batches since the account was opened are.",
                         batch_id));
+    }
     return content;
 }
 
@@ -126,10 +130,11 @@ JsonObject replay_batch(Call& call, const aws::riparium::ReplayBatch& in) {
                                 batch](const std::stop_token& stop) -> Upstream::Continuation {
         return [self, result = pipelines::invoke_function(aws, target, batch->event, stop)] {
             self->gateway.run(self, [&](Call&) {
-                if (!result)
+                if (!result) {
                     throw_api_error(result.error().code.empty() ? "FunctionUnavailableException"
                                                                 : result.error().code,
                                     "The function was not run: " + result.error().message);
+                }
                 return self->encode(aws::riparium::ReplayResult{.response = base::as_utf8(result->payload),
                                                                 .function_error = result->function_error,
                                                                 .log = result->log});

@@ -35,10 +35,11 @@ std::string check_service_role(const Call& call, const std::string& role_arn,
                                     .now = call.now,
                                     .region = call.region,
                                     .secure_transport = true,
-                                    .source_arn = source_arn}))
+                                    .source_arn = source_arn})) {
         throw refuse(fmt::format(
             "The service cannot assume the role {}. Allow sts:AssumeRole for {} in its trust policy.",
             role_arn, service_principal));
+    }
     return role;
 }
 

@@ -46,19 +46,20 @@ api::ListenerKind source_listener(const api::ListenerPlan& plan, const SourceLog
 base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, const std::string& cluster_arn,
                                                          const SourceLogin& login,
                                                          const ServiceRoute& route) {
-    if (!gateway.store().msk.clusters.contains(cluster_arn))
+    if (!gateway.store().msk.clusters.contains(cluster_arn)) {
         return base::Error(
             base::ErrorCategory::not_found,
             fmt::format(
                 "The cluster {} does not exist. Delete this pipeline, and create one for another cluster.",
                 cluster_arn));
+    }
     const ClusterReconciler* reconciler = gateway.reconciler(cluster_arn);
     if (!reconciler || !reconciler->is_running() || reconciler->rows().cluster.security.listeners.empty())
         return base::Error(base::ErrorCategory::unavailable, "The cluster is not running. Start it.");
     const api::SecurityRow& security = reconciler->rows().cluster.security;
     const api::ListenerKind kind = source_listener(security.plan, login);
     const auto listener = std::ranges::find(security.listeners, kind, &api::ListenerRow::kind);
-    if (listener == security.listeners.end() || listener->bootstrap.empty())
+    if (listener == security.listeners.end() || listener->bootstrap.empty()) {
         return source_login_error(kind == api::ListenerKind::plaintext
                                       ? "The cluster requires SASL/SCRAM or a client certificate. Name a "
                                         "secret with the credentials, "
@@ -66,6 +67,7 @@ base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, co
                                       : "The cluster does not accept the authentication method of the "
                                         "secret. Enable that method on "
                                         "the cluster, or remove the secret.");
+    }
     if (const auto admitted = check_service_ingress(gateway, cluster_arn, route, listener->port); !admitted)
         return admitted.error();
 
@@ -75,14 +77,15 @@ base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, co
     if (kind == api::ListenerKind::plaintext) return connection;
     connection.properties = {{"security.protocol", "SSL"}, {"ssl.ca.location", security.authority_file}};
     base::Result<> added;
-    if (kind == api::ListenerKind::iam)
+    if (kind == api::ListenerKind::iam) {
         add_iam_login(gateway, cluster_arn, login.role_arn, connection);
-    else if (kind == api::ListenerKind::scram)
+    } else if (kind == api::ListenerKind::scram) {
         added = add_source_secret(gateway, login.role_arn, "SASL_SCRAM_512_AUTH", login.scram_secret_arn,
                                   connection);
-    else if (!login.certificate_secret_arn.empty())
+    } else if (!login.certificate_secret_arn.empty()) {
         added = add_source_secret(gateway, login.role_arn, "CLIENT_CERTIFICATE_TLS_AUTH",
                                   login.certificate_secret_arn, connection);
+    }
     if (!added) return added.error();
     return connection;
 }
@@ -96,7 +99,7 @@ base::Result<pipelines::SourceConnection> self_managed_connection(AwsGateway& ga
         const ClusterReconciler* reconciler = gateway.reconciler(arn);
         if (!reconciler) continue;
 
-        for (const api::ListenerRow& listener : reconciler->rows().cluster.security.listeners)
+        for (const api::ListenerRow& listener : reconciler->rows().cluster.security.listeners) {
             for (const std::string& broker : base::split(listener.bootstrap, ',')) {
                 if (std::ranges::count(servers, broker) == 0) continue;
                 if (const auto admitted = check_service_ingress(gateway, arn, route, listener.port);
@@ -104,6 +107,7 @@ base::Result<pipelines::SourceConnection> self_managed_connection(AwsGateway& ga
                     return admitted.error();
                 admitted_servers.insert(broker);
             }
+        }
     }
 
     // Another address may be a removed broker, or lead to a cluster whose groups were not checked.
@@ -122,12 +126,14 @@ base::Result<> add_source_secret(AwsGateway& gateway, const std::string& role_ar
                                                secret ? secret->arn : secret_arn);
         !denial.empty())
         return source_login_error(denial + ". Allow it in the role's policy.");
-    if (!secret || secret->deleted)
+    if (!secret || secret->deleted) {
         return source_login_error(
             fmt::format("The secret {} does not exist. Create or restore it.", secret_arn));
-    if (const KmsKey* key = gateway.store().kms.find(secret->kms_key); key && key->disabled)
+    }
+    if (const KmsKey* key = gateway.store().kms.find(secret->kms_key); key && key->disabled) {
         return source_login_error(
             fmt::format("The KMS key of the secret {} is disabled. Enable the key.", secret_arn));
+    }
     const JsonObject content = base::parse_object(secret->current.value).value_or(JsonObject());
     auto& properties = connection.properties;
     std::vector<std::pair<const char*, const char*>>
@@ -144,11 +150,13 @@ base::Result<> add_source_secret(AwsGateway& gateway, const std::string& role_ar
                                        : type == "SASL_SCRAM_256_AUTH" ? "SCRAM-SHA-256"
                                                                        : "SCRAM-SHA-512";
     }
-    for (const auto& [member, property] : required)
-        if ((properties[property] = text_at(content, member)).empty())
+    for (const auto& [member, property] : required) {
+        if ((properties[property] = text_at(content, member)).empty()) {
             return source_login_error(
                 fmt::format("The secret {} must be a JSON object with the member \"{}\". Change its value.",
                             secret_arn, member));
+        }
+    }
     properties["security.protocol"] = properties.contains("sasl.mechanism") ? "SASL_SSL" : "SSL";
     return {};
 }

@@ -47,13 +47,14 @@ LateStartLookup::poll(AwsGateway& gateway, const pipelines::SourceConnection& co
     const auto& result = attempt_->result;
     if (result && result->has_value()) {
         stored = **result;
-        if (query.is_latest)
+        if (query.is_latest) {
             gateway.add_note(
                 "StartingPosition",
                 fmt::format("The latest offsets were not known when {} was created. A partition without a "
                             "committed offset starts at its first record with a later timestamp. To start "
                             "elsewhere, reset the offsets of its consumer group.",
                             query.pipeline_arn));
+        }
         gateway.save_progress();
         return std::nullopt;
     }

@@ -85,9 +85,10 @@ describe_authority(Call& call, const aws::acm_pca::DescribeCertificateAuthority&
 
 JsonObject list_authorities(Call& call, const aws::acm_pca::ListCertificateAuthorities&) {
     std::vector<aws::acm_pca::CertificateAuthority> all;
-    for (const auto& [arn, authority] : call.store().acm_pca.authorities)
+    for (const auto& [arn, authority] : call.store().acm_pca.authorities) {
         if (authority.restorable_until.value_or(call.now) >= call.now)
             all.push_back(describe_private_ca(call, authority));
+    }
     return call.page(aws::acm_pca::ListCertificateAuthorities::Response{.certificate_authorities = all});
 }
 
@@ -143,10 +144,11 @@ authority_certificate(Call& call, const aws::acm_pca::GetCertificateAuthorityCer
 
 /// Every CA has the account's key, so the account's CA certificate answers the request of each.
 base::Result<std::string> certify_authority(const Call& call, std::string_view request) {
-    for (const auto& [arn, authority] : call.store().acm_pca.authorities)
+    for (const auto& [arn, authority] : call.store().acm_pca.authorities) {
         if (!authority.signing_request.empty() &&
             base::trimmed(authority.signing_request) == base::trimmed(request))
             return authority_file(call, "ca.pem");
+    }
     throw_api_error("InvalidArgsException",
                     "Riparium issues a CA certificate only for a request from GetCertificateAuthorityCsr.");
 }
@@ -165,10 +167,11 @@ aws::acm_pca::IssueCertificate::Response issue_certificate(Call& call,
                                                           crypto::validity_period(call.now, days));
     const auto info = certificate ? crypto::describe(*certificate) : certificate.error();
     if (!info) throw_api_error("MalformedCSRException", info.error().detail);
-    if (local::is_node_principal(info->subject))
+    if (local::is_node_principal(info->subject)) {
         throw_api_error(
             "InvalidArgsException",
             fmt::format("{} is reserved for a cluster node. Choose another name.", info->subject));
+    }
     const std::string arn =
         fmt::format("{}/certificate/{}", in.certificate_authority_arn, base::lower_case(info->serial));
     authority.certificates[arn] = *certificate;

@@ -13,17 +13,19 @@ namespace {
 
 std::string scalable_cluster(const Call& call, const std::string& resource_id) {
     const Cluster* cluster = find_in(call.store().msk.clusters, resource_id);
-    if (!cluster || !cluster->info.provisioned || !cluster->info.provisioned->volume_gib)
+    if (!cluster || !cluster->info.provisioned || !cluster->info.provisioned->volume_gib) {
         throw_api_error("ValidationException",
                         "ResourceId must be the ARN of a cluster with Standard brokers.");
+    }
     return cluster->info.arn;
 }
 
 StorageScaling& registered_scaling(const Call& call, const std::string& resource_id) {
     StorageScaling* scaling = find_in(call.store().auto_scaling.clusters, resource_id);
-    if (!scaling)
+    if (!scaling) {
         throw_api_error("ObjectNotFoundException",
                         fmt::format("No scalable target registered for resource ID: {}", resource_id));
+    }
     return *scaling;
 }
 
@@ -60,12 +62,13 @@ register_target(Call& call, const aws::application_autoscaling::RegisterScalable
     const auto [entry, is_new] =
         call.store().auto_scaling.clusters.try_emplace(scalable_cluster(call, in.resource_id));
     ScalableTarget& target = entry->second.target;
-    if (is_new)
+    if (is_new) {
         target.other_members = {
             {"MinCapacity", 1},
             {"CreationTime", call.time(call.now)},
             {"RoleARN",
              "arn:aws:iam::000000000000:role/AWSServiceRoleForApplicationAutoScaling_KafkaCluster"}};
+    }
     add_resource_tags(call, entry->second.tags, *in.tags);
     call.in.erase("Tags");
     call.read(target);
@@ -94,9 +97,10 @@ put_scaling_policy(Call& call, const aws::application_autoscaling::PutScalingPol
 std::vector<const StorageScaling*> selected_scaling(const Call& call, const std::string& service_namespace,
                                                     const std::vector<std::string>& wanted) {
     std::vector<const StorageScaling*> selected;
-    for (const auto& [arn, scaling] : call.store().auto_scaling.clusters)
+    for (const auto& [arn, scaling] : call.store().auto_scaling.clusters) {
         if (service_namespace == "kafka" && (wanted.empty() || std::ranges::count(wanted, arn) > 0))
             selected.push_back(&scaling);
+    }
     return selected;
 }
 
@@ -120,9 +124,10 @@ JsonObject describe_scaling_policies(Call& call,
     const std::vector<std::string>& names = *in.policy_names;
     std::vector<std::string> wanted;
     if (in.resource_id.is_set()) wanted.push_back(*in.resource_id);
-    for (const StorageScaling* scaling : selected_scaling(call, in.service_namespace, wanted))
+    for (const StorageScaling* scaling : selected_scaling(call, in.service_namespace, wanted)) {
         if (scaling->policy && (names.empty() || std::ranges::count(names, scaling->policy->name) > 0))
             all.push_back(to_json(*scaling->policy));
+    }
     return call.page("ScalingPolicies", all);
 }
 

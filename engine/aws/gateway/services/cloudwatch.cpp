@@ -29,9 +29,10 @@ JsonObject with_math_errors(const std::function<JsonObject()>& step) {
 
 /// Reads and evaluates the queries, and defers the response, which `then` builds. Throws MathError.
 JsonObject run_queries(Call& call, const auto& in, const std::vector<MetricQuery>& queries, auto then) {
-    if (in.start_time.ms >= in.end_time.ms)
+    if (in.start_time.ms >= in.end_time.ms) {
         throw_api_error("InvalidParameterValue",
                         "The parameter StartTime must be less than parameter EndTime.");
+    }
     evaluate_queries(queries, {}, {});
     const TimeRange range{in.start_time.ms / 1000, (std::min(in.end_time.ms, call.now + 1) + 999) / 1000};
     read_metrics(
@@ -57,9 +58,10 @@ statistics_response(const aws::monitoring::GetMetricStatistics& in, const std::v
         {"Minimum", &Datapoint::minimum},
         {"Maximum", &Datapoint::maximum}};
     std::map<std::int64_t, Datapoint> by_time;
-    for (std::size_t i = 0; i < queries.size(); ++i)
+    for (std::size_t i = 0; i < queries.size(); ++i) {
         for (const auto& [at, value] : results[i][0].points)
             by_time[at].*statistics.at(queries[i].statistic) = value;
+    }
     const auto* known = metrics::find_metric(in.metric_name);
     std::vector<Datapoint> all;
     for (auto& [at, point] : by_time) {
@@ -126,12 +128,13 @@ CloudWatchMetric metric_of(const std::string& cluster, const api::Series& series
 JsonObject list_metrics(Call& call, const aws::monitoring::ListMetrics& in) {
     Call::ClusterRequests requests;
     std::vector<std::string> names;
-    for (const Cluster* cluster : call.clusters())
+    for (const Cluster* cluster : call.clusters()) {
         if (ClusterReconciler* reconciler = call.gateway.reconciler(cluster->info.arn);
             reconciler && in.namespace_.value_or(msk_namespace) == msk_namespace) {
             requests.emplace_back(reconciler, api::ReadLatest{monitoring_level_of(*cluster)});
             names.push_back(cluster->info.name);
         }
+    }
     return call.send_command(
         std::move(requests), [in, names](Call& again, const Call::ClusterResponses& responses) {
             JsonArray all;
@@ -145,9 +148,10 @@ JsonObject list_metrics(Call& call, const aws::monitoring::ListMetrics& in) {
                     std::ranges::all_of(*in.dimensions, fits))
                     all.push_back(to_json(metric));
             };
-            for (std::size_t i = 0; i < responses.size(); ++i)
+            for (std::size_t i = 0; i < responses.size(); ++i) {
                 if (const auto* latest = responses[i].get_if<api::LatestResponse>())
                     for (const api::Point& point : latest->points) offer(metric_of(names[i], point.series));
+            }
             for (const auto& [arn, replicator] : again.store().msk.replicators)
                 offer({msk_namespace, "MessageLag", {MetricDimension{"ReplicatorName", replicator.name}}});
             for (const CloudWatchMetric& metric :

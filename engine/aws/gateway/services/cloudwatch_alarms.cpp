@@ -70,11 +70,14 @@ JsonObject put_alarm(Call& call, const aws::monitoring::PutMetricAlarm& in) {
     call.require_valid(base::read_json(definition, alarm, {}));
     alarm.arn = alarm_arn(call, alarm.name);
     alarm.other_members[alarm_updated_member] = call.now;
-    for (const char* list : alarm_action_lists)
-        for (const std::string& action : texts_at(definition, list))
-            if (const std::string problem = alarm_action_problem(alarm.arn, action); !problem.empty())
+    for (const char* list : alarm_action_lists) {
+        for (const std::string& action : texts_at(definition, list)) {
+            if (const std::string problem = alarm_action_problem(alarm.arn, action); !problem.empty()) {
                 throw_api_error("ValidationError",
                                 fmt::format("{} cannot have {}. {}", list, action, problem));
+            }
+        }
+    }
     Call::ClusterRequests requests;
     if (const MetricAlarm* before = find_alarm(call, alarm.arn)) {
         alarm.tags = before->tags; // As on AWS, an update ignores its Tags.
@@ -88,9 +91,10 @@ JsonObject put_alarm(Call& call, const aws::monitoring::PutMetricAlarm& in) {
     alarm.has_no_copy = true;
     try {
         const AlarmRule rule = AlarmRule::parse(definition);
-        for (const MetricQuery& query : rule.queries)
+        for (const MetricQuery& query : rule.queries) {
             if (query.expression.empty())
                 notes.push_back(find_cluster_metric(call.gateway, call.region, query.metric).problem);
+        }
         alarm.has_no_copy = !add_cluster_copy(call, in, rule, requests);
     } catch (const MathError& error) {
         if (!error.is_unsupported) throw_api_error("ValidationError", error.message);
@@ -98,9 +102,10 @@ JsonObject put_alarm(Call& call, const aws::monitoring::PutMetricAlarm& in) {
     }
     return call.send_command(std::move(requests), [alarm, notes](Call& again,
                                                                  const Call::ClusterResponses& responses) {
-        for (const std::string& note : notes)
+        for (const std::string& note : notes) {
             if (!note.empty())
                 again.add_note(fmt::format("The alarm {} is stored, but lacks data. {}", alarm.name, note));
+        }
         auto& alarms = again.store().cloudwatch.alarms;
         MetricAlarm& stored = alarms[alarm.arn] = alarm;
         // The cluster may be starting, or have an alarm of its own with this name.
@@ -110,9 +115,10 @@ JsonObject put_alarm(Call& call, const aws::monitoring::PutMetricAlarm& in) {
 }
 
 bool has_action_with_prefix(const MetricAlarm& alarm, const std::string& prefix) {
-    for (const char* list : alarm_action_lists)
+    for (const char* list : alarm_action_lists) {
         for (const std::string& action : texts_at(alarm.other_members, list))
             if (action.starts_with(prefix)) return true;
+    }
     return prefix.empty();
 }
 
@@ -145,9 +151,10 @@ JsonObject describe_alarms(Call& call, const aws::monitoring::DescribeAlarms& in
 
 JsonObject delete_alarms(Call& call, const aws::monitoring::DeleteAlarms& in) {
     Call::ClusterRequests requests;
-    for (const std::string& name : in.alarm_names)
+    for (const std::string& name : in.alarm_names) {
         if (const MetricAlarm* alarm = find_alarm(call, alarm_arn(call, name)))
             remove_cluster_copy(call, *alarm, requests);
+    }
     return call.send_command(std::move(requests), [in](Call& again, const Call::ClusterResponses&) {
         for (const std::string& name : in.alarm_names) {
             const std::string arn = alarm_arn(again, name);
@@ -170,9 +177,10 @@ void set_alarm_state(Call& call, const aws::monitoring::SetAlarmState& in) {
 
 template <class Request, bool enabled>
 void set_actions_enabled(Call& call, const Request& in) {
-    for (const std::string& name : in.alarm_names)
+    for (const std::string& name : in.alarm_names) {
         if (MetricAlarm* alarm = find_alarm(call, alarm_arn(call, name)))
             alarm->other_members["ActionsEnabled"] = enabled;
+    }
 }
 
 // ---- dashboards
@@ -183,9 +191,10 @@ std::string dashboard_arn(std::string_view name) {
 
 aws::monitoring::PutDashboard::Response put_dashboard(Call& call, const aws::monitoring::PutDashboard& in) {
     const auto body = base::parse_object(in.dashboard_body);
-    if (!body || !body->contains("widgets") || !body->at("widgets").is_array())
+    if (!body || !body->contains("widgets") || !body->at("widgets").is_array()) {
         throw_api_error("InvalidParameterInput",
                         "DashboardBody must be a JSON object with the array \"widgets\".");
+    }
     auto& all = call.store().cloudwatch.dashboards;
     const auto [entry, is_new] = all.try_emplace(in.dashboard_name);
     if (all.size() > max_alarms_or_dashboards)
@@ -206,12 +215,14 @@ aws::monitoring::GetDashboard::Response get_dashboard(Call& call, const aws::mon
 
 JsonObject list_dashboards(Call& call, const aws::monitoring::ListDashboards& in) {
     std::vector<aws::monitoring::DashboardEntry> all;
-    for (const auto& [name, dashboard] : call.store().cloudwatch.dashboards)
-        if (name.starts_with(*in.dashboard_name_prefix))
+    for (const auto& [name, dashboard] : call.store().cloudwatch.dashboards) {
+        if (name.starts_with(*in.dashboard_name_prefix)) {
             all.push_back({.dashboard_name = name,
                            .dashboard_arn = dashboard_arn(name),
                            .last_modified = dashboard.modified,
                            .size = std::ssize(dashboard.body)});
+        }
+    }
     return call.page(aws::monitoring::ListDashboards::Response{.dashboard_entries = all});
 }
 

@@ -23,10 +23,11 @@ bool passes_filters(const std::vector<aws::ec2::Filter>& filters,
     return std::ranges::all_of(filters, [&](const aws::ec2::Filter& filter) {
         const std::string& name = *filter.name;
         const auto attribute = attributes.find(name);
-        if (attribute == attributes.end() && !name.starts_with("tag")) // These resources have no tags.
+        if (attribute == attributes.end() && !name.starts_with("tag")) { // These resources have no tags.
             throw_api_error("InvalidParameterValue",
                             fmt::format("Riparium does not support the filter {}. Use one of these: {}.",
                                         name, fmt::join(std::views::keys(attributes), ", ")));
+        }
         const auto fits = [&](const std::string& wanted) { return iam::matches(wanted, attribute->second); };
         return attribute != attributes.end() && std::ranges::any_of(*filter.value, fits);
     });
@@ -34,9 +35,10 @@ bool passes_filters(const std::vector<aws::ec2::Filter>& filters,
 
 aws::ec2::DescribeSubnets::Response describe_subnets(Call& call, const aws::ec2::DescribeSubnets& in) {
     const auto known = call.store().ec2.all_subnet_azs();
-    for (const std::string& id : *in.subnet_id)
+    for (const std::string& id : *in.subnet_id) {
         if (!known.contains(id))
             throw_api_error("InvalidSubnetID.NotFound", fmt::format("The subnet ID '{}' does not exist", id));
+    }
     std::vector<aws::ec2::Subnet> all;
     for (const auto& [id, az] : known) {
         const std::string zone = call.region + static_cast<char>('a' + az),
@@ -48,7 +50,7 @@ aws::ec2::DescribeSubnets::Response describe_subnets(Call& call, const aws::ec2:
                             {"availability-zone", zone},
                             {"state", "available"},
                             {"availability-zone-id", zone_id},
-                            {"default-for-az", is_default ? "true" : "false"}}))
+                            {"default-for-az", is_default ? "true" : "false"}})) {
             all.push_back({.subnet_id = id,
                            .vpc_id = default_vpc,
                            .availability_zone = zone,
@@ -56,6 +58,7 @@ aws::ec2::DescribeSubnets::Response describe_subnets(Call& call, const aws::ec2:
                            .state = "available",
                            .default_for_az = is_default,
                            .owner_id = iam::account_id});
+        }
     }
     return {.subnet_set = all};
 }
@@ -63,20 +66,23 @@ aws::ec2::DescribeSubnets::Response describe_subnets(Call& call, const aws::ec2:
 aws::ec2::DescribeSecurityGroups::Response
 describe_security_groups(Call& call, const aws::ec2::DescribeSecurityGroups& in) {
     const std::set<std::string> known = call.store().ec2.all_security_groups();
-    for (const std::string& id : *in.group_id)
-        if (!known.contains(id))
+    for (const std::string& id : *in.group_id) {
+        if (!known.contains(id)) {
             throw_api_error("InvalidGroup.NotFound",
                             fmt::format("The security group '{}' does not exist", id));
+        }
+    }
     std::vector<aws::ec2::SecurityGroup> all;
     for (const std::string& id : known) {
         const std::string name = id == Ec2Store::default_security_group ? "default" : id;
         if (passes_filters(*in.filter, in.group_id, id,
-                           {{"group-id", id}, {"group-name", name}, {"vpc-id", default_vpc}}))
+                           {{"group-id", id}, {"group-name", name}, {"vpc-id", default_vpc}})) {
             all.push_back({.group_id = id,
                            .group_name = name,
                            .vpc_id = default_vpc,
                            .owner_id = iam::account_id,
                            .group_description = "This machine only"});
+        }
     }
     return {.security_group_info = all};
 }
@@ -88,9 +94,10 @@ aws::ec2::DescribeVpcs::Response describe_vpcs(Call&, const aws::ec2::DescribeVp
                         {"is-default", "true"},
                         {"isDefault", "true"},
                         {"state", "available"},
-                        {"cidr", "127.0.0.0/8"}}))
+                        {"cidr", "127.0.0.0/8"}})) {
         all.push_back(
             {.vpc_id = default_vpc, .is_default = true, .state = "available", .cidr_block = "127.0.0.0/8"});
+    }
     return {.vpc_set = all};
 }
 

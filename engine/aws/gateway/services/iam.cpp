@@ -19,10 +19,11 @@ namespace {
 
 void describe_identity(const Call& call, const IamIdentity& identity, auto& out) {
     describe_iam_entity(identity, out);
-    if (!identity.permissions_boundary.empty())
+    if (!identity.permissions_boundary.empty()) {
         out.permissions_boundary.edit() = {.permissions_boundary_type = "Policy",
                                            .permissions_boundary_arn =
                                                referenced_policy_arn(call, identity.permissions_boundary)};
+    }
 }
 
 aws::iam::User describe_iam_user(const Call& call, const std::string& name) {
@@ -102,9 +103,10 @@ void update_iam_user(Call& call, const aws::iam::UpdateUser& in) {
 
 void check_identity_deletable(const Call& call, const IamIdentity& identity) {
     if (!call.by_owner && (!identity.access_keys.empty() || !identity.inline_policies.empty() ||
-                           !identity.attached_policies.empty()))
+                           !identity.attached_policies.empty())) {
         throw ApiError{
             409, "DeleteConflict", "Cannot delete entity, must delete policies and access keys first.", {}};
+    }
 }
 
 void delete_iam_user(Call& call, const aws::iam::DeleteUser& in) {
@@ -117,11 +119,12 @@ void delete_iam_role(Call& call, const aws::iam::DeleteRole& in) {
     check_identity_deletable(call, iam_role_of(call, in.role_name));
     for (auto& [name, profile] : call.store().iam.instance_profiles) {
         if (profile.role != in.role_name) continue;
-        if (!call.by_owner)
+        if (!call.by_owner) {
             throw ApiError{409,
                            "DeleteConflict",
                            "Cannot delete entity, must remove roles from instance profile first.",
                            {}};
+        }
         profile.role.clear();
     }
     call.store().iam.erase_role(in.role_name);
@@ -206,11 +209,12 @@ aws::iam::CreateAccessKey::Response create_access_key(Call& call, const aws::iam
 aws::iam::ListAccessKeys::Response list_access_keys(Call& call, const aws::iam::ListAccessKeys& in) {
     const IamIdentity& user = iam_user_of(call, in.user_name);
     std::vector<aws::iam::AccessKeyMetadata> all;
-    for (const auto& [id, secret] : user.access_keys)
+    for (const auto& [id, secret] : user.access_keys) {
         all.push_back({.user_name = in.user_name,
                        .access_key_id = id,
                        .status = user.inactive_keys.contains(id) ? "Inactive" : "Active",
                        .create_date = user.key_dates.contains(id) ? user.key_dates.at(id) : user.created});
+    }
     return {.access_key_metadata = all, .is_truncated = false};
 }
 
@@ -260,11 +264,12 @@ aws::iam::CreateInstanceProfile::Response create_instance_profile(Call& call,
 }
 
 void delete_instance_profile(Call& call, const aws::iam::DeleteInstanceProfile& in) {
-    if (!instance_profile_of(call, in.instance_profile_name).role.empty())
+    if (!instance_profile_of(call, in.instance_profile_name).role.empty()) {
         throw ApiError{409,
                        "DeleteConflict",
                        "Cannot delete entity, must remove roles from instance profile first.",
                        {}};
+    }
     call.store().iam.instance_profiles.erase(in.instance_profile_name);
 }
 
@@ -288,9 +293,10 @@ list_role_profiles(Call& call, const aws::iam::ListInstanceProfilesForRole& in) 
 void add_role_to_profile(Call& call, const aws::iam::AddRoleToInstanceProfile& in) {
     iam_role_of(call, in.role_name);
     require_pass_role(call, iam::role_arn(in.role_name), "ec2.amazonaws.com");
-    if (!std::exchange(instance_profile_of(call, in.instance_profile_name).role, in.role_name).empty())
+    if (!std::exchange(instance_profile_of(call, in.instance_profile_name).role, in.role_name).empty()) {
         throw ApiError{
             409, "LimitExceeded", "Cannot exceed quota for InstanceSessionsPerInstanceProfile: 1", {}};
+    }
 }
 
 void remove_role_from_profile(Call& call, const aws::iam::RemoveRoleFromInstanceProfile& in) {
@@ -331,14 +337,15 @@ aws::iam::SimulatePrincipalPolicy::Response simulate_policy(Call& call,
     const std::string who = iam::without_path(in.policy_source_arn);
     std::vector<std::string> resources = *in.resource_arns;
     if (resources.empty()) resources = {"*"};
-    if (resources.size() * in.action_names.size() > 1000)
+    if (resources.size() * in.action_names.size() > 1000) {
         throw_api_error("InvalidInput",
                         "A simulation can evaluate at most 1000 combinations of action and resource.");
+    }
     std::optional<iam::Policy> resource_policy;
     if (in.resource_policy.is_set())
         resource_policy = check_iam_policy(*in.resource_policy, iam::Policy::Kind::resource);
     std::vector<aws::iam::EvaluationResult> results;
-    for (const std::string& action : in.action_names)
+    for (const std::string& action : in.action_names) {
         for (const std::string& resource : resources) {
             const JsonObject tags = call.tags_of(resource);
             const iam::Decision it = call.gateway.identity_store().decide(
@@ -363,6 +370,7 @@ aws::iam::SimulatePrincipalPolicy::Response simulate_policy(Call& call,
                                                             : "implicitDeny",
                                .matched_statements = matched});
         }
+    }
     return {.evaluation_results = results, .is_truncated = false};
 }
 
@@ -456,11 +464,12 @@ void check_iam_name(const std::string& name) {
         return (c < 128 && std::isalnum(c) != 0) ||
                std::string_view("+=,.@_-").find(char(c)) != std::string_view::npos;
     };
-    if (name.empty() || name.size() > 64 || !std::ranges::all_of(name, fits))
+    if (name.empty() || name.size() > 64 || !std::ranges::all_of(name, fits)) {
         throw_api_error(
             "ValidationError",
             fmt::format("\"{}\" is not a valid name. Use 1 to 64 letters, digits or the characters +=,.@_-.",
                         name));
+    }
 }
 
 Service iam_service() {

@@ -31,9 +31,10 @@ ManagedPolicy referenced_policy(const Call& call, const std::string& reference) 
 
 ManagedPolicy& changeable_policy(const Call& call, const std::string& arn) {
     const std::string reference = policy_reference(call, arn);
-    if (is_aws_policy(reference))
+    if (is_aws_policy(reference)) {
         throw ApiError{
             403, "AccessDenied", "An AWS managed policy cannot be changed. Create your own policy.", {}};
+    }
     return call.store().iam.policy_details.at(reference);
 }
 
@@ -65,11 +66,12 @@ aws::iam::Policy describe_policy(const Call& call, const std::string& reference)
 aws::iam::CreatePolicy::Response create_managed_policy(Call& call, const aws::iam::CreatePolicy& in) {
     check_iam_policy(in.policy_document, iam::Policy::Kind::identity);
     IamStore& store = call.store().iam;
-    if (!store.managed_policies.emplace(in.policy_name, in.policy_document).second)
+    if (!store.managed_policies.emplace(in.policy_name, in.policy_document).second) {
         throw ApiError{409,
                        "EntityAlreadyExists",
                        fmt::format("A policy called {} already exists.", in.policy_name),
                        {}};
+    }
     ManagedPolicy& policy = store.policy_details[in.policy_name];
     init_iam_entity(call, in, policy, "ANPA");
     policy.description = *in.description;
@@ -95,14 +97,16 @@ aws::iam::ListPolicies::Response list_managed_policies(Call& call, const aws::ia
     std::vector<std::string> references;
     if (*in.scope != "AWS")
         for (const auto& entry : call.store().iam.managed_policies) references.push_back(entry.first);
-    if (*in.scope != "Local")
+    if (*in.scope != "Local") {
         for (const iam::AwsManagedPolicy& policy : iam::aws_managed_policies())
             references.push_back(policy.arn);
+    }
     std::vector<aws::iam::Policy> all;
-    for (const std::string& reference : references)
+    for (const std::string& reference : references) {
         if (auto policy = describe_policy(call, reference);
             policy.path->starts_with(*in.path_prefix) && (!*in.only_attached || *policy.attachment_count > 0))
             all.push_back(std::move(policy));
+    }
     return {.policies = all, .is_truncated = false};
 }
 
@@ -127,9 +131,10 @@ void make_default_version(const Call& call, const std::string& arn, const Policy
 aws::iam::CreatePolicyVersion::Response create_policy_version(Call& call,
                                                               const aws::iam::CreatePolicyVersion& in) {
     ManagedPolicy& policy = changeable_policy(call, in.policy_arn);
-    if (policy.versions.size() >= 5)
+    if (policy.versions.size() >= 5) {
         throw ApiError{
             409, "LimitExceeded", "A managed policy can have up to 5 versions. Delete one first.", {}};
+    }
     check_iam_policy(in.policy_document, iam::Policy::Kind::identity);
     policy.versions.push_back({++policy.last_version, call.now, in.policy_document});
     if (*in.set_as_default) make_default_version(call, in.policy_arn, policy.versions.back());
@@ -184,9 +189,10 @@ void detach_managed_policy(Call& call, const Request& in) {
 template <class Request>
 typename Request::Response list_attached_policies(Call& call, const Request& in) {
     std::vector<aws::iam::AttachedPolicy> all;
-    for (const std::string& reference : iam_identity_of(call, in).attached_policies)
+    for (const std::string& reference : iam_identity_of(call, in).attached_policies) {
         all.push_back(
             {.policy_name = policy_name_in(reference), .policy_arn = referenced_policy_arn(call, reference)});
+    }
     return {.attached_policies = all, .is_truncated = false};
 }
 
@@ -195,9 +201,10 @@ aws::iam::ListEntitiesForPolicy::Response list_policy_entities(Call& call,
     const auto add_holders = [&](const char* kind, const auto& identities, auto& holders) {
         if (in.entity_filter.value_or(kind) != kind) return;
         const std::string reference = policy_reference(call, in.policy_arn);
-        for (const auto& [name, identity] : identities)
+        for (const auto& [name, identity] : identities) {
             if (std::ranges::count(identity.attached_policies, reference) > 0)
                 holders.push_back({name, identity.id});
+        }
     };
     aws::iam::ListEntitiesForPolicy::Response out{.is_truncated = false};
     out.policy_groups.edit();

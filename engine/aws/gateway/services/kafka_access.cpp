@@ -34,9 +34,10 @@ std::string secret_error(const Call& call, const std::string& arn,
     const std::string username = scram_username_of(secret);
     if (username.empty() && !secret->current.id.empty())
         return R"(The secret must be JSON: {"username": "...", "password": "..."}.)";
-    for (const std::string& other : associated)
+    for (const std::string& other : associated) {
         if (!username.empty() && scram_username_of(find_in(secrets, other)) == username)
             return "Another secret of this cluster has this username.";
+    }
     return associated.size() < 1000 ? "" : "A cluster can have at most 1000 users.";
 }
 
@@ -58,11 +59,12 @@ typename Request::Response batch_update_scram_secrets(Call& call, const Request&
                                     : std::erase(secrets, arn) > 0
                                         ? ""
                                         : "The provided secret is not associated with this cluster.";
-        if (!problem.empty())
+        if (!problem.empty()) {
             unprocessed.push_back(
                 {.error_code = "InvalidSecretArn", .error_message = problem, .secret_arn = arn});
-        else if (associate)
+        } else if (associate) {
             secrets.push_back(arn);
+        }
     }
     return {.cluster_arn = in.cluster_arn, .unprocessed_scram_secrets = unprocessed};
 }
@@ -156,9 +158,10 @@ JsonObject list_connections(Call& call, const aws::kafka::ListVpcConnections&) {
 JsonObject list_client_connections(Call& call, const aws::kafka::ListClientVpcConnections& in) {
     const Cluster& cluster = cluster_of(call, in.cluster_arn, false);
     std::vector<aws::kafka::ClientVpcConnection> all;
-    for (const auto& [arn, connection] : call.store().msk.connections)
+    for (const auto& [arn, connection] : call.store().msk.connections) {
         if (connection.cluster_arn == cluster.info.arn)
             all.emplace_back(from_store<aws::kafka::ClientVpcConnection>(connection)).owner = iam::account_id;
+    }
     return call.page(aws::kafka::ListClientVpcConnections::Response{.client_vpc_connections = all});
 }
 

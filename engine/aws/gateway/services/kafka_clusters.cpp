@@ -26,10 +26,11 @@ void check_quotas(const MskStore& store, msk::ClusterType added) {
         serverless += cluster.info.serverless ? 1 : 0;
     }
     if (added == msk::ClusterType::serverless ? serverless > max_serverless_clusters
-                                              : brokers > max_account_brokers)
+                                              : brokers > max_account_brokers) {
         throw_bad_request("clusterName",
                           fmt::format("An account can have at most {} brokers and {} serverless clusters.",
                                       max_account_brokers, max_serverless_clusters));
+    }
 }
 
 void apply_provisioned_request(const Call& call, Cluster& cluster,
@@ -40,24 +41,27 @@ void apply_provisioned_request(const Call& call, Cluster& cluster,
     const msk::Properties configured = request.configuration_info.is_set()
                                            ? resolve_configuration(call, provisioned.software.configuration)
                                            : msk::Properties();
-    if (provisioned.connectivity.public_access != msk::PublicAccess::disabled)
+    if (provisioned.connectivity.public_access != msk::PublicAccess::disabled) {
         throw_bad_request("publicAccess",
                           "When creating a cluster, the only valid value for the Type parameter in "
                           "PublicAccess is DISABLED.");
+    }
     std::string& key = provisioned.encryption.kms_key;
     if (key.ends_with(msk::default_key)) key.clear();
     if (const auto violation = msk::validate_provisioned(provisioned))
         throw_bad_request(violation->parameter, violation->message);
     check_kafka_version(call, "kafkaVersion", provisioned.software.kafka_version);
-    if (const KmsKey* known = call.store().kms.find(key); known && known->disabled)
+    if (const KmsKey* known = call.store().kms.find(key); known && known->disabled) {
         throw_bad_request(
             "dataVolumeKMSKeyId",
             fmt::format("The key {} is disabled or pending deletion. Enable it first.", known->arn));
+    }
     resolve_dependencies(call, provisioned);
     provisioned.zone_ids = zone_ids_of(call, provisioned.subnets);
-    if (!key.empty())
+    if (!key.empty()) {
         cluster.master_key =
             (call.gateway.options().folder / "keys" / (iam::sha256_hex(key).substr(0, 32) + ".key")).string();
+    }
     cluster.info.provisioned = provisioned;
     cluster.settings =
         broker_settings(msk::default_settings(cluster.info), configured, provisioned.software.kafka_version);
@@ -98,9 +102,10 @@ aws::kafka::DeleteCluster::Response delete_cluster(Call& call, const aws::kafka:
     Cluster& cluster = cluster_of(call, in.cluster_arn);
     msk::ClusterInfo& info = cluster.info;
     check_current_version("cluster", in.current_version, info.current_version);
-    if (info.state == msk::ClusterState::updating || info.state == msk::ClusterState::rebooting_broker)
+    if (info.state == msk::ClusterState::updating || info.state == msk::ClusterState::rebooting_broker) {
         throw_bad_request("clusterArn",
                           fmt::format("You can't delete cluster in {} state.", base::enum_name(info.state)));
+    }
     if (info.state != msk::ClusterState::deleting)
         cluster.work = PendingWork{.since = call.now, .minutes = 5};
     info.state = msk::ClusterState::deleting;
@@ -109,9 +114,10 @@ aws::kafka::DeleteCluster::Response delete_cluster(Call& call, const aws::kafka:
 
 /// Throws for a serverless cluster, which the V1 operations do not support.
 const msk::Provisioned& require_provisioned(const msk::ClusterInfo& info) {
-    if (!info.provisioned)
+    if (!info.provisioned) {
         throw_bad_request("clusterArn",
                           "This operation cannot be performed on serverless clusters. Use the V2 operation.");
+    }
     return *info.provisioned;
 }
 
@@ -187,9 +193,10 @@ std::string bootstrap_for_caller(const Call& call, const Cluster& cluster, const
     const std::string host =
         call.host.starts_with("127.") ? "localhost" : call.host.substr(0, call.host.find(':'));
     const metadata::ListenerAddress* chosen = nullptr;
-    for (const local::PublishedListener& published : call.gateway.options().published)
+    for (const local::PublishedListener& published : call.gateway.options().published) {
         if (published.kind == listener.kind && (!chosen || chosen->host != host))
             chosen = &published.advertised;
+    }
     if (!chosen) return listener.bootstrap;
     std::vector<std::string> addresses;
     for (const auto& [key, broker] : rows.brokers)
@@ -201,10 +208,11 @@ JsonObject bootstrap_brokers(Call& call, const aws::kafka::GetBootstrapBrokers& 
     const Cluster& cluster = cluster_of(call, in.cluster_arn, false);
     if (const msk::ClusterState state = live_cluster_info(call.gateway, cluster).state;
         state == msk::ClusterState::creating || state == msk::ClusterState::deleting ||
-        state == msk::ClusterState::failed)
+        state == msk::ClusterState::failed) {
         throw_bad_request("clusterArn",
                           fmt::format("You can't get bootstrap broker nodes for a cluster in {} state.",
                                       base::enum_name(state)));
+    }
     const std::size_t max_brokers = cluster.info.serverless ? 1 : 3;
     const api::RowStore& rows = running_reconciler(call, cluster).rows();
     const auto is_online = [&rows, reach = api::Reach(rows)](const std::string& address) {
@@ -220,9 +228,10 @@ JsonObject bootstrap_brokers(Call& call, const aws::kafka::GetBootstrapBrokers& 
             std::vector<std::string> some = base::split(all, ',');
             if (some.size() > max_brokers) std::ranges::stable_partition(some, is_online);
             some.resize(std::min(some.size(), max_brokers));
-            if (suffix && !some.empty())
+            if (suffix && !some.empty()) {
                 out[fmt::format("bootstrapBrokerString{}{}", reach, suffix)] =
                     fmt::format("{}", fmt::join(some, ","));
+            }
         };
         add("", bootstrap_for_caller(call, cluster, rows, listener));
         if (has_private_connectivity(cluster.info, listener.kind)) add("VpcConnectivity", listener.bootstrap);
@@ -257,10 +266,12 @@ JsonObject list_nodes(Call& call, const aws::kafka::ListNodes& in) {
                        .node_arn = arn,
                        .node_type = "BROKER"});
     }
-    if (msk::is_kraft(provisioned.software.kafka_version))
-        for (const auto& [key, controller] : rows.controllers)
+    if (msk::is_kraft(provisioned.software.kafka_version)) {
+        for (const auto& [key, controller] : rows.controllers) {
             all.emplace_back().controller_node_info.edit().endpoints =
                 std::vector{host_of(controller.address)};
+        }
+    }
     return call.page(aws::kafka::ListNodes::Response{.node_info_list = all});
 }
 
@@ -334,10 +345,12 @@ Cluster& create_cluster(Call& call, const aws::kafka::CreateClusterV2& in) {
     const bool serverless = in.serverless.is_set();
     if (in.provisioned.is_set() == serverless)
         throw_bad_request("provisioned", "Specify either provisioned or serverless, and not both.");
-    for (const Cluster* other : call.clusters())
-        if (other->info.name == name)
+    for (const Cluster* other : call.clusters()) {
+        if (other->info.name == name) {
             throw ApiError{409, "ConflictException", "A resource with this name already exists.",
                            "clusterName"};
+        }
+    }
     Cluster& cluster = add_cluster_entry(
         call, name, serverless ? msk::ClusterType::serverless : msk::ClusterType::provisioned);
     cluster.info.tags = *in.tags;

@@ -21,22 +21,25 @@ msk::Properties checked_properties(const std::string& text) {
     if (!properties) throw_bad_request("serverProperties", properties.error().detail);
     metadata::StaticConfig known;
     for (const auto& [key, value] : *properties) {
-        if (!msk::is_settable(key))
+        if (!msk::is_settable(key)) {
             throw_bad_request(
                 "serverProperties",
                 fmt::format("Key '{}' is not supported by at least one Apache Kafka version.", key));
-        if (metadata::find_broker_config(key))
+        }
+        if (metadata::find_broker_config(key)) {
             known[key] = value;
-        else if (const auto* older =
-                     metadata::find_config_before_kafka_4(metadata::ConfigResourceType::broker, key))
+        } else if (const auto* older =
+                       metadata::find_config_before_kafka_4(metadata::ConfigResourceType::broker, key)) {
             if (const auto sound = metadata::validate_value(*older, value); !sound)
                 throw_bad_request("serverProperties", sound.error().detail);
+        }
     }
     if (const auto sound = metadata::validate_static_broker_configs(known); !sound)
         throw_bad_request("serverProperties", sound.error().detail);
-    if (const auto lag = known.find("replica.lag.time.max.ms"); lag != known.end())
+    if (const auto lag = known.find("replica.lag.time.max.ms"); lag != known.end()) {
         if (const long long ms = std::atoll(lag->second.c_str()); ms < 10'000 || ms > 30'000)
             throw_bad_request("serverProperties", "replica.lag.time.max.ms must be between 10000 and 30000.");
+    }
     return *properties;
 }
 
@@ -61,15 +64,17 @@ Summary configuration_summary(const Configuration& configuration) {
 
 void add_revision(const Call& call, Configuration& configuration, const std::string& description,
                   const std::string& properties) {
-    for (const auto& [key, value] : checked_properties(properties))
+    for (const auto& [key, value] : checked_properties(properties)) {
         if (auto warning = api::no_effect_warning(key, api::ConfigUse::at_start))
             call.add_note(std::move(*warning));
         else if (!metadata::find_broker_config(key) && key != "log.message.timestamp.difference.max.ms")
             call.add_note(fmt::format("The property {} has no effect here.", key));
+    }
     std::vector<ConfigurationRevision>& revisions = configuration.revisions;
-    if (revisions.size() >= max_revisions)
+    if (revisions.size() >= max_revisions) {
         throw_bad_request("arn",
                           fmt::format("A configuration can have at most {} revisions.", max_revisions));
+    }
     revisions.push_back(
         {std::ssize(revisions) + 1, base::iso_time(call.now), description, encode_blob(properties)});
 }
@@ -98,20 +103,23 @@ aws::kafka::DeleteConfiguration::Response delete_configuration(Call& call,
     const auto uses_it = [&](const std::optional<msk::Provisioned>& provisioned) {
         return provisioned && provisioned->software.configuration.arn == in.arn;
     };
-    for (const auto& [cluster_arn, cluster] : call.store().msk.clusters)
-        if (uses_it(cluster.info.provisioned) || (cluster.work && uses_it(cluster.work->wanted)))
+    for (const auto& [cluster_arn, cluster] : call.store().msk.clusters) {
+        if (uses_it(cluster.info.provisioned) || (cluster.work && uses_it(cluster.work->wanted))) {
             throw_bad_request("arn",
                               "Configuration is in use by one or more clusters. Dissociate the configuration "
                               "from the clusters.");
+        }
+    }
     call.store().msk.configurations.erase(in.arn);
     return {.arn = in.arn, .state = "DELETING"};
 }
 
 const ConfigurationRevision& revision_of(const Configuration& configuration, std::int64_t number) {
     const std::vector<ConfigurationRevision>& revisions = configuration.revisions;
-    if (number < 1 || number > std::ssize(revisions))
+    if (number < 1 || number > std::ssize(revisions)) {
         throw_bad_request("revision",
                           fmt::format("The revision must be between 1 and {}.", revisions.size()));
+    }
     return revisions[static_cast<std::size_t>(number - 1)];
 }
 
@@ -131,9 +139,10 @@ JsonObject list_revisions(Call& call, const aws::kafka::ListConfigurationRevisio
 
 JsonObject list_configurations(Call& call, const aws::kafka::ListConfigurations&) {
     std::vector<aws::kafka::Configuration> all;
-    for (const auto& [arn, configuration] : call.store().msk.configurations)
+    for (const auto& [arn, configuration] : call.store().msk.configurations) {
         if (is_in_region(call, configuration))
             all.push_back(configuration_summary<aws::kafka::Configuration>(configuration));
+    }
     return call.page(aws::kafka::ListConfigurations::Response{.configurations = all});
 }
 
@@ -142,12 +151,14 @@ JsonObject list_configurations(Call& call, const aws::kafka::ListConfigurations&
 Configuration& create_configuration(const Call& call, const aws::kafka::CreateConfiguration& in) {
     check_name("name", in.name);
     auto& all = call.store().msk.configurations;
-    if (all.size() >= max_configurations)
+    if (all.size() >= max_configurations) {
         throw_bad_request("name",
                           fmt::format("An account can have at most {} configurations.", max_configurations));
-    for (const auto& [other_arn, other] : all)
+    }
+    for (const auto& [other_arn, other] : all) {
         if (other.name == in.name && is_in_region(call, other))
             throw ApiError{409, "ConflictException", "A resource with this name already exists.", "name"};
+    }
     const std::string arn = call.arn("kafka", fmt::format("configuration/{}/{}-1", in.name, random_uuid()));
     Configuration& configuration = all[arn];
     configuration.arn = arn;

@@ -45,9 +45,10 @@ void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs) {
     if (logs.to_s3 != true) return;
     // The bucket and the prefix become folder names.
     if (bucket.size() < 3 || bucket.size() > 63 || bucket[0] == '.' ||
-        bucket.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-") != bucket.npos)
+        bucket.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-") != bucket.npos) {
         throw_bad_request("bucket",
                           "A bucket name must have 3 to 63 lowercase letters, digits, dots or hyphens.");
+    }
     if (const std::string prefix = logs.prefix.value_or("");
         prefix.find("..") != prefix.npos || prefix.find('\0') != prefix.npos || prefix.size() > 200)
         throw_bad_request("prefix", "A prefix can have at most 200 characters and must not contain \"..\".");
@@ -79,10 +80,11 @@ void resolve_network(const Call& call, const std::vector<std::string>& subnets,
         call.store().ec2.subnet_azs[id] = az;
         azs.insert(az);
     }
-    for (const std::string& id : groups)
+    for (const std::string& id : groups) {
         if (must_create(call, call.store().ec2.all_security_groups().contains(id), "securityGroups", id,
                         "a security group that allows every client"))
             call.store().ec2.security_groups.insert(id);
+    }
 }
 
 std::vector<std::string> zone_ids_of(const Call& call, const std::vector<std::string>& subnets) {
@@ -105,17 +107,20 @@ void resolve_dependencies(const Call& call, msk::Provisioned& provisioned) {
     AccountStore& store = call.store();
     if (const std::string id = provisioned.encryption.kms_key; !id.empty()) {
         const KmsKey* key = store.kms.find(id);
-        if (must_create(call, key != nullptr, "dataVolumeKMSKeyId", id, "a new key"))
+        if (must_create(call, key != nullptr, "dataVolumeKMSKeyId", id, "a new key")) {
             key = &store.kms.add(
                 id.starts_with("arn:") ? id : call.arn("kms", id.starts_with("alias/") ? id : "key/" + id),
                 {}, call.now);
+        }
         provisioned.encryption.kms_key = key->arn;
     }
-    if (const auto& authorities = provisioned.authentication.certificate_authorities)
-        for (const std::string& arn : *authorities)
+    if (const auto& authorities = provisioned.authentication.certificate_authorities) {
+        for (const std::string& arn : *authorities) {
             if (must_create(call, store.acm_pca.authorities.contains(arn), "certificateAuthorityArnList", arn,
                             "the account's CA"))
                 store.acm_pca.authorities[arn].arn = arn;
+        }
+    }
     resolve_log_destinations(call, provisioned.broker_logs());
     resolve_log_destinations(call, provisioned.authorizer_logs());
 }

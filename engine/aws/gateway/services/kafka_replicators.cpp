@@ -38,9 +38,10 @@ void read_replication(const Call& call, ReplicatorEntry& replicator) {
     std::vector<ReplicationInfo> replications;
     call.read("kafkaClusters", replicator.clusters);
     call.read("replicationInfoList", replications);
-    if (replicator.clusters.size() != 2 || replications.size() != 1)
+    if (replicator.clusters.size() != 2 || replications.size() != 1) {
         throw_bad_request("kafkaClusters",
                           "Specify exactly two kafkaClusters and one entry in replicationInfoList.");
+    }
     for (ReplicatorCluster& cluster : replicator.clusters) {
         if (cluster.arn.empty())
             throw_bad_request("kafkaClusters", "Riparium replicates between clusters of this account only.");
@@ -52,9 +53,10 @@ void read_replication(const Call& call, ReplicatorEntry& replicator) {
         return std::ranges::count(replicator.clusters, arn, &ReplicatorCluster::arn) > 0;
     };
     if (replication.source_arn == replication.target_arn || !is_listed(replication.source_arn) ||
-        !is_listed(replication.target_arn))
+        !is_listed(replication.target_arn)) {
         throw_bad_request("replicationInfoList",
                           "Source and target must be the two clusters of kafkaClusters.");
+    }
     check_patterns(replication);
     replicator.source_alias = alias_of(replication.source_arn);
     replicator.target_alias = alias_of(replication.target_arn);
@@ -66,10 +68,12 @@ aws::kafka::CreateReplicator::Response create_replicator(Call& call, const aws::
     check_name("replicatorName", replicator.name);
     replicator.tags = *in.tags;
     check_tags(replicator.tags);
-    for (const auto& [arn, other] : call.store().msk.replicators)
-        if (other.name == replicator.name)
+    for (const auto& [arn, other] : call.store().msk.replicators) {
+        if (other.name == replicator.name) {
             throw ApiError{409, "ConflictException", "A resource with this name already exists.",
                            "replicatorName"};
+        }
+    }
     read_replication(call, replicator);
     replicator.arn = call.arn("kafka", fmt::format("replicator/{}/{}-1", replicator.name, random_uuid()));
     replicator.requested_role_arn = in.service_execution_role_arn;
@@ -111,12 +115,14 @@ std::optional<aws::kafka::ReplicationStateInfo> replicator_problem(const Call& c
         const ClusterReconciler* reconciler = call.gateway.reconciler(arn);
         return reconciler && reconciler->is_running();
     };
-    if (live_state(call.store().msk, replicator) == ReplicatorState::failed)
+    if (live_state(call.store().msk, replicator) == ReplicatorState::failed) {
         return aws::kafka::ReplicationStateInfo{"Riparium.ClusterDeleted",
                                                 "One of its clusters has been deleted."};
-    if (!runs(replicator.replication.source_arn) || !runs(replicator.replication.target_arn))
+    }
+    if (!runs(replicator.replication.source_arn) || !runs(replicator.replication.target_arn)) {
         return aws::kafka::ReplicationStateInfo{
             "Riparium.ClusterStopped", "Replication is paused because one of its clusters is not running."};
+    }
     if (!replicator.last_error.empty())
         return aws::kafka::ReplicationStateInfo{"Riparium.Retrying", replicator.last_error};
     return std::nullopt;
@@ -145,9 +151,10 @@ JsonObject list_replicators(Call& call, const aws::kafka::ListReplicators& in) {
     for (const auto& [arn, replicator] : call.store().msk.replicators) {
         if (!replicator.name.starts_with(*in.replicator_name_filter)) continue;
         auto summary = replicator_summary<aws::kafka::ReplicatorSummary>(call, replicator);
-        for (const ReplicatorCluster& cluster : replicator.clusters)
+        for (const ReplicatorCluster& cluster : replicator.clusters) {
             summary.kafka_clusters_summary.edit().push_back(
                 from_store<aws::kafka::KafkaClusterSummary>(cluster));
+        }
         summary.replication_info_summary_list.edit().push_back(
             {.source_kafka_cluster_alias = replicator.source_alias,
              .target_kafka_cluster_alias = replicator.target_alias});
@@ -161,9 +168,10 @@ aws::kafka::UpdateReplicationInfo::Response update_replication(Call& call,
     ReplicatorEntry& replicator = replicator_of(call, in.replicator_arn, in.current_version);
     ReplicationInfo& replication = replicator.replication;
     const bool has_source = *in.source_kafka_cluster_arn == replication.source_arn;
-    if (!has_source || *in.target_kafka_cluster_arn != replication.target_arn)
+    if (!has_source || *in.target_kafka_cluster_arn != replication.target_arn) {
         throw_bad_request(has_source ? "targetKafkaClusterArn" : "sourceKafkaClusterArn",
                           "The replicator has no replication info between these clusters.");
+    }
     call.read("topicReplication", replication.topics);
     call.read("consumerGroupReplication", replication.groups);
     check_patterns(replication);

@@ -22,10 +22,11 @@ using kafka::ErrorCode;
 ClusterReconciler& topic_reconciler(const Call& call, const std::string& cluster_arn,
                                     bool has_not_found = true) {
     const Cluster& cluster = cluster_of(call, cluster_arn, has_not_found);
-    if (cluster.info.serverless)
+    if (cluster.info.serverless) {
         throw_bad_request(
             "clusterArn",
             "Topic operations require a provisioned cluster. For a serverless cluster, use a Kafka client.");
+    }
     return running_reconciler(call, cluster);
 }
 
@@ -63,9 +64,10 @@ msk::Properties configs_of(const Call& call, const std::string& base64) {
     const std::string text = decode_blob(call, "configs", base64);
     msk::Properties configs;
     if (const auto object = base::parse_object(text)) {
-        for (const auto& one : *object)
+        for (const auto& one : *object) {
             configs[one.key()] = one.value().is_string() ? std::string(one.value().get_string())
                                                          : base::json_text(one.value());
+        }
         return configs;
     }
     const auto lines = msk::parse_properties(text);
@@ -165,10 +167,12 @@ JsonObject list_topics(Call& call, const aws::kafka::ListTopics& in) {
     for (const auto& [key, row] : rows.partitions)
         behind[key.topic] += std::ssize(row.replicas) - std::ssize(row.isr);
     std::vector<aws::kafka::TopicInfo> all;
-    for (const auto& [key, topic] : rows.topics)
-        if (topic.name.starts_with(*in.topic_name_filter) && may_describe(call, topic.name))
+    for (const auto& [key, topic] : rows.topics) {
+        if (topic.name.starts_with(*in.topic_name_filter) && may_describe(call, topic.name)) {
             all.emplace_back(topic_summary<aws::kafka::TopicInfo>(in.cluster_arn, topic))
                 .out_of_sync_replica_count = behind[topic.name];
+        }
+    }
     return call.page(aws::kafka::ListTopics::Response{.topics = all});
 }
 
@@ -176,12 +180,14 @@ JsonObject describe_partitions(Call& call, const aws::kafka::DescribeTopicPartit
     const ClusterReconciler& reconciler = topic_reconciler(call, in.cluster_arn);
     const std::string name = topic_of(reconciler, in.topic_name).name;
     std::vector<aws::kafka::TopicPartitionInfo> all;
-    for (const auto& [key, row] : reconciler.rows().partitions)
-        if (key.topic == name)
+    for (const auto& [key, row] : reconciler.rows().partitions) {
+        if (key.topic == name) {
             all.push_back({.partition = key.partition,
                            .leader = row.leader,
                            .replicas = std::vector<std::int64_t>(row.replicas.begin(), row.replicas.end()),
                            .isr = std::vector<std::int64_t>(row.isr.begin(), row.isr.end())});
+        }
+    }
     return call.page(aws::kafka::DescribeTopicPartitions::Response{.partitions = all});
 }
 

@@ -33,10 +33,11 @@ public:
     std::int32_t rolling_minutes() const { return static_cast<std::int32_t>(10 * is.broker_count); }
 
     Response begin(Change change) {
-        if (change.source == change.target && !change.work.reboot_broker)
+        if (change.source == change.target && !change.work.reboot_broker) {
             throw_bad_request("clusterArn",
                               "The request does not include any updates to the cluster. Verify the "
                               "request, then try again.");
+        }
         // A cluster created in the UI may already break MSK's rules. Reject only new violations.
         const auto violation = msk::validate_provisioned(wanted), before = msk::validate_provisioned(is);
         if (violation && (!before || before->message != violation->message))
@@ -63,11 +64,12 @@ private:
     static const msk::Provisioned& require_updatable(const msk::ClusterInfo& live) {
         if (!live.provisioned)
             throw_bad_request("clusterArn", "This operation cannot be performed on serverless clusters.");
-        if (live.state != msk::ClusterState::active)
+        if (live.state != msk::ClusterState::active) {
             throw_bad_request("clusterArn",
                               std::string(base::trimmed(
                                   fmt::format("You can't update a cluster in {} state. It must be ACTIVE. {}",
                                               base::enum_name(live.state), live.state_info.message))));
+        }
         return *live.provisioned;
     }
 
@@ -84,11 +86,12 @@ std::vector<std::int32_t> leaving_brokers(const api::RowStore& rows, std::int64_
         std::int64_t surplus = std::ssize(az.brokers) - target / std::ssize(rows.cluster.layout->azs);
         for (auto broker = az.brokers.rbegin(); broker != az.brokers.rend() && surplus > 0; ++broker)
             if (!busy.contains(broker->id)) leaving.emplace_back(broker->id), --surplus;
-        if (surplus > 0)
+        if (surplus > 0) {
             throw_bad_request("targetNumberOfBrokerNodes",
                               fmt::format("Only brokers without partitions can be removed, and AZ {} has too "
                                           "few of them. Reassign the partitions first.",
                                           az.name));
+        }
     }
     return leaving;
 }
@@ -96,15 +99,17 @@ std::vector<std::int32_t> leaving_brokers(const api::RowStore& rows, std::int64_
 auto update_broker_count(Call& call, const aws::kafka::UpdateBrokerCount& in) {
     ClusterUpdate update(call, in, false);
     const std::int64_t target = in.target_number_of_broker_nodes, zones = std::ssize(update.is.subnets);
-    if (target < 1 || target > 30 || target % std::max<std::int64_t>(1, zones) != 0)
+    if (target < 1 || target > 30 || target % std::max<std::int64_t>(1, zones) != 0) {
         throw_bad_request("targetNumberOfBrokerNodes",
                           fmt::format("The target number of broker nodes must be at most 30, and a multiple "
                                       "of the number of Availability Zones, {}.",
                                       zones));
+    }
     update.wanted.broker_count = target;
-    if (target >= update.is.broker_count)
+    if (target >= update.is.broker_count) {
         return update.begin(OperationType::increase_broker_count, "ADD_BROKERS", {.minutes = 15},
                             {"numberOfBrokerNodes"});
+    }
     const api::RowStore& rows = running_reconciler(call, update.cluster).rows();
     return update.begin(OperationType::decrease_broker_count, "REMOVE_BROKERS",
                         {.minutes = 15, .leaving_brokers = leaving_brokers(rows, target)},
@@ -131,15 +136,17 @@ Change change_volumes(const Call& call, ClusterUpdate<Request>& update, const au
     const std::int64_t size = update.is.volume_gib.value_or(0), target = volume.volume_size_gb.value_or(size);
     if (size == 0)
         throw_bad_request("clusterArn", "The storage of Express brokers is managed: it cannot be updated.");
-    if (target < size)
+    if (target < size) {
         throw_bad_request("volumeSizeGB",
                           fmt::format("Storage cannot be decreased: each broker has {} GiB.", size));
+    }
     if (target > size && target < size + 10)
         throw_bad_request("volumeSizeGB", "Storage must be increased by at least 10 GiB.");
-    if (target > size && !storage_cooldown_elapsed(call.store().settings, update.cluster, call.now))
+    if (target > size && !storage_cooldown_elapsed(call.store().settings, update.cluster, call.now)) {
         throw_bad_request("volumeSizeGB",
                           "The storage of this cluster is optimizing: wait six hours between two "
                           "increases (in Riparium, --skip-cooldown skips the wait).");
+    }
     if (target > size) update.cluster.storage_grown_at = call.now;
     update.wanted.volume_gib = target;
     if (const auto& throughput = volume.provisioned_throughput; throughput.is_set())
@@ -178,9 +185,10 @@ auto update_broker_instance_type(Call& call, const aws::kafka::UpdateBrokerType&
     ClusterUpdate update(call, in);
     const std::string& target = in.target_instance_type;
     const msk::BrokerType* type = msk::find_broker_type(target);
-    if (type && type->is_express() != update.is.is_express())
+    if (type && type->is_express() != update.is.is_express()) {
         throw_bad_request("targetInstanceType",
                           "A cluster cannot change between Standard and Express brokers.");
+    }
     if (!type && update.cluster.adopted)
         throw_bad_request("targetInstanceType", fmt::format("Unsupported InstanceType [{}].", target));
     check_partitions(call, update.cluster, target);
@@ -209,10 +217,11 @@ typename Request::Response update_software(Call& call, const Request& in) {
     if constexpr (upgrades) {
         const std::string& target = in.target_kafka_version;
         const auto possible = msk::upgrade_versions(software.kafka_version, update.is.is_express());
-        if (std::ranges::count(possible, target) == 0)
+        if (std::ranges::count(possible, target) == 0) {
             throw_bad_request("targetKafkaVersion",
                               fmt::format("Unsupported KafkaVersion [{}]. Valid values: [{}]", target,
                                           fmt::join(possible, ", ")));
+        }
         software.kafka_version = target;
         if (!update.cluster.adopted) work.settings = upgraded_settings(update.cluster.settings, target);
     }
@@ -247,10 +256,11 @@ auto update_monitoring(Call& call, const aws::kafka::UpdateMonitoring& in) {
 auto update_security(Call& call, const aws::kafka::UpdateSecurity& in) {
     ClusterUpdate update(call, in);
     if (in.encryption_info->encryption_at_rest.is_set() ||
-        in.encryption_info->encryption_in_transit->in_cluster.is_set())
+        in.encryption_info->encryption_in_transit->in_cluster.is_set()) {
         throw_bad_request(
             "encryptionInfo",
             "Encryption at rest and within the cluster cannot be updated. Omit them from the request.");
+    }
     // Enabling authentication must not implicitly disable unauthenticated access.
     if (!update.is.authentication.unauthenticated.has_value() && in.client_authentication.is_set())
         update.wanted.authentication.unauthenticated = msk::listeners_of(update.is).allows_unauthenticated();
@@ -276,9 +286,10 @@ auto update_connectivity(Call& call, const aws::kafka::UpdateConnectivity& in) {
                                   {.minutes = update.rolling_minutes(), .listeners = true},
                                   {{"connectivityInfo", to_json(update.is.connectivity)}},
                                   target});
-    if (*in.connectivity_info->public_access->type == "SERVICE_PROVIDED_EIPS")
+    if (*in.connectivity_info->public_access->type == "SERVICE_PROVIDED_EIPS") {
         local::ApprovalStore().grant(
             local::reach_approval(update.cluster.folder, api::ListenerReach::network));
+    }
     return response;
 }
 
@@ -295,10 +306,12 @@ auto reboot(Call& call, const aws::kafka::RebootBroker& in) {
     ClusterUpdate update(call, in);
     const auto& ids = in.broker_ids;
     if (ids.size() != 1) throw_bad_request("brokerIds", "Specify exactly one broker to reboot.");
-    for (const auto& [key, broker] : running_reconciler(call, update.cluster).rows().brokers)
-        if (std::to_string(key.id) == ids[0])
+    for (const auto& [key, broker] : running_reconciler(call, update.cluster).rows().brokers) {
+        if (std::to_string(key.id) == ids[0]) {
             return update.begin(OperationType::reboot_node, "REBOOT_BROKER",
                                 {.minutes = 5, .reboot_broker = key.id}, {});
+        }
+    }
     throw_bad_request("brokerIds", fmt::format("The cluster has no broker {}.", ids[0]));
 }
 
@@ -311,9 +324,10 @@ Info operation_v2(const ClusterOperation& operation) {
 }
 
 const ClusterOperation& cluster_operation_of(const Call& call, const std::string& arn) {
-    for (const auto& [cluster_arn, cluster] : call.store().msk.clusters)
+    for (const auto& [cluster_arn, cluster] : call.store().msk.clusters) {
         for (const ClusterOperation& operation : cluster.operations)
             if (operation.arn == arn) return operation;
+    }
     throw_not_found("clusterOperationArn", "The cluster operation does not exist.");
 }
 
@@ -334,10 +348,11 @@ JsonObject list_operations(Call& call, const Request& in) {
     constexpr bool v2 = std::is_same_v<Request, aws::kafka::ListClusterOperationsV2>;
     const std::vector<ClusterOperation>& operations = cluster_of(call, in.cluster_arn, v2).operations;
     JsonArray newest_first;
-    for (auto operation = operations.rbegin(); operation != operations.rend(); ++operation)
+    for (auto operation = operations.rbegin(); operation != operations.rend(); ++operation) {
         newest_first.push_back(
             v2 ? call.encode(operation_v2<aws::kafka::ClusterOperationV2Summary>(*operation))
                : to_json(*operation));
+    }
     return call.page("clusterOperationInfoList", newest_first);
 }
 

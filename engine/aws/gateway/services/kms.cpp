@@ -32,9 +32,10 @@ KmsKey& changeable_key(const Call& call, const std::string& id) {
     KmsKey& key = kms_key_of(call, id);
     if (key.deletion_date)
         throw_api_error("KMSInvalidStateException", fmt::format("{} is pending deletion.", key.arn));
-    if (key.aws_managed)
+    if (key.aws_managed) {
         throw_api_error("AccessDeniedException",
                         fmt::format("{} is an AWS managed key and cannot be changed.", key.arn));
+    }
     return key;
 }
 
@@ -68,10 +69,11 @@ aws::kms::KeyMetadata key_metadata(const KmsKey& key) {
                               .key_spec = "SYMMETRIC_DEFAULT",
                               .encryption_algorithms = std::vector<std::string>{"SYMMETRIC_DEFAULT"},
                               .multi_region = key.multi_region};
-    if (key.multi_region)
+    if (key.multi_region) {
         out.multi_region_configuration.edit() = {.multi_region_key_type = "PRIMARY",
                                                  .primary_key = aws::kms::MultiRegionKey{.arn = key.arn},
                                                  .replica_keys = std::vector<aws::kms::MultiRegionKey>()};
+    }
     return out;
 }
 
@@ -203,9 +205,10 @@ void create_alias(Call& call, const aws::kms::CreateAlias& in) {
     const std::string alias = changeable_alias(in.alias_name);
     if (KmsKey* holder = call.store().kms.find(alias); holder && is_deleted_key(call, *holder))
         holder->aliases.erase(alias);
-    if (call.store().kms.find(alias))
+    if (call.store().kms.find(alias)) {
         throw_api_error("AlreadyExistsException",
                         fmt::format("An alias with the name {} already exists", alias));
+    }
     key.aliases.insert(alias);
 }
 
@@ -225,11 +228,14 @@ aws::kms::ListAliases::Response list_aliases(Call& call, const aws::kms::ListAli
     const KmsKey* only_key = in.key_id.is_set() ? &kms_key_of(call, *in.key_id) : nullptr;
     if (!only_key) create_aws_managed_keys(call, {});
     std::vector<aws::kms::AliasListEntry> all;
-    for (const auto& [arn, key] : call.store().kms.keys)
-        for (const std::string& alias : key.aliases)
-            if ((!only_key || only_key == &key) && !is_deleted_key(call, key))
+    for (const auto& [arn, key] : call.store().kms.keys) {
+        for (const std::string& alias : key.aliases) {
+            if ((!only_key || only_key == &key) && !is_deleted_key(call, key)) {
                 all.push_back(
                     {.alias_name = alias, .alias_arn = call.arn("kms", alias), .target_key_id = key.id});
+            }
+        }
+    }
     return {.aliases = all, .truncated = false};
 }
 

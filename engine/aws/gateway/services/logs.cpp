@@ -98,10 +98,11 @@ JsonObject describe_log_groups(Call& call, const aws::logs::DescribeLogGroups& i
 void set_log_retention(Call& call, const aws::logs::PutRetentionPolicy& in) {
     constexpr std::int32_t allowed[] = {1,   3,   5,   7,   14,   30,   60,   90,   120,  150,  180,
                                         365, 400, 545, 731, 1096, 1827, 2192, 2557, 2922, 3288, 3653};
-    if (std::ranges::count(allowed, in.retention_in_days) == 0)
+    if (std::ranges::count(allowed, in.retention_in_days) == 0) {
         throw_api_error(
             "InvalidParameterException",
             fmt::format("Invalid retention value. Valid values are: [{}]", fmt::join(allowed, ", ")));
+    }
     log_group_of(call, in.log_group_name).retention_days = static_cast<std::int32_t>(in.retention_in_days);
 }
 
@@ -164,9 +165,10 @@ aws::logs::PutLogEvents::Response put_log_events(Call& call, const aws::logs::Pu
     base::TimestampMs previous = 0;
     for (std::size_t i = 0; i < in.log_events.size(); ++i) {
         const base::TimestampMs time = *in.log_events[i].timestamp;
-        if (time < std::exchange(previous, time))
+        if (time < std::exchange(previous, time)) {
             throw_api_error("InvalidParameterException",
                             "Log events in a single PutLogEvents request must be in chronological order.");
+        }
         if (time < call.now - 14 * log_day_ms)
             rejected.edit().too_old_log_event_end_index = i + 1;
         else if (time < retention_start(call, group))
@@ -226,7 +228,7 @@ JsonObject with_log_events(Call& call, const Request& in, base::TimestampMs sinc
     const std::string group = log_group_of(call, in.log_group_name).name;
     Call::ClusterRequests requests;
     std::vector<std::pair<std::string, api::LogKind>> sources;
-    for (const auto& [arn, cluster] : call.store().msk.clusters)
+    for (const auto& [arn, cluster] : call.store().msk.clusters) {
         for (const api::LogKind kind : api::log_kinds) {
             const msk::BrokerLogs delivery = log_destinations(cluster.info, kind);
             if (delivery.to_cloudwatch != true || delivery.log_group != group ||
@@ -239,14 +241,16 @@ JsonObject with_log_events(Call& call, const Request& in, base::TimestampMs sinc
                               .limit = 10'000});
             std::ranges::replace(sources.emplace_back(arn.substr(arn.find('/') + 1), kind).first, '/', '-');
         }
+    }
     return call.send_command(std::move(requests), [in, since, sources, then](
                                                       Call& again, const Call::ClusterResponses& responses) {
         const LogGroup& current = log_group_of(again, in.log_group_name);
         auto events = log_files_of(again, current).read();
         if (!events) require_log_files(events.error());
-        for (std::size_t i = 0; i < responses.size(); ++i)
+        for (std::size_t i = 0; i < responses.size(); ++i) {
             if (const auto* response = responses[i].get_if<api::LogsResponse>())
                 add_broker_events(sources[i].first, sources[i].second, *response, *events);
+        }
         const base::TimestampMs start = std::max(since, retention_start(again, current));
         std::erase_if(*events, [start](const LogEvent& event) { return event.time < start; });
         std::ranges::sort(*events, {}, [](const LogEvent& event) { return std::pair(event.time, event.id); });
@@ -258,24 +262,27 @@ JsonObject filtered_log_events(Call& call, const aws::logs::FilterLogEvents& in,
                                const std::vector<LogEvent>& events) {
     const std::vector<std::string>& streams = *in.log_stream_names;
     std::vector<aws::logs::FilteredLogEvent> all;
-    for (const LogEvent& event : events)
+    for (const LogEvent& event : events) {
         if (event.time <= in.end_time.value_or(event.time) &&
             event.stream.starts_with(*in.log_stream_name_prefix) &&
             (streams.empty() || std::ranges::count(streams, event.stream) > 0) &&
-            matches_filter_pattern(*in.filter_pattern, event.message))
+            matches_filter_pattern(*in.filter_pattern, event.message)) {
             all.push_back({.log_stream_name = event.stream,
                            .timestamp = event.time,
                            .message = event.message,
                            .ingestion_time = event.ingested,
                            .event_id = log_event_key(event)});
+        }
+    }
     call.in.emplace("limit", 10'000);
     return call.page(aws::logs::FilterLogEvents::Response{.events = std::move(all)});
 }
 
 JsonObject filter_events(Call& call, const aws::logs::FilterLogEvents& in) {
-    if (in.filter_pattern->find_first_of("{[%") == 0)
+    if (in.filter_pattern->find_first_of("{[%") == 0) {
         throw_api_error("InvalidParameterException",
                         "Riparium supports only filter patterns that consist of plain terms.");
+    }
     return with_log_events(call, in, *in.start_time, filtered_log_events);
 }
 
@@ -304,9 +311,10 @@ JsonObject log_stream_page(Call& call, const aws::logs::GetLogEvents& in,
     }
     if (!forward) std::ranges::reverse(page);
     std::vector<aws::logs::OutputLogEvent> all;
-    for (const LogEvent* event : page)
+    for (const LogEvent* event : page) {
         all.push_back(
             {.timestamp = event->time, .message = event->message, .ingestion_time = event->ingested});
+    }
     return call.encode(aws::logs::GetLogEvents::Response{
         .events = std::move(all),
         .next_forward_token = "f/" + (page.empty() ? mark : log_event_key(*page.back())),

@@ -48,28 +48,31 @@ auto get_account(Call& call, const aws::riparium::GetAccount&) {
     auto& notes = out.notes.edit();
     for (const JournalNote& note : call.store().journal.notes)
         notes.push_back(from_store<aws::riparium::Note>(note));
-    for (const msk::BrokerType& type : msk::broker_types())
+    for (const msk::BrokerType& type : msk::broker_types()) {
         out.instance_types.edit().push_back(
             {type.name, type.vcpus, type.memory_gib, type.recommended_partitions});
+    }
     for (const iam::ClusterAction& action : iam::cluster_actions())
         out.actions.edit().push_back({action.name, iam::arn_resource_type(action.resource)});
     return out;
 }
 
 void put_settings(Call& call, const aws::riparium::PutSettings& in) {
-    if (*in.any_credentials && !call.gateway.is_local())
+    if (*in.any_credentials && !call.gateway.is_local()) {
         throw_api_error(
             "ValidationException",
             "Unknown access keys cannot act as the root when the endpoint is reachable from other machines.");
+    }
     call.require_valid(call.store().change_settings(call.in));
 }
 
 aws::riparium::PutEndpoint::Response put_endpoint(Call& call, const aws::riparium::PutEndpoint& in) {
-    if (!call.by_owner)
+    if (!call.by_owner) {
         throw ApiError{403,
                        "AccessDeniedException",
                        "The endpoint can be enabled or disabled only in the Riparium window.",
                        {}};
+    }
     if (const auto done = call.gateway.set_listening(in.enabled); !done)
         throw_api_error("ValidationException", done.error().detail);
     return {.endpoint = call.gateway.endpoint()};
@@ -80,11 +83,12 @@ void reject_foreign_cluster(const Call& call, const std::filesystem::path& folde
     const auto kept = local::read_account_file(folder);
     const std::filesystem::path other = kept ? text_at(*kept, "account") : std::string();
     if (std::error_code error;
-        !other.empty() && exists(other, error) && !equivalent(other, call.gateway.options().folder, error))
+        !other.empty() && exists(other, error) && !equivalent(other, call.gateway.options().folder, error)) {
         throw_api_error("ValidationException",
                         fmt::format("This cluster belongs to the account in {0}. To open that account here, "
                                     "stop the process that serves it and run: riparium --account {0}",
                                     other.string()));
+    }
 }
 
 /// Returns the ARN of the account's entry for the cluster in `folder`, or an empty string. The user has
@@ -133,15 +137,17 @@ Cluster& add_adopted_entry(const Call& call, const std::string& name, const std:
 
 /// Returns the ARN of the cluster in a folder, adding the cluster to the account if needed.
 aws::riparium::AdoptCluster::Response adopt_cluster(Call& call, const aws::riparium::AdoptCluster& in) {
-    if (!call.by_owner)
+    if (!call.by_owner) {
         throw ApiError{
             403, "AccessDeniedException", "Folders can be specified only from the Riparium window.", {}};
+    }
     const std::string folder = in.folder, document = in.document;
     // The account would send its keys to another machine, and replace the cluster's own policies.
-    if (!local::check_not_attached(folder))
+    if (!local::check_not_attached(folder)) {
         throw_api_error("ValidationException",
                         "An attached cluster cannot join this machine's AWS account. Start its "
                         "container with --aws, and use the endpoint on its port 4590.");
+    }
     if (const std::string arn = confirm_cluster_membership(call, folder); !arn.empty())
         return {.cluster_arn = arn};
     reject_foreign_cluster(call, folder);
@@ -183,10 +189,11 @@ void forget_cluster(Call& call, const aws::riparium::ForgetCluster& in) {
 aws::riparium::RestartCluster::Response restart_cluster(Call& call, const aws::riparium::RestartCluster& in) {
     Cluster& cluster = cluster_of(call, in.cluster_arn);
     const msk::ClusterState state = live_cluster_info(call.gateway, cluster).state;
-    if (state != msk::ClusterState::failed)
+    if (state != msk::ClusterState::failed) {
         throw_api_error("ValidationException",
                         fmt::format("Only a FAILED cluster can be restarted, and {} is {}.",
                                     cluster.info.name, base::enum_name(state)));
+    }
     if (cluster.info.state == msk::ClusterState::failed) { // Its creation has not finished.
         cluster.info.state = msk::ClusterState::creating;
         cluster.info.state_info = {};
@@ -204,7 +211,7 @@ aws::riparium::RestartCluster::Response restart_cluster(Call& call, const aws::r
 aws::riparium::ListIdentities::Response list_all_identities(Call& call,
                                                             const aws::riparium::ListIdentities&) {
     std::vector<aws::riparium::Identity> all;
-    for (const bool users : {true, false})
+    for (const bool users : {true, false}) {
         for (const auto& [name, identity] : users ? call.store().iam.users : call.store().iam.roles) {
             aws::riparium::Identity one{.name = name, .kind = users ? "User" : "Role"};
             one.arn = call.store().iam.arn_of(users ? "user" : "role", name);
@@ -214,6 +221,7 @@ aws::riparium::ListIdentities::Response list_all_identities(Call& call,
             for (const auto& [id, secret] : identity.access_keys) one.keys.edit().push_back(id);
             all.push_back(std::move(one));
         }
+    }
     return {.identities = all};
 }
 
@@ -234,10 +242,11 @@ aws::riparium::GetPolicyTemplate::Response policy_template(Call& call,
 msk::Properties settings_from_sources(const api::ResponseBody& response,
                                       std::initializer_list<api::ConfigSource> sources) {
     msk::Properties settings;
-    for (const api::ConfigEntry& entry : response.get<api::ConfigResponse>().entries)
+    for (const api::ConfigEntry& entry : response.get<api::ConfigResponse>().entries) {
         if (entry.value && std::ranges::count(sources, entry.source) > 0 &&
             !entry.name.ends_with("throttled.replicas"))
             settings[entry.name] = *entry.value;
+    }
     return settings;
 }
 
@@ -263,9 +272,10 @@ void authorize_export(const Call& call, const Cluster& cluster, const api::RowSt
     for (const auto operation : {unknown, describe})
         require_cluster_action(call, wire::ResourceType::cluster, operation);
     if (!cluster.info.serverless) require_cluster_action(call, wire::ResourceType::cluster, describe_configs);
-    for (const auto& [key, topic] : rows.topics)
+    for (const auto& [key, topic] : rows.topics) {
         if (!topic.internal && may_describe(call, topic.name))
             require_cluster_action(call, wire::ResourceType::topic, describe_configs, topic.name);
+    }
 }
 
 JsonObject export_cluster(Call& call, const aws::riparium::ExportCluster& in) {
@@ -285,24 +295,29 @@ JsonObject export_cluster(Call& call, const aws::riparium::ExportCluster& in) {
         requests.emplace_back(&reconciler, api::DescribeConfig{{api::ConfigResource::topic, topic.name}});
     }
     const api::Reach reach(reconciler.rows());
-    for (const auto& [key, broker] : reconciler.rows().brokers)
-        if (broker.state == api::NodeState::online && reach.is_reachable(broker.id))
+    for (const auto& [key, broker] : reconciler.rows().brokers) {
+        if (broker.state == api::NodeState::online && reach.is_reachable(broker.id)) {
             requests.emplace_back(
                 &reconciler, api::DescribeConfig{{api::ConfigResource::broker, std::to_string(broker.id)}});
-    if (info.provisioned && !info.provisioned->encryption.kms_key.empty())
+        }
+    }
+    if (info.provisioned && !info.provisioned->encryption.kms_key.empty()) {
         plan.remarks.emplace_back("The volumes are encrypted with a local key. Specify one of your KMS keys "
                                   "for encryption at rest, or MSK uses an AWS managed key.");
+    }
     plan.settings = reconciler.rows().cluster.layout->broker_config;
     const msk::Tool tool = *base::parse_enum<msk::Tool>(msk::tool_names, in.tool);
     return call.send_command(
         std::move(requests),
         [plan, info, first_topic, tool](Call& again, const Call::ClusterResponses& responses) mutable {
-            for (const api::ResponseBody& response : responses)
+            for (const api::ResponseBody& response : responses) {
                 if (const auto* failed = response.get_if<api::Failed>())
                     throw ApiError{409, "ClusterConnectivityException", failed->detail, {}};
-            if (info.provisioned && info.provisioned->authentication.scram == true)
+            }
+            if (info.provisioned && info.provisioned->authentication.scram == true) {
                 for (const api::User& user : responses[0].get<api::UsersResponse>().users)
                     plan.users.push_back(user.name);
+            }
             plan.acls = responses[1].get<api::AclsResponse>().acls;
             for (const auto& [key, value] :
                  settings_from_sources(responses[2], {api::ConfigSource::dynamic_default_broker}))
@@ -310,14 +325,17 @@ JsonObject export_cluster(Call& call, const aws::riparium::ExportCluster& in) {
             keep_exportable_settings(plan, info);
             if (!responses[3].get<api::QuotasResponse>().quotas.empty())
                 plan.remarks.emplace_back("Not exported: client quotas. Set them with a Kafka client.");
-            for (std::size_t i = first_topic + plan.topics.size(); i < responses.size(); ++i)
+            for (std::size_t i = first_topic + plan.topics.size(); i < responses.size(); ++i) {
                 for (const auto& [key, value] :
-                     settings_from_sources(responses[i], {api::ConfigSource::dynamic_broker}))
+                     settings_from_sources(responses[i], {api::ConfigSource::dynamic_broker})) {
                     plan.remarks.push_back(
                         fmt::format("Not exported: {}, which is set for an individual broker.", key));
-            for (std::size_t i = 0; i < plan.topics.size(); ++i)
+                }
+            }
+            for (std::size_t i = 0; i < plan.topics.size(); ++i) {
                 plan.topics[i].configs =
                     settings_from_sources(responses[first_topic + i], {api::ConfigSource::topic});
+            }
             aws::riparium::ExportCluster::Response out{.text = msk::export_text(tool, plan)};
             if (const auto violation =
                     info.provisioned ? msk::validate_provisioned(*info.provisioned) : std::nullopt)
@@ -356,9 +374,10 @@ aws::riparium::ImportCluster::Response import_cluster(Call& call, const aws::rip
     if (!imported) throw_api_error("ValidationException", imported.error().detail);
     Cluster& cluster = create_imported_cluster(call, *imported);
     RIPARIUM_ASSERT(cluster.work, "a new cluster has pending work");
-    if (const std::string name = base::text_at(imported->request, "clusterName"); name != cluster.info.name)
+    if (const std::string name = base::text_at(imported->request, "clusterName"); name != cluster.info.name) {
         imported->warnings.push_back(
             fmt::format("A cluster {} exists, so this one is named {}.", name, cluster.info.name));
+    }
     // Creating its topics and ACLs needs the same permissions as for a Kafka client. A denial rolls back the
     // whole call.
     const std::string cluster_arn = cluster.info.arn;

@@ -34,9 +34,10 @@ aws::riparium::GetRates::Response get_rates(Call& call, const aws::riparium::Get
         const std::string item(type.name);
         if (listed.contains(item)) continue;
         all.push_back({.item = item}); // The rate is unknown until the user sets it.
-        if (const auto edited = rates.find(item); edited != rates.end())
+        if (const auto edited = rates.find(item); edited != rates.end()) {
             all.back() = {
                 .item = item, .rate = edited->second, .date = call.store().rates.date, .source = "EDITED"};
+        }
     }
     return {.date = msk::price_list_date, .region = msk::price_list_region, .rates = all};
 }
@@ -72,9 +73,10 @@ JsonObject get_cost(Call& call, const aws::riparium::GetCost& in) {
     return call.send_command(std::move(requests), [usage = *usage, until, current](
                                                       Call& again, const Call::ClusterResponses& responses) {
         std::vector<api::SeriesResponse> series;
-        for (const api::ResponseBody& body : responses)
+        for (const api::ResponseBody& body : responses) {
             series.push_back(body.is<api::SeriesResponse>() ? *body.get_if<api::SeriesResponse>()
                                                             : api::SeriesResponse());
+        }
         JsonObject out = msk::cost_report(usage, rates_of(again), series, until);
         out["current"] = current;
         return out;

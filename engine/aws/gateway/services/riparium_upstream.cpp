@@ -38,21 +38,23 @@ std::string upstream_bucket_path(const std::string& bucket) {
 
 /// These operations are the owner's alone, because they bypass the IAM checks of forwarded requests.
 void require_owner_of_upstream(const Call& call) {
-    if (!call.by_owner)
+    if (!call.by_owner) {
         throw ApiError{403,
                        "AccessDeniedException",
                        fmt::format("{} can be called only from the Riparium window. Use the AWS API instead.",
                                    call.operation->name),
                        {}};
+    }
 }
 
 template <class Request, typename Request::Response (*handler)(const UpstreamQuery&, const Request&)>
 JsonObject in_upstream(Call& call, const Request& in) {
     require_owner_of_upstream(call);
     Upstream& upstream = call.gateway.upstream();
-    if (!upstream.is_available())
+    if (!upstream.is_available()) {
         throw_api_error("UpstreamUnavailableException",
                         fmt::format("No AWS emulator is available. {}", upstream_next_step));
+    }
     upstream.run_in_background([self = call.shared_from_this(), in, region = call.region,
                                 aws = upstream.client(call.region)](
                                    const std::stop_token& stop) -> Upstream::Continuation {
@@ -68,9 +70,10 @@ JsonObject in_upstream(Call& call, const Request& in) {
 
 std::vector<aws_sdk::XmlEntry> listed_entries(std::string_view xml, const std::string& name) {
     auto entries = aws_sdk::xml_entries(xml, name);
-    if (!entries)
+    if (!entries) {
         throw ApiError{
             502, "BadGatewayException", "The upstream's listing is not valid XML. Check its log.", {}};
+    }
     return std::move(*entries);
 }
 
@@ -91,10 +94,11 @@ aws::riparium::ListBuckets::Response list_upstream_buckets(const UpstreamQuery& 
 
 aws::NoResponse create_upstream_bucket(const UpstreamQuery& query, const aws::riparium::CreateBucket& in) {
     http::ClientRequest request{.method = "PUT", .url = upstream_bucket_path(in.bucket)};
-    if (query.region != "us-east-1")
+    if (query.region != "us-east-1") {
         request.body = fmt::format("<CreateBucketConfiguration><LocationConstraint>{}</LocationConstraint></"
                                    "CreateBucketConfiguration>",
                                    iam::percent_encoded(query.region));
+    }
     query.send("s3", std::move(request));
     return {};
 }
@@ -116,10 +120,11 @@ aws::riparium::ListObjects::Response list_upstream_objects(const UpstreamQuery& 
     std::vector<aws::riparium::Object> objects;
     for (aws_sdk::XmlEntry& prefix : listed_entries(xml, "CommonPrefixes"))
         prefixes.emplace_back(name_in(prefix, "Prefix"));
-    for (aws_sdk::XmlEntry& object : listed_entries(xml, "Contents"))
+    for (aws_sdk::XmlEntry& object : listed_entries(xml, "Contents")) {
         objects.push_back({.key = name_in(object, "Key"),
                            .size = leading_number(object["Size"]),
                            .time = base::parse_timestamp(object["LastModified"]).value_or(0)});
+    }
     aws::riparium::ObjectList out{.prefixes = prefixes, .objects = objects};
     if (const std::string token = aws_sdk::xml_text(xml, "NextContinuationToken"); !token.empty())
         out.next_token = base::as_utf8(token);
@@ -167,10 +172,11 @@ aws::riparium::GetObjectPreview::Response preview_upstream_object(const Upstream
     if (text.starts_with("\x1f\x8b")) {
         if (truncated) text = object.read(0, max_gzip_bytes);
         const auto plain = records::decompress(records::Codec::gzip, base::as_bytes(text), 160 << 20);
-        if (!plain)
+        if (!plain) {
             throw_api_error(
                 "ValidationException",
                 "The object is too large for a preview, or is not valid gzip. Save it to a file instead.");
+        }
         text = base::as_text(plain->bytes()).substr(0, preview_bytes);
         truncated = plain->size() > text.size();
     }
@@ -187,9 +193,10 @@ aws::NoResponse save_upstream_object(const UpstreamQuery& query, const aws::ripa
     for (std::int64_t offset = 0; file && offset < object.size(); offset += part_bytes)
         file << object.read(offset, part_bytes);
     if (file) file.close();
-    if (!file || std::rename(partial.c_str(), in.path.c_str()) != 0)
+    if (!file || std::rename(partial.c_str(), in.path.c_str()) != 0) {
         throw_api_error("ValidationException", fmt::format("{} cannot be written: {}. Choose another file.",
                                                            in.path, std::strerror(errno)));
+    }
     return {};
 }
 
@@ -203,11 +210,13 @@ aws::riparium::ListFunctions::Response list_upstream_functions(const UpstreamQue
             "/2015-03-31/functions" + (marker.empty() ? "" : "?Marker=" + iam::percent_encoded(marker));
         const JsonObject page =
             base::parse_object(query.send("lambda", {.url = url}).body).value_or(JsonObject());
-        for (const Json& item : array_at(page, "Functions"))
-            if (const JsonObject* function = item.if_object())
+        for (const Json& item : array_at(page, "Functions")) {
+            if (const JsonObject* function = item.if_object()) {
                 functions.push_back({.name = text_at(*function, "FunctionName"),
                                      .arn = text_at(*function, "FunctionArn"),
                                      .runtime = text_at(*function, "Runtime")});
+            }
+        }
         marker = text_at(page, "NextMarker");
     }
     return {.functions = functions};

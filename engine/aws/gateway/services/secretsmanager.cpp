@@ -22,9 +22,10 @@ Secret& any_secret_of(const Call& call, const std::string& id) {
 
 Secret& secret_of(const Call& call, const std::string& id) {
     Secret& secret = any_secret_of(call, id);
-    if (secret.deleted)
+    if (secret.deleted) {
         throw_api_error("InvalidRequestException",
                         "You can't perform this operation on the secret because it was marked for deletion.");
+    }
     return secret;
 }
 
@@ -47,9 +48,10 @@ std::vector<std::pair<const char*, const SecretVersion*>> staged_versions(const 
 /// A retried request has the same token and value, and must not displace the previous version.
 void add_secret_version(Secret& secret, const SecretVersion& version) {
     if (version == secret.current || version == secret.previous) return;
-    if (version.id == secret.current.id || version.id == secret.previous.id)
+    if (version.id == secret.current.id || version.id == secret.previous.id) {
         throw_api_error("ResourceExistsException",
                         "A version with this ClientRequestToken already exists with another value.");
+    }
     secret.previous = std::exchange(secret.current, version);
 }
 
@@ -76,9 +78,10 @@ aws::secretsmanager::UpdateSecret::Response update_secret(Call& call,
 aws::secretsmanager::PutSecretValue::Response
 put_secret_value(Call& call, const aws::secretsmanager::PutSecretValue& in) {
     Secret& secret = secret_of(call, in.secret_id);
-    if (in.version_stages.is_set() && *in.version_stages != std::vector<std::string>{"AWSCURRENT"})
+    if (in.version_stages.is_set() && *in.version_stages != std::vector<std::string>{"AWSCURRENT"}) {
         throw_api_error("InvalidParameterException",
                         "Riparium supports only the staging labels AWSCURRENT and AWSPREVIOUS.");
+    }
     add_secret_version(secret, {in.client_request_token.value_or(random_uuid()), in.secret_string});
     return {.arn = secret.arn, .name = secret.name, .version_id = secret.current.id};
 }
@@ -89,13 +92,15 @@ aws::secretsmanager::CreateSecret::Response create_secret(Call& call,
     const std::string arn = call.arn("secretsmanager", fmt::format("secret:{}-{}", in.name, random_id(6)));
     std::erase_if(store.secrets, [&](const auto& entry) { return entry.second.is_expired(call.now); });
     const Secret* same = store.find(in.name, call.now);
-    if (same && same->deleted)
+    if (same && same->deleted) {
         throw_api_error("InvalidRequestException",
                         "You can't create this secret because a secret with this name "
                         "is already scheduled for deletion.");
-    if (same)
+    }
+    if (same) {
         throw_api_error("ResourceExistsException",
                         fmt::format("The operation failed because the secret {} already exists.", in.name));
+    }
     Secret& secret = store.secrets[arn];
     secret.arn = arn;
     secret.name = in.name;
@@ -127,10 +132,11 @@ aws::secretsmanager::DescribeSecret::Response describe_secret(Call& call,
 aws::secretsmanager::GetSecretValue::Response secret_value(Call& call,
                                                            const aws::secretsmanager::GetSecretValue& in) {
     const Secret& secret = secret_of(call, in.secret_id);
-    if (const KmsKey* key = call.store().kms.find(secret.kms_key); key && key->disabled)
+    if (const KmsKey* key = call.store().kms.find(secret.kms_key); key && key->disabled) {
         throw_api_error(
             "DecryptionFailure",
             fmt::format("Secrets Manager can't decrypt the secret value: {} is disabled.", key->arn));
+    }
     for (const auto& [stage, version] : staged_versions(secret)) {
         const std::string& id = version->id;
         if (in.version_stage.value_or(stage) != stage || in.version_id.value_or(id) != id) continue;
@@ -192,9 +198,10 @@ aws::secretsmanager::DeleteSecret::Response delete_secret(Call& call,
                                                           const aws::secretsmanager::DeleteSecret& in) {
     constexpr base::TimestampMs day = 86'400'000;
     const bool at_once = *in.force_delete_without_recovery;
-    if (at_once && in.recovery_window_in_days.is_set())
+    if (at_once && in.recovery_window_in_days.is_set()) {
         throw_api_error("InvalidParameterException",
                         "You can't use ForceDeleteWithoutRecovery in conjunction with RecoveryWindowInDays.");
+    }
     Secret& secret = at_once ? any_secret_of(call, in.secret_id) : secret_of(call, in.secret_id);
     const base::TimestampMs until = call.now + (at_once ? 0 : in.recovery_window_in_days.value_or(30) * day);
     aws::secretsmanager::DeleteSecret::Response out{
@@ -217,10 +224,11 @@ aws::secretsmanager::ListSecretVersionIds::Response
 list_secret_versions(Call& call, const aws::secretsmanager::ListSecretVersionIds& in) {
     const Secret& secret = any_secret_of(call, in.secret_id);
     std::vector<aws::secretsmanager::SecretVersionsListEntry> versions;
-    for (const auto& [stage, version] : staged_versions(secret))
+    for (const auto& [stage, version] : staged_versions(secret)) {
         versions.push_back({.version_id = version->id,
                             .version_stages = std::vector<std::string>{stage},
                             .created_date = secret.created});
+    }
     return {.versions = versions, .arn = secret.arn, .name = secret.name};
 }
 
@@ -229,13 +237,14 @@ move_version_stage(Call& call, const aws::secretsmanager::UpdateSecretVersionSta
     Secret& secret = secret_of(call, in.secret_id);
     const std::string stage = in.version_stage, from = *in.remove_from_version_id,
                       to = *in.move_to_version_id;
-    if (stage == "AWSCURRENT" && from == secret.current.id && to == secret.previous.id && !to.empty())
+    if (stage == "AWSCURRENT" && from == secret.current.id && to == secret.previous.id && !to.empty()) {
         std::swap(secret.current, secret.previous);
-    else if (stage == "AWSPREVIOUS" && from == secret.previous.id && to.empty())
+    } else if (stage == "AWSPREVIOUS" && from == secret.previous.id && to.empty()) {
         secret.previous = {};
-    else
+    } else {
         throw_api_error("InvalidParameterException",
                         "Riparium can only move AWSCURRENT to the previous version, or remove AWSPREVIOUS.");
+    }
     return {.arn = secret.arn, .name = secret.name};
 }
 
@@ -251,10 +260,11 @@ aws::secretsmanager::PutResourcePolicy::Response
 put_secret_policy(Call& call, const aws::secretsmanager::PutResourcePolicy& in) {
     const auto policy = iam::Policy::parse(in.resource_policy, iam::Policy::Kind::resource);
     if (!policy) throw_api_error("MalformedPolicyDocumentException", policy.error().detail);
-    for (const iam::Statement& it : policy->statements)
+    for (const iam::Statement& it : policy->statements) {
         if (*in.block_public_policy && it.allows && it.conditions.empty() &&
             std::ranges::count(it.principals, "*") > 0)
             throw_api_error("PublicPolicyException", "The resource policy grants access to everyone.");
+    }
     Secret& secret = secret_of(call, in.secret_id);
     secret.policy = in.resource_policy;
     return {.arn = secret.arn, .name = secret.name};

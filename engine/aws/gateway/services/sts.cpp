@@ -28,18 +28,21 @@ aws::sts::AssumeRole::Response assume_role(Call& call, const aws::sts::AssumeRol
     const JsonObject tags = call.tags_of(role);
     if (!known || !(call.by_owner || call.gateway.identity_store().may_assume(
                                          {call.caller, "sts:AssumeRole", role, call.from, call.now,
-                                          call.region, *in.external_id, &tags})))
+                                          call.region, *in.external_id, &tags}))) {
         throw ApiError{403,
                        "AccessDenied",
                        fmt::format("User: {} is not authorized to perform: sts:AssumeRole on resource: {}",
                                    call.caller, role),
                        {}};
-    if (!call.by_owner && *in.duration_seconds > known->max_session_seconds.value_or(3600))
+    }
+    if (!call.by_owner && *in.duration_seconds > known->max_session_seconds.value_or(3600)) {
         throw_api_error("ValidationError",
                         "The requested DurationSeconds exceeds the MaxSessionDuration set for this role.");
-    if (in.policy.is_set() || in.policy_arns.is_set())
+    }
+    if (in.policy.is_set() || in.policy_arns.is_set()) {
         throw_api_error("ValidationError", "Riparium does not support session policies. Omit them, and "
                                            "restrict the role's policies instead.");
+    }
     const std::string arn = fmt::format("arn:aws:sts::{}:assumed-role/{}/{}", iam::account_id, name, session);
     return {session_for(call, arn, in.duration_seconds),
             aws::sts::AssumedRoleUser{.assumed_role_id = known->id + ':' + session, .arn = arn}};

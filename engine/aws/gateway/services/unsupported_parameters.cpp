@@ -91,10 +91,11 @@ constexpr UnsupportedParameter ignored_parameters[] = {
 
 /// Whether a value asks for something. Tools such as Terraform also send disabled and empty settings.
 bool is_parameter_set(const Json& value, std::string_view supported_value = {}) {
-    if (const JsonObject* object = value.if_object())
+    if (const JsonObject* object = value.if_object()) {
         return flag_at(*object, "enabled", true) && flag_at(*object, "Enabled", true) &&
                std::ranges::any_of(*object,
                                    [](const auto& member) { return is_parameter_set(member.value()); });
+    }
     if (value.is_array()) return !value.get_array().empty();
     const std::string text = value.is_string() ? std::string(value.get_string()) : base::json_text(value);
     return !value.is_null() && !text.empty() && text != "false" && text != "0" && text != supported_value;
@@ -111,10 +112,11 @@ public:
         const std::string subject =
             first_member == path.npos ? "The operation" : "The parameter " + path.substr(first_member + 1);
         if (const auto* refused = find_row(refused_parameters, path)) {
-            if (is_parameter_set(value, refused->supported_value))
+            if (is_parameter_set(value, refused->supported_value)) {
                 throw_api_error(
                     std::string(call_.service->invalid),
                     fmt::format("{} is not supported by Riparium. {}", subject, refused->explanation));
+            }
         } else if (const auto* ignored = find_row(ignored_parameters, path)) {
             if (is_parameter_set(value, ignored->supported_value))
                 add(fmt::format("{} has no effect here. {}", subject, ignored->explanation));
@@ -162,12 +164,15 @@ private:
              {iam::Policy::Kind::identity, iam::Policy::Kind::resource, iam::Policy::Kind::trust}) {
             const auto policy = iam::Policy::parse(text, kind);
             if (!policy) continue;
-            for (const iam::Statement& statement : policy->statements)
-                for (const iam::Condition& condition : statement.conditions)
-                    if (!iam::RequestContext::is_known_key(condition.key) && !statement.revokes_sessions())
+            for (const iam::Statement& statement : policy->statements) {
+                for (const iam::Condition& condition : statement.conditions) {
+                    if (!iam::RequestContext::is_known_key(condition.key) && !statement.revokes_sessions()) {
                         add(fmt::format(
                             "The condition key {} is never set here, so the policy treats it as missing.",
                             base::as_utf8(condition.key.substr(0, 64))));
+                    }
+                }
+            }
         }
     }
 

@@ -84,9 +84,10 @@ void AccountStore::fields(base::JsonFields& f) {
 }
 
 base::Result<AccountStore> read_store(base::JsonObject document) {
-    if (base::number_at(document, "version") != local::account_store_version)
+    if (base::number_at(document, "version") != local::account_store_version) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("version must be {}.", local::account_store_version));
+    }
     const base::Json json(std::move(document));
     AccountStore store;
     if (const auto read = base::read_json(json, store, {}); !read) return read.error();

@@ -47,15 +47,19 @@ base::Result<std::map<std::string, iam::Credentials>> declared_credentials(const
     if (!issuer) return issuer.error();
     const base::TimestampMs now = base::SystemClock().wall_ms();
     std::map<std::string, iam::Credentials> profiles;
-    for (const auto& [name, user] : store.users)
-        for (const auto& [id, secret] : user.access_keys)
+    for (const auto& [name, user] : store.users) {
+        for (const auto& [id, secret] : user.access_keys) {
             if (user.tags.contains(declared_tag) && !user.inactive_keys.contains(id))
                 profiles[name] = {id, secret, {}};
-    for (const auto& [name, role] : store.roles)
-        if (role.tags.contains(declared_tag))
+        }
+    }
+    for (const auto& [name, role] : store.roles) {
+        if (role.tags.contains(declared_tag)) {
             profiles[name] = issuer->issue_session_credentials(
                 fmt::format("arn:aws:sts::{}:assumed-role/{}/riparium", iam::account_id, name),
                 "ASIA" + random_id(16), now + role_session_ms, now);
+        }
+    }
     for (const auto& [id, secret] : store.root_keys) profiles["root"] = {id, secret, {}};
     return profiles;
 }

@@ -22,11 +22,13 @@ void DeliveryStream::fields(base::JsonFields& f) {
 
 base::Result<> FirehoseStore::check() const {
     std::set<std::string_view> ids;
-    for (const auto& [arn, stream] : streams)
+    for (const auto& [arn, stream] : streams) {
         if (stream.id.empty() || stream.id.find_first_not_of("0123456789abcdef-") != std::string::npos ||
-            !ids.insert(stream.id).second)
+            !ids.insert(stream.id).second) {
             return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("The id of the Firehose stream {} must be a unique UUID.", arn));
+        }
+    }
     return {};
 }
 

@@ -47,9 +47,10 @@ GlueResource* GlueStore::find(const std::string& arn) {
 }
 
 GlueVersionRef GlueStore::find_version(std::string_view arn_prefix, std::string_view id) {
-    for (auto& [arn, schema] : schemas)
+    for (auto& [arn, schema] : schemas) {
         for (GlueVersion& version : schema.versions)
             if (version.id == id && arn.starts_with(arn_prefix)) return {&schema, &version};
+    }
     return {};
 }
 

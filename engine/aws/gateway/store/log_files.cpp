@@ -65,10 +65,11 @@ std::vector<LogFiles::Segment> LogFiles::segments() const {
 base::Result<> LogFiles::append(const std::vector<LogEvent>& events) {
     // Each event begins with a line break, which ends a torn line before it.
     std::string text;
-    for (const LogEvent& event : events)
+    for (const LogEvent& event : events) {
         text +=
             '\n' + base::json_text(base::JsonObject{
                        {"s", event.stream}, {"t", event.time}, {"i", event.ingested}, {"m", event.message}});
+    }
     if (text.size() > max_bytes)
         return base::Error(base::ErrorCategory::invalid_argument, "The batch is larger than a log group.");
     std::vector<Segment> stored = segments();
@@ -102,9 +103,10 @@ base::Result<std::vector<LogEvent>> LogFiles::read() const {
             const auto line = base::parse_object(text.substr(at, end - at));
             const auto stream = line ? known.find(base::text_at(*line, "s")) : known.end();
             const std::int64_t id = segment.number * ids_per_segment + static_cast<std::int64_t>(at);
-            if (stream != known.end() && id >= stream->second.first_id)
+            if (stream != known.end() && id >= stream->second.first_id) {
                 events.push_back({stream->first, base::number_at(*line, "t"), base::number_at(*line, "i"),
                                   base::text_at(*line, "m"), id});
+            }
         }
     }
     return events;

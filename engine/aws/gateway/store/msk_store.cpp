@@ -21,9 +21,10 @@ std::string_view broken_invariant(const std::string& arn, const Cluster& cluster
     };
     if (!is_plausible(info.provisioned) || (cluster.work && !is_plausible(cluster.work->wanted)))
         return "numberOfBrokerNodes or volumeSize is out of range";
-    for (const ClusterOperation& operation : cluster.operations)
+    for (const ClusterOperation& operation : cluster.operations) {
         if (operation.steps.size() != ClusterOperation::step_count)
             return "an operation must have three steps";
+    }
     if (info.active_operation_arn.empty()) return {};
     if (cluster.operations.empty() || cluster.operations.back().arn != info.active_operation_arn)
         return "its active operation must be the last of its operations";
@@ -139,12 +140,15 @@ void GroupReplication::fields(base::JsonFields& f) {
 }
 
 base::Result<> ReplicationInfo::check_patterns() const {
-    for (const auto* patterns : {&topics.include, &topics.exclude, &groups.include, &groups.exclude})
-        for (const std::string& text : *patterns)
-            if (const auto pattern = ::groups::TopicPattern::parse(text); !pattern)
+    for (const auto* patterns : {&topics.include, &topics.exclude, &groups.include, &groups.exclude}) {
+        for (const std::string& text : *patterns) {
+            if (const auto pattern = ::groups::TopicPattern::parse(text); !pattern) {
                 return base::Error(
                     base::ErrorCategory::invalid_argument,
                     fmt::format("{} is not a valid regular expression: {}", text, pattern.error().detail));
+            }
+        }
+    }
     return {};
 }
 
@@ -208,14 +212,16 @@ msk::Tags* MskStore::tags_of(const std::string& arn) {
 }
 
 base::Result<> MskStore::check() const {
-    for (const auto& [arn, cluster] : clusters)
+    for (const auto& [arn, cluster] : clusters) {
         if (const std::string_view problem = broken_invariant(arn, cluster); !problem.empty())
             return invalid_entry("cluster", arn, problem);
+    }
     for (const auto& [arn, configuration] : configurations)
         if (configuration.revisions.empty()) return invalid_entry("configuration", arn, "it has no revision");
-    for (const auto& [arn, replicator] : replicators)
+    for (const auto& [arn, replicator] : replicators) {
         if (!replicator.replication.check_patterns())
             return invalid_entry("replicator", arn, "a topic or group pattern is not a regular expression");
+    }
     return {};
 }
 

@@ -57,9 +57,10 @@ void KmsKey::fields(base::JsonFields& f) {
 KmsKey* KmsStore::find(const std::string& id) {
     if (id.empty()) return nullptr; // It means "no key", but a key's ARN may end with a slash.
     const std::size_t alias = id.find("alias/");
-    for (auto& [arn, key] : keys)
+    for (auto& [arn, key] : keys) {
         if (arn == id || key.id == id || (alias != id.npos && key.aliases.contains(id.substr(alias))))
             return &key;
+    }
     return nullptr;
 }
 

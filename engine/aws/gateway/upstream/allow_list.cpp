@@ -85,10 +85,11 @@ void refuse_denying_policy(std::string_view text) {
                std::ranges::count(statement.conditions, "aws:SecureTransport", &iam::Condition::key) > 0;
     };
     const auto policy = iam::Policy::parse(text, iam::Policy::Kind::resource);
-    if (!policy || !std::ranges::all_of(policy->statements, is_harmless))
+    if (!policy || !std::ranges::all_of(policy->statements, is_harmless)) {
         throw_api_error("UnsupportedOperation",
                         "Riparium does not evaluate the policies of buckets, queues, topics and tables, so "
                         "this policy's Deny would not apply. Put it into the policy of the user or role.");
+    }
 }
 
 /// Returns the resource policy that a request sets, or an empty string.
@@ -98,10 +99,11 @@ std::string resource_policy_of(const http::Request& request, const std::string& 
         return {};
     const JsonObject input = forwarded_parameters(request);
     // A form has an attribute's name and its value in separate parameters.
-    for (const auto& member : input)
+    for (const auto& member : input) {
         if (member.key().starts_with("Attribute") && member.value().is_string() &&
             member.value().get_string().find("\"Statement\"") != std::string::npos)
             return std::string(member.value().get_string());
+    }
     return text_at(input, "Attributes.Policy", text_at(input, "ResourcePolicy"));
 }
 

@@ -20,9 +20,10 @@ std::vector<std::filesystem::path> spooled_log_objects(const std::filesystem::pa
     std::error_code error;
     if (is_symlink(bucket, error)) return files;
     for (std::filesystem::recursive_directory_iterator it(bucket, error), end; !error && it != end;
-         it.increment(error))
+         it.increment(error)) {
         if (it->path().native().ends_with(".log.gz") && is_regular_file(it->symlink_status(error)))
             files.push_back(it->path());
+    }
     return files;
 }
 
@@ -106,9 +107,10 @@ void BrokerLogDelivery::upload_objects() {
             std::map<std::string, std::string> problems;
             std::error_code error;
             for (std::filesystem::directory_iterator it(spool, error), end; !error && it != end;
-                 it.increment(error))
+                 it.increment(error)) {
                 problems["s3://" + it->path().filename().string()] =
                     move_log_objects(aws, it->path(), !strict, stop);
+            }
             return [this, problems] {
                 is_uploading_ = false;
                 for (const auto& [destination, problem] : problems) report(destination, problem);
@@ -138,9 +140,10 @@ void BrokerLogDelivery::put_records(const std::string& cluster_arn, api::LogKind
 }
 
 void BrokerLogDelivery::report(const std::string& destination, const std::string& problem) {
-    if (std::exchange(problems_[destination], problem) != problem && !problem.empty())
+    if (std::exchange(problems_[destination], problem) != problem && !problem.empty()) {
         gateway_.add_note("BrokerLogs", fmt::format("Broker logs are not delivered to {}: {}",
                                                     base::as_utf8(destination), problem));
+    }
 }
 
 std::string log4j_time(base::TimestampMs time_ms) {

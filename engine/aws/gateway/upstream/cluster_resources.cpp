@@ -25,12 +25,14 @@ void collect_resource_ids(const Json& value, ResourceLookup& ids) {
         for (std::string& id : texts_at(object, key)) ids.subnets.insert(std::move(id));
     for (const char* key : {"securityGroups", "securityGroupIds"})
         for (std::string& id : texts_at(object, key)) ids.security_groups.insert(std::move(id));
-    for (const char* key : {"brokerLogs.s3", "authorizerLogs.s3", "workerLogDelivery.s3"})
+    for (const char* key : {"brokerLogs.s3", "authorizerLogs.s3", "workerLogDelivery.s3"}) {
         if (const JsonObject& s3 = object_at(object, key); flag_at(s3, "enabled"))
             ids.buckets.insert(text_at(s3, "bucket"));
-    for (const auto& member : object)
+    }
+    for (const auto& member : object) {
         if (member.key() != "tags" && member.key() != "connectorConfiguration")
             collect_resource_ids(member.value(), ids);
+    }
 }
 
 /// What the upstream said. `failure` is why it could not be asked.
@@ -40,24 +42,27 @@ struct LookupResult {
 };
 
 void apply_lookup(const Call& call, const ResourceLookup& ids, const LookupResult& found) {
-    if (!found.failure.empty())
+    if (!found.failure.empty()) {
         throw ApiError{503,
                        "ServiceUnavailableException",
                        "The request's subnets, security groups and bucket could not be looked up. " +
                            found.failure,
                        {}};
+    }
     Ec2Store& ec2 = call.store().ec2;
     if (const UpstreamNetwork* network = find_in(ec2.upstream_networks, call.region)) {
-        for (const std::string& id : ids.subnets)
+        for (const std::string& id : ids.subnets) {
             if (const UpstreamNetwork::Subnet* subnet = find_in(network->subnets, id)) {
                 ec2.subnet_azs[id] = subnet->az;
                 ec2.upstream_ids.insert(id);
             }
-        for (const std::string& id : ids.security_groups)
+        }
+        for (const std::string& id : ids.security_groups) {
             if (network->groups.contains(id)) {
                 ec2.security_groups.insert(id);
                 ec2.upstream_ids.insert(id);
             }
+        }
     }
     for (const std::string& bucket : found.missing_buckets) {
         if (call.is_strict()) throw_bad_request("bucket", fmt::format("The ID '{}' does not exist.", bucket));

@@ -82,10 +82,11 @@ std::vector<std::string> s3_subresources(const iam::Pairs& query) {
         "fetch-owner key-marker "
         "version-id-marker upload-id-marker max-uploads partNumber max-parts part-number-marker versionId";
     std::vector<std::string> names;
-    for (const auto& [name, value] : query)
+    for (const auto& [name, value] : query) {
         if (!is_listed(options, name) && !name.starts_with("response-") &&
             !base::lower_case(name).starts_with("x-amz-"))
             names.push_back(name);
+    }
     return names;
 }
 
@@ -180,9 +181,10 @@ ForwardedActions s3_actions(const http::Request& request) {
     if (path.size() <= bucket.size() + 1)
         return s3_route_actions(s3_bucket_routes, request, query, arn + bucket);
     ForwardedActions actions = s3_route_actions(s3_object_routes, request, query, arn + path);
-    for (const iam::Pairs* pairs : {&request.headers, &query})
+    for (const iam::Pairs* pairs : {&request.headers, &query}) {
         for (const auto& [name, value] : *pairs)
             if (base::lower_case(name) == "x-amz-copy-source") actions.push_back(copy_source_action(value));
+    }
     return actions;
 }
 
@@ -226,11 +228,13 @@ std::string lambda_action(const std::string& method, std::span<const std::string
 
 /// Accepts NAME[:QUALIFIER], alone or as the end of a full or partial ARN.
 std::string forwarded_function_arn(std::string name, const std::string& arn_prefix) {
-    for (const std::string& prefix : {arn_prefix + "function:", fmt::format("{}:function:", iam::account_id)})
+    for (const std::string& prefix :
+         {arn_prefix + "function:", fmt::format("{}:function:", iam::account_id)}) {
         if (name.starts_with(prefix)) {
             name.erase(0, prefix.size());
             break;
         }
+    }
     if (std::ranges::count(name, ':') > 1)
         reject_ambiguous("it does not name a function of this account and Region");
     return arn_prefix + "function:" + name;
@@ -240,12 +244,14 @@ std::string forwarded_function_arn(std::string name, const std::string& arn_pref
 void add_deployment_actions(const JsonObject& input, ForwardedActions& actions) {
     if (input.contains("Role") || actions[0].action == "lambda:CreateFunction")
         actions.push_back({"iam:PassRole", text_at(input, "Role")});
-    for (const JsonObject* code : {&input, &object_at(input, "Code"), &object_at(input, "Content")})
-        if (code->contains("S3Bucket"))
+    for (const JsonObject* code : {&input, &object_at(input, "Code"), &object_at(input, "Content")}) {
+        if (code->contains("S3Bucket")) {
             actions.push_back(object_action(
                 "s3:GetObject",
                 fmt::format("arn:aws:s3:::{}/{}", text_at(*code, "S3Bucket"), text_at(*code, "S3Key")),
                 text_at(*code, "S3ObjectVersion")));
+        }
+    }
 }
 
 ForwardedActions lambda_actions(const http::Request& request, const std::string& arn_prefix) {
@@ -266,9 +272,10 @@ ForwardedActions lambda_actions(const http::Request& request, const std::string&
         (parts[1] == "functions" || (parts[1] == "tags" && name.find(":function:") != name.npos));
     ForwardedActions actions{{action, names_function ? forwarded_function_arn(name, arn_prefix) : "*"}};
     // An emulator can ignore the end of a path that it does not know.
-    if (parts.size() > 4)
+    if (parts.size() > 4) {
         actions.push_back(
             {lambda_action(request.method, std::span(parts).subspan(1, 3)), actions[0].resource});
+    }
     add_deployment_actions(input, actions);
     return actions;
 }
@@ -304,10 +311,12 @@ std::string named_resource_arn(const ResourceMember& row, std::string name, cons
     } else if (name.starts_with(arn_prefix)) {
         return name;
     }
-    if (name.empty() || name.find_first_not_of(
-                            "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-") != name.npos)
+    if (name.empty() ||
+        name.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-") !=
+            name.npos) {
         reject_ambiguous(
             fmt::format("its {} does not name a resource of this account and Region", row.member));
+    }
     return fmt::format("{}{}{}", arn_prefix, row.type, name);
 }
 
@@ -346,9 +355,10 @@ ForwardedActions transaction_actions(const JsonObject& input, const std::string&
 /// AWS authorizes each PartiQL statement for its table.
 ForwardedActions partiql_actions(const JsonObject& input, const std::string& arn_prefix) {
     std::vector<std::string> statements = texts_at(input, "Statement");
-    for (const char* member : {"Statements", "TransactStatements"})
+    for (const char* member : {"Statements", "TransactStatements"}) {
         for (const Json& item : array_at(input, member))
             statements.push_back(item.is_object() ? text_at(item.get_object(), "Statement") : "");
+    }
     if (statements.empty() || statements.size() > max_named_resources)
         reject_ambiguous("it must have 1 to 100 statements");
     ForwardedActions actions;
@@ -527,9 +537,10 @@ bool can_run_code(std::string_view action) {
     if (is_listed("s3 sqs sns kinesis dynamodb", service)) return false;
     if (service == "ssm") return !mentions("Parameter");
     if (service == "glue") return !mentions("Database") && !mentions("Table") && !mentions("Partition");
-    if (service == "lambda")
+    if (service == "lambda") {
         return !operation.starts_with("Get") && !operation.starts_with("List") &&
                operation != "InvokeFunction";
+    }
     // An emulator can back an EC2 instance with a container.
     return service != "ec2" ||
            (!operation.starts_with("Describe") &&

@@ -60,9 +60,10 @@ std::string target_without_signature(const http::Request& request) {
     std::string target(request.path());
     char separator = '?';
     for (const std::string& pair :
-         base::split(request.target.substr(std::min(target.size() + 1, request.target.size())), '&'))
+         base::split(request.target.substr(std::min(target.size() + 1, request.target.size())), '&')) {
         if (std::ranges::count(names, base::lower_case(pair.substr(0, pair.find('=')))) == 0)
             target += std::exchange(separator, '&') + pair;
+    }
     return target;
 }
 
@@ -99,11 +100,12 @@ void enable_acls_of_new_bucket(http::Request& request) {
 /// hundred times the memory of its separator.
 void check_form_size(const http::Request& request, std::string_view service) {
     constexpr std::ptrdiff_t max_parameters = 10'000;
-    if (is_form(request, service) && std::ranges::count(request.body, '&') >= max_parameters)
+    if (is_form(request, service) && std::ranges::count(request.body, '&') >= max_parameters) {
         throw ApiError{413,
                        "RequestEntityTooLargeException",
                        fmt::format("Request must have at most {} parameters.", max_parameters),
                        {}};
+    }
 }
 
 /// Returns nothing for a chunked body.
@@ -139,10 +141,11 @@ public:
     }
 
     void start() {
-        if (!http::header_value(request_.headers, forwarded_marker).empty())
+        if (!http::header_value(request_.headers, forwarded_marker).empty()) {
             throw_api_error(
                 "UpstreamUnavailableException",
                 "The upstream is a Riparium endpoint. Pass the URL of an AWS emulator to --upstream.");
+        }
         signature_ = identify_caller(request_, call_);
         service_ == "s3" ? start_s3() : read_body();
     }
@@ -151,9 +154,10 @@ private:
     /// S3 signs a header instead of the body, so the body can be streamed.
     void start_s3() {
         payload_hash_ = http::header_value(request_.headers, "x-amz-content-sha256");
-        if (payload_hash_.empty() && signature_.secret && !signature_.expires_at)
+        if (payload_hash_.empty() && signature_.secret && !signature_.expires_at) {
             throw_api_error("InvalidRequest",
                             "Missing required header for this request: x-amz-content-sha256");
+        }
         if (payload_hash_.empty() || signature_.expires_at) payload_hash_ = "UNSIGNED-PAYLOAD";
         verify_signature(request_, signature_, payload_hash_);
         verifier_.emplace(payload_hash_, signature_);
@@ -168,16 +172,18 @@ private:
     void read_body() {
         // A function's 50 MB archive in base64, and DynamoDB's largest batch.
         const std::size_t limit = service_ == "lambda" && is_owners_user() ? 70 << 20 : 16 << 20;
-        if (std::max<std::uint64_t>(length_.value_or(0), request_.body.size()) > limit)
+        if (std::max<std::uint64_t>(length_.value_or(0), request_.body.size()) > limit) {
             throw ApiError{413,
                            "RequestEntityTooLargeException",
                            fmt::format("Request must be smaller than {} bytes.", limit),
                            {}};
+        }
         if (length_ == request_.body.size()) return route();
-        if (!partial_body_)
+        if (!partial_body_) {
             partial_body_.emplace(call_.gateway.loop(), [weak = weak_from_this()] {
                 if (const auto self = weak.lock(); self && self->partial_body_) self->drop_body();
             });
+        }
         partial_body_->resize(request_.body.size());
         request_.stream([self = shared_from_this()](const base::Result<std::string>& chunk) {
             if (!self->partial_body_) return; // The body was dropped.
@@ -212,9 +218,10 @@ private:
     }
 
     bool is_owners_user() {
-        if (!is_owners_user_)
+        if (!is_owners_user_) {
             is_owners_user_ = !signature_.secret ||
                               net::identify_peer(request_.local, request_.remote) == net::PeerKind::owner;
+        }
         return *is_owners_user_;
     }
 
@@ -288,12 +295,13 @@ private:
     void locate_upstream() {
         Upstream& upstream = call_.gateway.upstream();
         // Not a 503, which an SDK would retry for minutes.
-        if (!upstream.is_available())
+        if (!upstream.is_available()) {
             throw_api_error(
                 "UpstreamUnavailableException",
                 fmt::format(
                     "Riparium forwards this {} operation to an AWS emulator, and none is available. {}",
                     service_, upstream_next_step));
+        }
         upstream.locate([self = shared_from_this()](const base::Result<pipelines::UpstreamAddress>& address) {
             address ? self->send(*address) : self->fail_as_unavailable(address.error().detail);
         });
@@ -338,7 +346,7 @@ private:
     void relay(base::Result<http::Response> response) {
         // A caller may connect right after it has changed a rule. A request that failed may have been
         // applied.
-        if (std::exchange(changes_network_, false))
+        if (std::exchange(changes_network_, false)) {
             return call_.gateway.network_cache().refresh(
                 call_.region,
                 [self = shared_from_this(), held = std::make_shared<decltype(response)>(std::move(response))](
@@ -353,10 +361,12 @@ private:
                                     failure,
                                 {}});
                 });
+        }
         if (body_error_) return fail(*body_error_);
-        if (!response)
+        if (!response) {
             return fail_as_unavailable(fmt::format(
                 "The AWS emulator is unavailable: {}. Check that it is running.", response.error().detail));
+        }
         base::log::debug("gateway", "{} {}: forwarded to {}, HTTP {}", request_.method, request_.path(),
                          service_, response->status);
         // An HTML object that a browser opens through a presigned URL must not act with this endpoint's

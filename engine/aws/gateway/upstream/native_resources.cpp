@@ -32,9 +32,10 @@ std::string native_resource_of(const JsonObject& object) {
         (object.contains("Topics") && object.contains("FunctionName")) ||
         object.contains("ManagedStreamingKafkaParameters") || object.contains("SelfManagedKafkaParameters"))
         return "a Kafka event source";
-    for (const char* member : {"EventSourceArn", "Source", "Target", "Arn", "Endpoint"})
+    for (const char* member : {"EventSourceArn", "Source", "Target", "Arn", "Endpoint"}) {
         for (const std::string_view prefix : native_endpoint_prefixes)
             if (text_at(object, member).starts_with(prefix)) return text_at(object, member);
+    }
     if (text_at(object, "Protocol") == "firehose") return "a Firehose stream";
     return {};
 }
@@ -94,7 +95,7 @@ private:
             for (const Json& item : value.get_array()) search(item);
         if (!value.is_object()) return;
         const JsonObject& object = value.get_object();
-        if (const std::string found = native_resource_of(object); !found.empty())
+        if (const std::string found = native_resource_of(object); !found.empty()) {
             throw_api_error(
                 {},
                 fmt::format(
@@ -102,6 +103,7 @@ private:
                     "emulator. Create such resources with Terraform, the AWS CLI or an SDK. To deliver a "
                     "topic's records, use `aws lambda create-event-source-mapping`, Firehose or a connector.",
                     found.substr(0, 256)));
+        }
         if (object.contains("TemplateURL")) add_template(text_at(object, "TemplateURL"));
         if (text_at(object, "Type") == "AWS::Serverless::Application")
             add_template(text_at(object, "Properties.Location"));

@@ -34,9 +34,10 @@ std::vector<net::IngressRule> tcp_rules_of(pugi::xml_node group) {
             const int number = is_tcp ? permission.child(name).text().as_int(-1) : -1;
             return static_cast<std::uint16_t>(number < 0 ? otherwise : std::min(number, 65535));
         };
-        for (const auto& [list, member] : {std::pair{"ipRanges", "cidrIp"}, {"groups", "groupId"}})
+        for (const auto& [list, member] : {std::pair{"ipRanges", "cidrIp"}, {"groups", "groupId"}}) {
             for (const pugi::xml_node source : permission.child(list))
                 rules.push_back({source.child_value(member), port("fromPort", 0), port("toPort", 65535)});
+        }
     }
     return rules;
 }
@@ -59,14 +60,16 @@ std::string read_upstream_network(const pipelines::AwsClient& aws, const std::st
         if (!document->load_buffer(response->body.data(), response->body.size()))
             return fmt::format("The emulator's response to {} is not valid XML.", action);
     }
-    for (const pugi::xml_node item : subnets.document_element().child("subnetSet"))
+    for (const pugi::xml_node item : subnets.document_element().child("subnetSet")) {
         network.subnets[item.child_value("subnetId")] = {
             item.child_value("vpcId"), item.child_value("cidrBlock"),
             subnet_az_index(item.child_value("availabilityZoneId"), item.child_value("availabilityZone"))};
-    for (const pugi::xml_node item : groups.document_element().child("securityGroupInfo"))
+    }
+    for (const pugi::xml_node item : groups.document_element().child("securityGroupInfo")) {
         network.groups[item.child_value("groupId")] = {
             item.child_value("vpcId"), item.child_value("groupName") == std::string_view("default"),
             tcp_rules_of(item)};
+    }
     return {};
 }
 
@@ -98,9 +101,10 @@ network_ids_of(const msk::ClusterInfo& cluster) {
     if (cluster.provisioned) return {cluster.provisioned->subnets, cluster.provisioned->security_groups};
     if (!cluster.serverless || cluster.serverless->vpc_configs.empty()) return {};
     std::vector<std::string> groups;
-    for (const msk::VpcConfig& vpc : cluster.serverless->vpc_configs)
+    for (const msk::VpcConfig& vpc : cluster.serverless->vpc_configs) {
         if (vpc.security_groups)
             groups.insert(groups.end(), vpc.security_groups->begin(), vpc.security_groups->end());
+    }
     return {cluster.serverless->vpc_configs.front().subnets, groups};
 }
 
@@ -176,10 +180,11 @@ void check_network_change(AwsGateway& gateway, const std::string& operation,
     const std::string id = base::text_at(parameters, operation == "DeleteSubnet" ? "SubnetId" : "GroupId");
     for (const auto& [arn, cluster] : gateway.store().msk.clusters) {
         const auto [subnets, groups] = network_ids_of(cluster.info);
-        if (std::ranges::count(subnets, id) + std::ranges::count(groups, id) > 0)
+        if (std::ranges::count(subnets, id) + std::ranges::count(groups, id) > 0) {
             throw_api_error(
                 "DependencyViolation",
                 fmt::format("resource {} has a dependent object. Delete its MSK cluster first.", id));
+        }
     }
 }
 
@@ -198,9 +203,10 @@ void NetworkCache::refresh(const std::string& region, Callback then) {
         const std::shared_ptr<void> applied(nullptr, [loop = &gateway_.loop(), then](void*) {
             if (loop->on_loop()) loop->post([then] { then({}); });
         });
-        for (const auto& [arn, cluster] : gateway_.store().msk.clusters)
+        for (const auto& [arn, cluster] : gateway_.store().msk.clusters) {
             if (ClusterReconciler* reconciler = gateway_.reconciler(arn))
                 reconciler->push_account_state(applied);
+        }
     };
     gateway_.upstream().run_in_background(
         [apply, is_component = gateway_.upstream().url().empty(),

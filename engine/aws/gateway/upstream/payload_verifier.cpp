@@ -11,16 +11,17 @@ namespace gateway {
 PayloadVerifier::PayloadVerifier(std::string content_sha256, Signature signature)
     : content_sha256_(std::move(content_sha256)), signature_(std::move(signature)) {
     const std::string& kind = content_sha256_;
-    if (kind.size() == 64 && kind.find_first_not_of("0123456789abcdef") == kind.npos)
+    if (kind.size() == 64 && kind.find_first_not_of("0123456789abcdef") == kind.npos) {
         mode_ = Mode::hash;
-    else if (kind == "STREAMING-AWS4-HMAC-SHA256-PAYLOAD" ||
-             kind == "STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER")
+    } else if (kind == "STREAMING-AWS4-HMAC-SHA256-PAYLOAD" ||
+               kind == "STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER") {
         mode_ = signature_.secret ? Mode::signed_chunks : Mode::unchecked;
-    else if (kind != "UNSIGNED-PAYLOAD" && kind != "STREAMING-UNSIGNED-PAYLOAD-TRAILER")
+    } else if (kind != "UNSIGNED-PAYLOAD" && kind != "STREAMING-UNSIGNED-PAYLOAD-TRAILER") {
         throw_api_error("InvalidArgument",
                         "x-amz-content-sha256 must be UNSIGNED-PAYLOAD, STREAMING-UNSIGNED-PAYLOAD-TRAILER, "
                         "STREAMING-AWS4-HMAC-SHA256-PAYLOAD, STREAMING-AWS4-HMAC-SHA256-PAYLOAD-TRAILER or a "
                         "valid sha256 value.");
+    }
 }
 
 bool PayloadVerifier::add(std::string_view part, bool is_last) {
@@ -31,11 +32,12 @@ bool PayloadVerifier::add(std::string_view part, bool is_last) {
 }
 
 ApiError PayloadVerifier::error() const {
-    if (mode_ == Mode::hash)
+    if (mode_ == Mode::hash) {
         return {400,
                 "XAmzContentSHA256Mismatch",
                 "The provided 'x-amz-content-sha256' header does not match what was computed.",
                 {}};
+    }
     return {403, "SignatureDoesNotMatch", "A chunk of the body does not match its signature.", {}};
 }
 

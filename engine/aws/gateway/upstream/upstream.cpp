@@ -219,17 +219,19 @@ base::Result<> Upstream::set_url(const std::string& url) {
     const auto parsed = parse_upstream_url(url);
     if (!parsed) return parsed.error();
     const std::filesystem::path file = upstream_url_file(gateway_.options().folder);
-    if (file.empty())
+    if (file.empty()) {
         return upstream_error(
             "The upstream cannot be stored, because there is no home folder. Set XDG_STATE_HOME.");
+    }
     std::error_code error;
     create_directories(file.parent_path(), error); // The write reports a failure.
     if (const auto written = platform::write_private_file(file, *parsed); !written) return written;
-    if (!parsed->empty() && supervisor())
+    if (!parsed->empty() && supervisor()) {
         run_in_background([this](const std::stop_token&) {
             stop_component();
             return Continuation();
         });
+    }
     const std::lock_guard lock(state_->url_mutex);
     state_->url = *parsed;
     return {};

@@ -38,15 +38,17 @@ base::Result<> resolve_connector_addresses(api::ClusterResources& resources, con
     std::map<std::string, api::ConnectProperties> current;
     for (const api::ConnectorSpec& spec : api::connector_specs_of(connectors))
         current[spec.name] = spec.config;
-    for (api::ConnectorSpec& spec : *resources.connectors)
+    for (api::ConnectorSpec& spec : *resources.connectors) {
         for (auto& [key, value] : spec.config) {
             const auto address = api::resolve_address_placeholder(cluster, value, current[spec.name][key]);
-            if (!address)
+            if (!address) {
                 return base::Error(address.error(),
                                    api::located_message(resources, api::ResourceType::connector, spec.name,
                                                         {}, address.error().detail));
+            }
             value = *address;
         }
+    }
     return {};
 }
 
@@ -92,9 +94,10 @@ void ConnectorResourceService::add_to_dump(api::ResourcesResponse dump,
             api::add_unread_part(extended, api::DumpGap::Part::jobs, failed,
                                  "The connectors cannot be read. " + failed.detail);
         }
-        if (extended.resources.connectors)
+        if (extended.resources.connectors) {
             for (api::ConnectorSpec& spec : *extended.resources.connectors)
                 for (auto& [key, value] : spec.config) value = api::with_address_placeholder(cluster_, value);
+        }
         callback(std::move(extended));
     });
 }

@@ -23,9 +23,10 @@ struct CommandTarget {
 CommandTarget target_of(const api::Command& command) {
     using Action = api::ControlConnector::Action;
     if (const auto* it = command.get_if<api::PutConnector>()) return {it->ref, true, !it->as_owner};
-    if (const auto* it = command.get_if<api::ControlConnector>())
+    if (const auto* it = command.get_if<api::ControlConnector>()) {
         return {it->ref, true,
                 !it->as_owner && it->action != Action::restart && it->action != Action::restart_failed};
+    }
     if (const auto* it = command.get_if<api::AlterConnectorOffsets>()) return {it->ref, true};
     if (const auto* it = command.get_if<api::ValidateConnector>()) return {it->ref};
     if (const auto* it = command.get_if<api::PreviewConnector>()) return {it->ref};
@@ -104,16 +105,18 @@ void ConnectorService::run(api::RequestId request_id, const api::Command& comman
     const CommandTarget target = target_of(command);
     const auto found = groups_.find(target.ref.group);
     if (found == groups_.end() && target.ref.group.empty()) return responder.fail(request_id, disconnected_);
-    if (found == groups_.end())
+    if (found == groups_.end()) {
         return responder.fail(request_id, base::ErrorCategory::not_found,
                               fmt::format("There is no worker group {}.", target.ref.group));
+    }
     Group& group = *found->second;
-    if (target.bypasses_owner && !group.owner_arn.empty())
+    if (target.bypasses_owner && !group.owner_arn.empty()) {
         return responder.fail(
             request_id, base::ErrorCategory::invalid_argument,
             fmt::format("MSK Connect manages this connector. Change it with 'aws kafkaconnect' and "
                         "--connector-arn {}",
                         group.owner_arn));
+    }
     watch_while_busy();
     router::JobQueue::Job bound = std::bind_front(job, std::ref(*group.client));
     if (!target.is_change) return group.queries.run(request_id, std::move(bound));
@@ -125,9 +128,10 @@ void ConnectorService::run(api::RequestId request_id, const api::Command& comman
 }
 
 void ConnectorService::cancel_changes() {
-    for (const auto& [name, group] : std::map(groups_))
+    for (const auto& [name, group] : std::map(groups_)) {
         group->changes.fail_all(
             "The change was cancelled, and may have been applied in part. Check the connector's state.");
+    }
 }
 
 // ---- groups
@@ -217,10 +221,11 @@ void ConnectorService::finish_listings() {
     const base::Instant overdue = session_.clock.now() - max_listing_wait;
     while (!listings_.empty()) {
         const Listing first = listings_.front();
-        for (const auto& [name, group] : groups_)
+        for (const auto& [name, group] : groups_) {
             if (!group->poller.has_polled_since(first.polled_since) &&
                 !(is_local() && group->poller.is_slow(overdue)))
                 return group->poller.poll_since(first.polled_since); // The group may be new.
+        }
         listings_.pop_front();
         session_.responder.respond(first.request_id, listing());
     }
@@ -243,12 +248,13 @@ void ConnectorService::update_row(api::ConnectRow& row) const {
     row.connectors = 0;
     row.failing_connectors.clear();
     std::set<std::string> workers;
-    for (const auto& [name, group] : groups_)
+    for (const auto& [name, group] : groups_) {
         for (const api::ConnectorStatus& connector : group->poller.connectors()) {
             ++row.connectors;
             if (connector.failure) row.failing_connectors.push_back(connector.ref.name);
             for (const api::ConnectorTask& task : connector.tasks) workers.insert(task.worker);
         }
+    }
     if (groups_.empty() || is_local()) return;
     const base::Result<>& polled = groups_.begin()->second->poller.last_result();
     row.state = polled ? api::ConnectRow::State::running : api::ConnectRow::State::failed;

@@ -27,9 +27,10 @@ public:
         std::string path = entry.path;
         std::ranges::replace(path, '\\', '/');
         const std::string name = safe_file_name(path.substr(path.rfind('/') + 1));
-        if (path.starts_with('/') || ('/' + path + '/').find("/../") != path.npos)
+        if (path.starts_with('/') || ('/' + path + '/').find("/../") != path.npos) {
             return invalid_archive(
                 fmt::format("has an entry, {}, with a path outside the archive (path traversal)", name));
+        }
         if (entry.kind == components::ArchiveEntry::Kind::link_or_device)
             return invalid_archive(fmt::format("has an entry, {}, that is a link or a device", name));
         has_classes_ = has_classes_ || path.ends_with(".class");

@@ -51,16 +51,18 @@ api::PluginPackage describe_plugin(const std::string& name, const components::St
 base::Result<> check_loadable(const base::Result<PluginContents>& contents, const std::string& name,
                               const JavaRuntime& java) {
     if (!contents) return contents.error();
-    if (contents->java_version == 0)
+    if (contents->java_version == 0) {
         return install_error(
             fmt::format("{} contains no connector, converter, transform or other Kafka Connect plugin class. "
                         "Put the plugin's jar and its libraries, such as a JDBC driver, into one ZIP file.",
                         name));
-    if (contents->java_version > java.version)
+    }
+    if (contents->java_version > java.version) {
         return install_error(fmt::format("{0} was built for Java {1}, but {2} is Java {3}. Set JAVA_HOME to "
                                          "Java {1} or later, or use an older version of the plugin.",
                                          name, contents->java_version, java.executable.string(),
                                          java.version));
+    }
     return {};
 }
 
@@ -88,10 +90,12 @@ base::Result<PluginContents> stage_user_plugin(const PluginSource& source,
     if (files->size() == 1) return unpack_plugin(files->front(), staged, stop);
     fs::create_directories(staged);
     int position = 0; // A worker sorts the jars by name, and Maven's order must decide between equal classes.
-    for (const fs::path& file : *files)
-        if (file.extension() == ".jar")
+    for (const fs::path& file : *files) {
+        if (file.extension() == ".jar") {
             fs::copy_file(
                 file, staged / fmt::format("{:03}-{}", position++, safe_file_name(file.filename().string())));
+        }
+    }
     return add_service_manifests(staged, stop);
 }
 
@@ -117,9 +121,10 @@ PluginStore::PluginStore(const fs::path& cache)
 
 std::map<std::string, components::StoredPackage> PluginStore::user_plugins() const {
     std::map<std::string, components::StoredPackage> plugins;
-    for (const components::StoredPackage& stored : packages_.list())
+    for (const components::StoredPackage& stored : packages_.list()) {
         if (stored.name.starts_with(user_package_prefix))
             plugins[stored.name.substr(user_package_prefix.size())] = stored;
+    }
     return plugins;
 }
 
@@ -146,9 +151,10 @@ base::Result<> PluginStore::install(const PluginSource& source,
     if (plugin && packages_.is_built(worker_) && packages_.is_built(plugin->package())) return {};
     if (std::error_code ignored; source.kind == PluginSource::Kind::file &&
                                  (!fs::is_regular_file(source.location, ignored) ||
-                                  !platform::can_access(source.location, platform::Access::read)))
+                                  !platform::can_access(source.location, platform::Access::read))) {
         return install_error(fmt::format(
             "{} is not a readable file. Use a JAR, or a ZIP or tar.gz file of jars.", source.location));
+    }
     const auto java = components::find_java(stop);
     if (!java) return java.error();
 
@@ -162,10 +168,11 @@ base::Result<> PluginStore::install(const PluginSource& source,
             return added ? second.build(worker_, {}) : added;
         }
         PackageBuilder::Options options{.provided = packages_.folder(worker_)};
-        if (plugin->java_module.empty())
+        if (plugin->java_module.empty()) {
             options.finish = [&](const fs::path& staged) {
                 return check_loadable(finish_pinned_plugin(staged, stop), source.name, *java);
             };
+        }
         const auto built = first.build(worker_, {});
         return built ? second.build(plugin->package(), options) : built;
     });
@@ -190,12 +197,14 @@ base::Result<> PluginStore::add_user_plugin(const PluginSource& source,
 base::Result<> PluginStore::remove(const std::string& name, const std::stop_token& stop) const {
     if (name == component_.name) return components::remove(component_, cache_);
     const CataloguePlugin* const plugin = find_catalogue_plugin(name);
-    if (plugin && plugin->comes_with_worker())
+    if (plugin && plugin->comes_with_worker()) {
         return install_error(fmt::format(
             "{} comes with the worker. Remove 'connect' to delete the worker and all plugins.", name));
-    if (!plugin && !user_plugins().contains(name))
+    }
+    if (!plugin && !user_plugins().contains(name)) {
         return base::Error(base::ErrorCategory::not_found,
                            fmt::format("There is no plugin named {}. Run 'ripariumctl plugin list'.", name));
+    }
     return components::with_install_lock(component_, cache_, {}, stop, [&] {
         packages_.uninstall(plugin ? name : std::string(user_package_prefix) + name);
         return base::Result<>();
@@ -218,10 +227,11 @@ base::Result<Installation> PluginStore::open(const std::stop_token& stop) const 
         const JavaPackage package = plugin.package();
         if (plugin.comes_with_worker() || !packages_.is_installed(package)) continue;
         const bool is_own = !plugin.java_module.empty();
-        if (is_own)
+        if (is_own) {
             if (const auto compiled = components::recompile(component_, cache_, package, worker->java, stop);
                 !compiled)
                 return compiled.error();
+        }
         add_plugin(packages_.folder(package), is_own);
     }
     for (const auto& [name, stored] : user_plugins())

@@ -43,10 +43,11 @@ public:
     /// Starts with the worker's converters, which plugins often extend.
     ClassHierarchy() {
         const std::string connect = "org.apache.kafka.connect.";
-        for (const char* type : {"storage.Converter", "storage.HeaderConverter"})
+        for (const char* type : {"storage.Converter", "storage.HeaderConverter"}) {
             for (const char* converter :
                  {"json.JsonConverter", "storage.StringConverter", "converters.ByteArrayConverter"})
                 subtypes_[connect + type].push_back(connect + converter);
+        }
     }
 
     base::Result<> add(const components::ArchiveEntry& entry) {
@@ -102,14 +103,15 @@ base::Result<PluginContents> add_service_manifests(const std::filesystem::path& 
     for (const std::filesystem::path& jar : components::folder_entries(folder)) {
         const auto read = components::read_archive(jar, components::ArchiveFormats::zip, budget, stop,
                                                    [&](const auto& entry) { return classes.add(entry); });
-        if (!read)
+        if (!read) {
             return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("The plugin's {} {}. Download or build the plugin again.",
                                            jar.filename().string(), read.error().detail));
+        }
     }
     PluginContents contents;
     std::map<std::string, std::string> manifests;
-    for (const std::string_view type : plugin_types)
+    for (const std::string_view type : plugin_types) {
         for (const auto& [name, java_version] : classes.implementations(type)) {
             // ServiceLoader ignores a class that another manifest has already listed.
             manifests[fmt::format("META-INF/services/{}", type)] += name + '\n';
@@ -117,6 +119,7 @@ base::Result<PluginContents> add_service_manifests(const std::filesystem::path& 
             if (type.ends_with("Connector") && contents.connector_classes.size() < max_listed_connectors)
                 contents.connector_classes.push_back(name);
         }
+    }
     if (manifests.empty()) return contents;
     const auto written = components::write_jar(folder / "riparium-service-manifests.jar", manifests);
     if (!written) return written.error();

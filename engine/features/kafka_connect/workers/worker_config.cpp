@@ -46,16 +46,18 @@ const char* security_protocol_of(const KafkaAccess& access) {
 api::ConnectProperties kafka_client_properties(const KafkaAccess& access,
                                                const std::filesystem::path& folder) {
     api::ConnectProperties client = local_client_properties(access);
-    if (!access.trusted_pem.empty())
+    if (!access.trusted_pem.empty()) {
         client.insert(
             {{"ssl.truststore.type", "PEM"}, {"ssl.truststore.location", folder / truststore_file}});
+    }
     if (!access.identity_pem.empty())
         client.insert({{"ssl.keystore.type", "PEM"}, {"ssl.keystore.location", folder / keystore_file}});
-    if (access.iam)
+    if (access.iam) {
         client.insert({{"sasl.mechanism", "AWS_MSK_IAM"},
                        {"sasl.jaas.config", "software.amazon.msk.auth.iam.IAMLoginModule required;"},
                        {"sasl.client.callback.handler.class",
                         "software.amazon.msk.auth.iam.IAMClientCallbackHandler"}});
+    }
     return client;
 }
 
@@ -84,13 +86,14 @@ api::ConnectProperties default_worker_properties(const std::string& group) {
         {"heartbeat.interval.ms", "1000"},
         {"consumer.session.timeout.ms", "10000"},
         {"worker.unsync.backoff.ms", "2000"}};
-    if (group.empty())
+    if (group.empty()) {
         defaults.insert(
             {{"config.providers", "env,file,directory"},
              {"config.providers.env.class", "org.apache.kafka.common.config.provider.EnvVarConfigProvider"},
              {"config.providers.file.class", "org.apache.kafka.common.config.provider.FileConfigProvider"},
              {"config.providers.directory.class",
               "org.apache.kafka.common.config.provider.DirectoryConfigProvider"}});
+    }
     return defaults;
 }
 
@@ -107,9 +110,10 @@ base::Result<> validate_group(const api::WorkerGroupSpec& spec, const std::vecto
     if (spec.mcus < 1 || spec.mcus > 8) return invalid("A worker has 1 to 8 MCUs.");
     for (const std::string& az : spec.azs)
         if (std::ranges::count(azs, az) == 0) return invalid(fmt::format("The cluster has no AZ {}.", az));
-    for (const auto& [key, value] : spec.properties)
+    for (const auto& [key, value] : spec.properties) {
         if (!components::is_plain_name(key))
             return invalid(fmt::format("{:?} is not a worker setting.", key));
+    }
     return {};
 }
 
@@ -129,9 +133,10 @@ api::ConnectProperties local_client_properties(const KafkaAccess& access) {
 api::WorkerGroupSpec default_group(const api::ConnectProperties& user) {
     api::WorkerGroupSpec spec;
     spec.properties = components::settings_from_environment(user, "RIPARIUM_CONNECT_");
-    for (const auto& [name, value] : user)
+    for (const auto& [name, value] : user) {
         if (name.starts_with("AWS_") || name.starts_with(secret_variable_prefix))
             spec.environment[name] = value;
+    }
     return spec;
 }
 
@@ -175,20 +180,23 @@ platform::CommandLine worker_command(const WorkerConfig& config, const std::file
     command.environment["RIPARIUM_HELPER_CLUSTER"] = config.access.bootstrap; // See ServerCheck.java.
     command.environment[components::cluster_id_variable] = config.access.cluster_id;
     // These are for connectors that create their own Kafka clients, such as Debezium's schema history.
-    if (config.group.empty())
+    if (config.group.empty()) {
         command.environment.insert({{"KAFKA_BOOTSTRAP_SERVERS", config.access.bootstrap},
                                     {"KAFKA_SECURITY_PROTOCOL", security_protocol_of(config.access)},
                                     {"KAFKA_SSL_TRUSTSTORE_LOCATION", folder / truststore_file},
                                     {"KAFKA_SSL_KEYSTORE_LOCATION", folder / keystore_file}});
+    }
     return command;
 }
 
 std::vector<std::string> worker_secrets(const WorkerConfig& config) {
     std::vector<std::string> secrets;
-    for (const auto* settings : {&config.properties, &config.environment})
-        for (const auto& [key, value] : *settings)
+    for (const auto* settings : {&config.properties, &config.environment}) {
+        for (const auto& [key, value] : *settings) {
             if (key.starts_with(secret_variable_prefix) || base::is_secret(key, value))
                 secrets.push_back(value);
+        }
+    }
     return secrets;
 }
 

@@ -47,10 +47,11 @@ base::Result<> WorkerGroup::launch(Slot& slot, const WorkerConfig& config, const
         if (!endpoint) return endpoint.error();
         slot.endpoint = *endpoint;
     }
-    if (zone.down)
+    if (zone.down) {
         return base::Error(base::ErrorCategory::network,
                            "AZ " + zone.name +
                                " is down, and so is its worker. The worker returns when you lift the fault.");
+    }
     auto process = launcher_.launch(config, slot.endpoint);
     if (!process) return process.error();
     slot.process = std::move(*process);

@@ -19,9 +19,10 @@ void WorkerLog::append(const std::string& group, api::WorkerLogEvent event) {
     log.events.push_back(std::move(event));
     for (; log.bytes > max_group_bytes && log.events.size() > 1; log.events.pop_front())
         log.bytes -= log_event_bytes(log.events.front());
-    if (groups_.size() > max_groups)
+    if (groups_.size() > max_groups) {
         groups_.erase(std::ranges::min_element(
             groups_, {}, [](const auto& entry) { return entry.second.events.back().sequence; }));
+    }
 }
 
 std::vector<api::WorkerLogEvent> WorkerLog::read(const api::ReadWorkerLog& query) const {

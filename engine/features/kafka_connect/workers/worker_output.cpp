@@ -105,10 +105,11 @@ void LogEventReader::finish_event(std::vector<api::WorkerLogEvent>& events) {
 std::string LogEventReader::explain_exit(std::string_view event) {
     const std::string error = std::exchange(last_error_, {});
     fatal_error_ = false;
-    if (std::exchange(out_of_memory_, false))
+    if (std::exchange(out_of_memory_, false)) {
         return "The worker ran out of memory (OutOfMemoryError); its offsets are kept. Reduce the "
                "connectors' batch sizes, "
                "or enlarge the heap with more MCUs or with KAFKA_HEAP_OPTS=-Xmx4g in Riparium's environment.";
+    }
     if (error.empty() || event.starts_with("was killed"))
         return fmt::format("The worker {}. {}", event, next_step_after_exit({}));
     return fmt::format("The worker {}: \"{}\". {}", event, root_cause_of_event(error),

@@ -15,10 +15,11 @@ std::vector<WorkerZone> worker_zones(const api::ClusterLayout& layout, std::int3
         std::size_t without_power = 0;
         for (const api::FaultRow& fault : faults) {
             down |= fault.kind == api::FaultKind::az_cut && fault.az == az.name;
-            for (const api::BrokerLayout& broker : az.brokers)
+            for (const api::BrokerLayout& broker : az.brokers) {
                 if (fault.kind == api::FaultKind::power_lost &&
                     fault.node == api::NodeRef{api::NodeKind::broker, broker.id})
                     down |= ++without_power == az.brokers.size();
+            }
         }
         zones.push_back({az.name, fmt::format("127.{}.{}.", range, zones.size() + 1), down});
     }
@@ -34,10 +35,12 @@ const WorkerZone& zone_of_worker(std::size_t index, const std::vector<std::strin
 
 base::Result<net::Endpoint> choose_worker_endpoint(const WorkerZone& zone,
                                                    const std::function<bool(const net::Endpoint&)>& is_free) {
-    for (const std::uint16_t port : {rest_port, fallback_rest_port})
-        for (int host = 201; host < 255; ++host)
+    for (const std::uint16_t port : {rest_port, fallback_rest_port}) {
+        for (int host = 201; host < 255; ++host) {
             if (net::Endpoint endpoint(zone.address_prefix + std::to_string(host), port); is_free(endpoint))
                 return endpoint;
+        }
+    }
     return base::Error(
         base::ErrorCategory::network,
         fmt::format(

@@ -24,11 +24,12 @@ api::ConnectRow PoolStatus::summary(bool enabled) const {
     constexpr std::int64_t mebibyte = 1 << 20; // Smaller changes need not be published.
     api::ConnectRow row;
     row.billed_mcus = billed_mcus;
-    for (const api::WorkerGroupStatus& group : groups)
+    for (const api::WorkerGroupStatus& group : groups) {
         for (const api::WorkerStatus& worker : group.workers) {
             ++row.workers;
             row.memory_bytes += worker.memory_bytes / mebibyte * mebibyte;
         }
+    }
     row.state = enabled ? State::starting : State::off;
     const api::WorkerGroupStatus* group = find("");
     if (!enabled || !group) return row;

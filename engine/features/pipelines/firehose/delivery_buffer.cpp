@@ -42,9 +42,10 @@ void DeliveryBuffer::drop(std::int32_t partition) {
     for (const FirehoseRecord& record : waiting_)
         if (record.partition == partition) waiting_bytes_ -= record.data.size();
     std::erase_if(waiting_, [&](const FirehoseRecord& record) { return record.partition == partition; });
-    if (const auto dropped = processed_.extract(partition))
+    if (const auto dropped = processed_.extract(partition)) {
         for (const Flush::Content& content : dropped.mapped().contents)
             processed_bytes_ -= content.bytes.size();
+    }
 }
 
 DeliveryBuffer::Step DeliveryBuffer::next_step(const DeliverySettings& settings, base::Instant now) {

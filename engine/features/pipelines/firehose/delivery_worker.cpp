@@ -23,25 +23,29 @@ namespace {
 constexpr base::Duration firehose_poll_interval = std::chrono::milliseconds(100);
 
 DeliveryProblem s3_problem(const AwsError& error, const std::string& bucket) {
-    if (error.status == 0)
+    if (error.status == 0) {
         return {"S3.ServiceUnavailable", error.message,
                 "Check the AWS emulator with `ripariumctl components list`, or the upstream URL. Delivery "
                 "resumes by itself."};
-    if (error.code == "NoSuchBucket")
+    }
+    if (error.code == "NoSuchBucket") {
         return {"S3.NoSuchBucket", fmt::format("The bucket {} does not exist.", bucket),
                 "Create the bucket, or change the stream's destination. Delivery resumes by itself."};
+    }
     return {
         "S3." + (error.code.empty() ? "InternalError" : error.code), error.message,
         fmt::format("Check the bucket {} and the AWS emulator's log. Delivery resumes by itself.", bucket)};
 }
 
 DeliveryProblem invocation_problem(const AwsError& error) {
-    if (error.code == "ResourceNotFoundException")
+    if (error.code == "ResourceNotFoundException") {
         return {"Lambda.ResourceNotFound", error.message,
                 "Create the function, or remove it from the stream. Delivery resumes by itself."};
-    if (error.code == "AccessDeniedException")
+    }
+    if (error.code == "AccessDeniedException") {
         return {"Lambda.InvokeAccessDenied", error.message,
                 "Allow the function to run. Delivery resumes by itself."};
+    }
     return {"Lambda.ServiceException", error.message,
             "Check that the function's local target or the AWS emulator runs. Delivery resumes by itself."};
 }
@@ -49,10 +53,11 @@ DeliveryProblem invocation_problem(const AwsError& error) {
 std::string describe_offset_ranges(const std::string& topic,
                                    const std::map<std::int32_t, Flush::OffsetRange>& offsets) {
     std::string text;
-    for (const auto& [partition, range] : offsets)
+    for (const auto& [partition, range] : offsets) {
         text += fmt::format("{}{}{}-{}", text.empty() ? "" : ", ",
                             topic.empty() ? "" : fmt::format("{}-{}: ", topic, partition), range.first,
                             range.last);
+    }
     return text;
 }
 
@@ -66,9 +71,10 @@ DeliveryProblem firehose_source_problem(const SourceProblem& problem, const std:
     using Kind = SourceProblem::Kind;
     if (problem.kind == Kind::missing_topic)
         return {"MSK.TopicNotFound", problem.message, fmt::format("Create the topic {}.", topic)};
-    if (problem.kind == Kind::authentication || problem.kind == Kind::authorization)
+    if (problem.kind == Kind::authentication || problem.kind == Kind::authorization) {
         return {"MSK.AccessDenied", problem.message,
                 "Enable IAM authentication on the cluster, and check its cluster policy and ACLs."};
+    }
     return {"MSK.ConnectionFailed", problem.message, "Check that the cluster's brokers are running."};
 }
 
@@ -226,9 +232,10 @@ private:
         }
         const base::TimestampMs arrival = clock_.wall_ms();
         std::vector<FirehoseRecord> records;
-        for (SourceRecord& record : polled.records)
+        for (SourceRecord& record : polled.records) {
             records.push_back(
                 {record.partition.partition, record.offset, arrival, std::move(record.value).value_or("")});
+        }
         buffer_.add(std::move(records), clock_.now());
     }
 
@@ -253,12 +260,13 @@ private:
         const FailedAttempt attempt{++function_attempts_, clock_.wall_ms(),
                                     settings.transformation->function_arn};
         auto result = read_transformation_response(invoked->payload, records, attempt);
-        if (!invoked->function_error.empty())
+        if (!invoked->function_error.empty()) {
             result = DeliveryProblem{"Lambda.FunctionError",
                                      "The Lambda function was invoked but returned an error result: " +
                                          base::as_utf8(invoked->payload.substr(0, 300)),
                                      "Fix the function; its output is in the stream's log. The failed "
                                      "records are under the error prefix."};
+        }
         problems_.function = result ? result->problem : result.error();
         const bool retries = !result && attempt.attempts <= settings.transformation->retries;
         set_retrying(retries ? std::ssize(records) : 0);
@@ -370,9 +378,10 @@ private:
         status_.lag = lag;
         status_.buffered_bytes = static_cast<std::int64_t>(bytes);
         status_.next_flush = 0;
-        if (!buffer_.is_empty() && !flush_ && config_->settings)
+        if (!buffer_.is_empty() && !flush_ && config_->settings) {
             status_.next_flush = clock_.wall_ms() + (buffer_.deadline(*config_->settings) - clock_.now()) /
                                                         std::chrono::milliseconds(1);
+        }
     }
 
     const StreamIdentity stream_;

@@ -78,10 +78,11 @@ base::Result<std::string> format_java_time(std::string_view pattern, base::Times
         } else {
             used = std::min(pattern.find_first_not_of(c), pattern.size());
             const auto field = java_time_field(c, used, local_ms);
-            if (!field)
+            if (!field) {
                 return invalid_prefix(fmt::format(
                     "The timestamp pattern letter {} is not supported. Put literal text in single quotes.",
                     c));
+            }
             text += *field;
         }
         pattern.remove_prefix(used);
@@ -150,9 +151,10 @@ base::Result<std::string> error_prefix(const std::string& prefix, const std::str
         return checked_prefix(fmt::format("{}{}/{}", given, error_type_expression, default_time_expression));
     if (error_output_prefix.empty())
         return invalid_prefix("ErrorOutputPrefix cannot be null or empty when Prefix contains expressions.");
-    if (given.find(error_type_expression) == given.npos)
+    if (given.find(error_type_expression) == given.npos) {
         return invalid_prefix(fmt::format(
             "An ErrorOutputPrefix with expressions must contain at least one {}.", error_type_expression));
+    }
     return checked_prefix(given);
 }
 

@@ -36,9 +36,10 @@ base::Result<S3Output> read_s3_output(const base::JsonObject& description) {
 }
 
 std::optional<std::string> processor_parameter(const base::JsonObject& processor, std::string_view name) {
-    for (const base::Json& parameter : base::array_at(processor, "Parameters"))
+    for (const base::Json& parameter : base::array_at(processor, "Parameters")) {
         if (parameter.is_object() && base::text_at(parameter.get_object(), "ParameterName") == name)
             return base::text_at(parameter.get_object(), "ParameterValue");
+    }
     return std::nullopt;
 }
 
@@ -112,13 +113,15 @@ const S3Output* DeliverySettings::output(Output which) const {
 base::Result<DeliverySettings> read_delivery_settings(const base::JsonObject& destination) {
     // Format conversion is enabled by default once it is configured.
     if (base::flag_at(destination, "DataFormatConversionConfiguration.Enabled",
-                      destination.contains("DataFormatConversionConfiguration")))
+                      destination.contains("DataFormatConversionConfiguration"))) {
         return invalid_destination("Riparium does not support record format conversion. Disable "
                                    "DataFormatConversionConfiguration to deliver the records as they are.");
-    if (base::flag_at(destination, "DynamicPartitioningConfiguration.Enabled"))
+    }
+    if (base::flag_at(destination, "DynamicPartitioningConfiguration.Enabled")) {
         return invalid_destination(
             "Riparium does not support dynamic partitioning. Disable "
             "DynamicPartitioningConfiguration, and use !{timestamp:...} in the prefix.");
+    }
     DeliverySettings settings;
     auto data = read_s3_output(destination);
     if (!data) return data.error();
@@ -141,11 +144,12 @@ base::Result<DeliverySettings> read_delivery_settings(const base::JsonObject& de
         std::clamp<std::int64_t>(base::number_at(destination, "BufferingHints.SizeInMBs", 5), 1, 128) << 20);
     settings.buffer_interval = std::chrono::seconds(std::clamp<std::int64_t>(
         base::number_at(destination, "BufferingHints.IntervalInSeconds", 300), 0, 900));
-    if (base::flag_at(destination, "ProcessingConfiguration.Enabled"))
+    if (base::flag_at(destination, "ProcessingConfiguration.Enabled")) {
         if (const auto read =
                 read_processors(base::array_at(destination, "ProcessingConfiguration.Processors"), settings);
             !read)
             return read.error();
+    }
     return settings;
 }
 

@@ -45,10 +45,11 @@ base::Result<> Spool::load() {
     if (!loaded_ && disk_.exists(folder_)) {
         const auto entries = disk_.list(folder_);
         if (!entries) return entries.error();
-        for (const platform::DirectoryEntry& entry : *entries)
+        for (const platform::DirectoryEntry& entry : *entries) {
             if (const auto first = parse_spool_offset(entry.name);
                 first && path_of(*first).filename() == entry.name)
                 segments_[*first] = entry.size;
+        }
         if (const auto text = platform::read_file(disk_, folder_ / delivered_file, 64))
             delivered_ = parse_delivered(base::as_text(*text));
         end_ = delivered_;
@@ -87,10 +88,11 @@ base::Result<> Spool::append(const std::vector<std::string>& records, base::Time
     if (const auto loaded = load(); !loaded) return loaded;
     std::uint64_t total = bytes.size();
     for (const auto& segment : segments_) total += segment.second;
-    if (total > limits_.total_bytes)
+    if (total > limits_.total_bytes) {
         return base::Error(base::ErrorCategory::io,
                            fmt::format("The stream has reached its limit of {} MiB of undelivered records.",
                                        limits_.total_bytes >> 20U));
+    }
     if (!active_ || segments_.rbegin()->second >= limits_.segment_bytes)
         if (const auto started = start_segment(); !started) return started;
     std::uint64_t& size = segments_.rbegin()->second;

@@ -13,9 +13,10 @@ base::Result<TimeZone> TimeZone::load(const std::string& name) {
     // cctz would open any path, and it caches every name that it is given.
     auto file = std::filesystem::path("/usr/share/zoneinfo/" + name).lexically_normal();
     std::error_code ignored;
-    if (!exists(file, ignored))
+    if (!exists(file, ignored)) {
         file = std::filesystem::path(platform::bundled_path("share/zoneinfo/" + name).value_or(""))
                    .lexically_normal();
+    }
     if (name.find('.') == name.npos && is_regular_file(file, ignored) &&
         cctz::load_time_zone(file.c_str(), &loaded.zone_))
         return loaded;

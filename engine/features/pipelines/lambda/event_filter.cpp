@@ -27,11 +27,12 @@ bool is_equal_literal(const Json& literal, const Json& value) {
 /// "*" matches any text, and a backslash escapes the next character.
 bool matches_wildcard(std::string_view pattern, std::string_view text) {
     std::vector<std::string> pieces(1);
-    for (std::size_t i = 0; i < pattern.size(); ++i)
+    for (std::size_t i = 0; i < pattern.size(); ++i) {
         if (pattern[i] == '*')
             pieces.emplace_back();
         else
             pieces.back() += pattern[pattern[i] == '\\' && i + 1 < pattern.size() ? ++i : i];
+    }
     if (pieces.size() == 1) return text == pieces[0];
     if (!text.starts_with(pieces[0])) return false;
     text.remove_prefix(pieces[0].size());
@@ -131,17 +132,20 @@ RuleMatch match_rule(const Json& rule, const Json* value) {
 
 /// `pattern` is valid. An array in the event matches if any of its items does.
 bool matches_pattern(const Json& pattern, const Json* value) {
-    if (value && value->is_array() && !value->get_array().empty())
+    if (value && value->is_array() && !value->get_array().empty()) {
         return std::ranges::any_of(value->get_array(),
                                    [&](const Json& item) { return matches_pattern(pattern, &item); });
-    if (pattern.is_array())
+    }
+    if (pattern.is_array()) {
         return std::ranges::any_of(pattern.get_array(), [&](const Json& rule) {
             return match_rule(rule, value && value->is_primitive() ? value : nullptr).value_or(false);
         });
+    }
     return std::ranges::all_of(pattern.get_object(), [&](const auto& member) {
-        if (member.key() == "$or")
+        if (member.key() == "$or") {
             return std::ranges::any_of(member.value().get_array(),
                                        [&](const Json& branch) { return matches_pattern(branch, value); });
+        }
         return matches_pattern(member.value(), value && value->is_object()
                                                    ? value->get_object().if_contains(member.key())
                                                    : nullptr);
@@ -191,9 +195,10 @@ base::Result<EventFilter> EventFilter::parse(const std::vector<std::string>& pat
     for (const std::string& text : patterns) {
         auto pattern = base::parse_object(text);
         if (const std::string error = pattern ? pattern_error(*pattern) : "it is not a JSON object";
-            !error.empty())
+            !error.empty()) {
             return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("Invalid filter pattern definition: {}.", error));
+        }
         filter.patterns_.push_back(std::move(*pattern));
     }
     return filter;
@@ -204,9 +209,10 @@ bool EventFilter::matches(const SourceRecord& record) const {
     const Json event = filterable_record(record);
     const Json* value = event.get_object().if_contains("value");
     const auto matches_member = [&](const auto& member) {
-        if (member.key() == "$or")
+        if (member.key() == "$or") {
             return std::ranges::any_of(member.value().get_array(),
                                        [&](const Json& branch) { return matches_pattern(branch, &event); });
+        }
         if (member.key() == "value" && record.value &&
             (!value || value->is_object() != member.value().is_object()))
             return true;

@@ -23,9 +23,10 @@ std::map<TopicPartition, std::vector<const EventRecord*>> records_by_partition(E
 
 /// A null key or value has no member.
 void append_base64_member(std::string& json, std::string_view name, const std::optional<std::string>& bytes) {
-    if (bytes)
+    if (bytes) {
         json.append(",\"").append(name).append("\":\"").append(base::to_base64(base::as_bytes(*bytes))) +=
             '"';
+    }
 }
 
 base::Error invalid_batch_response(std::string_view why) {
@@ -48,9 +49,10 @@ EventRecord encode_record(SourceRecord record, std::span<const SchemaMetadata> s
                                        : R"(,"timestampType":"CREATE_TIME")";
     append_base64_member(json, "key", record.key);
     append_base64_member(json, "value", record.value);
-    for (const SchemaMetadata& schema : schemas)
+    for (const SchemaMetadata& schema : schemas) {
         json += fmt::format(R"(,"{}SchemaMetadata":{{"dataFormat":"{}","schemaId":"{}"}})", schema.attribute,
                             schema.data_format, schema.schema_id);
+    }
     json += ",\"headers\":[";
     for (const auto& [name, value] : record.headers) {
         json += json.back() == '[' ? "{" : ",{";
@@ -118,9 +120,10 @@ base::Result<std::vector<bool>> parse_batch_item_failures(std::string_view respo
             item.is_object() ? indexes.find({base::text_at(item.get_object(), "itemIdentifier.partition"),
                                              base::number_at(item.get_object(), "itemIdentifier.offset", -1)})
                              : indexes.end();
-        if (found == indexes.end())
+        if (found == indexes.end()) {
             return invalid_batch_response(R"(each itemIdentifier must name a record of the batch, )"
                                           R"(as in {"partition":"orders-0","offset":7})");
+        }
         failed[found->second] = true;
     }
     return failed;
@@ -136,12 +139,13 @@ std::string build_failure_record(const EventSource& source, EventRecords records
                                  const FailureContext& context) {
     const std::string event = build_event(source, records);
     base::JsonObject ranges;
-    for (const auto& [partition, group] : records_by_partition(records))
+    for (const auto& [partition, group] : records_by_partition(records)) {
         ranges[partition_label(partition)] =
             base::JsonObject{{"firstRecordOffset", std::to_string(group[0]->offset)},
                              {"lastRecordOffset", std::to_string(group.back()->offset)},
                              {"firstRecordTimestamp", base::iso_time(group[0]->timestamp)},
                              {"lastRecordTimestamp", base::iso_time(group.back()->timestamp)}};
+    }
     base::JsonObject batch{{"batchSize", records.size()},
                            {"bootstrapServers", source.bootstrap_servers},
                            {"payloadSize", event.size()},
@@ -156,9 +160,10 @@ std::string build_failure_record(const EventSource& source, EventRecords records
         {"version", "1.0"},
         {"timestamp", base::iso_time(context.time)},
         {"KafkaBatchInfo", batch}};
-    if (context.invoke_count > 0)
+    if (context.invoke_count > 0) {
         document["responseContext"] = base::JsonObject{
             {"statusCode", 200}, {"executedVersion", "$LATEST"}, {"functionError", "Unhandled"}};
+    }
     if (context.with_payload) document["payload"] = event;
     return base::json_text(document);
 }

@@ -30,10 +30,11 @@ MappingProblem mapping_source_problem(const SourceProblem& problem) {
 }
 
 MappingProblem unavailable_function_problem(const AwsError& error, const std::string& function_arn) {
-    if (error.status == 404)
+    if (error.status == 404) {
         return {"Function not found", fmt::format("{} does not exist.", function_arn),
                 fmt::format("Create the function, or define a local one with 'ripariumctl function add {}'.",
                             function_name(function_arn))};
+    }
     return {"Function call failed", base::as_utf8(error.message),
             "Make the function available. The mapping keeps its records and continues by itself."};
 }
@@ -57,10 +58,11 @@ MappingProblem destination_problem(const std::string& destination, const AwsErro
 }
 
 MappingProblem schema_problem(const base::Error& error) {
-    if (error.code == kafka::ErrorCode::invalid_record)
+    if (error.code == kafka::ErrorCode::invalid_record) {
         return {"Schema validation failed", base::as_utf8(error.detail),
                 "Give the mapping an on-failure destination. Or disable it, and reset its consumer group's "
                 "offset to the next record."};
+    }
     return {"Cannot access the schema registry", base::as_utf8(error.detail),
             "Check that the registry is running, and that SchemaRegistryURI and AccessConfigs are correct. "
             "The mapping keeps its records until then."};
@@ -78,9 +80,10 @@ MappingProblem large_record_problem(const std::string& offsets) {
 std::string invocation_error(const Invocation& invocation) {
     constexpr std::size_t max_bytes = 300;
     std::string text = invocation.payload;
-    if (const auto error = base::parse_object(text); error && error->contains("errorMessage"))
+    if (const auto error = base::parse_object(text); error && error->contains("errorMessage")) {
         text = fmt::format("{}: {}", base::text_at(*error, "errorType", "Error"),
                            base::text_at(*error, "errorMessage"));
+    }
     if (base::trimmed(text).empty()) text = invocation.log;
     const std::string_view trimmed = base::trimmed(text);
     if (trimmed.empty()) return "The function failed without a message.";

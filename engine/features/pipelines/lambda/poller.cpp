@@ -93,11 +93,12 @@ private:
                                                  unvalidated_.empty() ? records_per_poll : 0);
         drop_revoked();
         const base::Instant now = clock_.now();
-        for (SourceRecord& record : records)
+        for (SourceRecord& record : records) {
             if (!config_.schemas.registry.empty())
                 unvalidated_.push_back(std::move(record));
             else if (passes_filter(record))
                 batcher_.add(encode_record(std::move(record)), now);
+        }
         if (now >= next_validation_) validate_records(now);
     }
 
@@ -178,9 +179,10 @@ private:
             if (!failed) {
                 error = failed.error().detail;
             } else {
-                if (const auto count = std::count(failed->begin(), failed->end(), true); count > 0)
+                if (const auto count = std::count(failed->begin(), failed->end(), true); count > 0) {
                     error = fmt::format("The function reported {} of {} records as failed.", count,
                                         records.size());
+                }
                 return std::move(*failed);
             }
         }
@@ -223,9 +225,10 @@ private:
              .invoke_count = step.attempts,
              .time = clock_.wall_ms(),
              .with_payload = is_s3 || (is_kafka && step.discard != DiscardReason::payload_too_large)});
-        if (is_s3)
+        if (is_s3) {
             return aws_.put_object(destination.substr(destination.rfind(':') + 1),
                                    failure_object_key(config_.uuid, clock_.wall_ms()), document, stop_);
+        }
         if (destination.starts_with("arn:aws:sns:")) return aws_.publish_to_sns(destination, document, stop_);
         if (!is_kafka) return aws_.send_sqs_message(destination, document, stop_);
         const auto produced =
@@ -332,10 +335,11 @@ Poller::Poller(PollerConfig config, AwsClient aws, SchemaLookup lookup,
                on_stopped = std::move(on_stopped)](const std::stop_token& stop) {
           platform::set_thread_name("lambda-poller");
           const auto ended = run_poller(config_, aws, lookup, *monitor, stop);
-          if (!ended)
+          if (!ended) {
               monitor->set_problem(base::SystemClock().wall_ms(),
                                    MappingProblem{"The poller cannot run", ended.error().detail,
                                                   "Correct the mapping's settings or secrets."});
+          }
           monitor->set_progress(std::nullopt, 0, 0);
           stopped_ = true;
           if (stop.stop_requested()) on_stopped();

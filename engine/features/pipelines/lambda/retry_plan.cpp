@@ -36,11 +36,12 @@ const RetryPlan::Step& RetryPlan::next(base::TimestampMs wall_ms) {
         std::stable_partition(step.records.begin(), step.records.end(), [&](const EventRecord& it) {
             return it.timestamp == base::no_timestamp || it.timestamp >= oldest;
         });
-    if (expired == step.records.begin())
+    if (expired == step.records.begin()) {
         step.discard = DiscardReason::record_age_exceeded;
-    else if (expired != step.records.end())
+    } else if (expired != step.records.end()) {
         steps_.push_front({split_off(step.records, expired), step.attempts,
                            DiscardReason::record_age_exceeded, step.has_failed});
+    }
     return steps_.front();
 }
 
@@ -93,11 +94,12 @@ void RetryPlan::revoke(const TopicPartition& partition) {
 
 Offsets RetryPlan::unfinished() const {
     Offsets lowest;
-    for (const Step& step : steps_)
+    for (const Step& step : steps_) {
         for (const EventRecord& record : step.records) {
             std::int64_t& offset = lowest.try_emplace(record.partition, record.offset).first->second;
             offset = std::min(offset, record.offset);
         }
+    }
     return lowest;
 }
 

@@ -31,9 +31,10 @@ base::Result<std::string> validated_json(const serde::Frame& frame, const serde:
     if (decoded.cut)
         return schema_violation(fmt::format("is larger than {} bytes as JSON", serde::max_inflated_bytes));
     // Decoding JSON checks only its syntax.
-    if (schema.type() == serde::SchemaType::json)
+    if (schema.type() == serde::SchemaType::json) {
         if (const auto encoded = schema.encode(decoded.text, 0); !encoded)
             return schema_violation("does not match its schema: " + serde::describe(encoded.error()));
+    }
     return std::move(decoded.text);
 }
 
@@ -56,10 +57,11 @@ base::Result<ValidatedRecord> SchemaValidator::validate(const SourceRecord& reco
         const auto member = is_key ? &SourceRecord::key : &SourceRecord::value;
         if (!(is_key ? options_.keys : options_.values) || !(record.*member)) continue;
         auto attribute = decode(record, part, stop);
-        if (!attribute && attribute.error().code == kafka::ErrorCode::invalid_record)
+        if (!attribute && attribute.error().code == kafka::ErrorCode::invalid_record) {
             return schema_violation(fmt::format(
                 "The {} at offset {} of {}-{} {}.", is_key ? "key" : "value", record.offset,
                 record.partition.topic, record.partition.partition, attribute.error().detail.substr(0, 500)));
+        }
         if (!attribute) return attribute.error();
         decoded.*member = std::move(attribute->json);
         delivered.*member = std::move(attribute->delivered);
@@ -93,9 +95,10 @@ base::Result<serde::SchemaPtr> SchemaValidator::find_schema(const serde::SchemaI
                                                             const std::stop_token& stop) {
     if (const auto cached = cache_.find(id); cached != cache_.end()) return cached->second;
     const auto source = lookup_(id, stop);
-    if (!source && source.error().is(base::ErrorCategory::not_found))
+    if (!source && source.error().is(base::ErrorCategory::not_found)) {
         return schema_violation(
             fmt::format("has the schema {}, which is not in the registry", serde::schema_id_text(id)));
+    }
     if (!source) return base::Error(base::ErrorCategory::network, source.error().detail);
     // This accepts the illegal Avro names and defaults that other registries hold.
     serde::ResolvedSchema resolved(serde::SchemaLookup{.id = id, .source = *source});
@@ -105,9 +108,10 @@ base::Result<serde::SchemaPtr> SchemaValidator::find_schema(const serde::SchemaI
         resolved.schema = parsed ? *parsed : nullptr;
         if (!parsed) resolved.error = serde::describe(parsed.error());
     }
-    if (!resolved.schema)
+    if (!resolved.schema) {
         return schema_violation(fmt::format("has the schema {}, which cannot be parsed: {}",
                                             serde::schema_id_text(id), resolved.error));
+    }
     if (cache_.size() >= max_cached_schemas || cached_bytes_ > max_cached_schema_bytes) {
         cache_.clear();
         cached_bytes_ = 0;

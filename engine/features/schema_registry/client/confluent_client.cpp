@@ -55,9 +55,10 @@ base::Result<base::Json> ConfluentClient::call(const char* method, const std::st
         return base::Error(base::ErrorCategory::invalid_argument, "The subject is empty. Give it a name.");
     // A server that normalizes paths would take /mode/. for the global mode (RFC 3986, section 5.2.4).
     const std::string path = target.substr(0, target.find('?')) + '/';
-    if (path.find("/./") != path.npos || path.find("/../") != path.npos)
+    if (path.find("/./") != path.npos || path.find("/../") != path.npos) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "A subject cannot be named '.' or '..'. Use another name.");
+    }
     http::ClientRequest request = prototype_;
     request.method = method;
     if (!body.empty()) request.body = base::json_text(body);
@@ -94,13 +95,14 @@ base::Result<api::SubjectsResponse> ConfluentClient::list_subjects(const api::Li
         }
     }
     // Redpanda and older servers lack this endpoint, and others truncate its result.
-    if (const auto latest = get_list("/schemas?latestOnly=true", stop))
+    if (const auto latest = get_list("/schemas?latestOnly=true", stop)) {
         for (const base::Json& json : *latest) {
             const auto version = confluent::parse_version(json);
             const auto found = version ? subjects.find(version->subject) : subjects.end();
             if (found != subjects.end() && version->version > found->second.latest_version)
                 found->second = {{}, version->definition.type, version->version, version->id, false};
         }
+    }
     api::SubjectsResponse response;
     for (const auto& [name, summary] : subjects) response.subjects.emplace_back(summary).name = name;
     return response;
@@ -147,9 +149,10 @@ base::Result<std::vector<api::SubjectVersion>> ConfluentClient::versions_of_id(s
     const auto list = get_list(fmt::format("/schemas/ids/{}/versions", id), stop);
     if (!list) return list.error();
     std::vector<api::SubjectVersion> versions;
-    for (const base::Json& it : *list)
+    for (const base::Json& it : *list) {
         versions.push_back(
             {base::text_at(members_of(it), "subject"), int32_of(members_of(it).if_contains("version"))});
+    }
     return versions;
 }
 
@@ -275,12 +278,14 @@ base::Result<api::SchemaCheckResponse> ConfluentClient::check_schema(const api::
     const base::JsonObject& verdict = members_of(*json);
     if (!verdict.contains("is_compatible")) return unexpected_response();
     if (base::flag_at(verdict, "is_compatible")) return response;
-    for (const base::Json& message : base::array_at(verdict, "messages"))
+    for (const base::Json& message : base::array_at(verdict, "messages")) {
         if (message.is_string() && response.incompatibilities.size() < 1000)
             response.incompatibilities.push_back(confluent::printable_message(message.get_string()));
-    if (response.incompatibilities.empty())
+    }
+    if (response.incompatibilities.empty()) {
         response.incompatibilities.emplace_back(
             "The registry reports the schema as incompatible, without a reason.");
+    }
     return response;
 }
 

@@ -42,9 +42,10 @@ base::JsonObject request_body(const serde::SchemaDefinition& definition) {
     body["schema"] = definition.text;
     // Servers before Confluent Platform 5.5 reject the other two members.
     if (definition.type != serde::SchemaType::avro) body["schemaType"] = serde::name_of(definition.type);
-    for (const serde::SchemaReference& it : definition.references)
+    for (const serde::SchemaReference& it : definition.references) {
         base::make_array_at(body, "references")
             .push_back(base::JsonObject{{"name", it.name}, {"subject", it.subject}, {"version", it.version}});
+    }
     return body;
 }
 

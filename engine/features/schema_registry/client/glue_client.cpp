@@ -43,9 +43,10 @@ base::Result<base::JsonObject> GlueClient::call(const std::string& operation, co
         aws_sdk::make_http_request(options_.endpoint, request, &*signer, base::SystemClock().wall_ms());
     signed_request.keep_connection = true;
     const auto response = transport_(signed_request, stop);
-    if (!response)
+    if (!response) {
         return base::Error(response.error(),
                            fmt::format("Cannot reach AWS Glue: {}.", response.error().detail));
+    }
     auto output = base::parse_object(response->body);
     if (response->status / 100 == 2) {
         if (!output) return unexpected_response();
@@ -73,10 +74,11 @@ base::Result<std::vector<base::JsonObject>> GlueClient::list(const std::string& 
         if (!page) return page.error();
         bytes += base::json_text(*page).size();
         if (bytes > max_result_bytes || items.size() > max_result_items) break;
-        for (const base::Json& json : base::array_at(*page, "Schemas"))
+        for (const base::Json& json : base::array_at(*page, "Schemas")) {
             if (const auto* it = json.if_object();
                 it && base::text_at(*it, "Status", base::text_at(*it, "SchemaStatus")) == "AVAILABLE")
                 items.push_back(*it);
+        }
         const std::string token = base::text_at(*page, "NextToken");
         if (token.empty()) return items;
         input["NextToken"] = token;
@@ -225,18 +227,20 @@ base::Result<api::SchemaCheckResponse> GlueClient::check_schema(const api::Check
         if (!is_compared) continue;
         if (stop.stop_requested()) return base::cancelled_error();
         const auto earlier = serde::parse_schema({it.definition.type, it.definition.text, {}});
-        if (!earlier)
+        if (!earlier) {
             return base::Error(
                 base::ErrorCategory::invalid_argument,
                 fmt::format("Cannot parse version {}: {}", it.version, serde::describe(earlier.error())));
+        }
         if ((*earlier)->canonical_text(false) == (*proposed)->canonical_text(false))
             return api::SchemaCheckResponse();
-        if (!level)
+        if (!level) {
             response.incompatibilities.emplace_back(
                 "The compatibility mode is DISABLED, which allows no new version. Set another one.");
-        else
+        } else {
             for (std::string& message : serde::check_compatibility(*level, **proposed, **earlier, it.version))
                 response.incompatibilities.push_back(std::move(message));
+        }
     }
     return response;
 }
@@ -251,12 +255,14 @@ base::Result<> GlueClient::delete_schema(const api::DeleteSchema& command, Stop 
     }
     const auto output = call(command.version ? "DeleteSchemaVersions" : "DeleteSchema", input, stop);
     if (!output) return output.error();
-    for (const base::Json& error : base::array_at(*output, "SchemaVersionErrors"))
-        if (error.is_object())
+    for (const base::Json& error : base::array_at(*output, "SchemaVersionErrors")) {
+        if (error.is_object()) {
             return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("AWS Glue did not delete the version: {}.",
                                            aws_sdk::message_excerpt(base::text_at(
                                                error.get_object(), "ErrorDetails.ErrorMessage"))));
+        }
+    }
     return {};
 }
 

@@ -31,9 +31,10 @@ struct RegistrySnapshot {
     template <class Response = api::Done>
     Response request(api::Command command) const {
         api::ResponseBody body = call(std::move(command));
-        if (const auto* failed = body.get_if<api::Failed>())
+        if (const auto* failed = body.get_if<api::Failed>()) {
             throw base::Error(*failed,
                               fmt::format("Cannot copy the schemas. On the {}: {}", side, failed->detail));
+        }
         return std::move(body).get<Response>();
     }
     api::SchemaSettingsResponse settings(const std::string& subject) const {
@@ -128,20 +129,22 @@ void SchemaCopier::check_conflicts() const {
         target_ids[target_.versions[i].id] = &target_.specs[i];
     for (std::size_t i = 0; i < source_.specs.size(); ++i) {
         const api::SchemaVersion& it = source_.versions[i];
-        if (const auto* other = target_.find(it); other && other->id != it.id)
+        if (const auto* other = target_.find(it); other && other->id != it.id) {
             refuse_copy(
                 fmt::format("Version {} of subject {} has ID {} on the source and {} on the target. {}",
                             it.version, it.subject, it.id, other->id, remedy));
+        }
         const api::SchemaSpec* holder = target_ids[it.id];
         if (!holder) continue;
         // Registries print the same schema differently.
         const serde::SchemaDefinition &ours = source_.specs[i].definition, &theirs = holder->definition;
         if (ours != theirs &&
             (ours.type != theirs.type || !std::ranges::is_permutation(ours.references, theirs.references) ||
-             graph.normalized_text(ours) != graph.normalized_text(theirs)))
+             graph.normalized_text(ours) != graph.normalized_text(theirs))) {
             refuse_copy(fmt::format(
                 "Schema ID {} of subject {} is a different schema on the target, in subject {}. {}", it.id,
                 it.subject, holder->subject, remedy));
+        }
     }
 }
 
@@ -150,23 +153,26 @@ void SchemaCopier::check_modes() {
         check_continue();
         // In Confluent's API, the settings of these names are those of the registry or of a whole context.
         if (it.subject == "__GLOBAL" ||
-            (it.subject.starts_with(":.") && it.subject.find(':', 1) >= it.subject.size() - 1))
+            (it.subject.starts_with(":.") && it.subject.find(':', 1) >= it.subject.size() - 1)) {
             refuse_copy(fmt::format("The source has a subject with the reserved name {}. No schema was "
                                     "copied. Delete that subject permanently.",
                                     it.subject));
+        }
         if (!target_settings_.contains(it.subject))
             target_settings_[it.subject] = target_.settings(it.subject);
         const auto& [global, subject] = target_settings_[it.subject];
-        if (!global.mode)
+        if (!global.mode) {
             refuse_copy("The target's registry has no IMPORT mode, so it cannot keep the schema IDs. To "
                         "register the schemas with new IDs, use dump and apply.");
+        }
         const RegistryMode mode = global.mode == RegistryMode::read_only_override
                                       ? *global.mode
                                       : subject.mode.value_or(*global.mode);
-        if (!target_.find(it) && mode != RegistryMode::read_write && mode != RegistryMode::import)
+        if (!target_.find(it) && mode != RegistryMode::read_write && mode != RegistryMode::import) {
             refuse_copy(fmt::format(
                 "Subject {} is {} on the target. No schema was copied. Set the mode to READWRITE.",
                 it.subject, serde::name_of(mode)));
+        }
     }
 }
 
@@ -193,9 +199,10 @@ void SchemaCopier::copy_versions(const SchemaGraph& graph, const std::vector<std
         const api::SchemaVersion &it = source_.versions[index], *existing = target_.find(it);
         if (!existing) import_version(index);
         if (!it.deleted || (existing && existing->deleted)) continue;
-        if (existing)
+        if (existing) {
             warn(fmt::format("Version {} of subject {} is soft-deleted on the source, and now on the target.",
                              it.version, it.subject));
+        }
         // A later version may repeat a deleted schema, so it is deleted at once unless a referrer needs it.
         const api::DeleteSchema deletion{it.subject, it.version, false};
         if (referenced.contains(index))
@@ -217,16 +224,18 @@ void SchemaCopier::import_version(std::size_t index) {
             api::RegisterSchema{it.subject, source_.specs[index].definition, false, it.id, it.version});
         target_.request(restore);
     } catch (const base::Error& error) {
-        if (target_.call(restore).is<api::Failed>())
+        if (target_.call(restore).is<api::Failed>()) {
             warn(fmt::format("Subject {} may still be in IMPORT mode on the target. Reset its mode.",
                              it.subject));
+        }
         throw base::Error(error, fmt::format("{} It stopped at version {} of subject {}.", error.detail,
                                              it.version, it.subject));
     }
-    if (registered.id != it.id || (registered.version != 0 && registered.version != it.version))
+    if (registered.id != it.id || (registered.version != 0 && registered.version != it.version)) {
         refuse_copy(fmt::format("The target gave version {} of subject {} another ID or version. Check that "
                                 "it supports IMPORT mode.",
                                 it.version, it.subject));
+    }
     ++progress_.schemas;
 }
 
@@ -260,9 +269,10 @@ void SchemaCopier::copy_levels() {
 
         if (level && level != to.subject.compatibility)
             target_.request(api::SetSchemaCompatibility{subject, level});
-        if (!validates_new_schemas(from) && validates_new_schemas(to))
+        if (!validates_new_schemas(from) && validates_new_schemas(to)) {
             warn("The source has validateNewSchemas=false, which is not copied. Set it on the target to "
                  "register new versions of schemas with invalid defaults.");
+        }
     }
 }
 
@@ -271,14 +281,16 @@ void SchemaCopier::copy_from_glue() {
     for (api::SchemaSpec& spec : command.resources.schemas.emplace(source_.specs)) {
         check_continue();
         spec.compatibility = source_.settings(spec.subject).subject.compatibility;
-        if (spec.compatibility && target_.live_subjects.contains(spec.subject))
+        if (spec.compatibility && target_.live_subjects.contains(spec.subject)) {
             spec.compatibility =
                 safe_level(spec.subject, *spec.compatibility, target_.settings(spec.subject));
+        }
     }
     const auto applied = target_.request<api::PlanResponse>(command);
-    for (const api::ResourceChange& step : applied.changes)
+    for (const api::ResourceChange& step : applied.changes) {
         for (const api::FieldChange& field : step.fields)
             progress_.schemas += field.field.starts_with("version.");
+    }
     warn("The IDs of AWS Glue cannot be kept. Consumers of the copied records still need the source's "
          "registry.");
 }

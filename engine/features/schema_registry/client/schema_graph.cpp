@@ -65,15 +65,18 @@ base::Result<std::vector<std::size_t>> SchemaGraph::registration_order() const {
         for (const auto& reference : schemas_[i].definition.references) depend_on(find(reference));
         if (awaited[i] == 0) order.push_back(i);
     }
-    for (std::size_t done = 0; done < order.size(); ++done)
+    for (std::size_t done = 0; done < order.size(); ++done) {
         for (const std::size_t dependent : dependents[order[done]])
             if (--awaited[dependent] == 0) order.push_back(dependent);
-    for (std::size_t i = 0; i < schemas_.size(); ++i)
-        if (awaited[i] > 0)
+    }
+    for (std::size_t i = 0; i < schemas_.size(); ++i) {
+        if (awaited[i] > 0) {
             return base::Error(
                 base::ErrorCategory::invalid_argument,
                 fmt::format("The references of subject {} lead into a cycle. Remove one of them.",
                             schemas_[i].subject));
+        }
+    }
     return order;
 }
 

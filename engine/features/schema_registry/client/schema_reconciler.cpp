@@ -109,9 +109,10 @@ base::Result<> SchemaReconciler::plan_level(const std::string& name, Subject& su
     const CompatibilityLevel current = effective_level(*settings);
     subject.level = subject.level.value_or(current);
     subject.changes_level = subject.level != current;
-    if (subject.changes_level)
+    if (subject.changes_level) {
         subject.fields.push_back({"compatibility", std::string(serde::name_of(current)),
                                   std::string(serde::name_of(*subject.level))});
+    }
     const bool validates = validates_new_schemas(*settings);
     subject.validates = subject.validates.value_or(validates);
     subject.changes_validation = subject.validates != validates;
@@ -124,9 +125,10 @@ base::Result<> SchemaReconciler::plan_level(const std::string& name, Subject& su
 base::Result<api::RegisterSchema> SchemaReconciler::request_for(const api::SchemaSpec& spec) const {
     api::RegisterSchema request{spec.subject, spec.definition, false, {}, {}};
     for (serde::SchemaReference& reference : request.definition.references) {
-        if (client_.is_glue())
+        if (client_.is_glue()) {
             return base::Error(base::ErrorCategory::invalid_argument,
                                "AWS Glue Schema Registry has no schema references.");
+        }
         if (const auto index = graph_.find(reference)) {
             if (!versions_[*index])
                 return base::Error(base::ErrorCategory::not_found, "The schema does not exist.");
@@ -220,9 +222,10 @@ std::vector<api::ResourceChange> SchemaReconciler::changes() const {
 
 base::Result<> SchemaReconciler::check_applicable() const {
     const std::vector<api::ResourceChange> steps = changes();
-    for (const api::ResourceChange& step : steps)
+    for (const api::ResourceChange& step : steps) {
         if (step.action == StepAction::impossible)
             return base::Error(base::ErrorCategory::invalid_argument, step.note);
+    }
 
     if (!command_.confirmed) return {};
     return api::check_confirmed(steps, *command_.confirmed);
@@ -252,10 +255,12 @@ base::Result<api::RegisteredSchemaResponse> SchemaReconciler::register_version(c
 }
 
 base::Result<> SchemaReconciler::apply() {
-    for (const auto& [name, subject] : subjects_)
-        if (subject.changes_validation)
+    for (const auto& [name, subject] : subjects_) {
+        if (subject.changes_validation) {
             if (const auto set = client_.set_validation(name, *subject.validates, stop_); !set)
                 return base::Error(set.error(), located(name, set.error().detail));
+        }
+    }
     for (const std::size_t index : order_) {
         const std::string& name = specs_[index].subject;
         // Glue cannot set the level of a schema before its first version.
@@ -267,9 +272,10 @@ base::Result<> SchemaReconciler::apply() {
         }
         if (!done) return base::Error(done.error(), located(name, done.error().detail));
     }
-    for (const auto& [name, subject] : subjects_)
+    for (const auto& [name, subject] : subjects_) {
         if (subject.has_incompatible_history)
             if (const auto set = client_.set_compatibility({name, subject.level}, stop_); !set) return set;
+    }
     return prune();
 }
 
@@ -333,10 +339,11 @@ base::Result<api::PlanResponse> reconcile_schemas(RegistryClient& client, const 
     base::Result<> done = reconciler.plan();
     if (done && mode != ReconcileMode::plan) done = reconciler.check_applicable();
     if (done && mode == ReconcileMode::apply) done = reconciler.apply();
-    if (!done && mode == ReconcileMode::apply)
+    if (!done && mode == ReconcileMode::apply) {
         return base::Error(done.error(),
                            done.error().detail +
                                " Other steps may have been carried out. Apply again to do the rest.");
+    }
     if (!done) return done.error();
     if (mode == ReconcileMode::check) return api::PlanResponse();
     api::PlanResponse response{reconciler.changes()};

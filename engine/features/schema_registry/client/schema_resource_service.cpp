@@ -52,11 +52,12 @@ void SchemaResourceService::add_to_dump(api::RequestId request_id, api::Response
         return responder_.respond(request_id, std::move(body));
     schemas_.run(request_id, [body](RegistryClient& client, Stop stop) {
         auto dump = body.get<api::ResourcesResponse>();
-        if (auto specs = dump_schemas(client, stop))
+        if (auto specs = dump_schemas(client, stop)) {
             dump.resources.schemas = std::move(*specs);
-        else
+        } else {
             api::add_unread_part(dump, api::DumpGap::Part::resources, specs.error(),
                                  "The schemas cannot be read. " + specs.error().detail);
+        }
         return dump;
     });
 }

@@ -16,9 +16,10 @@ constexpr auto first_failure_delay = std::chrono::milliseconds(100);
 
 bool matches_password(const security::ScramCredentials& credentials, const std::string& password) {
     // An unknown user takes as long as a wrong password.
-    if (credentials.empty())
+    if (credentials.empty()) {
         security::salted_password(security::ScramMechanism::sha512, password, base::as_bytes("unknown user"),
                                   security::min_scram_iterations);
+    }
     return std::ranges::any_of(credentials, [&](const auto& entry) {
         return security::is_password_of(entry.first, entry.second, password);
     });
@@ -42,9 +43,10 @@ void Authenticator::check(const http::Request& request, const UserLookup& users,
     Attempt attempt{request.remote, user_info.substr(0, colon), user_info.substr(colon + 1)};
     attempt.credentials = users(attempt.user);
     attempt.proof = crypto::hmac(crypto::Digest::sha256, proof_key_, *decoded);
-    for (const auto& [mechanism, credential] : attempt.credentials)
+    for (const auto& [mechanism, credential] : attempt.credentials) {
         attempt.proof.insert(attempt.proof.end(), credential.keys.stored_key.begin(),
                              credential.keys.stored_key.end());
+    }
     if (const auto known = accepted_proofs_.find(attempt.remote);
         known != accepted_proofs_.end() && crypto::constant_time_equal(known->second, attempt.proof))
         return done(Outcome::accepted);

@@ -22,9 +22,10 @@ constexpr const char* unsupported_members[] = {"ruleSet",         "defaultRuleSe
 
 /// Clients send null, false and empty containers for the features that they do not use.
 bool has_content(const base::Json& value) {
-    if (value.is_object())
+    if (value.is_object()) {
         return std::ranges::any_of(value.get_object(),
                                    [](const auto& member) { return has_content(member.value()); });
+    }
     if (value.is_array()) return !value.get_array().empty();
     if (value.is_string()) return !value.get_string().empty();
     return value.is_bool() ? value.get_bool() : !value.is_null();
@@ -59,11 +60,12 @@ std::string Call::subject() const {
     if (!name) return {};
     const auto is_control = [](unsigned char c) { return c < 0x20 || c == 0x7f; };
     if (name->size() > max_subject_bytes || std::ranges::any_of(*name, is_control) ||
-        base::as_utf8(*name) != *name || *name == "." || *name == "..")
+        base::as_utf8(*name) != *name || *name == "." || *name == "..") {
         throw RegistryError{ErrorCode::invalid_subject,
                             fmt::format("A subject must be at most {} bytes of UTF-8 without control "
                                         "characters, and not '.' or '..'.",
                                         max_subject_bytes)};
+    }
     return *name;
 }
 
@@ -81,9 +83,10 @@ const StoredSchema& Call::schema() const {
     if (!id && !guid) return state.schema_of(state.require_version(version_key(), deleted()));
     const StoredSchema* found =
         id ? state.find(parse_int32(*id).value_or(0)) : state.find(serde::parse_guid(*guid));
-    if (!found)
+    if (!found) {
         throw RegistryError{ErrorCode::schema_not_found,
                             fmt::format("Schema {} not found.", id ? *id : *guid)};
+    }
     return *found;
 }
 
@@ -117,10 +120,12 @@ std::pair<std::size_t, std::size_t> Call::page(std::size_t size) const {
 base::JsonObject Call::body() const {
     auto object = base::parse_object(request_.body);
     if (!object) throw RegistryError{ErrorCode::bad_request, "The request body must be a JSON object."};
-    for (const char* name : unsupported_members)
-        if (const base::Json* value = object->if_contains(name); value && has_content(*value))
+    for (const char* name : unsupported_members) {
+        if (const base::Json* value = object->if_contains(name); value && has_content(*value)) {
             throw RegistryError{ErrorCode::not_permitted,
                                 fmt::format("This registry does not support '{}'. Remove it.", name)};
+        }
+    }
     return std::move(*object);
 }
 

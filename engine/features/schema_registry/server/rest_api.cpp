@@ -30,12 +30,14 @@ Reply list_reply(const Call& call, const JsonArray& items) {
 /// descriptor.
 serde::SchemaDefinition formatted(const Call& call, serde::SchemaDefinition definition) {
     if (definition.type == serde::SchemaType::avro && call.query("format") == "resolved" &&
-        !definition.references.empty())
+        !definition.references.empty()) {
         definition.text =
             static_cast<const serde::AvroSchema&>(*call.registrar.parse(definition)).resolved_text(false);
-    if (definition.type == serde::SchemaType::protobuf && call.query("format") == "serialized")
+    }
+    if (definition.type == serde::SchemaType::protobuf && call.query("format") == "serialized") {
         definition.text =
             static_cast<const serde::ProtobufSchema&>(*call.registrar.parse(definition)).serialized();
+    }
     return definition;
 }
 
@@ -56,11 +58,12 @@ Reply get_schema(const Call& call) {
     const StoredSchema& schema = call.schema();
     JsonObject object{{"guid", schema.guid.canonical_text()}};
     write_definition(object, formatted(call, schema.definition));
-    for (const VersionKey& key : schema.versions)
+    for (const VersionKey& key : schema.versions) {
         if (key.subject == call.query("subject")) {
             object["subject"] = key.subject;
             object["version"] = key.version;
         }
+    }
     if (call.flag("fetchMaxId")) object["maxId"] = call.state.max_id();
     return json_reply(object);
 }
@@ -78,9 +81,10 @@ Reply list_schema_subjects(const Call& call) {
 
 Reply list_schema_versions(const Call& call) {
     JsonArray items;
-    for (const VersionKey& key : call.schema().versions)
+    for (const VersionKey& key : call.schema().versions) {
         if (call.state.find_version(key, call.deleted()))
             items.push_back(JsonObject{{"subject", key.subject}, {"version", key.version}});
+    }
     return list_reply(call, items);
 }
 
@@ -101,9 +105,10 @@ Reply list_schemas(const Call& call) {
     for (auto [at, last] = call.page(all.size()); at < last; ++at) {
         items +=
             (items.empty() ? "" : ",") + base::json_text(version_json(call, *all[at].first, all[at].second));
-        if (items.size() > max_listing_bytes)
+        if (items.size() > max_listing_bytes) {
             throw RegistryError{ErrorCode::bad_request,
                                 "The list is too large. Request it in pages with offset and limit."};
+        }
     }
     return {{200, media_type, "[" + items + "]"}};
 }
@@ -112,10 +117,11 @@ Reply list_schemas(const Call& call) {
 
 Reply list_subjects(const Call& call) {
     std::vector<std::string> names = call.subjects();
-    if (call.flag("deletedOnly"))
+    if (call.flag("deletedOnly")) {
         std::erase_if(names, [&](const std::string& name) {
             return !call.state.versions(name, Deleted::hidden).empty();
         });
+    }
     return list_reply(call, base::array_of(names));
 }
 
@@ -214,9 +220,10 @@ Reply put_config(const Call& call) {
     if (const base::Json* validate = body.if_contains("validateNewSchemas"); validate && validate->is_bool())
         changes.validate_new_schemas = validate->get_bool();
     if (const base::Json* level = body.if_contains("compatibility");
-        (!changes.normalize && !changes.validate_new_schemas) || (level && !level->is_null()))
+        (!changes.normalize && !changes.validate_new_schemas) || (level && !level->is_null())) {
         changes.compatibility = required_enum<serde::CompatibilityLevel>(
             body, "compatibility", ErrorCode::invalid_compatibility_level);
+    }
     return json_reply(config_json(changes, "compatibility"),
                       {plan_config(call.state, call.subject(), changes)});
 }
@@ -319,9 +326,10 @@ constexpr Route routes[] = {
 
 http::Router make_router(const std::function<void(Operation, http::Request, http::Responder)>& dispatch) {
     http::Router router;
-    for (const std::string suffix : {"", "/"}) // Confluent's registry accepts a trailing slash.
+    for (const std::string suffix : {"", "/"}) { // Confluent's registry accepts a trailing slash.
         for (const Route& route : routes)
             router.add(route.method, route.path + suffix, std::bind_front(dispatch, route.operation));
+    }
     router.otherwise(std::bind_front(dispatch, &unknown_path));
     return router;
 }

@@ -72,14 +72,16 @@ void Server::close(const net::Endpoint& endpoint) {
 
 void Server::handle(const AccessConfig& access, Operation operation, http::Request request,
                     http::Responder respond) {
-    if (may_be_from_web_page(request, access))
+    if (may_be_from_web_page(request, access)) {
         return respond(error_response(ErrorCode::forbidden,
                                       "Requests from web pages are refused. Use the IP address or "
                                       "localhost, and send no Origin header."));
-    if (request.too_large)
+    }
+    if (request.too_large) {
         return respond(error_response(ErrorCode::invalid_schema,
                                       fmt::format("Invalid schema: it is larger than the limit of {} bytes.",
                                                   serde::max_schema_bytes)));
+    }
     if (access.network_rules && access.network_rules->defers_clients)
         return respond(error_response(ErrorCode::overloaded, "The cluster is starting. Try again."));
     if (!access.users || !request.client_principal.empty())

@@ -65,14 +65,16 @@ void Store::submit(Operation operation, http::Request request, http::Responder r
     const auto pending =
         std::make_shared<PendingRequest>(PendingRequest{operation, std::move(request), std::move(respond),
                                                         std::chrono::steady_clock::now() + request_timeout});
-    if (++pending_count_ > max_pending_requests)
+    if (++pending_count_ > max_pending_requests) {
         return finish(*pending, error_response(ErrorCode::overloaded,
                                                "Too many requests are waiting. Try again later."));
+    }
     loop_.post([this, pending] {
         if (loaded_) evaluate(*pending);
-        if (loaded_ && queue_.size() >= max_queued_writes)
+        if (loaded_ && queue_.size() >= max_queued_writes) {
             finish(*pending,
                    error_response(ErrorCode::overloaded, "Too many changes are waiting. Try again later."));
+        }
         if (!pending->respond) return;
         queue_.push_back(pending);
         if (!expiry_timer_.armed()) expire_requests();
@@ -139,9 +141,10 @@ client::Awaitable<base::Result<>> Store::step() {
     if (!pending) co_return read;
     const auto written = co_await log_.append(pending->reply.records);
     if (!written && !rejects_records(written.error())) co_return written;
-    if (!written)
+    if (!written) {
         pending->reply.response = error_response(
             ErrorCode::store_failed, "The topic _schemas rejected the change: " + written.error().detail);
+    }
     finish(*pending, std::move(pending->reply.response));
     writing_ = nullptr;
     co_return read;
@@ -186,9 +189,10 @@ void Store::apply(std::int64_t offset, const EncodedRecord& encoded) {
 }
 
 void Store::on_reset() {
-    if (const PendingPtr pending = std::exchange(writing_, nullptr))
+    if (const PendingPtr pending = std::exchange(writing_, nullptr)) {
         finish(*pending, error_response(ErrorCode::store_failed,
                                         "The topic _schemas was deleted or truncated. Try again."));
+    }
     has_written_barrier_ = false;
     skipped_records_ = 0;
     refresh_requested_ = true;

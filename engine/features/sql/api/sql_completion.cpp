@@ -26,14 +26,15 @@ public:
     }
 
     SqlCompletion complete(const std::vector<std::string>& topics) {
-        if (follows("PRINT") || (follows("=") && follows("KAFKA_TOPIC", 2)))
+        if (follows("PRINT") || (follows("=") && follows("KAFKA_TOPIC", 2))) {
             for (const std::string& topic : topics) add(topic, {Kind::topic, quote_sql_string(topic), {}});
-        else if (follows("=") && follows("FORMAT KEY_FORMAT VALUE_FORMAT", 2))
+        } else if (follows("=") && follows("FORMAT KEY_FORMAT VALUE_FORMAT", 2)) {
             for (const char* format :
                  {"AVRO", "DELIMITED", "JSON", "JSON_SR", "KAFKA", "NONE", "PROTOBUF", "PROTOBUF_NOSR"})
                 add(format, {Kind::keyword, quote_sql_string(format), {}});
-        else if (word_.kind != Token::string && word_.kind != Token::comment)
+        } else if (word_.kind != Token::string && word_.kind != Token::comment) {
             add_names();
+        }
         SqlCompletion completion{word_.offset, {}};
         for (auto& entry : found_) completion.candidates.push_back(std::move(entry.second));
         std::ranges::stable_sort(completion.candidates, {}, &SqlCandidate::kind);
@@ -62,9 +63,10 @@ private:
     }
 
     void add_names() {
-        if (before_.empty() || follows(";"))
+        if (before_.empty() || follows(";")) {
             return add_keywords("CREATE DEFINE DESCRIBE DROP EXPLAIN INSERT LIST PAUSE PRINT RESUME SELECT "
                                 "SET SHOW TERMINATE UNDEFINE UNSET");
+        }
         if (follows("SHOW LIST"))
             return add_keywords("CONNECTORS FUNCTIONS PROPERTIES QUERIES STREAMS TABLES TOPICS VARIABLES");
         if (follows("EMIT")) return add_keywords("CHANGES FINAL");
@@ -83,17 +85,20 @@ private:
             add(function.name, {Kind::function, function.name, function.signature});
         for (const std::string& keyword : sql_keywords()) add_keywords(keyword);
         add_keywords("ROWOFFSET ROWPARTITION ROWTIME WINDOWEND WINDOWSTART");
-        if (std::ranges::any_of(statement_, [](const SqlToken& it) { return it.is("WITH"); }))
+        if (std::ranges::any_of(statement_, [](const SqlToken& it) { return it.is("WITH"); })) {
             add_keywords("FORMAT KAFKA_TOPIC KEY_DELIMITER KEY_FORMAT PARTITIONS REPLICAS RETENTION_MS "
                          "TIMESTAMP_FORMAT VALUE_DELIMITER VALUE_FORMAT WINDOW_SIZE WINDOW_TYPE "
                          "WRAP_SINGLE_VALUE");
+        }
     }
 
     void add_sources() {
-        for (const SqlSource& source : catalog_.sources)
-            if (!follows(source.table ? "STREAM" : "TABLE"))
+        for (const SqlSource& source : catalog_.sources) {
+            if (!follows(source.table ? "STREAM" : "TABLE")) {
                 add(source.name,
                     {source.table ? Kind::table : Kind::stream, quote_sql_name(source.name), source.topic});
+            }
+        }
     }
 
     /// Adds the columns of the statement's sources, or of all sources while it names none.
@@ -107,10 +112,12 @@ private:
                 (alias < statement_.size() && statement_[alias].value() == qualifier))
                 names.push_back(statement_[i].value());
         }
-        for (const SqlSource& source : catalog_.sources)
-            if (names.empty() || std::ranges::count(names, source.name) > 0)
+        for (const SqlSource& source : catalog_.sources) {
+            if (names.empty() || std::ranges::count(names, source.name) > 0) {
                 for (const SqlColumn& column : source.columns)
                     add(column.name, {Kind::column, quote_sql_name(column.name), column.type});
+            }
+        }
     }
 
     const SqlCatalogResponse& catalog_;

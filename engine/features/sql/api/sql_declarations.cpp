@@ -70,13 +70,15 @@ public:
 private:
     std::string problem_of(const SqlOutline& outline) {
         using Kind = SqlOutline::Kind;
-        if (outline.kind == Kind::connector)
+        if (outline.kind == Kind::connector) {
             return "A connector needs an approval, which SQL statements do not have. Declare it in the "
                    "section 'connectors'.";
-        if (outline.kind == Kind::other)
+        }
+        if (outline.kind == Kind::other) {
             return "A cluster file takes CREATE STREAM, CREATE TABLE, CREATE TYPE, INSERT INTO, SET and "
                    "DEFINE. "
                    "Run other statements with 'ripariumctl sql'.";
+        }
         if (outline.kind == Kind::source && !topics_.emplace(outline.name, outline.topic).second)
             return outline.name + " is declared twice. Remove one of the statements.";
         if (outline.kind == Kind::row && topics_.contains(outline.name) &&

@@ -89,9 +89,10 @@ SqlToken first_sql_token(std::string_view text) {
         return {Kind::comment, 0, last == text.npos ? text : text.substr(0, last + 2), last != text.npos};
     }
     if (text.front() == '\'' || text.front() == '"' || text.front() == '`') return sql_quoted_token(text);
-    if (text.starts_with("${"))
+    if (text.starts_with("${")) {
         if (const std::size_t last = sql_skip(text, 2, is_sql_word_byte); text.substr(last).starts_with('}'))
             return {Kind::variable, 0, text.substr(0, last + 1)};
+    }
     const std::size_t number = sql_number_length(text), word = sql_span(text, is_sql_word_character);
     if (word > number) { // A name may begin with a digit.
         SqlToken token{Kind::name, 0, text.substr(0, word)};
@@ -109,9 +110,10 @@ SqlToken first_sql_token(std::string_view text) {
 }
 
 SqlPosition sql_position_after(SqlPosition position, std::string_view text) {
-    while (!text.empty())
+    while (!text.empty()) {
         position = base::take_utf8(text) == '\n' ? SqlPosition{position.line + 1, 1}
                                                  : SqlPosition{position.line, position.column + 1};
+    }
     return position;
 }
 
@@ -129,15 +131,16 @@ bool SqlToken::is(std::string_view word) const {
 
 std::string SqlToken::value() const {
     std::string result;
-    if (kind == Kind::string || kind == Kind::quoted_name)
+    if (kind == Kind::string || kind == Kind::quoted_name) {
         for (std::size_t i = 1; i + closed < text.size(); i += text[i] == text.front() ? 2U : 1U)
             result += text[i];
-    else
+    } else {
         for (std::string_view rest = text; !rest.empty();) {
             const char32_t c = base::take_utf8(rest);
             // Java turns the sharp s into two letters.
             c == U'\u00DF' ? void(result += "SS") : base::append_utf8(result, ::towupper_l(c, sql_locale()));
         }
+    }
     return result;
 }
 

@@ -29,9 +29,10 @@ base::Result<std::string> apply_sql_setting(std::string_view statement, SqlPrope
     const bool is_property = verb.ends_with("SET"), removes = verb.starts_with("UN");
     const auto is_string = [](const SqlToken& it) { return it.kind == Kind::string && it.closed; };
     if (tokens.size() != (removes ? 2U : 4U) || !(is_property ? is_string(tokens[1]) : tokens[1].is_word()) ||
-        (!removes && !(tokens[2].is("=") && is_string(tokens[3]))))
+        (!removes && !(tokens[2].is("=") && is_string(tokens[3])))) {
         return invalid_sql("Write the statement as " + verb + (is_property ? " 'property'" : " name") +
                            (removes ? ";" : " = 'value';"));
+    }
     const std::string name = is_property ? tokens[1].value() : std::string(tokens[1].text);
     SqlProperties& settings = is_property ? properties : variables;
     std::erase_if(settings,
@@ -75,18 +76,20 @@ base::Result<ExpandedSql> ExpandedSql::of(std::string_view statement, const SqlP
     sql.text_.resize(after[0].offset + after[0].text.size());
     if (!after[0].terminated) sql.text_ += ';';
     // A server may read a comment on past a lone carriage return, and then find other statements than ours.
-    for (const SqlToken& token : sql_tokens(sql.text_))
+    for (const SqlToken& token : sql_tokens(sql.text_)) {
         if (token.text.starts_with("--") && sql.text_.compare(token.end(), 2, "\r\n") != 0)
             sql.text_[token.end()] = '\n';
+    }
     return sql;
 }
 
 void ExpandedSql::restore_position(SqlError& error) const {
     if (error.line <= 0) return;
     std::size_t offset = sql_offset_at(text_, {error.line, error.column});
-    for (const Replacement& it : replacements_)
+    for (const Replacement& it : replacements_) {
         if (offset > it.offset)
             offset = offset < it.offset + it.value_size ? it.offset : offset - it.value_size + it.size;
+    }
     const SqlPosition position = sql_position_at(original_, offset);
     error.line = position.line;
     error.column = position.column;

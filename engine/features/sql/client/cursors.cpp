@@ -48,9 +48,10 @@ public:
     }
 
     void close() {
-        if (on_open_)
+        if (on_open_) {
             return reject(base::Error(base::ErrorCategory::timed_out,
                                       "The SQL server did not start the query in time."));
+        }
         const RowsCallback callback = std::exchange(on_rows_, {});
         remove();
         if (callback) callback(api::SqlRowsResponse{.finished = true});
@@ -136,9 +137,10 @@ private:
 
 void Cursors::open(http::ClientRequest request, QueryDecoder::Format format, ResultCallback callback) {
     constexpr std::size_t max_cursors = 32;
-    if (cursors_.size() >= max_cursors)
+    if (cursors_.size() >= max_cursors) {
         return callback(
             base::Error(base::ErrorCategory::refused, "Too many queries are open. Stop one first."));
+    }
     const auto cursor = std::make_shared<Cursor>(*this, ++last_id_, format, std::move(callback));
     cursors_[last_id_] = cursor;
     cursor->start(std::move(request));

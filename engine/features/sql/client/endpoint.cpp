@@ -16,10 +16,11 @@ base::Error unreachable_server(const base::Error& cause) {
 
 base::Result<RestResponse> parse_response(int status, std::string_view body) {
     constexpr std::ptrdiff_t max_values = 500'000; // A parsed value takes far more memory than its text.
-    if (status == 401)
+    if (status == 401) {
         return base::Error(
             ErrorCategory::unauthenticated,
             "The SQL server requires valid credentials. Check the user name and the password.");
+    }
     if (std::ranges::count(body, ',') > max_values) return unexpected_response();
     boost::json::error_code malformed;
     boost::json::parse_options options;
@@ -51,9 +52,10 @@ void Endpoint::cancel_changes() {
 void Endpoint::call(RestRequest request, Callback callback) {
     constexpr std::size_t max_calls = 100;
     if (!servers_) return callback(servers_.error());
-    if (calls_.size() >= max_calls)
+    if (calls_.size() >= max_calls) {
         return callback(base::Error(ErrorCategory::timed_out,
                                     "Too many requests are waiting for the SQL server. Try again later."));
+    }
     calls_.emplace(++last_id_,
                    Call{std::move(request), std::move(callback), clock_.now() + std::chrono::minutes(2)});
     attempt(last_id_);
@@ -121,10 +123,11 @@ void Endpoint::finish(std::uint64_t id, base::Result<RestResponse> result) {
     if (!node) return;
     if (!node.mapped().change_client) client_.cancel(node.mapped().transfer);
     if (!result && node.mapped().change_client && !result.error().is(ErrorCategory::permission_denied) &&
-        !result.error().is(ErrorCategory::unauthenticated))
+        !result.error().is(ErrorCategory::unauthenticated)) {
         result = base::Error(result.error(),
                              result.error().detail +
                                  " The statement may have been applied. Check that before you repeat it.");
+    }
     node.mapped().callback(std::move(result));
 }
 

@@ -20,26 +20,30 @@ struct ListColumn {
 
 /// Returns the columns for the entity's member `list`, or none if it is not a known list.
 std::vector<ListColumn> columns_of_list(std::string_view list) {
-    if (list == "streams" || list == "tables")
+    if (list == "streams" || list == "tables") {
         return {{"NAME", "name"},
                 {"TOPIC", "topic"},
                 {"KEY_FORMAT", "keyFormat"},
                 {"VALUE_FORMAT", "valueFormat"},
                 {"WINDOWED", "isWindowed", "BOOLEAN"}};
-    if (list == "sourceDescriptions")
+    }
+    if (list == "sourceDescriptions") {
         return {{"NAME", "name"},
                 {"TOPIC", "topic"},
                 {"PARTITIONS", "partitions", "INTEGER"},
                 {"STATEMENT", "statement"}};
-    if (list == "queries" || list == "queryDescriptions")
+    }
+    if (list == "queries" || list == "queryDescriptions") {
         return {{"ID", "id"},
                 {"TYPE", "queryType"},
                 {"STATE", "state"},
                 {"SINKS", "sinks", "ARRAY<STRING>"},
                 {"STATEMENT", list == "queries" ? "queryString" : "statementText"}};
-    if (list == "topics")
+    }
+    if (list == "topics") {
         return {
             {"NAME", "name"}, {"PARTITIONS", "partitions", "INTEGER"}, {"REPLICAS", "replicas", "INTEGER"}};
+    }
     if (list == "properties") return {{"NAME", "name"}, {"SCOPE", "scope"}, {"VALUE", "value"}};
     if (list == "connectors")
         return {{"NAME", "name"}, {"TYPE", "type"}, {"CLASS", "className"}, {"STATE", "state"}};
@@ -145,9 +149,10 @@ api::SqlResultResponse result_of_description(const base::JsonObject& description
     api::SqlResultResponse result;
     result.message = description_lines(description);
     result.columns = {{"COLUMN", "STRING"}, {"TYPE", "STRING"}, {"KEY", "BOOLEAN"}};
-    for (const api::SqlColumn& column : parse_fields(description))
+    for (const api::SqlColumn& column : parse_fields(description)) {
         result.rows.push_back(
             {{json_string(column.name), json_string(column.type), column.key ? "true" : "false"}});
+    }
     return result;
 }
 

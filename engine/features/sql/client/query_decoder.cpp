@@ -108,9 +108,10 @@ void QueryDecoder::decode_message(std::string_view text) {
     constexpr std::size_t max_schema_bytes = 256 << 10;
     const auto json = base::parse_object(text);
     if (!json) return fail(malformed_query_response());
-    if (const base::Json* error = json->if_contains("errorMessage"); error && !error->is_null())
+    if (const base::Json* error = json->if_contains("errorMessage"); error && !error->is_null()) {
         return fail(parse_error(
             error->is_object() ? error->get_object() : base::JsonObject{{"message", *error}}, 500));
+    }
     if (const base::JsonObject& first = base::object_at(*json, "header"); !first.empty()) {
         const std::string schema = base::text_at(first, "schema");
         if (header_ || schema.size() > max_schema_bytes) return fail(malformed_query_response());

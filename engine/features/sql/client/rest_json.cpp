@@ -28,14 +28,16 @@ std::optional<std::int64_t> optional_number_at(const base::JsonObject& json, std
 void complete_queries(api::SqlCatalogResponse& catalog, const ServerInfo& server) {
     constexpr std::size_t max_topic_length = 249;
     std::map<std::string, std::vector<std::string>> topics;
-    for (const api::SqlSource& source : catalog.sources)
+    for (const api::SqlSource& source : catalog.sources) {
         for (const std::string& id : source.read_queries)
             if (source.topic.size() <= max_topic_length) topics[id].push_back(source.topic);
+    }
     for (api::SqlQuery& query : catalog.queries) {
         if (query.source_topics.empty()) query.source_topics.swap(topics[query.id]);
-        if (query.group.empty() && query.persistent)
+        if (query.group.empty() && query.persistent) {
             query.group = fmt::format("{}{}query_{}", base::sql_prefix,
                                       server.service_id.substr(0, max_topic_length), query.id);
+        }
     }
 }
 
@@ -115,9 +117,10 @@ api::SqlSource parse_source(const base::JsonObject& description) {
 
 api::SqlQuery parse_query(const base::JsonObject& json) {
     api::SqlProperties properties;
-    for (const auto& it : object_at(json, "overriddenProperties"))
+    for (const auto& it : object_at(json, "overriddenProperties")) {
         properties[it.key()] =
             it.value().is_string() ? std::string(it.value().get_string()) : base::json_text(it.value());
+    }
     return {.id = text_at(json, "id"),
             .statement = text_at(json, "queryString", text_at(json, "statementText")),
             .persistent = text_at(json, "queryType") != "PUSH",

@@ -62,7 +62,7 @@ std::vector<ExistingObject> existing_objects(const api::SqlCatalogResponse& cata
         objects.back().outline.name = source.name;
     }
     objects = in_dependency_order(objects);
-    for (const api::SqlQuery& query : catalog.queries)
+    for (const api::SqlQuery& query : catalog.queries) {
         if (api::sql_statement_kind(query.statement) == api::SqlStatementKind::insert_query) {
             objects.push_back({query.statement, fmt::format("TERMINATE {};", api::quote_sql_name(query.id)),
                                query.properties});
@@ -71,6 +71,7 @@ std::vector<ExistingObject> existing_objects(const api::SqlCatalogResponse& cata
                                                 [](const ExistingObject& it) { return it.outline.name; });
             if (sink != objects.end()) sink->properties = query.properties;
         }
+    }
     return objects;
 }
 
@@ -167,14 +168,16 @@ private:
             needed.insert(outline.inputs.begin(), outline.inputs.end());
         };
         for (const api::SqlDeclaration& declaration : declared_) need(declaration.outline);
-        for (auto it = existing_.rbegin(); it != existing_.rend(); ++it)
+        for (auto it = existing_.rbegin(); it != existing_.rend(); ++it) {
             if (it->is_declared ||
-                (it->outline.kind != OutlineKind::insert_query && needed.contains(it->outline.name)))
+                (it->outline.kind != OutlineKind::insert_query && needed.contains(it->outline.name))) {
                 need(it->outline);
-            else
+            } else {
                 steps_.push_back({{prune ? StepAction::remove : StepAction::keep, api::ResourceType::sql,
                                    it->outline.label()},
                                   {it->removal}});
+            }
+        }
     }
 
     api::ResourceChange& add(StepAction action, const api::SqlDeclaration& declaration) {
@@ -211,11 +214,12 @@ private:
     }
 
     void skip_row(const api::SqlOutline& outline, api::ApplyLogEntry entry) {
-        if (skipped_.log_entries.empty())
+        if (skipped_.log_entries.empty()) {
             skipped_.change.fields.push_back(
                 {"reason", std::nullopt,
                  "These rows are not inserted, because their topics may already have them. Insert any that "
                  "is missing with 'ripariumctl sql'."});
+        }
         skipped_.change.fields.push_back(
             {fmt::format("row {}", skipped_.change.fields.size()), std::nullopt, outline.canonical});
         entry.state = LogState::done;
@@ -230,9 +234,10 @@ private:
         if (outline.kind == OutlineKind::row && entry.state == LogState::done) return;
         if (outline.kind == OutlineKind::row && may_be_written(entry)) return skip_row(outline, entry);
         api::ResourceChange& change = add(StepAction::create, declaration);
-        if (!outline.inputs.empty())
+        if (!outline.inputs.empty()) {
             for (const auto& [name, value] : declaration.command.properties)
                 change.fields.push_back({name, std::nullopt, value});
+        }
         if (outline.kind != OutlineKind::row && outline.kind != OutlineKind::insert_query) return;
         if (std::exchange(entry.state, LogState::started) == LogState::started) {
             change.action = StepAction::impossible;
@@ -294,9 +299,10 @@ std::vector<api::SqlScriptSpec> scripts_of(const ServerState& state) {
     for (ExistingObject& object : existing_objects(state.catalog)) {
         // The comment follows the first word, so that splitting the script keeps it in the statement.
         if (!schema_id_properties(object.outline).empty() &&
-            object.statement.find(unchecked_ids_comment) == std::string::npos)
+            object.statement.find(unchecked_ids_comment) == std::string::npos) {
             object.statement.insert(api::sql_tokens_without_comments(object.statement).front().end(),
                                     fmt::format(" {}", unchecked_ids_comment));
+        }
         scripts.push_back({statement_with_properties(object)});
     }
     return scripts;

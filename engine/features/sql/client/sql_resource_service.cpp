@@ -29,10 +29,11 @@ base::Result<> check_script_step(const ScriptStep& step, const api::ResponseBody
 std::set<std::string> insert_targets(const ServerState& state, const Declarations& declared) {
     auto topics = topics_by_source(state.catalog, declared);
     std::set<std::string> targets;
-    for (const api::SqlDeclaration& it : declared)
+    for (const api::SqlDeclaration& it : declared) {
         if (it.outline.kind == api::SqlOutline::Kind::row ||
             it.outline.kind == api::SqlOutline::Kind::insert_query)
             targets.insert(topics[it.outline.name]);
+    }
     return targets;
 }
 
@@ -46,7 +47,7 @@ struct SqlResourceService::Planning {
 };
 
 void SqlResourceService::read_state(const std::function<void(const base::Result<ServerState>&)>& callback) {
-    if (const std::string command_topic = unstarted_ ? unstarted_() : ""; !command_topic.empty())
+    if (const std::string command_topic = unstarted_ ? unstarted_() : ""; !command_topic.empty()) {
         return send(api::DescribeTopics{}, [=](const api::ResponseBody& listing) {
             if (listing.is<api::Failed>()) return callback(error_in(listing));
             if (std::ranges::count(listing.get<api::TopicsResponse>().topics, command_topic,
@@ -57,6 +58,7 @@ void SqlResourceService::read_state(const std::function<void(const base::Result<
                 "Reading the stored statements needs a SQL server, which would also run their queries. To "
                 "allow that for a writable context, add --start-sql to dump or apply."));
         });
+    }
     send(api::DescribeSqlCatalog{.with_properties = true}, [=, this](const api::ResponseBody& catalog) {
         if (catalog.is<api::Failed>()) return callback(error_in(catalog));
         send(api::ExecuteSql{"SHOW TYPES;"}, [=](const api::ResponseBody& types) {
@@ -99,24 +101,27 @@ void SqlResourceService::finish_plan(const Planning& planning, base::Result<Serv
     Plan result;
     for (const auto& [source, topic] : topics_by_source(state->catalog, planning.declared))
         result.retained_topics.push_back(topic);
-    if (planning.has_section)
+    if (planning.has_section) {
         for (const ScriptStep& step : plan_scripts(*state, planning.declared, planning.prune)) {
             result.steps.push_back({step.change, step.command, std::bind_front(check_script_step, step)});
             if (!step.log_entries.empty())
                 result.steps.back().run = std::bind_front(&SqlResourceService::run_logged, this, step);
         }
+    }
     planning.callback(std::move(result));
 }
 
 void SqlResourceService::run_logged(const ScriptStep& step, const router::Responder::Callback& callback) {
     send(api::WriteApplyLog{step.log_entries}, [=, this](const api::ResponseBody& written) {
         if (written.is<api::Failed>()) return callback(written);
-        if (step.declaration)
+        if (step.declaration) {
             return send(step.command,
                         std::bind_front(&SqlResourceService::log_outcome, this, step, callback));
-        for (const api::FieldChange& field : step.change.fields) // A start shows no plan.
+        }
+        for (const api::FieldChange& field : step.change.fields) { // A start shows no plan.
             base::log::warn("cluster", "{}: {}", step.change.name,
                             api::located_message({}, step.change.type, {}, {}, *field.after));
+        }
         callback(api::SqlResultResponse());
     });
 }

@@ -20,11 +20,13 @@ struct SqlService::Parts {
         next_poll = clock.now() + std::chrono::seconds(endpoint.servers()->managed ? 5 : 15);
         failing_queries.clear();
         problem = body.is<api::Failed>() ? body.get<api::Failed>().detail : "";
-        if (const auto* catalog = body.get_if<api::SqlCatalogResponse>())
-            for (const api::SqlQuery& query : catalog->queries)
+        if (const auto* catalog = body.get_if<api::SqlCatalogResponse>()) {
+            for (const api::SqlQuery& query : catalog->queries) {
                 if (query.persistent && query.state == "ERROR" &&
                     failing_queries.size() < max_failing_queries)
                     failing_queries.push_back(query.id);
+            }
+        }
         on_changed();
     }
 

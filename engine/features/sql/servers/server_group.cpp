@@ -36,9 +36,10 @@ ServerGroup::Snapshot ServerGroup::reconcile(const PoolPlan& plan, const std::st
 
 void ServerGroup::retry() {
     next_attempt_ = {};
-    for (const Slot& slot : slots_)
+    for (const Slot& slot : slots_) {
         if (slot.process && slot.process->status().state == ServerStatus::State::failed)
             slot.process->stop(true);
+    }
 }
 
 void ServerGroup::open_installation(const std::stop_token& stop) {
@@ -61,10 +62,11 @@ ServerStatus ServerGroup::keep_running(Slot& slot, const ServerConfig& config,
         if (status.state == State::running) archive_->build_from(slot.folder->path());
         return status;
     }
-    if (placement.az_down)
+    if (placement.az_down) {
         return {State::az_down, placement.endpoint, placement.az,
                 "AZ " + placement.az +
                     " is down, and so is its SQL server. It returns when you lift the fault."};
+    }
     if (!slot.folder) {
         auto created = components::StateFolder::create(cache_ / "sql-state");
         if (!created) return {State::failed, placement.endpoint, placement.az, created.error().detail};

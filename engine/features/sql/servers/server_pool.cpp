@@ -66,10 +66,11 @@ void ServerPool::update(const PoolPlan& plan) {
     state_->thread.wake(plan.servers.empty() && !previous.servers.empty());
     if (plan == previous) return;
     std::vector<ServerStatus>& servers = state_->snapshot.status.servers;
-    for (std::size_t i = 0; i < servers.size(); ++i)
+    for (std::size_t i = 0; i < servers.size(); ++i) {
         if (i >= std::min(plan.servers.size(), previous.servers.size()) ||
             plan.servers[i] != previous.servers[i] || plan.config != previous.config)
             servers[i].state = ServerStatus::State::stopping;
+    }
     servers.resize(std::max(servers.size(), plan.servers.size()));
 }
 

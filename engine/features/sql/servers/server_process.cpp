@@ -61,11 +61,12 @@ std::string ServerProcess::prepare_start(const std::filesystem::path& folder) {
 
 void ServerProcess::read_line(std::string& line) {
     constexpr std::string_view ready_prefix = "SQL server is ready at http://";
-    if (!ready_ && line.starts_with(ready_prefix))
+    if (!ready_ && line.starts_with(ready_prefix)) {
         if (const auto endpoint = net::Endpoint::parse(line.substr(ready_prefix.size()))) {
             port_ = endpoint->port;
             last_run_was_ready_ = ready_ = true;
         }
+    }
     line = base::mask_secrets(line, config_.secrets);
     if (!line.starts_with('\t')) last_message_ = line; // Stack frames are indented.
 }
@@ -73,9 +74,10 @@ void ServerProcess::read_line(std::string& line) {
 std::string ServerProcess::explain_exit(std::string_view event) {
     last_run_was_ready_ = ready_;
     const std::string message = std::exchange(last_message_, {});
-    if (message.starts_with("Terminating due to java.lang.OutOfMemoryError"))
+    if (message.starts_with("Terminating due to java.lang.OutOfMemoryError")) {
         return "The SQL server ran out of memory (OutOfMemoryError). Terminate a query, or enlarge the heap "
                "with KSQL_HEAP_OPTS=-Xmx4g in Riparium's environment.";
+    }
     if (message.empty() || event.starts_with("was killed")) return fmt::format("The SQL server {}.", event);
     return fmt::format("The SQL server {}: \"{}\". Its log has the details.", event, message);
 }

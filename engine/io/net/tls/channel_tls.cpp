@@ -105,9 +105,10 @@ bool Channel::do_handshake() {
 
 void Channel::refuse_tls() {
     const std::string why = tls_->why();
-    if (!admitted_)
+    if (!admitted_) {
         owner_->report_refusal(
             {remote_, listener_, RefusalKind::tls, tls_->problem(), why, tls_->refused_subject()});
+    }
     // Drain the input. Otherwise closing would send a TCP RST, and the peer would not see the TLS alert.
     const Slab& to = tls_scratch_buffers().incoming;
     for (int i = 0; i < max_reads_per_turn; ++i)

@@ -32,10 +32,11 @@ HandshakeStep::HandshakeStep(HandshakePool& pool, Loop& loop, std::shared_ptr<Tl
                               platform::set_thread_name("handshakes");
                           if (const auto open = wanted.lock()) open->do_handshake();
                           const std::lock_guard lock(back->mutex);
-                          if (back->loop)
+                          if (back->loop) {
                               back->loop->post([back, done] {
                                   if (back->loop) done();
                               });
+                          }
                       });
 }
 

@@ -116,9 +116,10 @@ struct TlsSession::BioCallbacks {
         bool listed = false;
         X509_STORE_lock(store);
         const auto* const objects = X509_STORE_get0_objects(store);
-        for (int i = 0; i < sk_X509_OBJECT_num(objects) && !listed; ++i)
+        for (int i = 0; i < sk_X509_OBJECT_num(objects) && !listed; ++i) {
             if (X509_CRL* const list = X509_OBJECT_get0_X509_CRL(sk_X509_OBJECT_value(objects, i)))
                 listed = X509_CRL_get0_by_serial(list, nullptr, serial) == 1;
+        }
         X509_STORE_unlock(store);
         return listed;
     }
@@ -251,9 +252,10 @@ TlsProblem TlsSession::classify_cert_rejection(int alert) const {
         return TlsProblem::own_cert_expired;
     if (alert == SSL_R_TLSV1_ALERT_UNKNOWN_CA) return TlsProblem::own_cert_rejected;
     const char* const name = SSL_get_servername(ssl_, TLSEXT_NAMETYPE_host_name);
-    if (name && !is_address(name))
+    if (name && !is_address(name)) {
         return X509_check_host(own, name, 0, 0, nullptr) == 0 ? TlsProblem::own_cert_wrong_name
                                                               : TlsProblem::own_cert_rejected;
+    }
     return X509_check_ip_asc(own, expected_host_.c_str(), 0) == 0 ? TlsProblem::own_cert_wrong_address
                                                                   : TlsProblem::own_cert_rejected;
 }
@@ -311,9 +313,10 @@ void TlsSession::finish() {
 void TlsSession::append(base::Bytes bytes) {
     unsent_ += bytes.size();
     while (!bytes.empty()) {
-        if (out_.empty() || out_.back().end == out_.back().slab.size)
+        if (out_.empty() || out_.back().end == out_.back().slab.size) {
             out_.push_back(
                 {take_slab(std::clamp(expected_output_bytes_, min_slab_size, default_slab_size)), 0, 0});
+        }
         OutputChunk& last = out_.back();
         const std::size_t n = std::min(bytes.size(), last.slab.size - last.end);
         std::memcpy(last.slab.data + last.end, bytes.data(), n);

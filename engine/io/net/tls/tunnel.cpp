@@ -233,9 +233,10 @@ base::Error call_error(const Endpoint& server, const error_code& error) {
                            ? ERR_GET_REASON(static_cast<unsigned long>(error.value()))
                            : 0;
     // OpenSSL 3.0 and later versions report a wrong key with different alerts.
-    if (reason == SSL_R_SSLV3_ALERT_ILLEGAL_PARAMETER || reason == SSL_R_TLSV1_ALERT_DECRYPT_ERROR)
+    if (reason == SSL_R_SSLV3_ALERT_ILLEGAL_PARAMETER || reason == SSL_R_TLSV1_ALERT_DECRYPT_ERROR) {
         return {base::ErrorCategory::permission_denied,
                 fmt::format("{} has rejected the token.", server.text())};
+    }
     return {base::ErrorCategory::network,
             fmt::format("Cannot connect to {}: {}.", server.text(),
                         error == asio::error::operation_aborted ? "Timed out" : error.message())};
@@ -279,9 +280,10 @@ base::Result<std::string> TunnelClient::request(const std::string& text) {
 base::Result<> TunnelClient::forward(const Endpoint& at, const std::string& text) {
     return tunnel::listen(*state_, at, [&state = *state_, at, text](tunnel::tcp::socket socket) {
         const auto remote = socket_endpoint(socket.native_handle(), platform::SocketEnd::remote);
-        if (remote && identify_peer(at, *remote) == PeerKind::owner)
+        if (remote && identify_peer(at, *remote) == PeerKind::owner) {
             boost::asio::co_spawn(state.loop.context(), tunnel::call(state, text, std::move(socket)),
                                   boost::asio::detached);
+        }
     });
 }
 

@@ -25,9 +25,10 @@ void diff_images(const metadata::ClusterImage& before, const metadata::ClusterIm
     for (const auto& [name, topic] : before.topics()) {
         delta.new_topics.erase(topic.id);
         const metadata::TopicInfo* still = now.topic(topic.id);
-        if (!still)
+        if (!still) {
             delta.removed_topics.push_back(
                 {name, topic.id, static_cast<std::int32_t>(topic.partitions.size())});
+        }
     }
     for (const auto& [id, broker] : before.brokers())
         if (!now.broker(id)) delta.changed_brokers.insert(id);
@@ -79,9 +80,10 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::fetch_snapshot(Connect
                                                                          node::SnapshotId id) {
     // While disk writes failed, the image may have advanced beyond the local log.
     const bool known = id.end <= applied_offset_;
-    if (known && id.end <= log_.end())
+    if (known && id.end <= log_.end()) {
         co_return Error(kafka::ErrorCode::inconsistent_cluster_id,
                         "the controller's snapshot is not newer than the local metadata log");
+    }
     node::SnapshotDownload what;
     what.cluster_id = config_.cluster_id.text();
     what.replica = config_.id;
@@ -159,9 +161,10 @@ Result<> ControllerChannel::apply_unwritten(const base::Buffers& batches, Offset
             const auto apply = [&](const auto& record, Offset offset, LeaderEpoch epoch) {
                 return image_.apply(record, offset, epoch, delta);
             };
-            if (!at->header.control())
+            if (!at->header.control()) {
                 if (const auto done = node::MetadataLog::replay_batch(batch, applied_offset_, apply); !done)
                     return done;
+            }
             applied_offset_ = end;
         }
     }

@@ -49,18 +49,20 @@ void ControllerChannel::snapshot_if_due() {
 void ControllerChannel::on_snapshot_written(node::SnapshotId id, const Result<>& written) {
     const base::log::NodeScope node(config_.name);
     snapshotting_ = false;
-    if (!written)
+    if (!written) {
         return base::log::warn("broker", "could not write a snapshot of the metadata log: {}",
                                written.error().detail);
+    }
     const auto latest = snapshots_.latest();
     if (latest && latest->end >= id.end) return; // A snapshot from the controller arrived in the meantime.
     snapshots_.added(id);
     auto work = log_.delete_below(id.end);
-    if (!work)
+    if (!work) {
         base::log::warn("broker", "could not delete old segments of the metadata log: {}",
                         work.error().detail);
-    else if (*work)
+    } else if (*work) {
         services_.disk_pool.run(std::move(*work));
+    }
     if (auto forgotten = snapshots_.forget_before(id.end)) services_.disk_pool.run(std::move(forgotten));
     record_snapshot();
     base::log::debug("broker", "snapshot of the metadata log up to {}", id.end.value);

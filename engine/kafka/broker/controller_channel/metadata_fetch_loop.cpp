@@ -41,9 +41,10 @@ const node::ControllerEndpoint* ControllerChannel::endpoint_of(BrokerId controll
 }
 
 const node::ControllerEndpoint& ControllerChannel::next_controller() {
-    if (leader_hint_)
+    if (leader_hint_) {
         if (const node::ControllerEndpoint* hinted = endpoint_of(*std::exchange(leader_hint_, {})))
             return *hinted;
+    }
     return config_.controllers[next_controller_++ % config_.controllers.size()];
 }
 
@@ -216,10 +217,11 @@ ControllerChannel::fetch_once(BrokerId controller, ConnectionPtr connection, bas
     }
     if (result.diverging_epoch.epoch >= 0) {
         const Offset common{result.diverging_epoch.end_offset};
-        if (common < applied_offset_)
+        if (common < applied_offset_) {
             co_return Error(ErrorCode::inconsistent_cluster_id,
                             "the controllers' metadata log diverges from committed metadata. Their data "
                             "folders may have been lost or replaced; restore them to resume service");
+        }
         co_return check_local_write(log_.truncate_to(common));
     }
     co_return check_local_write(append_and_apply(result.records.parts, Offset(result.high_watermark)));

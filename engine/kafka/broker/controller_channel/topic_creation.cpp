@@ -54,10 +54,12 @@ std::string StreamsTopicCreator::create(const node::Request& client,
                                         base::Duration backoff) {
     constexpr auto create = wire::AclOperation::create;
     std::vector<std::string> denied, failed;
-    if (!broker_.access().is_allowed_on_cluster(client, create))
-        for (const auto& topic : topics)
+    if (!broker_.access().is_allowed_on_cluster(client, create)) {
+        for (const auto& topic : topics) {
             if (broker_.access().authorize_topic(client, create, topic.name) != ErrorCode::none)
                 denied.push_back(topic.name);
+        }
+    }
     if (!denied.empty())
         return fmt::format("; Unauthorized to CREATE on topics {}.", groups::summarize_topics(denied));
 
@@ -86,11 +88,13 @@ void StreamsTopicCreator::send(const node::Request& client, wire::CreateTopicsRe
         for (const std::string& name : names)
             (*attempts_)[name] = {broker_.clock().now() + backoff, response ? "" : response.error().detail};
         if (!response) return;
-        for (const auto& topic : response->topics)
+        for (const auto& topic : response->topics) {
             if (const ErrorCode code{topic.error_code};
-                code != ErrorCode::none && code != ErrorCode::topic_already_exists)
+                code != ErrorCode::none && code != ErrorCode::topic_already_exists) {
                 (*attempts_)[topic.name].error =
                     topic.error_message.value_or(std::string(kafka::message(code)));
+            }
+        }
     };
     create_topics_as(broker_, client, std::move(request), done);
 }

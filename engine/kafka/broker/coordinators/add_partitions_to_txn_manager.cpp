@@ -41,10 +41,12 @@ ErrorCode producer_error(ErrorCode code, std::int16_t produce_version) {
 
 ErrorCode first_error_code(const wire::AddPartitionsToTxnResponse& response) {
     if (response.error_code != 0) return static_cast<ErrorCode>(response.error_code);
-    for (const auto& transaction : response.results_by_transaction)
-        for (const auto& topic : transaction.topic_results)
+    for (const auto& transaction : response.results_by_transaction) {
+        for (const auto& topic : transaction.topic_results) {
             for (const auto& partition : topic.results_by_partition)
                 return static_cast<ErrorCode>(partition.partition_error_code);
+        }
+    }
     return ErrorCode::network_exception;
 }
 

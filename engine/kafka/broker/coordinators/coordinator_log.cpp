@@ -202,9 +202,10 @@ void CoordinatorLog::create_topic() {
             creating_topic_ = false;
             const bool has_response = called.has_value() && !response->topics.empty();
             const auto code = static_cast<ErrorCode>(has_response ? response->topics[0].error_code : 0);
-            if (code != ErrorCode::none && code != ErrorCode::topic_already_exists)
+            if (code != ErrorCode::none && code != ErrorCode::topic_already_exists) {
                 base::log::warn("broker", "could not create {}: {}", topic_.name,
                                 response->topics[0].error_message.value_or(""));
+            }
         });
 }
 
@@ -294,9 +295,10 @@ base::Result<> CoordinatorLog::replay(Shard& shard, const base::Buffer& run) {
     records::BatchWalker walk(run.bytes());
     records::RecordView record;
     while (const auto at = walk.next()) {
-        if (!records::crc_matches(at->bytes))
+        if (!records::crc_matches(at->bytes)) {
             return Error(ErrorCode::corrupt_message,
                          fmt::format("the batch at offset {} is damaged", at->header.base_offset));
+        }
         auto reader = records::BatchReader::open(run.slice(at->position, at->bytes.size()));
         if (!reader) return reader.error();
         while (reader->next(record))

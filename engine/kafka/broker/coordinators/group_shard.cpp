@@ -102,12 +102,13 @@ node::GroupReport describe_group(const groups::Coordinator& core, const groups::
         row.partition = index;
         return row;
     };
-    for (const auto& [topic, offsets] : group.offsets)
+    for (const auto& [topic, offsets] : group.offsets) {
         for (const auto& [index, committed] : offsets) {
             auto& row = at(topic, index);
             row.committed = committed.offset;
             row.leader_epoch = committed.leader_epoch;
         }
+    }
     if (group.consumers) {
         const auto described = core.describe_consumers(group.id());
         report.protocol_type = "consumer";
@@ -130,10 +131,11 @@ node::GroupReport describe_group(const groups::Coordinator& core, const groups::
             const auto number = static_cast<std::int32_t>(report.members.size());
             report.members.push_back(
                 {id, std::nullopt, member.metadata.client_id, member.metadata.client_host});
-            for (const auto* tasks : {&member.assigned, &member.revoking})
+            for (const auto* tasks : {&member.assigned, &member.revoking}) {
                 for (const auto& [topic, indexes] :
                      streams.partitions_of(*tasks, groups::TaskRole::active, topics))
                     for (const std::int32_t index : indexes) at(topic, index).member = number;
+            }
         }
     }
     for (const auto& [id, member] : group.members()) {
@@ -161,9 +163,10 @@ node::GroupReport describe_share_group(const groups::ShareGroups& core, const st
     for (const auto& member : described.members) {
         const auto number = static_cast<std::int32_t>(report.members.size());
         report.members.push_back({member.member_id, std::nullopt, member.client_id, member.client_host});
-        for (const auto& topic : member.assignment.topic_partitions)
+        for (const auto& topic : member.assignment.topic_partitions) {
             for (const std::int32_t index : topic.partitions)
                 readers.try_emplace({topic.topic_name, index}, number);
+        }
     }
     for (const auto& [partition, member] : readers) {
         auto& row = report.partitions.emplace_back();
@@ -246,9 +249,10 @@ groups::Caller GroupShard::caller(const node::Request& request, Reply reply) {
 }
 
 void GroupShard::respond(std::vector<groups::OutgoingResponse> responses) {
-    for (groups::OutgoingResponse& outgoing : responses)
+    for (groups::OutgoingResponse& outgoing : responses) {
         if (const auto reply = pending_replies_.extract(outgoing.token); !reply.empty())
             reply.mapped()(std::move(outgoing.response));
+    }
 }
 
 void GroupShard::append(const groups::Append& append, std::uint64_t id) {
@@ -267,9 +271,10 @@ void GroupShard::apply_share_effects() {
     for (const groups::Append& item : ready.append) append(item, item.id | share_append_bit);
     respond(std::move(ready.responses));
     for (const groups::ShareCall& item : ready.calls) call(item);
-    for (groups::LoadedGroup& item : ready.taken_over)
+    for (groups::LoadedGroup& item : ready.taken_over) {
         broker_.publish(
             api::GroupCoordinatorLoaded{std::move(item.group), broker_.config().id.value, item.members});
+    }
 }
 
 /// Sends one request per partition, because each may have a different share coordinator.

@@ -25,9 +25,10 @@ ErrorCode marker_error_code(const wire::WriteTxnMarkersResponse& response,
         if (producer.producer_id != marker.end.producer.value) continue;
         for (const auto& topic : producer.topics) {
             if (topic.name != marker.topic) continue;
-            for (const auto& partition : topic.partitions)
+            for (const auto& partition : topic.partitions) {
                 if (partition.partition_index == marker.partition)
                     return static_cast<ErrorCode>(partition.error_code);
+            }
         }
     }
     return ErrorCode::network_exception;
@@ -56,10 +57,11 @@ void add_marker_to_request(wire::WriteTxnMarkersRequest& request, const MarkerSe
 MarkerSender::MarkerSender(BrokerContext& broker) : broker_(broker), timer_(broker.loop()) {}
 
 void MarkerSender::send(Marker marker) {
-    if (queued_markers_.empty())
+    if (queued_markers_.empty()) {
         broker_.loop().at_turn_end(net::TurnEnd::publish, [this, alive = std::weak_ptr(alive_)] {
             if (!alive.expired()) flush();
         });
+    }
     queued_markers_.push_back(std::move(marker));
 }
 

@@ -162,10 +162,11 @@ void SharePartitions::load_state(Entry& entry, const State& state, Offset start)
     if (!led) return fail(entry, led.error());
     shares::Stored stored{start, {}};
     const bool begins = state.start_offset < 0 || state.writer_epoch < 0;
-    for (const auto& batch : state.state_batches)
+    for (const auto& batch : state.state_batches) {
         stored.batches.push_back({Offset(batch.first_offset), Offset(batch.last_offset),
                                   static_cast<shares::RecordState>(batch.delivery_state),
                                   batch.delivery_count});
+    }
     if (!shares::SharePartition::acceptable(stored)) {
         base::log::error("broker", "the stored state of share partition {} is invalid", entry.key.text());
         return fail(entry, Error(ErrorCode::unknown_server_error));
@@ -341,13 +342,14 @@ void SharePartitions::expire_locks() {
     const base::Instant now = broker_.loop().liveness_time();
     std::vector<EntryPtr> due;
     base::Instant next = base::Instant::max();
-    for (const auto& [partition, groups] : entries_)
+    for (const auto& [partition, groups] : entries_) {
         for (const auto& [group, entry] : groups) {
             if (entry->deadline <= now && entry->core)
                 due.push_back(entry);
             else if (entry->core)
                 next = std::min(next, entry->deadline);
         }
+    }
     arm_timer(next);
     for (const EntryPtr& entry : due) {
         entry->core->expire(now);

@@ -69,17 +69,19 @@ shares::Coordinator::Token ShareStateShard::register_reply(Reply reply) {
 }
 
 void ShareStateShard::respond(const std::vector<shares::Coordinator::OutgoingResponse>& responses) {
-    for (const shares::Coordinator::OutgoingResponse& item : responses)
+    for (const shares::Coordinator::OutgoingResponse& item : responses) {
         if (const auto reply = pending_replies_.extract(item.token); !reply.empty())
             reply.mapped()(item.result);
+    }
 }
 
 void ShareStateShard::apply_effects() {
     const shares::Coordinator::Ready ready = core_.take_ready();
-    if (ready.mark_end)
+    if (ready.mark_end) {
         if (const auto log = broker_.replicas().leader_of(std::string(metadata::share_group_state_topic),
                                                           log_.partition()))
             prune_offset_ = (*log)->log_end();
+    }
     for (const shares::Coordinator::Append& item : ready.append) log_.append(item.id, item.records);
     if (ready.delete_marked) delete_old_records();
     const base::Instant next = core_.next_deadline();
@@ -99,9 +101,10 @@ void ShareStateShard::delete_old_records() {
     const auto log =
         broker_.replicas().leader_of(std::string(metadata::share_group_state_topic), log_.partition());
     if (!log) return;
-    if (const auto done = broker_.delete_records().delete_before(**log, prune_offset_); !done)
+    if (const auto done = broker_.delete_records().delete_before(**log, prune_offset_); !done) {
         base::log::warn("broker", "could not delete old records of {}: {}", (*log)->name().text(),
                         done.error().detail);
+    }
 }
 
 void ShareStateShard::topic_deleted(const base::TopicId& topic) {

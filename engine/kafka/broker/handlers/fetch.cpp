@@ -43,12 +43,14 @@ void FetchHandler::handle(node::Request request) {
     // As in Kafka, return no more than the quota window allows. Otherwise the throttle time would exceed the
     // client's timeout.
     if (const net::Connection& client_connection = fetch.request.connection();
-        !broker_.image().quotas().empty() && client_connection.az() == net::outside)
+        !broker_.image().quotas().empty() && client_connection.az() == net::outside) {
         if (const auto quota = metadata::quota_of(broker_.image(), metadata::consumer_byte_rate,
                                                   client_connection.caller.principal.name,
-                                                  fetch.request.header().client_id.value_or("")))
+                                                  fetch.request.header().client_id.value_or(""))) {
             body.max_bytes = static_cast<std::int32_t>(
                 std::min<double>(body.max_bytes, QuotaWindow::max_burst(quota->limit)));
+        }
+    }
     body.min_bytes = std::min(body.min_bytes, body.max_bytes);
     const std::int16_t version = fetch.request.version();
     fetch.connection = fetch.request.connection().id();
@@ -148,10 +150,11 @@ void FetchHandler::on_remote_read(std::uint64_t connection) {
 
 void FetchHandler::mark_ready(const std::vector<FetchId>& ids, bool changed) {
     if (ids.empty()) return;
-    if (ready_.empty())
+    if (ready_.empty()) {
         broker_.loop().at_turn_end(net::TurnEnd::write, [alive = alive_] {
             if (*alive) (*alive)->respond_to_ready();
         });
+    }
     for (const FetchId id : ids) ready_.push_back({id, changed});
 }
 
@@ -199,15 +202,17 @@ void FetchHandler::reply(Fetch& fetch, Read read) {
         if (fetch.follower != base::no_broker) continue;
         broker_.accounting().record_fetched(part.item->key, part.data.records.size());
         const auto bytes = static_cast<std::int64_t>(part.data.records.size());
-        if (bytes > 0 || part.data.error_code != 0)
+        if (bytes > 0 || part.data.error_code != 0) {
             broker_.accounting().clients().record_flow(
                 fetch.request.connection(), Clients::Direction::fetched,
                 broker_.image().topic(part.item->key.topic), part.offsets, bytes, part.data.error_code);
-        if (bytes > 0)
+        }
+        if (bytes > 0) {
             partition_throttle =
                 std::max(partition_throttle,
                          broker_.accounting().capacity().use(node::Rate::partition_out, part.item->key, bytes,
                                                              broker_.loop().turn_time()));
+        }
     }
     if (fetch.follower != base::no_broker)
         broker_.accounting().meter().count(metrics::Counter::replication_out, read.bytes);

@@ -118,12 +118,14 @@ void FetchHandler::read_item(Fetch& fetch, const replica::FetchItem& item, Read&
     Partition* partition = nullptr;
     if (const ErrorCode code = find(fetch, item, partition); code != ErrorCode::none) {
         response.error_code = node::to_wire(code);
-        if (!partition)
+        if (!partition) {
             // As in Kafka, the field is empty rather than null if there is no local replica.
             response.aborted_transactions.emplace();
-        if (fetch.request.version() >= fetch_with_leader_hint && is_leader_change_error(code))
+        }
+        if (fetch.request.version() >= fetch_with_leader_hint && is_leader_change_error(code)) {
             add_leader_hint(broker_, fetch.request.connection().listener(), item.key.topic,
                             item.fetch_params.partition, response.current_leader, into.endpoints);
+        }
         return;
     }
     if (!check_position(fetch, item, *partition, into, response)) return;
@@ -143,9 +145,10 @@ void FetchHandler::read_item(Fetch& fetch, const replica::FetchItem& item, Read&
     if (part.passed_over) return;
     const auto max_bytes = static_cast<std::size_t>(
         std::max<std::int64_t>(0, std::min<std::int64_t>(item.fetch_params.partition_max_bytes, left)));
-    if (from < partition->local_log_start())
+    if (from < partition->local_log_start()) {
         return read_remote({fetch.connection, from, limit, max_bytes, first, reads_committed(fetch)},
                            *partition, into, part);
+    }
     auto fetched = partition->log()->read(from, max_bytes, limit, first, true);
     if (partition->record_read_result(from,
                                       fetched || fetched.error().code != ErrorCode::kafka_storage_error)) {
@@ -166,11 +169,12 @@ void FetchHandler::read_item(Fetch& fetch, const replica::FetchItem& item, Read&
     into.offered += more ? std::max<std::int64_t>(bytes, static_cast<std::int64_t>(max_bytes)) : bytes;
     if (partition->log()->rolled_between(from, limit))
         into.must_respond = true; // As in Kafka, only a fetch from the active segment waits.
-    if (follower && throttle_applies(fetch.follower, *partition))
+    if (follower && throttle_applies(fetch.follower, *partition)) {
         broker_.replicas()
             .throttle()
             .budget(ReplicationThrottle::Side::leader)
             .take(bytes, broker_.loop().turn_time());
+    }
 }
 
 void FetchHandler::read_remote(const RemoteFetch& remote, const Partition& partition, Read& into,

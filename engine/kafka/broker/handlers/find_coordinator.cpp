@@ -66,17 +66,19 @@ FindCoordinatorHandler::find(const node::Request& request, std::int8_t key_type,
     CoordinatorLog* log = broker_.coordinators().log_of(key_type);
     if (!log || (key_type == share_key_type && request.version() < first_version_with_share_keys))
         return refuse(ErrorCode::invalid_request, "Unknown coordinator key type.");
-    if (key_type == share_key_type && !shares::ShareKey::parse(key))
+    if (key_type == share_key_type && !shares::ShareKey::parse(key)) {
         return refuse(ErrorCode::invalid_request,
                       "The share coordinator key must have the form groupId:topicId:partition.");
+    }
     const auto leader = log->coordinator_of(key);
     if (!leader) return refuse(leader.error().code, leader.error().detail);
     if (broker_.delayed_metadata().is_suspected(*leader))
         return refuse(ErrorCode::coordinator_not_available, "The coordinator has just disconnected.");
     const auto* address = broker_.image().broker(*leader)->endpoint(request.connection().listener());
-    if (!address)
+    if (!address) {
         return refuse(ErrorCode::coordinator_not_available,
                       "The coordinator has no endpoint for this listener.");
+    }
     row.node_id = leader->value;
     row.host = address->host;
     row.port = address->port;

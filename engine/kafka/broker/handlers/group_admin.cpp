@@ -132,19 +132,21 @@ void handle_list_groups(BrokerContext& broker, node::Request request) {
     shorten_filter(body.states_filter);
     shorten_filter(body.types_filter);
     wire::ListGroupsResponse response;
-    if (broker.coordinators().groups().loading())
+    if (broker.coordinators().groups().loading()) {
         response.error_code = node::to_wire(ErrorCode::coordinator_load_in_progress);
-    else
+    } else {
         broker.coordinators().groups().each([&](CoordinatorShard& shard) {
             auto& of_partition = static_cast<GroupShard&>(shard);
             std::ranges::move(of_partition.core().list(body), std::back_inserter(response.groups));
             std::ranges::move(of_partition.shares().list(body), std::back_inserter(response.groups));
         });
-    if (!broker.access().is_allowed_on_cluster(request, Operation::describe))
+    }
+    if (!broker.access().is_allowed_on_cluster(request, Operation::describe)) {
         std::erase_if(response.groups, [&](const auto& group) {
             return !broker.access().is_allowed(request, Operation::describe, wire::ResourceType::group,
                                                group.group_id);
         });
+    }
     request.reply(response);
 }
 

@@ -138,13 +138,14 @@ void handle_consumer_group_heartbeat(BrokerContext& broker, node::Request reques
     const auto shard = check_group_quota(broker, request, body.group_id,
                                          group_for(broker, request, Operation::read, body.group_id));
     if (!shard) return refuse(shard.error());
-    if (body.subscribed_topic_names)
+    if (body.subscribed_topic_names) {
         for (const std::string& topic : *body.subscribed_topic_names) {
             const ErrorCode authz_error =
                 broker.access().authorize_topic(request, Operation::describe, topic);
             if (authz_error != ErrorCode::none)
                 return refuse({authz_error, std::string(kafka::message(authz_error))});
         }
+    }
     const auto waiting = std::make_shared<std::optional<node::Request>>();
     auto caller = (*shard)->caller(request, reply_later<wire::ConsumerGroupHeartbeatResponse>(waiting));
     caller.access = topic_access_of(broker.access(), request.caller());

@@ -165,9 +165,10 @@ GroupOffsets offsets_of(BrokerContext& broker, const node::Request& request,
     response.group_id = group_request.group_id;
     const auto shard = group_for(broker, request, Operation::describe, group_request.group_id);
     ErrorCode code = shard ? ErrorCode::none : shard.error().code;
-    if (shard)
+    if (shard) {
         code = (*shard)->core().check_offset_fetch(group_request.group_id, group_request.member_id,
                                                    group_request.member_epoch);
+    }
     response.error_code = node::to_wire(code);
     if (code != ErrorCode::none) return response;
     if (ids && group_request.topics) fill_names(broker, *group_request.topics);
@@ -272,9 +273,10 @@ bool has_partition(const BrokerContext& broker, const std::string& topic, std::i
 }
 
 bool has_any_partition(const BrokerContext& broker, const wire::OffsetCommitRequest& commit) {
-    for (const auto& topic : commit.topics)
+    for (const auto& topic : commit.topics) {
         for (const auto& partition : topic.partitions)
             if (has_partition(broker, topic.name, partition.partition_index)) return true;
+    }
     return false;
 }
 
@@ -336,10 +338,12 @@ void handle_txn_offset_commit(BrokerContext& broker, node::Request request) {
         auto response = refused_commit(commit->plain, code == ErrorCode::not_enough_replicas
                                                           ? ErrorCode::coordinator_not_available
                                                           : code);
-        for (auto& topic : response.topics)
-            for (auto& row : topic.partitions)
+        for (auto& topic : response.topics) {
+            for (auto& row : topic.partitions) {
                 if (!has_partition(broker, topic.name, row.partition_index))
                     row.error_code = node::to_wire(ErrorCode::unknown_topic_or_partition);
+            }
+        }
         commit->reply(std::move(response));
     };
     const bool adds = commit->request.version() >= first_txn_v2_commit_version && !inherited;

@@ -124,10 +124,11 @@ std::shared_ptr<RemoteOffsetSearch> remote_search(Partition& partition, const wi
     if (!partition.log()) return nullptr;
     const base::Offset readable =
         body.isolation_level == 1 ? partition.last_stable_offset() : partition.high_watermark();
-    if (timestamp <= latest_tiered && partition.config().remote_storage_enable)
+    if (timestamp <= latest_tiered && partition.config().remote_storage_enable) {
         return std::make_shared<RemoteOffsetSearch>(
             timestamp == latest_tiered ? Kind::latest_tiered : Kind::earliest_pending_upload, 0,
             body.replica_id == -1 ? readable : partition.log_end());
+    }
     // As in Kafka, the largest timestamp is that of the local tier.
     if (!partition.log()->has_remote_part() || timestamp < 0) return nullptr;
     return std::make_shared<RemoteOffsetSearch>(Kind::by_timestamp, timestamp,
@@ -162,13 +163,14 @@ public:
             timestamp_search_ = std::make_shared<records::TimestampSearch>(max_inline_batch_bytes);
         OffsetResult result;
         result.partition_index = requested.partition_index;
-        if (topic_error_ != ErrorCode::none)
+        if (topic_error_ != ErrorCode::none) {
             result.error_code = node::to_wire(topic_error_);
-        else if (occurrences_.at(topic).at(requested.partition_index) > 1)
+        } else if (occurrences_.at(topic).at(requested.partition_index) > 1) {
             result.error_code = node::to_wire(ErrorCode::invalid_request);
-        else
+        } else {
             list_partition(broker_, topic, requested, request.version(), body_.isolation_level == 1,
                            *timestamp_search_, result);
+        }
         if (timestamp_search_->has_deferred())
             return AddedRow(BackgroundWork::Task([batches = timestamp_search_] { batches->run_deferred(); }));
         timestamp_search_.reset();
@@ -191,9 +193,10 @@ private:
         Partition& partition = **broker_.replicas().leader_of(topic, requested.partition_index);
         auto search = remote_search(partition, body_, requested.timestamp);
         if (!search) return;
-        if (!remote_)
+        if (!remote_) {
             remote_ =
                 std::make_shared<DelayedRemoteListOffsets>(broker_, request.connection().id(), response_);
+        }
         remote_->add(partition, std::move(search), row);
     }
 

@@ -35,7 +35,7 @@ void handle_alter_replica_log_dirs(BrokerContext& broker, node::Request request)
     if (!request.read(body)) return;
     wire::AlterReplicaLogDirsResponse response;
     const ErrorCode authz_error = broker.access().authorize_cluster(request, wire::AclOperation::alter);
-    for (const auto& dir : body.dirs)
+    for (const auto& dir : body.dirs) {
         for (const auto& topic : dir.topics) {
             auto& topic_result = response.results.emplace_back();
             topic_result.topic_name = topic.name;
@@ -48,6 +48,7 @@ void handle_alter_replica_log_dirs(BrokerContext& broker, node::Request request)
                                       : authz_error);
             }
         }
+    }
     request.reply(response);
 }
 
@@ -62,9 +63,10 @@ void handle_describe_log_dirs(BrokerContext& broker, node::Request request) {
         return request.reply(refused);
     }
     std::set<std::pair<std::string, std::int32_t>> requested;
-    if (body.topics)
+    if (body.topics) {
         for (const auto& topic : *body.topics)
             for (const std::int32_t partition : topic.partitions) requested.emplace(topic.topic, partition);
+    }
 
     wire::DescribeLogDirsResponse response;
     auto& dir = response.results.emplace_back();

@@ -152,10 +152,12 @@ void handle_describe_configs(BrokerContext& broker, node::Request request) {
         body.resources.push_back(std::move(resources[index]));
         result = std::move(
             metadata::describe_configs(broker.image(), body, broker.config().id, settings).results.at(0));
-        if (body.include_documentation)
-            for (auto& entry : result.configs)
+        if (body.include_documentation) {
+            for (auto& entry : result.configs) {
                 if (const auto warning = api::no_effect_warning(entry.name))
                     entry.documentation = *warning + " In Kafka: " + entry.documentation.value_or("");
+            }
+        }
         return result;
     };
     reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));

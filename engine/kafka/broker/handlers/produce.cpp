@@ -233,10 +233,11 @@ bool ProduceHandler::produce_partition(Job& job) {
                              : broker_.replicas().leader_of(topic.name, data.index);
     if (!found) {
         refuse(found.error().code, {});
-        if (version >= produce_with_leader_hint && found.error().code == ErrorCode::not_leader_or_follower)
+        if (version >= produce_with_leader_hint && found.error().code == ErrorCode::not_leader_or_follower) {
             add_leader_hint(broker_, pending.request.connection().listener(),
                             by_id ? topic.topic_id : broker_.topic_id(topic.name), data.index,
                             answer.current_leader, pending.response.node_endpoints);
+        }
         return true;
     }
     Partition& partition = **found;
@@ -258,11 +259,12 @@ bool ProduceHandler::produce_partition(Job& job) {
     auto validated = validate(job, partition, batch);
     if (!validated) return false;
     limit_memory(job, *validated);
-    if (request.transactional_id && is_transactional(data))
+    if (request.transactional_id && is_transactional(data)) {
         append_verified(partition, {job.pending, t, p}, batch, std::move(*validated),
                         *request.transactional_id, options);
-    else
+    } else {
         append_produced(partition, {job.pending, t, p}, batch.size(), std::move(*validated), options);
+    }
     return true;
 }
 
@@ -286,11 +288,12 @@ void ProduceHandler::append_verified(Partition& partition, const Slot& at, const
                         key = partition.key()](ErrorCode code) mutable {
         Partition* here = broker_.replicas().partition(key.topic, key.partition);
         if (code == ErrorCode::none && !(here && here->leads())) code = ErrorCode::not_leader_or_follower;
-        if (code == ErrorCode::none)
+        if (code == ErrorCode::none) {
             append_produced(*here, at, size, std::move(validated), options);
-        else
+        } else {
             at.pending->response.responses[at.topic].partition_responses[at.partition].error_code =
                 node::to_wire(code);
+        }
         if (--at.pending->pending_count == 0) finish(*at.pending);
     };
     txn_verifier.verify(partition, {transactional_id, producer, options.version, adds},
@@ -319,9 +322,10 @@ void ProduceHandler::append_produced(Partition& partition, const Slot& at, std::
         std::max(at.pending->partition_throttle,
                  broker_.accounting().capacity().use(node::Rate::partition_in, partition.key(),
                                                      produced.bytes, broker_.loop().turn_time()));
-    if (options.acks != -1) // A duplicate has the offset of its original, which may be far behind.
+    if (options.acks != -1) { // A duplicate has the offset of its original, which may be far behind.
         partition.weak_acks_end =
             std::max(partition.weak_acks_end, base::Offset(produced.base_offset + produced.records));
+    }
     answer.base_offset = produced.base_offset;
     answer.log_append_time_ms = produced.log_append_time;
     if (!produced.waits) return;
@@ -355,10 +359,11 @@ void ProduceHandler::append_marker(Partition& partition, const TransactionEnd& e
 
 void ProduceHandler::stage(Partition& partition) {
     if (std::ranges::find(staged_, &partition) != staged_.end()) return;
-    if (staged_.empty())
+    if (staged_.empty()) {
         broker_.loop().at_turn_end(net::TurnEnd::write, [alive = alive_] {
             if (*alive) (*alive)->write_staged();
         });
+    }
     staged_.push_back(&partition);
 }
 
@@ -400,10 +405,11 @@ void ProduceHandler::forget(Partition& partition) {
 // data before the producer receives its acknowledgement.
 void ProduceHandler::respond(const std::vector<replica::CompletedProduce>& completed) {
     if (completed.empty()) return;
-    if (completed_.empty())
+    if (completed_.empty()) {
         broker_.loop().at_turn_end(net::TurnEnd::publish, [alive = alive_] {
             if (*alive) (*alive)->send_queued_results();
         });
+    }
     completed_.insert(completed_.end(), completed.begin(), completed.end());
 }
 
@@ -438,24 +444,27 @@ void ProduceHandler::charge_quota(Pending& pending) {
 
 void ProduceHandler::finish(Pending& pending) {
     charge_quota(pending); // Charge the batches that waited for transaction verification.
-    for (const auto& topic : pending.response.responses)
+    for (const auto& topic : pending.response.responses) {
         for (const auto& partition : topic.partition_responses) {
             broker_.accounting().meter().count(metrics::Counter::produced_batches);
             broker_.accounting().meter().count(metrics::Counter::failed_batches, partition.error_code != 0);
             if (partition.error_code != 0)
                 record_produce_flow(broker_, pending.request, topic, 0, 0, partition.error_code);
         }
+    }
     if (pending.acks != 0) {
         pending.request.reply(pending.response);
         return;
     }
     // acks=0 has no response, so closing the connection is the only way to signal an error.
-    for (const auto& topic : pending.response.responses)
-        for (const auto& partition : topic.partition_responses)
+    for (const auto& topic : pending.response.responses) {
+        for (const auto& partition : topic.partition_responses) {
             if (partition.error_code != 0) {
                 pending.request.close_connection("a produce with acks=0 failed");
                 return;
             }
+        }
+    }
     pending.request.finish_without_response();
 }
 
@@ -471,9 +480,10 @@ void ProduceHandler::arm_timer() {
     timer_at_ = next;
     timer_.set(next, [this] {
         const auto due = awaiting_acks_;
-        for (Partition* partition : due)
+        for (Partition* partition : due) {
             broker_.replicas().apply_effects(*partition,
                                              partition->expire_produces(broker_.loop().turn_time()));
+        }
         arm_timer();
     });
 }

@@ -20,9 +20,10 @@ template <class Batches>
 std::vector<shares::Acknowledgement> acknowledgements_of(const Batches& batches) {
     std::vector<shares::Acknowledgement> acknowledgements;
     acknowledgements.reserve(batches.size());
-    for (const auto& batch : batches)
+    for (const auto& batch : batches) {
         acknowledgements.push_back(
             {base::Offset(batch.first_offset), base::Offset(batch.last_offset), batch.acknowledge_types});
+    }
     return acknowledgements;
 }
 
@@ -52,7 +53,7 @@ template <class Topics>
 void ShareFetchHandler::acknowledge_each(const node::Request& request, const shares::Member& member,
                                          const Topics& topics, AcknowledgeOptions options,
                                          const ResultCallback& on_result) {
-    for (const auto& topic : topics)
+    for (const auto& topic : topics) {
         for (const auto& partition : topic.partitions) {
             const Key key{topic.topic_id, partition.partition_index};
             if (const ErrorCode authz_error = authorize_read(request, key.topic);
@@ -64,6 +65,7 @@ void ShareFetchHandler::acknowledge_each(const node::Request& request, const sha
                                   acknowledgements_of(partition.acknowledgement_batches), options,
                                   [on_result, key](const base::Result<>& result) { on_result(key, result); });
         }
+    }
 }
 
 void ShareFetchHandler::acknowledge_partition(const shares::ShareKey& key, const std::string& member,
@@ -83,9 +85,10 @@ void ShareFetchHandler::acknowledge_partition(const shares::ShareKey& key, const
 
 void ShareFetchHandler::acknowledge_in_fetch(const FetchPtr& fetch) {
     wire::ShareFetchRequest& body = fetch->body;
-    for (auto& topic : body.topics)
+    for (auto& topic : body.topics) {
         std::erase_if(topic.partitions,
                       [](const auto& entry) { return entry.acknowledgement_batches.empty(); });
+    }
     for (const auto& topic : body.topics) fetch->acknowledging += topic.partitions.size();
     if (fetch->acknowledging == 0) return;
     ++fetch->acknowledging; // The extra count holds the response until all partitions are submitted.
@@ -146,9 +149,10 @@ void ShareFetchHandler::reply(Acknowledging& pending) {
         if (result) continue;
         row.error_code = node::to_wire(result.error().code);
         row.error_message = result.error().detail;
-        if (result.error().code == ErrorCode::not_leader_or_follower)
+        if (result.error().code == ErrorCode::not_leader_or_follower) {
             add_leader_hint(broker_, pending.request.connection().listener(), key.topic, key.partition,
                             row.current_leader, response.node_endpoints);
+        }
     }
     pending.request.reply(response);
     if (pending.body.share_session_epoch == shares::ShareSessions::final_epoch) leave(pending.member);

@@ -62,10 +62,11 @@ base::Result<> ShareFetchHandler::check(const Fetch& fetch) const {
         return good;
     const bool wants_records =
         body.max_bytes != 0 || body.min_bytes != 0 || body.max_records != 0 || body.max_wait_ms != 0;
-    if (fetch.request.version() >= first_renew_version && body.is_renew_ack && wants_records)
+    if (fetch.request.version() >= first_renew_version && body.is_renew_ack && wants_records) {
         return base::Error(ErrorCode::invalid_request,
                            "A request that renews acquisition locks cannot fetch records: max_bytes, "
                            "min_bytes, max_records and max_wait_ms must be 0.");
+    }
     return {};
 }
 
@@ -78,14 +79,16 @@ void ShareFetchHandler::refuse(Fetch& fetch, const base::Error& why) {
 
 ErrorCode ShareFetchHandler::open_session(const Fetch& fetch) {
     ShareSessions::PartitionChanges changes;
-    for (const auto& topic : fetch.body.topics)
+    for (const auto& topic : fetch.body.topics) {
         for (const auto& partition : topic.partitions) {
             changes.added.push_back({topic.topic_id, partition.partition_index});
             changes.acknowledges = changes.acknowledges || !partition.acknowledgement_batches.empty();
         }
-    for (const auto& topic : fetch.body.forgotten_topics_data)
+    }
+    for (const auto& topic : fetch.body.forgotten_topics_data) {
         for (const std::int32_t index : topic.partitions)
             changes.forgotten.push_back({topic.topic_id, index});
+    }
     return sessions_.fetch(fetch.member, fetch.body.share_session_epoch, fetch.connection, changes);
 }
 
@@ -126,9 +129,10 @@ void ShareFetchHandler::try_complete(const FetchPtr& fetch, bool last) {
     Parts parts = find(*fetch, *session);
     read_all(*fetch, parts);
     std::int64_t left = fetch->body.max_records;
-    if (parts.bytes >= fetch->body.min_bytes || last || std::ranges::any_of(parts.found, &Part::remote))
+    if (parts.bytes >= fetch->body.min_bytes || last || std::ranges::any_of(parts.found, &Part::remote)) {
         for (Part& part : parts.found)
             if (left > 0) left -= acquire(*fetch, part, left);
+    }
     const bool pending = std::ranges::any_of(parts.found, &Part::pending);
     if (pending) {
         fetch->deadline = fetch->received + broker_.remote_reads().max_fetch_wait();
@@ -184,10 +188,11 @@ void ShareFetchHandler::on_remote_read(std::uint64_t connection) {
 
 void ShareFetchHandler::mark_ready(const std::vector<FetchId>& ids) {
     if (ids.empty()) return;
-    if (ready_.empty())
+    if (ready_.empty()) {
         broker_.loop().at_turn_end(net::TurnEnd::write, [alive = alive_] {
             if (*alive) (*alive)->retry_ready();
         });
+    }
     ready_.insert(ready_.end(), ids.begin(), ids.end());
 }
 
@@ -253,9 +258,10 @@ void ShareFetchHandler::reply(Fetch& fetch) {
             acquired, static_cast<std::int64_t>(row.records.size()), row.error_code);
         if (row.records.null) row.records = wire::Records::of(base::Buffers{}); // Never null, as in Kafka.
         const auto code = static_cast<ErrorCode>(row.error_code);
-        if (code == ErrorCode::not_leader_or_follower || code == ErrorCode::fenced_leader_epoch)
+        if (code == ErrorCode::not_leader_or_follower || code == ErrorCode::fenced_leader_epoch) {
             add_leader_hint(broker_, fetch.request.connection().listener(), key.topic, key.partition,
                             row.current_leader, response.node_endpoints);
+        }
         response.responses.back().partitions.push_back(std::move(row));
     }
     if (fetch.bytes > 0) {

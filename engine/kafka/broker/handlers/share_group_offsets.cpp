@@ -146,9 +146,10 @@ std::size_t describe_group(BrokerContext& broker, const std::shared_ptr<PendingO
             partition.start_offset = -1;
         }
     }
-    for (std::size_t t = 0; t < group_response.topics.size(); ++t)
+    for (std::size_t t = 0; t < group_response.topics.size(); ++t) {
         for (std::size_t p = 0; p < group_response.topics[t].partitions.size(); ++p)
             if (!group_response.topics[t].topic_id.is_zero()) places.push_back({pending, number, t, p});
+    }
     return examined;
 }
 
@@ -163,11 +164,12 @@ void handle_describe_share_group_offsets(BrokerContext& broker, node::Request re
     std::size_t examined = 0;
     for (std::size_t i = 0; i < body.groups.size(); ++i) {
         examined += describe_group(broker, pending, i, body.groups[i], places);
-        if (std::max(examined, places.size()) > max_described_share_partitions)
+        if (std::max(examined, places.size()) > max_described_share_partitions) {
             return pending->request.close_connection(
                 fmt::format("its DescribeShareGroupOffsets request names more than {} partitions (split it "
                             "into smaller requests)",
                             max_described_share_partitions));
+        }
     }
     const std::size_t count = places.size();
     broker.background().for_each(

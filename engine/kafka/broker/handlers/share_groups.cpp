@@ -95,13 +95,14 @@ void handle_share_group_heartbeat(BrokerContext& broker, node::Request request) 
         return refuse<Response>(request, served.error());
     const auto shard = group_for(broker, request, Operation::read, body.group_id);
     if (!shard) return refuse<Response>(request, shard.error());
-    if (body.subscribed_topic_names)
+    if (body.subscribed_topic_names) {
         for (const std::string& topic : *body.subscribed_topic_names) {
             const ErrorCode authz_error =
                 broker.access().authorize_topic(request, Operation::describe, topic);
             if (authz_error != ErrorCode::none)
                 return refuse<Response>(request, {authz_error, std::string(kafka::message(authz_error))});
         }
+    }
     const auto waiting = std::make_shared<std::optional<node::Request>>();
     const auto caller = (*shard)->caller(request, reply_later<Response>(waiting));
     waiting->emplace(std::move(request));

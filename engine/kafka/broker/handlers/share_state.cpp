@@ -61,7 +61,7 @@ void handle_share_state_request(BrokerContext& broker, node::Request request, Su
     }
     const auto authz_error =
         broker.access().authorize_cluster(pending->request, wire::AclOperation::cluster_action);
-    for (std::size_t t = 0; t < body.topics.size(); ++t)
+    for (std::size_t t = 0; t < body.topics.size(); ++t) {
         for (std::size_t p = 0; p < body.topics[t].partitions.size(); ++p) {
             const auto& requested = body.topics[t].partitions[p];
             const shares::ShareKey key{body.group_id, body.topics[t].topic_id, requested.partition};
@@ -82,6 +82,7 @@ void handle_share_state_request(BrokerContext& broker, node::Request request, Su
             submit((*shard)->core(), (*shard)->now(), token, key, requested);
             (*shard)->apply_effects();
         }
+    }
     pending->decided();
 }
 

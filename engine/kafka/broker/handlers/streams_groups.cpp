@@ -48,19 +48,22 @@ base::Result<> check_topology_topics(BrokerContext& broker, const node::Request&
         if (is_internal_topic(topic)) prohibited.push_back(topic);
         if (!metadata::validate_topic_name(topic)) invalid.push_back(fmt::format("{:.255}", topic));
     }
-    if (!prohibited.empty())
+    if (!prohibited.empty()) {
         return base::Error(
             ErrorCode::streams_invalid_topology,
             fmt::format("Use of Kafka internal topics {} in a Kafka Streams topology is prohibited.",
                         groups::summarize_topics(prohibited)));
-    if (!invalid.empty())
+    }
+    if (!invalid.empty()) {
         return base::Error(
             ErrorCode::streams_invalid_topology,
             fmt::format("Topic names {} are not valid topic names.", groups::summarize_topics(invalid)));
-    for (const std::string& topic : topics)
+    }
+    for (const std::string& topic : topics) {
         if (const ErrorCode code = broker.access().authorize_topic(request, Operation::describe, topic);
             code != ErrorCode::none)
             return base::Error(code, std::string(kafka::message(code)));
+    }
     return {};
 }
 
@@ -127,12 +130,15 @@ void handle_streams_group_describe(BrokerContext& broker, node::Request request)
         const auto shard = nonempty_group_for(broker, sliced_request, Operation::describe, id);
         if (!shard) return refuse(shard.error());
         row = (*shard)->core().describe_streams(id);
-        if (row.topology && !broker.access().allows_everything(sliced_request))
-            for (const std::string& topic : topics_of_topology(*row.topology->subtopologies))
-                if (!broker.access().is_allowed_on_topic(sliced_request, Operation::describe, topic))
+        if (row.topology && !broker.access().allows_everything(sliced_request)) {
+            for (const std::string& topic : topics_of_topology(*row.topology->subtopologies)) {
+                if (!broker.access().is_allowed_on_topic(sliced_request, Operation::describe, topic)) {
                     return refuse(
                         {ErrorCode::topic_authorization_failed,
                          "The described group uses topics that the client is not authorized to describe."});
+                }
+            }
+        }
         if (body.include_authorized_operations && row.error_code == 0)
             row.authorized_operations = operations_on_group(broker, sliced_request, id);
         return row;

@@ -62,11 +62,12 @@ bool txn_partition_exists(BrokerContext& broker, const TxnPartition& partition) 
 bool reject_partitions(BrokerContext& broker, const node::Request& request, const RequestedTxnTopics& topics,
                        TxnTopicResults& results) {
     std::map<std::string_view, ErrorCode> topic_errors;
-    for (const auto& topic : topics)
+    for (const auto& topic : topics) {
         topic_errors[topic.name] =
             is_internal_topic(topic.name)
                 ? ErrorCode::topic_authorization_failed
                 : broker.access().authorize_topic(request, wire::AclOperation::write, topic.name);
+    }
     const auto code_of = [&](const TxnPartition& topic_partition) {
         const ErrorCode authz_error = topic_errors.at(topic_partition.first);
         if (authz_error != ErrorCode::none) return authz_error;

@@ -88,13 +88,15 @@ void handle_write_txn_markers(BrokerContext& broker, node::Request request) {
         }
     }
     if (authz_error != ErrorCode::none) return pending->decided();
-    for (std::size_t m = 0; m < body.markers.size(); ++m)
+    for (std::size_t m = 0; m < body.markers.size(); ++m) {
         for (std::size_t t = 0; t < body.markers[m].topics.size(); ++t) {
             const auto& topic = body.markers[m].topics[t];
-            for (std::size_t p = 0; p < topic.partition_indexes.size(); ++p)
+            for (std::size_t p = 0; p < topic.partition_indexes.size(); ++p) {
                 write_marker(broker, pending, body.markers[m], topic.name, topic.partition_indexes[p],
                              {m, t, p});
+            }
         }
+    }
     pending->decided();
 }
 

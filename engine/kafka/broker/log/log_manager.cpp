@@ -248,9 +248,10 @@ void LogManager::run_tier_job(Partition& partition, std::shared_ptr<storage::Tie
 
 void LogManager::on_deleted(Partition& partition, storage::RetentionResult deleted) {
     if (deleted.segments == 0) return;
-    if (!partition.log()->has_remote_part())
+    if (!partition.log()->has_remote_part()) {
         base::log::info("storage", "{}: retention deleted {} segments, {} bytes", partition.name().text(),
                         deleted.segments, deleted.bytes);
+    }
     if (deleted.work) services_.disk_pool.run(std::move(deleted.work));
     on_appended(partition);
     on_segments_deleted_(partition);

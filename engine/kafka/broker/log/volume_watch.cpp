@@ -34,11 +34,12 @@ void VolumeWatch::forget(const Partition& partition) {
 void VolumeWatch::update() {
     const bool reached = config_.volumes->set_used(config_.id, used_);
     // The size and its enforcement are changed on another thread.
-    if (reached && !timer_.armed())
+    if (reached && !timer_.armed()) {
         timer_.set_after(volume_poll_interval, [this] {
             if (full_) callbacks_.free_space();
             update();
         });
+    }
     if (full_ == (reached && enforced())) return;
     full_ = !full_;
     if (full_)

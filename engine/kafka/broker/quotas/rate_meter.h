@@ -41,11 +41,12 @@ private:
     /// Clears the slots that are more than one second old.
     void roll(base::Instant now) {
         const std::int64_t tick = tick_of(now);
-        if (tick - last_tick_ >= static_cast<std::int64_t>(slot_count))
+        if (tick - last_tick_ >= static_cast<std::int64_t>(slot_count)) {
             slots_.fill(0);
-        else
+        } else {
             for (std::int64_t t = last_tick_ + 1; t <= tick; ++t)
                 slots_[static_cast<std::size_t>(t) % slot_count] = 0;
+        }
         if (tick > last_tick_) last_tick_ = tick;
     }
 

@@ -90,11 +90,14 @@ void AlterPartitionManager::handle_response(const base::Result<>& called,
     const base::log::NodeScope node(broker_.config().name);
     Proposals sent = std::exchange(in_flight_, {});
     const ErrorCode all = called ? static_cast<ErrorCode>(response.error_code) : called.error().code;
-    if (all == ErrorCode::none)
-        for (const auto& topic : response.topics)
-            for (const auto& result : topic.partitions)
+    if (all == ErrorCode::none) {
+        for (const auto& topic : response.topics) {
+            for (const auto& result : topic.partitions) {
                 if (const auto found = sent.extract(Key{topic.topic_id, result.partition_index}); found)
                     apply_partition_result(found.key(), found.mapped(), result);
+            }
+        }
+    }
     // Fail the proposals without a result: all of them after a controller change, stale epoch or disconnect.
     for (const auto& [key, proposal] : sent)
         refuse(key, proposal, all == ErrorCode::none ? ErrorCode::unknown_server_error : all);

@@ -447,10 +447,11 @@ Instant Partition::next_produce_deadline() const {
 
 base::Result<Offset> Partition::delete_records(std::int64_t offset) {
     const Offset target = offset < 0 ? high_watermark() : Offset(offset);
-    if (target > high_watermark() || offset < -1)
+    if (target > high_watermark() || offset < -1) {
         return base::Error(
             ErrorCode::offset_out_of_range,
             fmt::format("offset {} is beyond the high watermark {}", offset, high_watermark().value));
+    }
     advance_log_start(target);
     return log_start();
 }

@@ -100,17 +100,18 @@ base::Result<> Partition::append_replicated_records(const wire::Records& records
         const auto at = walk.next();
         if (!at) break;
         const base::LeaderEpoch of_batch(at->header.partition_leader_epoch);
-        if (!records::crc_matches(at->bytes))
+        if (!records::crc_matches(at->bytes)) {
             result = Error(ErrorCode::corrupt_message,
                            fmt::format("the batch at offset {} has a wrong CRC", at->header.base_offset));
-        else if (of_batch > epoch || of_batch < latest || of_batch.value < 0)
+        } else if (of_batch > epoch || of_batch < latest || of_batch.value < 0) {
             result =
                 Error(ErrorCode::corrupt_message,
                       fmt::format("the batch at offset {} has leader epoch {}, expected between {} and {}",
                                   at->header.base_offset, of_batch.value, latest.value, epoch.value));
-        else
+        } else {
             result =
                 append_replicated_batch(**log, run.slice(at->position, at->bytes.size()), at->header, done);
+        }
         latest = of_batch;
     }
     // Keep the valid batches before a bad one. The next fetch starts after them.

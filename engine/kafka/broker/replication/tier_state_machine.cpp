@@ -88,9 +88,10 @@ void TierStateMachine::on_log_start(Offset offset, LeaderEpoch) {
     state_.log_start = offset;
     if (offset >= state_.local_start) // The leader has no remote part.
         return on_log_replaced(partition_.log()->truncate_fully_and_start_at(offset));
-    if (!broker_.remote_tier() || !partition_.config().remote_storage_enable)
+    if (!broker_.remote_tier() || !partition_.config().remote_storage_enable) {
         return retry(
             {ErrorCode::replica_not_available, "tiered storage is not enabled for it on this broker"});
+    }
     find_epoch_before(epoch_, &TierStateMachine::on_previous_epoch);
 }
 
@@ -123,9 +124,10 @@ void TierStateMachine::find_segment(bool metadata_synced) {
 void TierStateMachine::on_leader_epochs(base::Result<Content> checkpoint) {
     if (!checkpoint && !remote_storage::is_damage(checkpoint.error())) return retry(checkpoint.error());
     state_.epochs.clear();
-    if (checkpoint)
+    if (checkpoint) {
         state_.epochs =
             storage::EpochCache::decode(base::as_text(*checkpoint)).value_or(storage::EpochCache());
+    }
     if (state_.epochs.epoch_of(state_.local_start - 1) == epoch_) return read_producer_state();
     listed_epochs_.clear();
     find_epoch_before(epoch_, &TierStateMachine::on_earlier_epoch);
@@ -134,9 +136,10 @@ void TierStateMachine::on_leader_epochs(base::Result<Content> checkpoint) {
 /// Walks back through the leader's epochs. `epoch_` starts where the earlier `epoch` ends.
 void TierStateMachine::on_earlier_epoch(Offset end, LeaderEpoch epoch) {
     const Offset later_start = listed_epochs_.empty() ? state_.local_start : listed_epochs_.back().start;
-    if (end.value < 0 || end >= later_start) // For example, its log start offset has moved.
+    if (end.value < 0 || end >= later_start) { // For example, its log start offset has moved.
         return retry(
             {ErrorCode::replica_not_available, "the leader does not know the epochs of the remote tier"});
+    }
     listed_epochs_.push_back({std::exchange(epoch_, epoch), end});
     if (end > state_.log_start) return find_epoch_before(epoch_, &TierStateMachine::on_earlier_epoch);
     state_.epochs.clear();

@@ -56,13 +56,14 @@ void MetadataPartitionClient::poll() {
     if (operations_.empty()) return timer_.cancel();
     timer_.set_after(remote_metadata_retry_interval, [this] { poll(); });
     const metadata::PartitionInfo* info = partition();
-    if (truncated_)
+    if (truncated_) {
         last_error_ = "It has lost committed records. Unless you have a backup, copy the records of the "
                       "tiered topics elsewhere now: a restart makes their remote segments unreadable.";
-    else if (!info || info->leader == base::no_broker)
+    } else if (!info || info->leader == base::no_broker) {
         last_error_ = "It has no leader.";
-    else if (sent_epoch_ != info->leader_epoch) // An earlier leader may never respond.
+    } else if (sent_epoch_ != info->leader_epoch) { // An earlier leader may never respond.
         send_next();
+    }
 }
 
 void MetadataPartitionClient::complete_operations() {
@@ -76,11 +77,12 @@ void MetadataPartitionClient::complete_operations() {
             expired.splice(expired.end(), operations_, at);
     }
     for (const Operation& operation : succeeded) operation.done({});
-    for (const Operation& operation : expired)
+    for (const Operation& operation : expired) {
         operation.done(
             base::Error(ErrorCode::replica_not_available,
                         fmt::format("{}-{} is unavailable. {}", remote_log_metadata_topic, index_,
                                     last_error_.empty() ? "Its leader does not respond." : last_error_)));
+    }
 }
 
 void MetadataPartitionClient::send_next() {
@@ -133,12 +135,13 @@ void MetadataPartitionClient::list_end_offset() {
         const auto row = single_partition_result(
             response->topics, &wire::ListOffsetsResponse::ListOffsetsTopicResponse::partitions);
         if (!row) return row.error();
-        if ((*row)->offset < position_.value)
+        if ((*row)->offset < position_.value) {
             return base::Error(
                 ErrorCode::offset_not_available,
                 fmt::format(
                     "It ends at offset {}, but was read up to {}. It may have lost committed records.",
                     (*row)->offset, position_.value));
+        }
         set_end(base::Offset((*row)->offset));
         return {};
     });
@@ -201,9 +204,10 @@ base::Result<> MetadataPartitionClient::consume(const base::Buffer& batches) {
     records::BatchWalker walk(batches.bytes());
     records::RecordView record;
     while (const auto at = walk.next()) {
-        if (!records::crc_matches(at->bytes) || at->header.base_offset != position_.value)
+        if (!records::crc_matches(at->bytes) || at->header.base_offset != position_.value) {
             return base::Error(ErrorCode::corrupt_message,
                                fmt::format("Its batch at offset {} is corrupt.", position_.value));
+        }
         auto reader = records::BatchReader::open(batches.slice(at->position, at->bytes.size()));
         if (!reader) return reader.error();
         while (reader->next(record))

@@ -70,9 +70,10 @@ void RemoteMetadataManager::create_topic() {
 
 MetadataPartitionClient& RemoteMetadataManager::client(std::int32_t index) {
     const auto apply = [this, index, count = partition_count()](base::Bytes value) {
-        if (const auto applied = cache_.apply(value, index, count); !applied)
+        if (const auto applied = cache_.apply(value, index, count); !applied) {
             base::log::debug("broker", "skipped a record of {}-{}: {}", remote_log_metadata_topic, index,
                              applied.error().detail);
+        }
     };
     return clients_.try_emplace(index, broker_, *calls_, index, apply).first->second;
 }
@@ -82,9 +83,10 @@ void RemoteMetadataManager::complete_later(Callback done, base::Result<> result)
 }
 
 void RemoteMetadataManager::sync(const tiering::TopicIdPartition& partition, Callback done) {
-    if (!broker_.channel().caught_up())
+    if (!broker_.channel().caught_up()) {
         return complete_later(std::move(done),
                               base::Error(ErrorCode::replica_not_available, "The broker is starting."));
+    }
     if (!topic_exists()) return complete_later(std::move(done), {});
     client(tiering::metadata_partition(partition, partition_count())).submit({}, std::move(done));
 }
@@ -96,11 +98,12 @@ void RemoteMetadataManager::sync_all(Callback done) {
         base::Result<> result;
     };
     const auto progress = std::make_shared<Progress>(Progress{partition_count(), std::move(done), {}});
-    for (std::int32_t index = 0; index < partition_count(); ++index)
+    for (std::int32_t index = 0; index < partition_count(); ++index) {
         client(index).submit({}, [progress](base::Result<> result) {
             if (!result) progress->result = std::move(result);
             if (--progress->left == 0) progress->done(progress->result);
         });
+    }
 }
 
 void RemoteMetadataManager::write(const std::vector<tiering::MetadataRecord>& records, Callback done) {

@@ -91,9 +91,10 @@ void StepRunner::start(const tiering::AdvanceLogStart& step) {
 
 void StepRunner::start(const tiering::RemoveSegments& step) {
     run_on(context_.pools.expiration, [step](ObjectStore& store, const std::stop_token& stop) -> Outcome {
-        for (const tiering::SegmentPtr& segment : step.segments)
+        for (const tiering::SegmentPtr& segment : step.segments) {
             if (const auto removed = remote_storage::delete_segment(store, *segment, stop); !removed)
                 return removed.error();
+        }
         return {};
     });
 }
@@ -124,9 +125,10 @@ void StepRunner::finish(Outcome outcome) {
     step_.reset();
     record(step, outcome.has_value());
     if (outcome) return done_(step, std::move(*outcome));
-    if (std::exchange(error_, outcome.error().detail).empty())
+    if (std::exchange(error_, outcome.error().detail).empty()) {
         base::log::warn("storage", "{}: a tiered storage task failed and will be retried: {}", subject(),
                         error_);
+    }
     done_(step, {.ok = false});
 }
 

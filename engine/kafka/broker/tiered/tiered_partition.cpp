@@ -160,13 +160,15 @@ void TieredPartition::lead() {
                               .copy_lag_bytes = lag.bytes,
                               .copy_lag_segments = lag.segments,
                               .store_error = runner_ ? runner_->error() : sync_error_};
-    if (context_.metadata.cache().full())
+    if (context_.metadata.cache().full()) {
         state.store_error =
             "The cluster has too many remote segments. Lower the retention, or raise segment.bytes.";
+    }
     if (!leader) state.store_error = leader.error().detail;
-    if (const auto gap = view_.gap(partition_.local_log_start()); gap && synced())
+    if (const auto gap = view_.gap(partition_.local_log_start()); gap && synced()) {
         state.segment_error = fmt::format("No remote segment of {} holds the offsets {} to {}.",
                                           partition_.name().text(), gap->start.value, gap->end.value - 1);
+    }
     if (std::exchange(state_, state) != state) context_.broker.replicas().on_partition_changed(partition_);
 }
 

@@ -92,11 +92,12 @@ Awaitable<base::Result<std::vector<Acl>>> delete_acls(const ClusterClient& clust
         co_await call_with_retries<wire::DeleteAclsResponse>(state, request, error_of, base::Duration());
     if (!done) co_return done.error();
     std::vector<Acl> acls;
-    for (const auto& result : done->filter_results)
+    for (const auto& result : done->filter_results) {
         for (const auto& deleted : result.matching_acls) {
             if (deleted.error_code != 0) co_return broker_error(deleted.error_code, deleted.error_message);
             acls.push_back(acl_of(deleted, deleted));
         }
+    }
     co_return acls;
 }
 

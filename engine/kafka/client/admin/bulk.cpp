@@ -47,9 +47,10 @@ send_in_bulk(std::shared_ptr<ClusterClient::State> state, std::vector<Request> r
     // These items had `when_repeated` at the first attempt, so a repetition is not its cause.
     std::set<typename Rejected::key_type> rejected_at_first;
     const auto error_of = [&](const Response& response, bool again) {
-        for (const Item& item : response.*results)
+        for (const Item& item : response.*results) {
             if (!again && item.error_code == static_cast<std::int16_t>(when_repeated))
                 rejected_at_first.insert(bulk_key(item.*key));
+        }
         for (const Item& item : response.*results) {
             const auto code = static_cast<kafka::ErrorCode>(item.error_code);
             if (kafka::retriable(code) && code != kafka::ErrorCode::unknown_topic_or_partition)
@@ -203,12 +204,13 @@ list_factors_before_reassignment(const ClusterClient& cluster) {
     if (!done) co_return done.error();
 
     std::map<std::string, std::int16_t> factors;
-    for (const auto& topic : done->topics)
+    for (const auto& topic : done->topics) {
         for (const auto& move : topic.partitions) {
             const std::int64_t before = std::ssize(move.replicas) - std::ssize(move.adding_replicas);
             std::int16_t& smallest = factors.try_emplace(topic.name, INT16_MAX).first->second;
             smallest = static_cast<std::int16_t>(std::clamp<std::int64_t>(before, 1, smallest));
         }
+    }
     co_return factors;
 }
 
@@ -254,12 +256,14 @@ Awaitable<base::Result<TopicOverrides>> describe_topic_overrides(const ClusterCl
         if (!done) co_return done.error();
         if (done->results.size() != request.resources.size()) co_return missing_in_response("every topic");
         for (const auto& result : done->results) {
-            if (result.error_code != 0)
+            if (result.error_code != 0) {
                 overrides.rejections[result.resource_name] =
                     broker_error(result.error_code, result.error_message);
-            for (const auto& config : result.configs)
+            }
+            for (const auto& config : result.configs) {
                 if (config.config_source == bulk_topic_source && config.value && !config.is_sensitive)
                     overrides.by_topic[result.resource_name][config.name] = *config.value;
+            }
         }
     }
     co_return overrides;

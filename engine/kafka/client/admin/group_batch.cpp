@@ -90,10 +90,12 @@ private:
     template <class Topics>
     static void add_committed(GroupSnapshot* snapshot, const Topics& topics) {
         if (!snapshot) return;
-        for (const auto& topic : topics)
-            for (const auto& it : topic.partitions)
+        for (const auto& topic : topics) {
+            for (const auto& it : topic.partitions) {
                 add_offset(*snapshot, topic.name, it.partition_index, it.committed_offset,
                            it.committed_leader_epoch);
+            }
+        }
     }
 
     template <class Response>
@@ -120,17 +122,19 @@ private:
         if (!done) co_return done;
         auto details = co_await streams_details(broker_, response);
         if (!details) co_return details.error();
-        for (std::size_t i = 0; i < details->size(); ++i)
+        for (std::size_t i = 0; i < details->size(); ++i) {
             if (GroupSnapshot* snapshot = accept(response.groups[i].group_id, response.groups[i].error_code))
                 snapshot->details = std::move((*details)[i]);
+        }
         co_return done;
     }
 
     Awaitable<base::Result<>> fetch_offsets_together() {
         wire::OffsetFetchRequest request;
-        for (const GroupSnapshot& snapshot : snapshots)
+        for (const GroupSnapshot& snapshot : snapshots) {
             if (!has_group_type(snapshot.row, "share"))
                 request.groups.emplace_back().group_id = snapshot.row.id;
+        }
         if (request.groups.empty()) co_return base::Result<>();
         wire::OffsetFetchResponse response;
         ++requests;
@@ -156,20 +160,24 @@ private:
 
     Awaitable<base::Result<>> fetch_share_offsets() {
         wire::DescribeShareGroupOffsetsRequest request;
-        for (const GroupSnapshot& snapshot : snapshots)
+        for (const GroupSnapshot& snapshot : snapshots) {
             if (has_group_type(snapshot.row, "share"))
                 request.groups.emplace_back().group_id = snapshot.row.id;
+        }
         if (request.groups.empty() || !broker_->version_for(request.info())) co_return base::Result<>();
         wire::DescribeShareGroupOffsetsResponse response;
         ++requests;
         const auto done = co_await broker_->call(request, response);
         for (const auto& group : response.groups) {
             GroupSnapshot* snapshot = accept(group.group_id, group.error_code);
-            for (const auto& topic : group.topics)
-                for (const auto& it : topic.partitions)
-                    if (snapshot && it.error_code == 0)
+            for (const auto& topic : group.topics) {
+                for (const auto& it : topic.partitions) {
+                    if (snapshot && it.error_code == 0) {
                         add_offset(*snapshot, topic.topic_name, it.partition_index, it.start_offset,
                                    it.leader_epoch);
+                    }
+                }
+            }
         }
         co_return done;
     }
@@ -200,9 +208,10 @@ Awaitable<base::Result<std::vector<GroupSnapshot>>> read_groups(std::shared_ptr<
     const auto done = co_await batch.read();
     if (requests) *requests += batch.requests;
     if (!done) co_return done.error();
-    for (GroupSnapshot& snapshot : batch.snapshots)
+    for (GroupSnapshot& snapshot : batch.snapshots) {
         std::ranges::sort(snapshot.offsets, {},
                           [](const GroupOffset& it) { return std::tie(it.topic, it.partition); });
+    }
     co_return std::move(batch.snapshots);
 }
 
@@ -244,9 +253,10 @@ Awaitable<base::Result<bool>> has_offline_coordinator(const ClusterClient& clust
         co_return metadata.error();
     }
 
-    for (const Topic& described : metadata->topics)
+    for (const Topic& described : metadata->topics) {
         for (const Partition& partition : described.partitions)
             if (partition.leader < 0) co_return true;
+    }
     co_return false;
 }
 

@@ -45,9 +45,10 @@ GroupDetails details_of(const wire::ConsumerGroupDescribeResponse::DescribedGrou
         member.host = entry.client_host;
         member.instance = entry.instance_id;
         member.rack = entry.rack_id;
-        for (const auto& topic : entry.assignment.topic_partitions)
+        for (const auto& topic : entry.assignment.topic_partitions) {
             for (const std::int32_t partition : topic.partitions)
                 member.partitions.emplace_back(topic.topic_name, partition);
+        }
     }
     return group;
 }
@@ -63,9 +64,10 @@ GroupDetails details_of(const wire::ShareGroupDescribeResponse::DescribedGroup& 
         member.client_id = entry.client_id;
         member.host = entry.client_host;
         member.rack = entry.rack_id;
-        for (const auto& topic : entry.assignment.topic_partitions)
+        for (const auto& topic : entry.assignment.topic_partitions) {
             for (const std::int32_t partition : topic.partitions)
                 member.partitions.emplace_back(topic.topic_name, partition);
+        }
     }
     return group;
 }

@@ -17,9 +17,10 @@ namespace {
 constexpr std::int16_t max_single_group_version = 7, max_commit_by_name_version = 9;
 
 base::Error first_rejection(const wire::OffsetCommitResponse& response) {
-    for (const auto& topic : response.topics)
+    for (const auto& topic : response.topics) {
         for (const auto& partition : topic.partitions)
             if (partition.error_code != 0) return broker_error(partition.error_code);
+    }
     return no_error();
 }
 
@@ -98,16 +99,17 @@ Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterCli
     request.group_id = id;
     request.require_stable = stable;
     const auto error_of = [](const wire::OffsetFetchResponse& response) {
-        for (const auto& topic : response.topics)
+        for (const auto& topic : response.topics) {
             for (const auto& partition : topic.partitions)
                 if (partition.error_code != 0) return broker_error(partition.error_code);
+        }
         return response.error_code == 0 ? no_error() : broker_error(response.error_code);
     };
     const auto done = co_await call_coordinator<wire::OffsetFetchResponse>(
         state, group_coordinator, id, request, error_of, max_single_group_version);
     if (!done) co_return done.error();
     std::vector<GroupOffset> offsets;
-    for (const auto& topic : done->topics)
+    for (const auto& topic : done->topics) {
         for (const auto& partition : topic.partitions) {
             if (partition.committed_offset < 0) continue;
             GroupOffset& offset = offsets.emplace_back();
@@ -116,6 +118,7 @@ Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterCli
             offset.offset = partition.committed_offset;
             offset.leader_epoch = partition.committed_leader_epoch;
         }
+    }
     if (offsets.empty()) {
         // It may be a share group, whose offsets are kept elsewhere.
         auto shared = co_await share_group_offsets(cluster, id);

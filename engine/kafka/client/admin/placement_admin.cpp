@@ -15,9 +15,10 @@ constexpr std::int8_t preferred_election = 0, unclean_election = 1;
 
 base::Error first_rejection(const wire::AlterPartitionReassignmentsResponse& response) {
     if (response.error_code != 0) return broker_error(response.error_code, response.error_message);
-    for (const auto& topic : response.responses)
+    for (const auto& topic : response.responses) {
         for (const auto& partition : topic.partitions)
             if (partition.error_code != 0) return broker_error(partition.error_code, partition.error_message);
+    }
     return no_error();
 }
 
@@ -77,11 +78,12 @@ Awaitable<base::Result<bool>> is_reassigning(const ClusterClient& cluster, std::
         state, request, error_of, base::Duration());
     if (!done) co_return done.error();
     std::set<ClusterClient::TopicPartition> ongoing;
-    for (const auto& topic : done->topics)
+    for (const auto& topic : done->topics) {
         for (const auto& partition : topic.partitions) {
             ongoing.emplace(topic.name, partition.partition_index);
             ongoing.emplace(topic.name, -1);
         }
+    }
     for (const Reassignment& move : moves)
         if (ongoing.contains(std::pair(move.topic, move.partition))) co_return true;
     co_return false;

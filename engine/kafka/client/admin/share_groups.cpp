@@ -12,9 +12,10 @@ namespace {
 
 base::Error first_rejection(const wire::AlterShareGroupOffsetsResponse& response) {
     if (response.error_code != 0) return broker_error(response.error_code, response.error_message);
-    for (const auto& topic : response.responses)
+    for (const auto& topic : response.responses) {
         for (const auto& partition : topic.partitions)
             if (partition.error_code != 0) return broker_error(partition.error_code, partition.error_message);
+    }
     return no_error();
 }
 
@@ -45,7 +46,7 @@ Awaitable<base::Result<std::vector<GroupOffset>>> share_group_offsets(const Clus
         state, group_coordinator, id, request, error_of);
     if (!done) co_return done.error();
     std::vector<GroupOffset> offsets;
-    for (const auto& topic : done->groups[0].topics)
+    for (const auto& topic : done->groups[0].topics) {
         for (const auto& partition : topic.partitions) {
             if (partition.error_code != 0 || partition.start_offset < 0) continue;
             GroupOffset& offset = offsets.emplace_back();
@@ -54,6 +55,7 @@ Awaitable<base::Result<std::vector<GroupOffset>>> share_group_offsets(const Clus
             offset.offset = partition.start_offset;
             offset.leader_epoch = partition.leader_epoch;
         }
+    }
     std::ranges::sort(offsets, {}, [](const GroupOffset& it) { return std::pair(it.topic, it.partition); });
     co_return offsets;
 }

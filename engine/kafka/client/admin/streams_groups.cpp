@@ -27,10 +27,12 @@ wire::MetadataRequest request_for_merged_inputs(const wire::StreamsGroupDescribe
     wire::MetadataRequest request;
     request.allow_auto_topic_creation = false;
     request.topics.emplace();
-    for (const DescribedStreams& group : response.groups)
-        for (const auto& [id, names] : inputs_of(group))
+    for (const DescribedStreams& group : response.groups) {
+        for (const auto& [id, names] : inputs_of(group)) {
             if (names.size() > 1)
                 for (const std::string& name : names) request.topics->emplace_back().name = name;
+        }
+    }
     return request;
 }
 
@@ -48,11 +50,14 @@ GroupDetails streams_group_details(const DescribedStreams& from, const Partition
         member.host = entry.client_host;
         member.instance = entry.instance_id;
         member.rack = entry.rack_id;
-        for (const auto& tasks : entry.assignment.active_tasks)
-            for (const std::string& topic : inputs[tasks.subtopology_id])
-                for (const std::int32_t partition : tasks.partitions)
+        for (const auto& tasks : entry.assignment.active_tasks) {
+            for (const std::string& topic : inputs[tasks.subtopology_id]) {
+                for (const std::int32_t partition : tasks.partitions) {
                     if (!counts.contains(topic) || partition < counts.at(topic))
                         member.partitions.emplace_back(topic, partition);
+                }
+            }
+        }
         std::ranges::sort(member.partitions);
     }
     return group;

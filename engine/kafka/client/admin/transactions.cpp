@@ -25,9 +25,10 @@ TransactionRow row_of(const Described& from) {
     row.producer_epoch = from.producer_epoch;
     row.started_ms = from.transaction_start_time_ms;
     row.timeout_ms = from.transaction_timeout_ms;
-    for (const auto& topic : from.topics)
+    for (const auto& topic : from.topics) {
         for (const std::int32_t partition : topic.partitions)
             row.partitions.emplace_back(topic.topic, partition);
+    }
     return row;
 }
 
@@ -83,7 +84,7 @@ void add_partition(wire::DescribeProducersRequest& request, const std::string& n
 
 void collect_open_producers(const wire::DescribeProducersResponse& response, ClusterClient::State& state,
                             std::vector<OpenProducer>& found) {
-    for (const auto& topic : response.topics)
+    for (const auto& topic : response.topics) {
         for (const auto& partition : topic.partitions) {
             if (partition.error_code != 0) state.invalidate_topic(topic.name); // The leader may have changed.
             for (const auto& entry : partition.active_producers) {
@@ -98,13 +99,16 @@ void collect_open_producers(const wire::DescribeProducersResponse& response, Clu
                 producer.written_ms = entry.last_timestamp;
             }
         }
+    }
 }
 
 base::Error response_error(const wire::WriteTxnMarkersResponse& response) {
-    for (const auto& marker : response.markers)
-        for (const auto& topic : marker.topics)
+    for (const auto& marker : response.markers) {
+        for (const auto& topic : marker.topics) {
             for (const auto& partition : topic.partitions)
                 return partition.error_code == 0 ? no_error() : broker_error(partition.error_code);
+        }
+    }
     return missing_in_response("the transaction");
 }
 
@@ -158,9 +162,10 @@ Awaitable<base::Result<TopicPartitions>> unstable_partitions(ClusterClient& clus
         if (!stable) co_return stable.error();
         const auto ends = co_await cluster.list_offsets(topic.name, all_of_them, latest, false);
         if (!ends) co_return ends.error();
-        for (std::size_t i = 0; i < stable->size() && i < ends->size(); ++i)
+        for (std::size_t i = 0; i < stable->size() && i < ends->size(); ++i) {
             if ((*stable)[i].offset < (*ends)[i].offset)
                 found.emplace_back(topic.name, (*stable)[i].partition);
+        }
     }
     co_return found;
 }

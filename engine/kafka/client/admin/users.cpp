@@ -29,10 +29,12 @@ Awaitable<base::Result<>> broker_has_credential(std::shared_ptr<ClusterClient::S
     wire::DescribeUserScramCredentialsRequest request;
     request.users.emplace().emplace_back().name = user;
     const auto error_of = [&](const wire::DescribeUserScramCredentialsResponse& response, bool) {
-        for (const auto& result : response.results)
-            for (const auto& info : result.credential_infos)
+        for (const auto& result : response.results) {
+            for (const auto& info : result.credential_infos) {
                 if (info.mechanism == static_cast<std::int8_t>(mechanism) && info.iterations == iterations)
                     return no_error();
+            }
+        }
         return base::Error(ErrorCode::request_timed_out,
                            fmt::format("broker {} has not received the credentials of {} yet", broker, user));
     };
@@ -62,9 +64,10 @@ Awaitable<base::Result<std::vector<User>>> describe_users(const ClusterClient& c
     for (const auto& result : done->results) {
         User& user = users.emplace_back();
         user.name = result.user;
-        for (const auto& info : result.credential_infos)
+        for (const auto& info : result.credential_infos) {
             if (const auto mechanism = security::scram_mechanism(info.mechanism))
                 user.iterations[*mechanism] = info.iterations;
+        }
     }
     std::ranges::sort(users, {}, &User::name);
     co_return users;
@@ -73,10 +76,11 @@ Awaitable<base::Result<std::vector<User>>> describe_users(const ClusterClient& c
 Awaitable<base::Result<>> set_password(const ClusterClient& cluster, std::string user, std::string password,
                                        security::ScramMechanism mechanism, std::int32_t iterations) {
     const auto state = cluster.state();
-    if (user == "*" || user == "ANONYMOUS" || user.starts_with(' ') || user.ends_with(' '))
+    if (user == "*" || user == "ANONYMOUS" || user.starts_with(' ') || user.ends_with(' ')) {
         co_return base::Error(ErrorCode::unacceptable_credential,
                               "Choose another name: * and ANONYMOUS are reserved in ACLs, and clients strip "
                               "leading and trailing spaces");
+    }
     wire::AlterUserScramCredentialsRequest request;
     auto& wanted = request.upsertions.emplace_back();
     wanted.name = user;
@@ -121,10 +125,12 @@ std::string generated_password() {
     constexpr std::string_view alphabet = "abcdefghijkmnpqrstuvwxyzABCDEFGHJKLMNPQRSTUVWXYZ23456789";
     constexpr std::size_t length = 24;
     std::string password;
-    while (password.size() < length)
-        for (const base::Byte b : net::secure_random(length))
+    while (password.size() < length) {
+        for (const base::Byte b : net::secure_random(length)) {
             if (b / alphabet.size() < 256 / alphabet.size() && password.size() < length)
                 password += alphabet[b % alphabet.size()];
+        }
+    }
     return password;
 }
 

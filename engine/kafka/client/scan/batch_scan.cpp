@@ -25,9 +25,10 @@ bool contains_text(base::Bytes bytes, std::string_view text) {
 
 bool needs_schemas(const RecordView& record, SchemaResolver& schemas) {
     bool needed = false;
-    for (const auto part : {serde::RecordPart::value, serde::RecordPart::key})
+    for (const auto part : {serde::RecordPart::value, serde::RecordPart::key}) {
         if (const auto& bytes = part == serde::RecordPart::key ? record.key : record.value)
             needed |= schemas.needs_lookup(part, *bytes, serde::find_schema_header(record.headers, part));
+    }
     return needed;
 }
 
@@ -191,9 +192,10 @@ base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& d
         records::BatchWalker walk(part.bytes());
         while (const auto at = walk.next()) {
             if (result.expanded_bytes > max_expanded_fetch_bytes) return result;
-            if (at->header.base_offset < 0 || at->header.base_offset > max_batch_offset)
+            if (at->header.base_offset < 0 || at->header.base_offset > max_batch_offset) {
                 return corrupt_batch_error(position,
                                            {kafka::ErrorCode::invalid_record, "its offset is impossible"});
+            }
             const bool control = at->header.control();
             const bool aborted = follows && transactions.hides(at->header);
             const bool wanted = control ? follows || filter.control : !(aborted && filter.read_committed);
@@ -201,9 +203,10 @@ base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& d
                 position.next = std::max(position.next, at->header.next_offset());
                 continue;
             }
-            if (!records::crc_matches(at->bytes))
+            if (!records::crc_matches(at->bytes)) {
                 return corrupt_batch_error(position,
                                            {kafka::ErrorCode::invalid_record, "its checksum is wrong"});
+            }
             auto reader = records::BatchReader::open(part.slice(at->position, at->bytes.size()));
             if (!reader) return corrupt_batch_error(position, reader.error());
             while (reader->next(view)) {

@@ -89,10 +89,11 @@ void Scan::State::finish(const base::Result<>& result) {
     if (!result && !failure && !cancelled) failure = result.error();
     if (top_records) emit_top_records();
     if (merge && !cancelled && !failure) next = merge->next_cursor();
-    if (!offline.empty() && !failure && !cancelled)
+    if (!offline.empty() && !failure && !cancelled) {
         failure = base::Error(kafka::ErrorCode::leader_not_available,
                               fmt::format("Skipped because there is no leader: partition {} of {}",
                                           fmt::join(offline, ", "), query.topic));
+    }
     if (cancelled && !top_records) ready.clear();
     stop_reading();
     emit_page_if_due();
@@ -100,9 +101,10 @@ void Scan::State::finish(const base::Result<>& result) {
 
 std::int64_t Scan::State::unread_offsets() const {
     std::int64_t unread = readers.empty() ? total : 0;
-    for (const ReaderPtr& reader : readers)
+    for (const ReaderPtr& reader : readers) {
         for (const ScanPosition& position : reader->positions)
             unread += std::max<std::int64_t>(0, position.end - position.next);
+    }
     return unread;
 }
 

@@ -152,10 +152,12 @@ Awaitable<base::Result<>> Scan::State::read_forward() {
         if (merge) merge->begin(position);
         if (query.start != Start::live) total += std::max<std::int64_t>(0, position.end - position.next);
     }
-    if (query.start == Start::live)
-        for (const std::int32_t partition : offline)
+    if (query.start == Start::live) {
+        for (const std::int32_t partition : offline) {
             boost::asio::co_spawn(cluster->context, add_partition_when_online(partition),
                                   [self](const std::exception_ptr&, bool) {});
+        }
+    }
     co_return co_await read_ranges(std::move(positions));
 }
 

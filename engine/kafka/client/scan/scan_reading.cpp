@@ -46,12 +46,14 @@ Awaitable<std::vector<Scan::State::ReaderPtr>> Scan::State::readers_of(ScanPosit
         reader->positions.push_back(std::move(position));
     }
     // Reuse the connections of the previous readers.
-    for (const ReaderPtr& old : readers)
-        for (auto& [endpoint, connection] : std::exchange(old->connections, {}))
+    for (const ReaderPtr& old : readers) {
+        for (auto& [endpoint, connection] : std::exchange(old->connections, {})) {
             if (const auto heir = by_leader.find(endpoint); heir != by_leader.end())
                 heir->second->connections.emplace(endpoint, std::move(connection));
             else
                 connection->close();
+        }
+    }
     std::vector<ReaderPtr> found;
     for (const auto& [endpoint, reader] : by_leader) found.push_back(reader);
     co_return found;
@@ -247,9 +249,10 @@ Awaitable<base::Result<>> Scan::State::read_once(ReaderPtr reader) {
     const bool stalled = is_stalled(*reader, offsets_left(positions) != left_before,
                                     std::chrono::steady_clock::now() - sent_at);
     if (!taken || !stalled) co_return taken;
-    if (query.start != Start::live && response.throttle_time_ms <= 0)
+    if (query.start != Start::live && response.throttle_time_ms <= 0) {
         co_return base::Error(kafka::ErrorCode::offset_not_available,
                               (*made)->remote().text() + " does not return the records that it reports");
+    }
     // A broker that ignores max_wait_ms must not keep this thread busy.
     boost::asio::steady_timer pause(cluster->context, sent_at + fruitless_fetch_interval);
     co_await pause.async_wait(net::awaiting);
@@ -276,7 +279,7 @@ Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchR
     for (ScanPosition& position : reader->positions) unanswered.emplace(position.partition, &position);
     std::vector<ScanPosition*> refused;
     std::size_t expanded_bytes = 0;
-    for (const auto& topic : response.responses)
+    for (const auto& topic : response.responses) {
         for (const auto& data : topic.partitions) {
             const auto entry = unanswered.extract(data.partition_index);
             if (!entry || stopping || expanded_bytes > max_expanded_fetch_bytes) continue;
@@ -296,6 +299,7 @@ Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchR
             else
                 bad = scan.error();
         }
+    }
     std::sort(live.begin(), live.end(), ranks_before);
     std::move(live.begin(), live.end(), std::back_inserter(ready));
 
@@ -421,11 +425,13 @@ void Scan::State::collect_records(ScanPosition& position, BatchScan scan, std::v
 void Scan::State::stop_reading() {
     stopping = true;
     wake.cancel();
-    for (const ReaderPtr& reader : readers)
-        for (const auto& [endpoint, connection] : std::exchange(reader->connections, {}))
+    for (const ReaderPtr& reader : readers) {
+        for (const auto& [endpoint, connection] : std::exchange(reader->connections, {})) {
             if (reader->fetching || cluster->closed ||
                 !cluster->spare_connections.emplace(endpoint, connection).second)
                 connection->close();
+        }
+    }
 }
 
 } // namespace client

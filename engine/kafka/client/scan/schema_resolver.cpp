@@ -33,9 +33,10 @@ void SchemaResolver::run_queue() {
     fetching_ = !queue_.empty();
     if (!fetching_) return on_idle_();
     const serde::SchemaId id = queue_.front().id;
-    if (outage_)
+    if (outage_) {
         return finish_request(
             {.id = id, .status = serde::SchemaLookup::Status::unavailable, .error = *outage_});
+    }
     fetch_(id, [weak = weak_from_this()](serde::SchemaLookup lookup) {
         if (const auto self = weak.lock()) self->finish_request(std::move(lookup));
     });
@@ -71,9 +72,10 @@ std::string SchemaResolver::explain(const serde::Decoded& decoded) const {
     if (decoded.frame->framing == serde::Framing::avro_single_object)
         return "An Avro single object needs the schema file that it was written with.";
     const std::string id = serde::schema_id_text(decoded.frame->id);
-    if (!decoded.tried.empty() && decoded.tried.front().problem.why != serde::Problem::Why::no_schema)
+    if (!decoded.tried.empty() && decoded.tried.front().problem.why != serde::Problem::Why::no_schema) {
         return fmt::format("The data does not match schema {}: {}.", id,
                            phrase(decoded.tried.front().problem));
+    }
     return fmt::format("Schema {} is not available: {}", id,
                        decoded.schema ? decoded.schema->error
                                       : outage_.value_or("Too many lookups have failed."));

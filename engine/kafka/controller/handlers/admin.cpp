@@ -98,9 +98,10 @@ void decide_within_quota(Controller& controller, node::Request request, std::int
                     std::max(wait, controller.mutation_quotas().take(user, client, partitions, strict, now));
                 if (const auto& access = controller.access();
                     access.is_serverless(client_request) &&
-                    access.account().rate_limit(node::Rate::requests) > 0) // rates are enforced
+                    access.account().rate_limit(node::Rate::requests) > 0) { // rates are enforced
                     wait =
                         std::max(wait, controller.mutation_quotas().take_serverless(partitions, strict, now));
+                }
                 if (!strict || wait == base::Duration::zero()) return {};
                 constexpr auto code = kafka::ErrorCode::throttling_quota_exceeded;
                 return base::Error(code, std::string(kafka::message(code)));

@@ -55,9 +55,10 @@ void keep_cleanup_policy(const metadata::ClusterImage& image, wire::AlterConfigs
 
 serverless::Partitions count_user_partitions(const metadata::ClusterImage& image) {
     serverless::Partitions count;
-    for (const auto& [name, topic] : image.topics())
+    for (const auto& [name, topic] : image.topics()) {
         if (name != "__consumer_offsets" && name != "__transaction_state" && name != "__share_group_state")
             (is_compacted(image, name) ? count.compacted : count.plain) += std::ssize(topic.partitions);
+    }
     return count;
 }
 
@@ -114,18 +115,20 @@ Decision<Response> decide_on_configs(node::AccessControl& access, const node::Re
     Response rejected;
     const auto violation_of = [](const auto& resource) {
         std::string message;
-        for (const auto& config : resource.configs)
+        for (const auto& config : resource.configs) {
             if (message.empty() &&
                 resource.resource_type == static_cast<std::int8_t>(metadata::ConfigResourceType::topic))
                 message = serverless::validate_config(config.name, config.value, false);
+        }
         return message;
     };
-    if (access.is_serverless(request))
+    if (access.is_serverless(request)) {
         refuse_as_serverless(allowed.resources, rejected.responses, violation_of,
                              [](auto& result, const auto& resource) {
                                  result.resource_type = resource.resource_type;
                                  result.resource_name = resource.resource_name;
                              });
+    }
     Decision<Response> decision = decide(allowed);
     for (auto& result : rejected.responses) decision.response.responses.push_back(std::move(result));
     for (std::size_t i = 0; i < refused.size(); ++i) {
@@ -173,28 +176,31 @@ Decision<wire::CreateTopicsResponse> create_topics(Controller& controller, const
                                                    const metadata::MutationQuota& quota) {
     node::AccessControl& access = controller.access();
     wire::CreateTopicsRequest allowed = body;
-    if (access.account().forces_three_replicas())
+    if (access.account().forces_three_replicas()) {
         for (auto& topic : allowed.topics)
             if (topic.assignments.empty()) topic.replication_factor = 3;
+    }
     const bool any = access.is_allowed_on_cluster(request, Operation::create);
     const auto refused = extract_denied(allowed.topics, [&](const auto& topic) {
         return (any ? access.authorize_service_topic(request, Operation::create, topic.name)
                     : access.authorize_topic(request, Operation::create, topic.name)) == ErrorCode::none;
     });
     wire::CreateTopicsResponse rejected;
-    if (access.is_serverless(request))
+    if (access.is_serverless(request)) {
         refuse_as_serverless(
             allowed.topics, rejected.topics,
             [count = count_user_partitions(controller.core().image())](const auto& topic) mutable {
                 return serverless_topic_violation(topic, count);
             },
             [](auto& result, const auto& topic) { result.name = topic.name; });
+    }
     auto decision = controller.core().create_topics(allowed, quota);
     for (auto& result : rejected.topics) decision.response.topics.push_back(std::move(result));
-    for (auto& topic : decision.response.topics)
+    for (auto& topic : decision.response.topics) {
         if (topic.error_code == 0 &&
             !access.is_allowed_on_topic(request, Operation::describe_configs, topic.name))
             hide_configs(topic);
+    }
     std::set<std::string_view> names;
     for (const auto& topic : refused) {
         if (!names.insert(topic.name).second) continue;

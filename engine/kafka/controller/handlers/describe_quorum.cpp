@@ -63,7 +63,7 @@ void handle_describe_quorum(Controller& controller, node::Request request) {
                 result.error_code = node::to_wire(ErrorCode::unknown_topic_or_partition);
         }
     }
-    if (request.version() >= first_with_nodes && controller.quorum().leads())
+    if (request.version() >= first_with_nodes && controller.quorum().leads()) {
         for (const node::ControllerEndpoint& voter : controller.config().controllers) {
             auto& node = response.nodes.emplace_back();
             node.node_id = voter.id.value;
@@ -72,6 +72,7 @@ void handle_describe_quorum(Controller& controller, node::Request request) {
             listener.host = voter.endpoint.host;
             listener.port = voter.endpoint.port;
         }
+    }
     request.reply(response);
 }
 

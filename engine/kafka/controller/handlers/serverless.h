@@ -36,10 +36,11 @@ struct Partitions {
     std::string add(std::int64_t more, bool are_compacted) {
         std::int64_t& count = are_compacted ? compacted : plain;
         const std::int64_t limit = are_compacted ? 120 : 2400;
-        if (more > 0 && count + more > limit)
+        if (more > 0 && count + more > limit) {
             return fmt::format(
                 "Quota exceeded for maximum number of partitions{}: the Serverless limit is {}.",
                 are_compacted ? " of compacted topics" : "", limit);
+        }
         count += more;
         return {};
     }

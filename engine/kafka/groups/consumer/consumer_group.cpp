@@ -14,11 +14,12 @@ using CurrentAssignment = wire::ConsumerGroupCurrentMemberAssignmentValue;
 HeldPartitions held_from_record(const std::vector<CurrentAssignment::TopicPartitions>& topics,
                                 std::int32_t epoch) {
     HeldPartitions partitions;
-    for (const auto& topic : topics)
+    for (const auto& topic : topics) {
         for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             const bool known = topic.assignment_epochs && i < topic.assignment_epochs->size();
             partitions[topic.topic_id][topic.partitions[i]] = known ? (*topic.assignment_epochs)[i] : epoch;
         }
+    }
     return partitions;
 }
 
@@ -264,18 +265,23 @@ void ConsumerGroup::check_invariants() const {
         RIPARIUM_ASSERT(!member.instance_id || instances.insert(*member.instance_id).second,
                         "instance ids are unique");
         RIPARIUM_ASSERT(member.epoch <= epoch_, "no member is ahead of its group");
-        for (const HeldPartitions* partitions : {&member.assigned, &member.revoking})
-            for (const auto& [topic, indexes] : *partitions)
-                for (const auto& [index, since] : indexes)
+        for (const HeldPartitions* partitions : {&member.assigned, &member.revoking}) {
+            for (const auto& [topic, indexes] : *partitions) {
+                for (const auto& [index, since] : indexes) {
                     RIPARIUM_ASSERT(readers.emplace(std::pair(topic, index), id).second,
                                     "a partition has one owner");
+                }
+            }
+        }
     }
     for (const auto& [id, target] : targets_) {
         RIPARIUM_ASSERT(members_.contains(id), "only members have target assignments");
-        for (const auto& [topic, indexes] : target)
-            for (const std::int32_t index : indexes)
+        for (const auto& [topic, indexes] : target) {
+            for (const std::int32_t index : indexes) {
                 RIPARIUM_ASSERT(wanted.emplace(std::pair(topic, index), id).second,
                                 "a partition is in one target assignment");
+            }
+        }
     }
     RIPARIUM_ASSERT(assignment_epoch_ <= epoch_, "the assignment epoch is not ahead of the group epoch");
 }

@@ -84,26 +84,29 @@ Result<> check_heartbeat(const ConsumerHeartbeat& request, std::int16_t version,
         // told to rejoin instead (decision 0045).
         const bool short_interval =
             settings.consumer_heartbeat_interval_ms < Settings().consumer_heartbeat_interval_ms;
-        if (short_interval && request.rebalance_timeout_ms == -1 && !request.topic_partitions)
+        if (short_interval && request.rebalance_timeout_ms == -1 && !request.topic_partitions) {
             return Error(ErrorCode::unknown_member_id,
                          "The member has left. It must rejoin with a full request.");
+        }
         if (request.rebalance_timeout_ms == -1)
             return invalid("RebalanceTimeoutMs must be provided in first request.");
         if (!request.topic_partitions || !request.topic_partitions->empty())
             return invalid("TopicPartitions must be empty when (re-)joining.");
-        if (!request.subscribed_topic_names && !request.subscribed_topic_regex)
+        if (!request.subscribed_topic_names && !request.subscribed_topic_regex) {
             return invalid("Either SubscribedTopicNames or SubscribedTopicRegex must be non-null when "
                            "(re-)joining.");
+        }
     } else if (epoch == static_leave_epoch && !request.instance_id) {
         return invalid("InstanceId can't be null.");
     } else if (epoch < static_leave_epoch) {
         return invalid("MemberEpoch is invalid.");
     }
     const auto& known = settings.consumer_assignors;
-    if (request.server_assignor && std::ranges::find(known, *request.server_assignor) == known.end())
+    if (request.server_assignor && std::ranges::find(known, *request.server_assignor) == known.end()) {
         return Error(ErrorCode::unsupported_assignor,
                      fmt::format("ServerAssignor {} is not supported. Supported assignors: {}.",
                                  *request.server_assignor, fmt::join(known, ", ")));
+    }
     return {};
 }
 
@@ -174,14 +177,16 @@ ConsumerMember ConsumerSteps::advance(const ConsumerMember& before, const Consum
 Result<ConsumerMember> ConsumerSteps::find(const Caller& caller, const ConsumerHeartbeat& request) const {
     const std::string id = request.member_id.empty() ? caller.new_id : request.member_id;
     const ConsumerMember* known = group_.member(id);
-    if (!known && group_.members().size() >= settings_.consumer_max_size)
+    if (!known && group_.members().size() >= settings_.consumer_max_size) {
         return Error(ErrorCode::group_max_size_reached,
                      fmt::format("The consumer group has reached its maximum capacity of {} members.",
                                  settings_.consumer_max_size));
+    }
     if (request.instance_id) return find_static(id, request);
-    if (!known && request.member_epoch != 0)
+    if (!known && request.member_epoch != 0) {
         return Error(ErrorCode::unknown_member_id,
                      fmt::format("Member {} is not a member of group {}.", id, draft_.id));
+    }
     ConsumerMember member;
     member.id = id;
     if (!known) return member;
@@ -206,11 +211,12 @@ Result<ConsumerMember> ConsumerSteps::find_static(const std::string& id,
     ConsumerMember member;
     if (const ConsumerMember* dynamic = group_.member(id)) member = *dynamic;
     if (existing) {
-        if (existing->epoch != static_leave_epoch && !existing->classic)
+        if (existing->epoch != static_leave_epoch && !existing->classic) {
             return Error(ErrorCode::unreleased_instance_id,
                          fmt::format("Static member {} with instance id {} cannot join the group because the "
                                      "instance id is owned by {} member.",
                                      id, instance, existing->id));
+        }
         member = *existing;
         member.epoch = member.previous_epoch = 0;
     }
@@ -221,13 +227,15 @@ Result<ConsumerMember> ConsumerSteps::find_static(const std::string& id,
 Result<ConsumerHeartbeatResponse> ConsumerSteps::leave(const ConsumerHeartbeat& request) {
     const ConsumerMember* member =
         request.instance_id ? group_.static_member(*request.instance_id) : group_.member(request.member_id);
-    if (!member)
+    if (!member) {
         return Error(ErrorCode::unknown_member_id,
                      fmt::format("Member {} is not a member of group {}.", request.member_id, draft_.id));
-    if (member->id != request.member_id)
+    }
+    if (member->id != request.member_id) {
         return Error(ErrorCode::fenced_instance_id,
                      fmt::format("Static member {} with instance id {} was fenced by member {}.",
                                  request.member_id, *request.instance_id, member->id));
+    }
     if (request.member_epoch == static_leave_epoch) {
         // The partitions stay reserved. Their epochs are reset for the member that takes over.
         ConsumerMember away = *member;
@@ -277,11 +285,12 @@ bool ConsumerSteps::resolve_patterns(bool topics_changed) {
     for (const auto& [id, member] : group_.members())
         if (!member.pattern.empty()) wanted.insert(member.pattern);
     const auto known = group_.patterns();
-    for (const auto& [text, topics] : known)
+    for (const auto& [text, topics] : known) {
         if (!wanted.contains(text)) {
             access_.remove_regex(text);
             draft_.write(Entry<wire::ConsumerGroupRegularExpressionValue>{text, std::nullopt});
         }
+    }
     resolver_.retain(wanted);
     std::vector<std::string> stale;
     for (const std::string& text : wanted) {

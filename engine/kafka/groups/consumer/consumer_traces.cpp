@@ -56,10 +56,11 @@ std::vector<Part> causes_between(const ConsumerSessions& consumers, const Consum
         Part& part = causes.emplace_back(
             to_part(member, expired == consumers.timed_out.end() ? Cause::left : expired->second));
         if (part.cause == Cause::rebalance_timeout) part.timeout_ms = member.rebalance_timeout_ms;
-        if (part.cause == Cause::session_timeout)
+        if (part.cause == Cause::session_timeout) {
             part.timeout_ms = static_cast<std::int32_t>(std::chrono::duration_cast<std::chrono::milliseconds>(
                                                             ConsumerSessions::timeout_of(member, settings))
                                                             .count());
+        }
     }
     return causes;
 }
@@ -79,11 +80,12 @@ std::optional<Rebalance> trace_consumer_change(const Now& now, Group& group, con
     if (!group.trace && (updated.epoch() != previous.epoch() || replaced || !causes.empty()))
         group.trace.emplace(current_assignments(previous, topics), previous.epoch(), now.instant);
     if (!group.trace) return std::nullopt;
-    for (const auto& [id, member] : previous.members())
+    for (const auto& [id, member] : previous.members()) {
         if (const ConsumerMember* successor = updated.member(id) ? nullptr : successor_of(member, updated)) {
             group.trace->renamed(id, successor->id);
             group.trace->record_cause(to_part(*successor, Cause::restarted));
         }
+    }
     for (Part& part : causes) group.trace->record_cause(std::move(part));
     const bool settled = std::ranges::all_of(
         updated.members(), [&](const auto& entry) { return entry.second.reconciled_to(updated.epoch()); });

@@ -18,11 +18,12 @@ void ConsumerSessions::watch(const Now& now, const Settings& settings) {
     for (const auto& [id, member] : state.members()) {
         session_deadlines.try_emplace(id, now.instant + timeout_of(member, settings));
         if (member.classic) continue;
-        if (member.state == ConsumerMember::State::unrevoked_partitions)
+        if (member.state == ConsumerMember::State::unrevoked_partitions) {
             rebalance_deadlines.try_emplace(id, now.instant +
                                                     std::chrono::milliseconds(member.rebalance_timeout_ms));
-        else
+        } else {
             rebalance_deadlines.erase(id);
+        }
     }
 }
 
@@ -91,9 +92,10 @@ void Coordinator::consumer_heartbeat(const Now& now, const Caller& caller, const
     Group& group = find_or_create(id);
     if (group.removing) return refused(Error(ErrorCode::coordinator_not_available));
     if (!group.consumers) {
-        if (!joins)
+        if (!joins) {
             return refused(
                 {ErrorCode::group_id_not_found, fmt::format("Group {} is not a consumer group.", id)});
+        }
         if (const auto upgraded = upgrade(group); !upgraded) return refused(upgraded.error());
     }
     ConsumerSessions& consumers = *group.consumers;
@@ -212,9 +214,10 @@ void Coordinator::on_draft_stored(const Now& now, const std::string& id, ErrorCo
     for (OutgoingResponse& reply : std::exchange(consumers.responses, {})) {
         const auto* joined = std::get_if<wire::JoinGroupResponse>(&reply.response);
         const ConsumerMember* member = joined ? consumers.state.member(joined->member_id) : nullptr;
-        if (member) // A classic member must now send SyncGroup.
+        if (member) { // A classic member must now send SyncGroup.
             consumers.rebalance_deadlines[member->id] =
                 now.instant + std::chrono::milliseconds(member->rebalance_timeout_ms);
+        }
         respond(reply.token, with_result(std::move(reply.response), code));
     }
     process_queue(now, *group);

@@ -46,9 +46,10 @@ Result<ConsumerMember> to_consumer_member(const Group& group, const Member& memb
     for (const auto& known : member.protocols)
         converted.classic->protocols.emplace_back(known.name, known.metadata);
     converted.epoch = converted.previous_epoch = group.generation();
-    for (const auto& [name, indexes] : assigned_partitions(member))
+    for (const auto& [name, indexes] : assigned_partitions(member)) {
         if (const auto topic = topics.find(std::string_view(name)))
             for (const std::int32_t index : indexes) converted.assigned[topic->id][index] = converted.epoch;
+    }
     return converted;
 }
 
@@ -100,12 +101,13 @@ std::vector<base::Byte> classic_assignment(const ConsumerMember& member, const T
 /// Returns an assignor that all members support.
 std::string common_protocol(const ConsumerGroup& group) {
     const auto& members = group.members();
-    for (const auto& [name, metadata] : members.begin()->second.classic->protocols)
+    for (const auto& [name, metadata] : members.begin()->second.classic->protocols) {
         if (std::ranges::all_of(members, [&name = name](const auto& entry) {
                 return std::ranges::any_of(entry.second.classic->protocols,
                                            [&](const auto& known) { return known.first == name; });
             }))
             return name;
+    }
     return members.begin()->second.classic->protocols.at(0).first;
 }
 
@@ -140,9 +142,10 @@ bool must_rejoin(const ConsumerGroup& group, const ConsumerMember& member) {
     // No consumer-protocol member is left whose heartbeat would trigger the assignment.
     if (group.assignment_epoch() < group.epoch() && group.all_classic()) return true;
     if (member.state == State::stable) return false;
-    for (const auto& [topic, partitions] : group.target(member.id))
+    for (const auto& [topic, partitions] : group.target(member.id)) {
         for (const std::int32_t partition : partitions)
             if (group.owned_by_other_member(member.id, topic, partition)) return false;
+    }
     return true; // The partitions that it waited for have been released.
 }
 

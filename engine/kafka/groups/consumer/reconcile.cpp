@@ -28,10 +28,12 @@ using MemberState = ConsumerMember::State;
 bool still_owns(const Owned& owned, const HeldPartitions& revoked) {
     if (revoked.empty()) return false;
     if (!owned) return true;
-    for (const auto& topic : *owned)
-        if (const auto gone = revoked.find(topic.topic_id); gone != revoked.end())
+    for (const auto& topic : *owned) {
+        if (const auto gone = revoked.find(topic.topic_id); gone != revoked.end()) {
             for (const std::int32_t partition : topic.partitions)
                 if (gone->second.contains(partition)) return true;
+        }
+    }
     return false;
 }
 
@@ -55,9 +57,10 @@ AssignmentDiff difference(const ConsumerGroup& group, const ConsumerMember& memb
         const auto found = target.find(topic);
         return found != target.end() && found->second.contains(partition) && subscribed.contains(topic);
     };
-    for (const auto& [topic, partitions] : member.assigned)
+    for (const auto& [topic, partitions] : member.assigned) {
         for (const auto& [partition, since] : partitions)
             (meant(topic, partition) ? all.kept : all.revoked)[topic][partition] = since;
+    }
     for (const auto& [topic, partitions] : target) {
         if (!subscribed.contains(topic)) continue;
         for (const std::int32_t partition : partitions) {
@@ -84,9 +87,10 @@ ConsumerMember next_assignment(const ConsumerGroup& group, ConsumerMember member
         return member;
     }
     member.revoking.clear();
-    for (const auto& [topic, partitions] : all.added)
+    for (const auto& [topic, partitions] : all.added) {
         for (const std::int32_t partition : partitions)
             member.assigned[topic][partition] = group.assignment_epoch();
+    }
     member.state = all.waits ? MemberState::unreleased_partitions : MemberState::stable;
     move_to_epoch(member, group.assignment_epoch());
     return member;
@@ -96,11 +100,12 @@ ConsumerMember next_assignment(const ConsumerGroup& group, ConsumerMember member
 ConsumerMember without_unsubscribed(ConsumerMember member, const Owned& owned,
                                     const std::set<base::TopicId>& subscribed) {
     HeldPartitions kept, revoked = member.revoking;
-    for (const auto& [topic, partitions] : member.assigned)
+    for (const auto& [topic, partitions] : member.assigned) {
         if (subscribed.contains(topic))
             kept[topic] = partitions;
         else
             revoked[topic].insert(partitions.begin(), partitions.end());
+    }
     if (kept == member.assigned) return member;
     member.assigned = std::move(kept);
     if (still_owns(owned, revoked)) {

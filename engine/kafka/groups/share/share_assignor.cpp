@@ -27,13 +27,16 @@ public:
     void add_to(Assignment& assignment) {
         keep_previous_assignments();
         // Every partition gets one member before any gets another.
-        for (std::size_t round = 1; round <= members_per_partition_; ++round)
+        for (std::size_t round = 1; round <= members_per_partition_; ++round) {
             for (std::size_t part = 0; part < partitions_.size(); ++part)
                 if (partitions_[part].readers < round) assign_to_least_loaded(part);
-        for (const MemberQuota& reader : members_)
-            for (std::size_t part = 0; part < partitions_.size(); ++part)
+        }
+        for (const MemberQuota& reader : members_) {
+            for (std::size_t part = 0; part < partitions_.size(); ++part) {
                 if (reader.has[part])
                     assignment[reader.member->id][partitions_[part].topic].insert(partitions_[part].index);
+            }
+        }
     }
 
 private:
@@ -55,7 +58,7 @@ private:
     }
 
     void keep_previous_assignments() {
-        for (MemberQuota& reader : members_)
+        for (MemberQuota& reader : members_) {
             for (std::size_t part = 0; part < partitions_.size() && reader.remaining_quota > 0; ++part) {
                 const auto before = reader.member->before.find(partitions_[part].topic);
                 if (before != reader.member->before.end() &&
@@ -63,14 +66,16 @@ private:
                     partitions_[part].readers < members_per_partition_)
                     give(reader, part);
             }
+        }
     }
 
     void assign_to_least_loaded(std::size_t part) {
         MemberQuota* best = nullptr;
-        for (MemberQuota& reader : members_)
+        for (MemberQuota& reader : members_) {
             if (reader.remaining_quota > 0 && !reader.has[part] &&
                 (!best || reader.remaining_quota > best->remaining_quota))
                 best = &reader;
+        }
         if (best) give(*best, part);
     }
 

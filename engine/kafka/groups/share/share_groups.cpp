@@ -85,10 +85,11 @@ void ShareGroups::finish_write(const Now& now, const std::string& group, Session
             continue;
         }
         refuse(next.requester, code);
-        for (const auto& partition : next.call.partitions)
+        for (const auto& partition : next.call.partitions) {
             if (const auto topic = sessions.initializing.find(partition.topic);
                 topic != sessions.initializing.end())
                 topic->second.erase(partition.index);
+        }
     }
 }
 
@@ -201,9 +202,10 @@ void ShareGroups::heartbeat(const Now& now, const Caller& caller, const ShareHea
             session != sessions.session_deadlines.end())
             session->second = now.instant + std::chrono::milliseconds(settings.session_timeout_ms);
         if (sessions.idle() && !sessions.needs_full_heartbeat && sessions.topics_seen == topics_.version() &&
-            changes_nothing(sessions.state, caller, request))
+            changes_nothing(sessions.state, caller, request)) {
             return respond(requester,
                            heartbeat_response(*sessions.state.member(request.member_id), settings));
+        }
     }
     submit(now, group,
            {requester, [this, caller, request](Sessions& sessions, ShareSteps& steps) {
@@ -331,11 +333,12 @@ void ShareGroups::topic_deleted(const Now& now, const base::TopicId& topic) {
             known.deleting.contains(topic))
             concerned.push_back(id);
     }
-    for (const std::string& id : concerned)
+    for (const std::string& id : concerned) {
         submit(now, id, {{}, [topic](Sessions&, ShareSteps& steps) {
                              steps.forget(topic);
                              return std::optional<CoordinatorResponse>();
                          }});
+    }
 }
 
 void ShareGroups::tick(const Now& now) {

@@ -64,10 +64,11 @@ void ShareGroups::alter_offsets(const Now& now, Token token,
                                 const wire::AlterShareGroupOffsetsRequest& request) {
     using Response = wire::AlterShareGroupOffsetsResponse;
     const Requester requester{token, Response()};
-    if (group_id_in_use_(request.group_id))
+    if (group_id_in_use_(request.group_id)) {
         return respond(requester, share_error<Response>(
                                       {ErrorCode::group_id_not_found,
                                        fmt::format("Group {} is not a share group.", request.group_id)}));
+    }
     const auto run = [this, requester, request](Sessions& sessions,
                                                 ShareSteps& steps) -> std::optional<CoordinatorResponse> {
         if (!steps.group().members().empty()) return share_error<Response>(Error(ErrorCode::non_empty_group));
@@ -90,9 +91,10 @@ void ShareGroups::alter_offsets(const Now& now, Token token,
             }
         }
         if (call.partitions.empty()) return response;
-        for (const auto& entry : call.partitions)
+        for (const auto& entry : call.partitions) {
             if (sessions.initializing[entry.topic].contains(entry.index))
                 return share_error<Response>(still_initializing());
+        }
         steps.request_init(wanted);
         for (const auto& entry : call.partitions) sessions.initializing[entry.topic].insert(entry.index);
         const auto then = [this, response, call](const Now& at, const Codes& codes,
@@ -103,10 +105,12 @@ void ShareGroups::alter_offsets(const Now& now, Token token,
                 const auto& target = call.partitions[i];
                 (codes[i] == ErrorCode::none ? good : bad)[target.topic].insert(target.index);
                 if (codes[i] == ErrorCode::none) continue;
-                for (auto& topic : reply.responses)
-                    for (auto& row : topic.partitions)
+                for (auto& topic : reply.responses) {
+                    for (auto& row : topic.partitions) {
                         if (topic.topic_id == target.topic && row.partition_index == target.index)
                             set_row_error(row, codes[i]);
+                    }
+                }
             }
             const auto finish = [call, good, bad, reply](Sessions& current, ShareSteps& next) {
                 for (const auto& entry : call.partitions)
@@ -133,10 +137,11 @@ void ShareGroups::delete_offsets(const Now& now, Token token,
                                                 ShareSteps& steps) -> std::optional<CoordinatorResponse> {
         if (const auto checked = check_empty(request.group_id, steps.group()); !checked)
             return share_error<Response>(checked.error());
-        for (const auto& requested : request.topics)
+        for (const auto& requested : request.topics) {
             if (const auto topic = topics_.find(requested.topic_name);
                 topic && !sessions.initializing[topic->id].empty())
                 return share_error<Response>(still_initializing());
+        }
         Response response;
         ShareCall call{0, false, request.group_id, steps.group().epoch(), {}};
         for (const auto& requested : request.topics) {
@@ -161,10 +166,12 @@ void ShareGroups::delete_offsets(const Now& now, Token token,
         const auto then = [this, response, call](const Now& at, const Codes& codes,
                                                  const Requester& waiting) {
             Response reply = response;
-            for (std::size_t i = 0; i < codes.size(); ++i)
-                for (auto& row : reply.responses)
+            for (std::size_t i = 0; i < codes.size(); ++i) {
+                for (auto& row : reply.responses) {
                     if (codes[i] != ErrorCode::none && row.topic_id == call.partitions[i].topic)
                         set_row_error(row, codes[i]);
+                }
+            }
             submit(at, call.group, {waiting, [reply](Sessions&, ShareSteps& next) {
                                         for (const auto& row : reply.responses)
                                             if (row.error_code == 0) next.mark_deleted(row.topic_id);

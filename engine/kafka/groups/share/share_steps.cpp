@@ -72,11 +72,13 @@ Result<> check_heartbeat(const ShareHeartbeat& request) {
 
 Partitions missing_partitions(const ShareGroup& group, const Partitions& initializing, const Topics& topics) {
     Partitions missing;
-    for (const auto& [name, topic] : group.subscribed_topics(topics))
-        for (std::int32_t index = 0; index < topic.partitions; ++index)
+    for (const auto& [name, topic] : group.subscribed_topics(topics)) {
+        for (std::int32_t index = 0; index < topic.partitions; ++index) {
             if (!contains(group.progress().initialized, topic.id, index) &&
                 !contains(initializing, topic.id, index))
                 missing[topic.id].insert(index);
+        }
+    }
     return missing;
 }
 
@@ -114,10 +116,11 @@ ShareHeartbeatResponse heartbeat_response(const ShareMember& member, const Share
 Result<ShareHeartbeatResponse> ShareSteps::heartbeat(const Caller& caller, const ShareHeartbeat& request) {
     if (request.member_epoch < 0) return leave(request);
     const ShareMember* known = group_.member(request.member_id);
-    if (!known && group_.members().size() >= settings_.max_size)
+    if (!known && group_.members().size() >= settings_.max_size) {
         return Error(ErrorCode::group_max_size_reached,
                      fmt::format("The share group has reached its maximum capacity of {} members.",
                                  settings_.max_size));
+    }
     if (!known && request.member_epoch != 0) return unknown_member(request.member_id, draft_.id);
     ShareMember before;
     before.id = request.member_id;
@@ -184,9 +187,10 @@ void ShareSteps::assign_if_due() {
         for (const std::string& name : member.topics)
             if (const auto topic = topics_.find(name)) subscriber.topics.insert(topic->id);
     }
-    for (const auto& [id, target] : assign_simple(members, group_.progress().initialized))
+    for (const auto& [id, target] : assign_simple(members, group_.progress().initialized)) {
         if (!group_.has_target(id) || group_.target(id) != target)
             draft_.write(share_target_record(id, target));
+    }
     wire::ShareGroupTargetAssignmentMetadataValue made;
     made.assignment_epoch = group_.epoch();
     made.assignment_timestamp = now_.wall;

@@ -27,11 +27,13 @@ bool drop_unreleased(StreamsTasks& wanted, const StreamsGroup& group, const Stre
     for (const auto& [id, other] : group.members()) {
         if (id == member.id || wanted.empty()) continue;
         const bool same_process = other.metadata.process_id == member.metadata.process_id;
-        for (const StreamsTasks* tasks : {&other.assigned, &other.revoking})
-            for (const auto& [task, held] : *tasks)
+        for (const StreamsTasks* tasks : {&other.assigned, &other.revoking}) {
+            for (const auto& [task, held] : *tasks) {
                 if (same_process ||
                     (held.role == TaskRole::active && has_task(wanted, task, TaskRole::active)))
                     wanted.erase(task);
+            }
+        }
     }
     return wanted.size() < before;
 }

@@ -12,17 +12,20 @@ class StickyAssignor {
 public:
     StickyAssignor(const std::vector<StreamThread>& threads, const std::vector<TaskRange>& ranges)
         : assigned_(threads.size()) {
-        for (const TaskRange& range : ranges)
+        for (const TaskRange& range : ranges) {
             for (std::int32_t partition = 0; partition < range.count; ++partition)
                 tasks_[{range.subtopology, partition}].standbys = static_cast<std::size_t>(range.standbys);
+        }
         for (std::size_t thread = 0; thread < threads.size(); ++thread) {
             all_threads_.push_back(thread);
             process_of_.push_back(&processes_[threads[thread].process]);
             ++process_of_.back()->threads;
-            for (const auto& [task, held] : threads[thread].before)
-                if (const auto found = tasks_.find(task); found != tasks_.end())
+            for (const auto& [task, held] : threads[thread].before) {
+                if (const auto found = tasks_.find(task); found != tasks_.end()) {
                     (held.role == TaskRole::active ? found->second.had_active : found->second.had_standby)
                         .push_back(thread);
+                }
+            }
         }
     }
 
@@ -55,10 +58,11 @@ private:
             return std::pair(double(process.tasks) / double(process.threads), assigned_[thread].size());
         };
         std::optional<std::size_t> best;
-        for (const std::size_t thread : candidates)
+        for (const std::size_t thread : candidates) {
             if (assigned_[thread].size() < limit && !placement.processes.contains(process_of_[thread]) &&
                 (!best || load(thread) < load(*best)))
                 best = thread;
+        }
         if (!best) return best;
         assigned_[*best][task] = {role};
         ++process_of_[*best]->tasks;

@@ -20,9 +20,10 @@ StreamsTasks read_held_tasks(const StoredTasks& active, const StoredTasks& stand
     for (const auto& ids : active) {
         const bool has_epochs =
             ids.assignment_epochs && ids.assignment_epochs->size() == ids.partitions.size();
-        for (std::size_t i = 0; i < ids.partitions.size(); ++i)
+        for (std::size_t i = 0; i < ids.partitions.size(); ++i) {
             tasks[{ids.subtopology_id, ids.partitions[i]}].since =
                 has_epochs ? (*ids.assignment_epochs)[i] : member_epoch;
+        }
     }
     return tasks;
 }
@@ -58,9 +59,10 @@ DescribedStreams::Subtopology describe_subtopology(const wire::StreamsSubtopolog
     std::ranges::sort(row.repartition_sink_topics);
     for (auto* internal : {&row.state_changelog_topics, &row.repartition_source_topics}) {
         std::ranges::sort(*internal, {}, &wire::StreamsTopicInfo::name);
-        for (wire::StreamsTopicInfo& info : *internal)
+        for (wire::StreamsTopicInfo& info : *internal) {
             if (const auto topic = topics.find(info.name); topic && is_ready)
                 info.partitions = topic->partitions;
+        }
     }
     return row;
 }
@@ -231,9 +233,10 @@ DescribedStreams::DescribedGroup StreamsGroup::describe(const Topics& topics) co
 void StreamsGroup::check_invariants() const {
     std::set<StreamsTask> owned, wanted;
     const auto add_active = [](std::set<StreamsTask>& seen, const StreamsTasks& tasks) {
-        for (const auto& [task, held] : tasks)
+        for (const auto& [task, held] : tasks) {
             RIPARIUM_ASSERT(held.role != TaskRole::active || seen.insert(task).second,
                             "an active task has one owner");
+        }
     };
     for (const auto& [id, member] : members_) {
         RIPARIUM_ASSERT(member.epoch <= epoch(), "no member is ahead of its group");

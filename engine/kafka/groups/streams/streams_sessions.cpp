@@ -23,9 +23,10 @@ Part streams_part(const StreamsMember& member, Cause cause) {
 
 std::vector<Part> streams_parts(const StreamsGroup& group, const Topics& topics) {
     std::vector<Part> parts;
-    for (const auto& [id, member] : group.members())
+    for (const auto& [id, member] : group.members()) {
         parts.emplace_back(streams_part(member, Cause::none)).before =
             group.partitions_of(member.assigned, TaskRole::active, topics);
+    }
     return parts;
 }
 

@@ -32,10 +32,12 @@ std::optional<std::string> unsupported_feature(const StreamsHeartbeat& request) 
     if (request.task_offsets) return "TaskOffsets are not supported yet.";
     if (request.task_end_offsets) return "TaskEndOffsets are not supported yet.";
     if (request.warmup_tasks && !request.warmup_tasks->empty()) return "WarmupTasks are not supported yet.";
-    if (request.topology)
-        for (const auto& subtopology : request.topology->subtopologies)
+    if (request.topology) {
+        for (const auto& subtopology : request.topology->subtopologies) {
             if (!subtopology.source_topic_regex.empty())
                 return "Regular expressions for source topics are not supported yet.";
+        }
+    }
     return std::nullopt;
 }
 
@@ -44,9 +46,10 @@ std::optional<std::string> invalid_field(const StreamsHeartbeat& request) {
     if (request.group_id.empty()) return "GroupId can't be empty.";
     if (request.rack_id == "") return "RackId can't be empty.";
     if (request.member_epoch == streams_static_leave_epoch) return "InstanceId can't be null.";
-    if (request.member_epoch < streams_static_leave_epoch)
+    if (request.member_epoch < streams_static_leave_epoch) {
         return fmt::format("MemberEpoch is {}, but must be greater than or equal to -2.",
                            request.member_epoch);
+    }
     const bool joins = request.member_epoch == 0;
     if (joins && request.rebalance_timeout_ms == -1)
         return "RebalanceTimeoutMs must be provided in first request.";
@@ -72,14 +75,16 @@ base::Result<> check_tasks_exist(const StreamsTasks& owned, const ConfiguredTopo
     if (configured.problem) return {};
     for (const auto& [task, held] : owned) {
         const auto count = configured.task_counts.find(task.subtopology);
-        if (count == configured.task_counts.end())
+        if (count == configured.task_counts.end()) {
             return Error(ErrorCode::invalid_request,
                          fmt::format("Subtopology {} does not exist in the topology.", task.subtopology));
-        if (task.partition < 0 || task.partition >= count->second)
+        }
+        if (task.partition < 0 || task.partition >= count->second) {
             return Error(ErrorCode::invalid_request,
                          fmt::format("Task {} for subtopology {} is invalid. Number of tasks for this "
                                      "subtopology: {}",
                                      task.partition, task.subtopology, count->second));
+        }
     }
     return {};
 }
@@ -174,9 +179,10 @@ base::Result<> StreamsSteps::check_member(const StreamsHeartbeat& request,
                      fmt::format("The streams group has reached its maximum capacity of {} members.",
                                  settings_.max_size));
     }
-    if (!member)
+    if (!member) {
         return Error(ErrorCode::unknown_member_id,
                      fmt::format("Member {:.255} is not a member of group {:.255}.", request.member_id, id_));
+    }
     if (epoch == streams_leave_epoch || epoch == member->epoch) return {};
     // The response with the new epoch was lost. That is safe if the member owns nothing that it must not.
     if (epoch == member->previous_epoch && owned && includes_tasks(member->assigned, *owned)) return {};
@@ -196,12 +202,13 @@ base::Result<> StreamsSteps::configure(const StreamsHeartbeat& request) {
         value.epoch = request.topology->epoch;
         value.subtopologies = request.topology->subtopologies;
         auto offered = std::make_shared<const StreamsTopology>(std::move(value));
-        if (!topology)
+        if (!topology) {
             topology = std::move(offered);
-        else if (!same_fields(topology->record(), offered->record()))
+        } else if (!same_fields(topology->record(), offered->record())) {
             return Error(
                 ErrorCode::invalid_request,
                 "Topology updates are not supported yet. Delete the group, or use a new application.id.");
+        }
     }
     if (!topology) return Error(ErrorCode::fenced_member_epoch, "The group has no topology. Join it again.");
     if (topology == runtime_.configured_topology && topics_.version() == runtime_.configured_topics)
@@ -280,9 +287,10 @@ std::optional<StreamsStatus> StreamsSteps::assign_if_due() {
             {member.metadata.process_id, group().target(id) ? *group().target(id) : StreamsTasks()});
     }
     const std::vector<StreamsTasks> targets = assign_sticky(threads, ranges);
-    for (std::size_t i = 0; i < ids.size(); ++i)
+    for (std::size_t i = 0; i < ids.size(); ++i) {
         if (!group().target(ids[i]) || targets[i] != threads[i].before)
             write(target_record(ids[i], targets[i]));
+    }
     wire::StreamsGroupTargetAssignmentMetadataValue value;
     value.assignment_epoch = group().epoch();
     value.assignment_timestamp = now_.wall;
@@ -293,18 +301,20 @@ std::optional<StreamsStatus> StreamsSteps::assign_if_due() {
 std::vector<StreamsStatus> StreamsSteps::statuses(const StreamsMember& member,
                                                   std::optional<StreamsStatus> delay) const {
     std::vector<StreamsStatus> all;
-    if (const std::int32_t current = group().topology()->epoch(); member.metadata.topology_epoch < current)
+    if (const std::int32_t current = group().topology()->epoch(); member.metadata.topology_epoch < current) {
         all.push_back(streams_status(
             StreamsStatusCode::stale_topology,
             fmt::format("The member's topology epoch {} is behind the group's topology epoch {}.",
                         member.metadata.topology_epoch, current)));
+    }
     if (delay) all.push_back(std::move(*delay));
     if (runtime_.configured.problem) all.push_back(*runtime_.configured.problem);
-    if (runtime_.shutdown_requester)
+    if (runtime_.shutdown_requester) {
         all.push_back(streams_status(StreamsStatusCode::shutdown_application,
                                      fmt::format("Streams group member {:.255} encountered a fatal error and "
                                                  "requested a shutdown for the entire application.",
                                                  *runtime_.shutdown_requester)));
+    }
     return all;
 }
 
@@ -312,9 +322,10 @@ std::vector<StreamsStatus> StreamsSteps::statuses(const StreamsMember& member,
 const StreamsResponse& StreamsSteps::endpoints() {
     if (runtime_.endpoints) return *runtime_.endpoints;
     std::map<std::pair<std::string, std::uint16_t>, StreamsTasks> served;
-    for (const auto& [id, member] : group().members())
+    for (const auto& [id, member] : group().members()) {
         if (const auto& endpoint = member.metadata.user_endpoint)
             served[{endpoint->host, endpoint->port}].insert(member.assigned.begin(), member.assigned.end());
+    }
     StreamsResponse& information = runtime_.endpoints.emplace();
     auto& rows = information.partitions_by_user_endpoint.emplace();
     for (const auto& [endpoint, tasks] : served) {
@@ -324,9 +335,10 @@ const StreamsResponse& StreamsSteps::endpoints() {
         row.standby_partitions =
             to_topic_partitions(group().partitions_of(tasks, TaskRole::standby, topics_));
     }
-    if (!rows.empty())
+    if (!rows.empty()) {
         information.endpoint_information_epoch =
             static_cast<std::int32_t>(base::crc32c(wire::with_prefix(0, information, 0)) >> 1);
+    }
     return information;
 }
 

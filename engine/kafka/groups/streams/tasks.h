@@ -52,10 +52,12 @@ std::vector<Ids> to_task_ids(const StreamsTasks& tasks, TaskRole role) {
 template <class Ids>
 StreamsTasks from_task_ids(const std::vector<Ids>& active, const std::vector<Ids>& standby) {
     StreamsTasks tasks;
-    for (const TaskRole role : {TaskRole::active, TaskRole::standby})
-        for (const Ids& ids : role == TaskRole::active ? active : standby)
+    for (const TaskRole role : {TaskRole::active, TaskRole::standby}) {
+        for (const Ids& ids : role == TaskRole::active ? active : standby) {
             for (const std::int32_t partition : ids.partitions)
                 tasks.try_emplace({ids.subtopology_id, partition}, HeldTask{role});
+        }
+    }
     return tasks;
 }
 

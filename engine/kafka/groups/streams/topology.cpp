@@ -31,9 +31,10 @@ bool repeats_input_topic(const StreamsSubtopology& subtopology) {
 
 base::Result<> check_subtopology(const StreamsTopology& topology, const StreamsSubtopology& subtopology) {
     const std::string& id = subtopology.subtopology_id;
-    if (id.size() > max_subtopology_id_size)
+    if (id.size() > max_subtopology_id_size) {
         return invalid_topology(
             fmt::format("A subtopology id has more than {} bytes.", max_subtopology_id_size));
+    }
     if (topology.find(id) != &subtopology)
         return invalid_topology(fmt::format("Subtopology {} is defined twice.", id));
     const std::vector<std::string> inputs = input_topics(subtopology);
@@ -41,26 +42,32 @@ base::Result<> check_subtopology(const StreamsTopology& topology, const StreamsS
     if (repeats_input_topic(subtopology))
         return invalid_topology(fmt::format("Subtopology {} lists a source topic twice.", id));
     // Kafka Streams has this rule too. It limits the number of tasks to the number of partitions.
-    for (const std::string& topic : inputs)
+    for (const std::string& topic : inputs) {
         if (topology.reader_of(topic) != &subtopology)
             return invalid_topology(fmt::format("Topic {} is a source of two subtopologies.", topic));
-    for (const auto& topic : subtopology.state_changelog_topics)
-        if (topic.partitions != 0)
+    }
+    for (const auto& topic : subtopology.state_changelog_topics) {
+        if (topic.partitions != 0) {
             return invalid_topology(
                 fmt::format("Changelog topic {} must have an undefined partition count, but it is set to {}.",
                             topic.name, topic.partitions));
-    for (const auto& topic : subtopology.repartition_source_topics)
+        }
+    }
+    for (const auto& topic : subtopology.repartition_source_topics) {
         if (topic.partitions < 0)
             return invalid_topology(fmt::format("Topic {} has a negative partition count.", topic.name));
+    }
     const auto in_range = [](const std::vector<std::int16_t>& indexes, const auto& topics) {
         return std::ranges::all_of(indexes,
                                    [&](auto index) { return index >= 0 && index < std::ssize(topics); });
     };
-    for (const auto& group : subtopology.copartition_groups)
+    for (const auto& group : subtopology.copartition_groups) {
         if (!in_range(group.source_topics, subtopology.source_topics) ||
-            !in_range(group.repartition_source_topics, subtopology.repartition_source_topics))
+            !in_range(group.repartition_source_topics, subtopology.repartition_source_topics)) {
             return invalid_topology(
                 fmt::format("A copartition group of subtopology {} has a wrong index.", id));
+        }
+    }
     return {};
 }
 
@@ -100,20 +107,23 @@ public:
                     ready.insert(reader);
             }
         }
-        for (const StreamsSubtopology& subtopology : topology_.subtopologies())
-            for (const auto& topic : subtopology.repartition_source_topics)
-                if (decided(topic.name) == 0)
+        for (const StreamsSubtopology& subtopology : topology_.subtopologies()) {
+            for (const auto& topic : subtopology.repartition_source_topics) {
+                if (decided(topic.name) == 0) {
                     return invalid_topology(fmt::format(
                         "Failed to compute the number of partitions of repartition topic {}, because it is "
                         "never used as a sink topic, or only in a loop.",
                         topic.name));
+                }
+            }
+        }
         return {};
     }
 
     /// REQUIRES: all source topics exist.
     Mismatch enforce_copartitioning() {
         for (const std::string& topic : fixed_) fixed_counts_.insert(count_of(topic));
-        for (const StreamsSubtopology& subtopology : topology_.subtopologies())
+        for (const StreamsSubtopology& subtopology : topology_.subtopologies()) {
             for (const auto& group : subtopology.copartition_groups) {
                 Counts sources, repartitions;
                 const auto add = [this](Counts& to, const std::string& topic) {
@@ -121,11 +131,13 @@ public:
                 };
                 for (const std::int16_t index : group.source_topics)
                     add(sources, subtopology.source_topics[static_cast<std::size_t>(index)]);
-                for (const std::int16_t index : group.repartition_source_topics)
+                for (const std::int16_t index : group.repartition_source_topics) {
                     add(repartitions,
                         subtopology.repartition_source_topics[static_cast<std::size_t>(index)].name);
+                }
                 if (Mismatch mismatch = copartition(sources, repartitions)) return mismatch;
             }
+        }
         return std::nullopt;
     }
 
@@ -141,11 +153,13 @@ public:
             for (const auto& topic : subtopology.state_changelog_topics)
                 (internal[topic.name] = topic).partitions = tasks;
         }
-        for (const auto& [name, topic] : internal)
-            if (actual(name) != 0 && actual(name) != topic.partitions)
+        for (const auto& [name, topic] : internal) {
+            if (actual(name) != 0 && actual(name) != topic.partitions) {
                 return fmt::format(
                     "Existing topic {} has different number of partitions: expected {}, found {}", name,
                     topic.partitions, actual(name));
+            }
+        }
         for (auto& [name, topic] : internal)
             if (actual(name) == 0) configured.topics_to_create.push_back(std::move(topic));
         return std::nullopt;
@@ -179,13 +193,14 @@ private:
         const std::int32_t wanted =
             sources.empty() && !fixed_.empty() ? *fixed_counts_.begin() : most->second;
         for (const auto& [name, count] : repartitions) {
-            if (!fixed_.contains(name))
+            if (!fixed_.contains(name)) {
                 decided_[name] = wanted;
-            else if (count != wanted)
+            } else if (count != wanted) {
                 return fmt::format(
                     "Number of partitions [{}] of repartition topic [{}] doesn't match number of "
                     "partitions [{}] of the source topic.",
                     count, name, wanted);
+            }
         }
         return std::nullopt;
     }
@@ -201,9 +216,10 @@ private:
 
 StreamsTopology::StreamsTopology(wire::StreamsGroupTopologyValue value) : value_(std::move(value)) {
     std::ranges::sort(value_.subtopologies, {}, subtopology_order);
-    for (std::size_t index = 0; index < value_.subtopologies.size(); ++index)
+    for (std::size_t index = 0; index < value_.subtopologies.size(); ++index) {
         for (std::string& topic : input_topics(value_.subtopologies[index]))
             readers_[std::move(topic)] = index;
+    }
 }
 
 const StreamsSubtopology* StreamsTopology::find(const std::string& id) const {
@@ -259,10 +275,11 @@ base::Result<ConfiguredTopology> configure_topology(const StreamsTopology& topol
         configured.task_counts.clear();
         return configured;
     };
-    if (!missing.empty())
+    if (!missing.empty()) {
         return not_ready(
             StreamsStatusCode::missing_source_topics,
             fmt::format("Source topics {} are missing.", summarize_topics({missing.begin(), missing.end()})));
+    }
     auto mismatch = counts.enforce_copartitioning();
     if (!mismatch) mismatch = counts.complete(configured);
     if (mismatch) return not_ready(StreamsStatusCode::incorrectly_partitioned_topics, std::move(*mismatch));

@@ -67,17 +67,19 @@ ConfigViolation check_group_constraints(const ProposedConfigs& wanted) {
 
 ConfigViolation check_connection_constraints(const ProposedConfigs& wanted) {
     const std::int64_t idle = wanted["connections.max.idle.ms"];
-    if (idle >= 0 && wanted["connection.failed.authentication.delay.ms"] >= idle)
+    if (idle >= 0 && wanted["connection.failed.authentication.delay.ms"] >= idle) {
         return std::string(
             "connection.failed.authentication.delay.ms must be less than connections.max.idle.ms");
+    }
     const std::int64_t queued = wanted["queued.max.request.bytes"];
     if (queued > 0 && queued < wanted["socket.request.max.bytes"])
         return std::string("queued.max.request.bytes must be larger or equal to socket.request.max.bytes");
     if (wanted["max.connections.per.ip"] == 0 &&
-        parse_list(wanted.text("max.connections.per.ip.overrides")).empty())
+        parse_list(wanted.text("max.connections.per.ip.overrides")).empty()) {
         return std::string(
             "max.connections.per.ip can be set to zero only if max.connections.per.ip.overrides "
             "property is set.");
+    }
     return std::nullopt;
 }
 
@@ -196,9 +198,10 @@ base::Result<> validate_dynamic_broker_configs(const ClusterImage::Configs& want
     }
     constexpr std::string_view needs_broker_id =
         "Cannot update these configs at default cluster level, broker id must be specified";
-    if (!per_broker)
+    if (!per_broker) {
         if (auto why = list_invalid_keys(changed, needs_broker_id, is_per_broker_key))
             return refused(std::move(*why));
+    }
     ConfigLayers after = before;
     (per_broker ? after.dynamic_broker : after.dynamic_default) = &wanted;
     if (auto why = check_all_constraints(after)) return refused(std::move(*why));
@@ -217,9 +220,10 @@ base::Result<> validate_static_broker_configs(const StaticConfig& values) {
     constexpr std::string_view name_characters =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
     for (const auto& [name, value] : values) {
-        if (name.find_first_not_of(name_characters) != std::string::npos)
+        if (name.find_first_not_of(name_characters) != std::string::npos) {
             return invalid(fmt::format(
                 "Invalid broker config name {:?}: use only letters, digits, '.', '_' and '-'", name));
+        }
         if (name == kafka_version_key) {
             if (parse_kafka_release(value)) continue;
             return invalid(fmt::format("Invalid value {} for configuration {}: give a version of Amazon MSK "

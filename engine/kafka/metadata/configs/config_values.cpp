@@ -80,10 +80,11 @@ base::Result<> check_number(const ConfigDefinition& key, std::string_view value)
             return invalid(key, value, fmt::format("Value must be no more than {}", rule.maximum));
     } else if (rule.kind == ConfigRule::Kind::range_or_default) {
         const bool is_default = key.default_value && parse_string(value) == *key.default_value;
-        if (!is_default && (*n < rule.minimum || *n > rule.maximum))
+        if (!is_default && (*n < rule.minimum || *n > rule.maximum)) {
             return invalid(key, value,
                            fmt::format("Value must be between {} and {} or equal to {}", rule.minimum,
                                        rule.maximum, key.default_value.value_or("")));
+        }
     } else if (rule.kind == ConfigRule::Kind::not_zero && *n == 0) {
         return invalid(key, value, "Value must be unlimited (-1) or at least 1");
     }
@@ -122,11 +123,12 @@ base::Result<> check_throttled_replicas(const ConfigDefinition& key, std::string
 
 base::Result<> check_list(const ConfigDefinition& key, std::string_view value) {
     const auto elements = split(value);
-    if (elements.empty() && !key.rule.may_be_empty)
+    if (elements.empty() && !key.rule.may_be_empty) {
         return invalid(key, fmt::format("must not be empty. Valid values include: {}",
                                         key.rule.words.empty()
                                             ? "any non-empty value"
                                             : fmt::format("[{}]", fmt::join(key.rule.words, ", "))));
+    }
     for (const std::string_view element : elements) {
         if (element.empty()) return invalid(key, "values must not be empty.");
         if (const auto ok = check_allowed_value(key, element); !ok) return ok;

@@ -50,9 +50,10 @@ class Resolver {
 public:
     template <class Map>
     void layer(const Map* map, std::span<const BrokerSynonym> names, ConfigSource source) {
-        for (const BrokerSynonym& name : names)
+        for (const BrokerSynonym& name : names) {
             if (const std::string* value = find_config_value(map, name.name))
                 add(name.name, *value, name.scale, source);
+        }
     }
     void add(std::string_view name, std::string_view value, std::int64_t scale, ConfigSource source) {
         resolved_.synonyms.push_back({std::string(name), std::string(value), source});
@@ -116,9 +117,10 @@ std::optional<std::string> configured_topic_value(const ConfigDefinition& key, c
     if (const std::string* value = find_config_value(layers.topic, key.name)) return *value;
     for (const auto* layer : {layers.dynamic_broker, layers.dynamic_default, layers.static_broker}) {
         if (layer == nullptr || layer->empty()) continue;
-        for (const BrokerSynonym& synonym : key.synonyms)
+        for (const BrokerSynonym& synonym : key.synonyms) {
             if (const std::string* value = find_config_value(layer, synonym.name))
                 return scaled(*value, synonym.scale);
+        }
     }
     return std::nullopt;
 }
@@ -172,10 +174,11 @@ base::Result<> validate_topic_configs(const ClusterImage::Configs& overrides, co
             .value_or(0);
     };
     const std::int64_t min_lag = number("min.compaction.lag.ms"), max_lag = number("max.compaction.lag.ms");
-    if (min_lag > max_lag)
+    if (min_lag > max_lag) {
         return invalid(fmt::format(
             "conflict topic config setting min.compaction.lag.ms ({}) > max.compaction.lag.ms ({})", min_lag,
             max_lag));
+    }
     return validate_tiered_topic(layers);
 }
 

@@ -51,9 +51,10 @@ private:
         case ConfigResourceType::broker_logger:
             return check_own(resource.resource_name);
         case ConfigResourceType::client_metrics:
-            if (resource.resource_name.empty())
+            if (resource.resource_name.empty()) {
                 return base::Error(ErrorCode::invalid_request,
                                    "Client metrics subscription name must not be empty");
+            }
             return describe_named_resource(resource, ConfigSource::client_metrics, result);
         case ConfigResourceType::group:
             if (resource.resource_name.empty())
@@ -76,9 +77,10 @@ private:
         if (image_.topic(resource.resource_name) == nullptr)
             return base::Error{ErrorCode::unknown_topic_or_partition, ""};
         const ConfigLayers layers = config_layers(image_, broker_id_, static_config_, resource.resource_name);
-        for (const ConfigDefinition* key : topic_keys_)
+        for (const ConfigDefinition* key : topic_keys_) {
             if (wanted(key->name) && (!key->only_when_set || layers.topic->contains(key->name)))
                 add(result, *key, resolve_topic_config(*key, layers), false);
+        }
         return {};
     }
 
@@ -91,10 +93,11 @@ private:
             if (!wanted(key.name)) continue;
             ResolvedConfig resolved = resolve_topic_config(key, layers);
             if (resolved.source == ConfigSource::topic) resolved.source = own;
-            if (key.synonyms.empty()) // As in Kafka, a default with no broker key has no synonyms.
+            if (key.synonyms.empty()) { // As in Kafka, a default with no broker key has no synonyms.
                 std::erase_if(resolved.synonyms, [](const ConfigSynonym& from) {
                     return from.source == ConfigSource::default_value;
                 });
+            }
             for (ConfigSynonym& from : resolved.synonyms)
                 if (from.source == ConfigSource::topic) from.source = own;
             add(result, key, std::move(resolved), false);
@@ -113,14 +116,16 @@ private:
             for (const ConfigDefinition* key : config_definitions(release_, ConfigResourceType::broker))
                 if (!key->only_when_set) names.insert(key->name);
             // Riparium sets some keys that an older release does not have, and the release itself.
-            for (const auto& [name, value] : static_config_)
+            for (const auto& [name, value] : static_config_) {
                 if (name != kafka_version_key &&
                     (!find_broker_config(name) || find_config(release_, ConfigResourceType::broker, name)))
                     names.insert(name);
+            }
         }
-        for (const auto* layer : {layers.dynamic_broker, layers.dynamic_default})
+        for (const auto* layer : {layers.dynamic_broker, layers.dynamic_default}) {
             if (layer)
                 for (const auto& [name, value] : *layer) names.insert(name);
+        }
         for (const std::string_view name : names)
             if (wanted(name)) add_broker_key(result, name, layers);
         return {};
@@ -134,23 +139,26 @@ private:
         key.name = name;
         if (!by_itself) key.default_value.reset(); // A listener key inherits its base key's default.
         auto resolved = resolve_broker_config(key, layers);
-        if (layers.dynamic_default && !layers.dynamic_broker && !layers.static_broker)
+        if (layers.dynamic_default && !layers.dynamic_broker && !layers.static_broker) {
             std::erase_if(resolved.synonyms, [](const ConfigSynonym& from) {
                 return from.source != ConfigSource::dynamic_default_broker;
             });
+        }
         add(result, key, std::move(resolved), !by_itself || key.scope == DynamicScope::read_only);
     }
 
     base::Result<> check_own(const std::string& name) const {
         const auto id = parse_integer(name);
-        if (!id)
+        if (!id) {
             return base::Error{ErrorCode::invalid_request,
                                fmt::format("Broker id must be an integer, but it is: {}", name)};
-        if (*id != broker_id_.value)
+        }
+        if (*id != broker_id_.value) {
             return base::Error{
                 ErrorCode::invalid_request,
                 fmt::format("Unexpected broker id, expected {} or empty string, but received {}",
                             broker_id_.value, name)};
+        }
         return {};
     }
 
@@ -216,9 +224,10 @@ wire::ListConfigResourcesResponse list_config_resources(const ClusterImage& imag
         resource.resource_type = static_cast<std::int8_t>(type);
         resource.resource_name = std::move(name);
     };
-    for (const auto& [resource, configs] : image.configs())
+    for (const auto& [resource, configs] : image.configs()) {
         if (resource.type == Type::group || resource.type == Type::client_metrics)
             add(resource.type, resource.name);
+    }
     for (const auto& [id, broker] : image.brokers()) {
         add(Type::broker_logger, std::to_string(id.value));
         add(Type::broker, std::to_string(id.value));

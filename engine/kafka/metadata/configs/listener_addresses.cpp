@@ -60,12 +60,14 @@ base::Result<std::vector<ListenerAddress>> parse_listener_addresses(std::string_
     for (const std::string& entry : base::split(text, ',')) {
         if (base::trimmed(entry).empty()) continue;
         auto address = parse_listener_address(base::trimmed(entry));
-        if (!address)
+        if (!address) {
             return invalid(
                 fmt::format("{:?} is not NAME://HOST:PORT or NAME://HOST:PORT+{{broker_id}}.", entry));
-        if (std::ranges::count(all, address->name, &ListenerAddress::name) > 0)
+        }
+        if (std::ranges::count(all, address->name, &ListenerAddress::name) > 0) {
             return invalid(
                 fmt::format("{} is listed twice. Give each listener its own name.", address->name));
+        }
         if (all.size() == max_listeners)
             return invalid(fmt::format("Give at most {} listeners.", max_listeners));
         all.push_back(std::move(*address));
@@ -88,20 +90,23 @@ base::Result<std::vector<ListenerAddress>> parse_custom_listeners(std::string_vi
     auto all = parse_listener_addresses(text);
     if (!all) return invalid(all.error().detail);
     for (ListenerAddress& address : *all) {
-        if (!own_names.contains(address.name))
+        if (!own_names.contains(address.name)) {
             return invalid(fmt::format("{} is not one of {}.", address.name,
                                        fmt::join(std::views::keys(own_names), ", ")));
-        if (address.is_wildcard() || !address.adds_broker_id)
+        }
+        if (address.is_wildcard() || !address.adds_broker_id) {
             return invalid(
                 fmt::format("{0} needs a host that clients can reach and a port for each broker, as in "
                             "{0}://kafka.example.com:9000+{{broker_id}}.",
                             address.name));
+        }
         const auto is_same = [&](const ListenerAddress& it) {
             return it.host == address.host && it.port == address.port;
         };
-        if (std::ranges::count_if(*all, is_same) > 1)
+        if (std::ranges::count_if(*all, is_same) > 1) {
             return invalid(
                 fmt::format("{} has the address of another listener. Give it other ports.", address.name));
+        }
         address.name = own_names.at(address.name);
     }
     return all;

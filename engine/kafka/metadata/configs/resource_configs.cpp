@@ -69,17 +69,20 @@ base::Result<> validate_client_metrics_configs(const ClusterImage::Configs& want
             return base::Error(ErrorCode::invalid_request, "Unknown client metrics configuration: " + name);
         if (const auto ok = validate_value(*key, value); !ok) return ok;
         const std::int64_t number = parse_integer(value).value_or(0);
-        if (name == "interval.ms" && (number < shortest_ms || number > longest_ms))
+        if (name == "interval.ms" && (number < shortest_ms || number > longest_ms)) {
             return base::Error(
                 ErrorCode::invalid_request,
                 fmt::format(
                     "Invalid value {} for interval.ms, interval must be between 100 and 3600000 (1 hour)",
                     value));
+        }
         if (name != "match") continue;
-        for (const std::string_view pattern : parse_list(value))
-            if (!is_client_pattern(pattern))
+        for (const std::string_view pattern : parse_list(value)) {
+            if (!is_client_pattern(pattern)) {
                 return base::Error(ErrorCode::invalid_config,
                                    fmt::format("Illegal client matching pattern: {}", pattern));
+            }
+        }
     }
     return {};
 }

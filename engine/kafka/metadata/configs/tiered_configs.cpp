@@ -62,14 +62,16 @@ base::Result<> check_local_retention(const EffectiveTopicConfig& config, std::st
 
 base::Result<> check_copy_disable(const EffectiveTopicConfig& config) {
     if (!config.remote_log_copy_disable) return {};
-    for (const auto& [unit, local, total] : retention_limits(config))
-        if (local != same_as_total_retention && local != total)
+    for (const auto& [unit, local, total] : retention_limits(config)) {
+        if (local != same_as_total_retention && local != total) {
             return invalid_tiering(fmt::format(
                 "When `remote.log.copy.disable` is set to true, the `local.retention.{0}` and "
                 "`retention.{0}` "
                 "must be set to the identical value because there will be no more logs copied to the remote "
                 "storage.",
                 unit));
+        }
+    }
     return {};
 }
 
@@ -81,27 +83,32 @@ base::Result<> check_msk_minimums(const EffectiveTopicConfig& config) {
     };
     for (const Minimum& limit : {Minimum{"segment.bytes", config.segment_bytes, 48 << 20, "48 MiB"},
                                  Minimum{"segment.ms", config.segment_ms, 600'000, "10 minutes"},
-                                 Minimum{"retention.ms", config.retention_ms, 259'200'000, "3 days"}})
-        if (limit.value >= 0 && limit.value < limit.minimum)
+                                 Minimum{"retention.ms", config.retention_ms, 259'200'000, "3 days"}}) {
+        if (limit.value >= 0 && limit.value < limit.minimum) {
             return invalid_tiering(
                 fmt::format("Invalid value {} for configuration {}: Value must be at least {} "
                             "({}) for a topic with tiered storage on Amazon MSK",
                             limit.value, limit.key, limit.minimum, limit.readable));
+        }
+    }
     return {};
 }
 
 base::Result<> check_msk_topic_change(const ClusterImage::Configs& present, const ConfigLayers& wanted) {
-    if (enables_tiering(*wanted.topic) && present.contains(tiering_disabled_marker))
+    if (enables_tiering(*wanted.topic) && present.contains(tiering_disabled_marker)) {
         return invalid_tiering("Tiered storage was disabled for this topic, and Amazon MSK cannot enable it "
                                "again. Create a new topic.");
+    }
     ConfigLayers before = wanted;
     before.topic = &present;
     // A tiered topic may override an inherited compaction, which would block every other change.
     if (enables_tiering(present) && has_cleanup_policy(before, "compact")) return {};
-    for (const std::string_view policy : {"compact", "delete"})
-        if (has_cleanup_policy(before, policy) != has_cleanup_policy(wanted, policy))
+    for (const std::string_view policy : {"compact", "delete"}) {
+        if (has_cleanup_policy(before, policy) != has_cleanup_policy(wanted, policy)) {
             return invalid_tiering("An Amazon MSK cluster with tiered storage does not support altering the "
                                    "cleanup.policy of a topic. Create a new topic.");
+        }
+    }
     return {};
 }
 
@@ -122,12 +129,14 @@ base::Result<> check_disabling_tiering(const ConfigLayers& wanted) {
 
 base::Result<> validate_tiered_topic(const ConfigLayers& layers) {
     if (!enables_tiering(*layers.topic)) return {};
-    if (!has_tiered_storage(layers))
+    if (!has_tiered_storage(layers)) {
         return invalid_tiering("Tiered Storage functionality is disabled in the broker. Topic cannot be "
                                "configured with remote log storage.");
-    if (has_cleanup_policy(layers, "compact"))
+    }
+    if (has_cleanup_policy(layers, "compact")) {
         return invalid_tiering("Remote log storage only supports topics with cleanup.policy=delete or "
                                "cleanup.policy being an empty list.");
+    }
     const EffectiveTopicConfig config = effective_topic_config(layers);
     if (auto ok = check_local_retention(config, ""); !ok) return ok;
     if (auto ok = check_copy_disable(config); !ok) return ok;

@@ -47,10 +47,12 @@ base::Result<> check_directories(const ClusterImage& image, const wire::BrokerRe
     if (directories.size() != request.log_dirs.size()) return invalid("Duplicate directory ID in request");
     for (const auto& [id, broker] : image.brokers()) {
         if (id.value == request.broker_id) continue;
-        for (const base::Uuid& directory : broker.directories)
-            if (directories.contains(directory))
+        for (const base::Uuid& directory : broker.directories) {
+            if (directories.contains(directory)) {
                 return invalid(fmt::format("Broker {} is already registered with directory {}", id.value,
                                            directory.text()));
+            }
+        }
     }
     return {};
 }
@@ -60,12 +62,13 @@ base::Result<> check_features(const ClusterImage& image, const wire::BrokerRegis
         FeatureRange range; // A feature that is not listed is unsupported.
         for (const auto& feature : request.features)
             if (feature.name == name) range = {feature.min_supported_version, feature.max_supported_version};
-        if (level < range.min || level > range.max)
+        if (level < range.min || level > range.max) {
             return base::Error{
                 ErrorCode::unsupported_version,
                 fmt::format("Unable to register because the broker does not support finalized version "
                             "{} of {}. The broker wants a version between {} and {}, inclusive.",
                             level, name, range.min, range.max)};
+        }
     }
     return {};
 }
@@ -149,13 +152,15 @@ std::vector<ConfigRecord> broker_config_deletions(const ClusterImage& image,
 
 base::Result<> ControllerCore::check_broker_epoch(std::int32_t broker, std::int64_t epoch) const {
     const BrokerRegistration* registered = image_.broker(BrokerId(broker));
-    if (registered == nullptr)
+    if (registered == nullptr) {
         return base::Error{ErrorCode::stale_broker_epoch,
                            fmt::format("No broker registration found for broker id {}", broker)};
-    if (registered->epoch != epoch)
+    }
+    if (registered->epoch != epoch) {
         return base::Error{
             ErrorCode::stale_broker_epoch,
             fmt::format("Expected broker epoch {}, but got broker epoch {}", registered->epoch, epoch)};
+    }
     return {};
 }
 
@@ -181,18 +186,21 @@ void ControllerCore::connection_lost(BrokerId id, base::Instant now) {
 
 base::Result<> ControllerCore::check_registration(const wire::BrokerRegistrationRequest& request,
                                                   base::Instant now) const {
-    if (request.cluster_id != settings_.cluster_id)
+    if (request.cluster_id != settings_.cluster_id) {
         return base::Error{ErrorCode::inconsistent_cluster_id,
                            fmt::format("Expected cluster ID {}, but got cluster ID {}", settings_.cluster_id,
                                        request.cluster_id)};
+    }
     const BrokerRegistration* existing = image_.broker(BrokerId(request.broker_id));
     if (existing != nullptr && existing->incarnation_id != request.incarnation_id && !existing->fenced &&
-        session_valid(existing->id, now))
+        session_valid(existing->id, now)) {
         return base::Error{ErrorCode::duplicate_broker_registration,
                            "Another broker is registered with that broker id."};
-    if (request.is_migrating_zk_broker)
+    }
+    if (request.is_migrating_zk_broker) {
         return base::Error{ErrorCode::broker_id_not_registered,
                            "Controller does not support registering ZK brokers."};
+    }
     if (const auto ok = check_directories(image_, request); !ok) return ok;
     return check_features(image_, request);
 }
@@ -226,9 +234,10 @@ ControllerCore::register_broker(const wire::BrokerRegistrationRequest& request, 
             change_partitions({.unclean_shutdown = id}, decision.records);
         else if (existing != nullptr)
             change_partitions({.leaving = id}, decision.records);
-        if (existing == nullptr)
+        if (existing == nullptr) {
             for (ConfigRecord& deletion : broker_config_deletions(image_, request))
                 decision.records.push_back(versioned(std::move(deletion)));
+        }
         // The decision may span several batches, and a broker that has applied its epoch must have seen all.
         record.broker_epoch = next_offset.value + std::ssize(decision.records);
         session = Session{};

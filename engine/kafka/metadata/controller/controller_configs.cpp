@@ -81,19 +81,21 @@ base::Result<> change(ClusterImage::Configs& configs, ConfigResourceType type, c
         return invalid_request(fmt::format("Unknown operation type {}.", config.config_operation));
     const bool append = operation == Operation::append;
     const ConfigDefinition* definition = find_config(type, config.name);
-    if (definition == nullptr || definition->type != ConfigType::list)
+    if (definition == nullptr || definition->type != ConfigType::list) {
         return base::Error{ErrorCode::invalid_config,
                            fmt::format("Can't {} to key {} because its type is not LIST.",
                                        append ? "APPEND" : "SUBTRACT", config.name)};
+    }
     const auto present = configs.find(config.name);
     const std::string before =
         present != configs.end() ? present->second : std::string(definition->default_value.value_or(""));
     std::string after = apply_list_operation(before, *config.value, append);
     // A longer string would be truncated in the metadata log.
-    if (after.size() > wire::max_string_size)
+    if (after.size() > wire::max_string_size) {
         return base::Error{ErrorCode::invalid_config,
                            fmt::format("The value of {} would exceed the maximum size of {} bytes.",
                                        config.name, wire::max_string_size)};
+    }
     configs[config.name] = std::move(after);
     return {};
 }
@@ -160,9 +162,10 @@ base::Result<> check_broker_resource(const ClusterImage& image, const StaticConf
             return invalid_request("Unable to parse broker name as a base 10 number.");
         if (*id < 0) return invalid_request("Invalid negative broker ID.");
         node = BrokerId(static_cast<std::int32_t>(*id));
-        if (image.broker(node) == nullptr && !image.controllers().contains(node))
+        if (image.broker(node) == nullptr && !image.controllers().contains(node)) {
             return base::Error{ErrorCode::broker_id_not_registered,
                                fmt::format("No node with id {} found.", *id)};
+        }
     }
     if (const auto ok = check_min_isr(image, resource, wanted); !ok) return ok;
     const ConfigLayers before = config_layers(image, node, static_config);
@@ -179,9 +182,10 @@ base::Result<> ControllerCore::check_configs(const ConfigResource& resource,
         if (resource.name.empty()) return invalid_request("Default topic resources are not allowed.");
         if (const auto ok = validate_topic_name(resource.name); !ok) return ok;
         if (const auto ok = validate_topic_configs(wanted, layers(nullptr)); !ok) return ok;
-        if (image_.topic(resource.name) == nullptr)
+        if (image_.topic(resource.name) == nullptr) {
             return base::Error{ErrorCode::unknown_topic_or_partition,
                                fmt::format("The topic '{}' does not exist.", resource.name)};
+        }
         return validate_tiering_change(resource.name, &image_.configs_of(resource.type, resource.name),
                                        layers(&wanted));
     }
@@ -200,9 +204,10 @@ base::Result<ControllerCore::Records> ControllerCore::set_configs(const ConfigRe
                                                                   ClusterImage::Configs wanted) const {
     const ClusterImage::Configs& present = image_.configs_of(resource.type, resource.name);
     // A topic key that an upgrade has removed must not block later changes.
-    if (resource.type == ConfigResourceType::topic)
+    if (resource.type == ConfigResourceType::topic) {
         for (const auto& [key, value] : present)
             if (!find_config(release_of(settings_.static_config), resource.type, key)) wanted.erase(key);
+    }
     if (const auto ok = check_configs(resource, wanted); !ok) return ok.error();
     if (resource.type == ConfigResourceType::topic) mark_disabled_tiering(present, layers(nullptr), wanted);
     Records records;

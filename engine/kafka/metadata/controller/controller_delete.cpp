@@ -42,16 +42,17 @@ TopicsToDelete parse_topics_to_delete(const wire::DeleteTopicsRequest& request, 
     TopicsToDelete named;
     named.names = request.topic_names;
     for (const auto& topic : request.topics) {
-        if (topic.name && topic.topic_id.is_zero())
+        if (topic.name && topic.topic_id.is_zero()) {
             named.names.push_back(*topic.name);
-        else if (topic.name)
+        } else if (topic.name) {
             add_delete_topic_result(response, topic.name, topic.topic_id,
                                     invalid_delete("You may not specify both topic name and topic id."));
-        else if (topic.topic_id.is_zero())
+        } else if (topic.topic_id.is_zero()) {
             add_delete_topic_result(response, std::nullopt, {},
                                     invalid_delete("Neither topic name nor id were specified."));
-        else
+        } else {
             named.ids.push_back(topic.topic_id);
+        }
     }
     for (const std::string& name : drop_duplicates(named.names))
         add_delete_topic_result(response, name, {}, invalid_delete("Duplicate topic name."));

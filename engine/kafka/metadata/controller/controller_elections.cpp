@@ -43,15 +43,17 @@ base::Result<> ControllerCore::elect(const TopicInfo& topic, PartitionIndex inde
     const PartitionInfo& p = topic.partitions[static_cast<std::size_t>(index.value)];
     if (const auto ok = check_election(topic, p, preferred); !ok) return ok;
     PartitionTarget target(p);
-    if (preferred)
+    if (preferred) {
         target.election = Election::preferred;
-    else
+    } else {
         target.recovery_leader =
             choose_recovery_leader(p, recovery_candidates(topic.id, index, {}), RecoveryStrategy::immediate);
+    }
     auto record = change_partition(topic.id, index, p, std::move(target), rules_of(topic), broker_rules());
-    if (!record)
+    if (!record) {
         return base::Error(preferred ? ErrorCode::preferred_leader_not_available
                                      : ErrorCode::eligible_leaders_not_available);
+    }
     records.push_back(versioned(std::move(*record)));
     return {};
 }
@@ -140,16 +142,17 @@ Decision<ElectResponse> ControllerCore::elect_leaders(const wire::ElectLeadersRe
         for (const std::int32_t number : requested.partitions) {
             const PartitionIndex index(number);
             base::Result<> outcome;
-            if (topic == nullptr)
+            if (topic == nullptr) {
                 outcome =
                     base::Error{ErrorCode::unknown_topic_or_partition, "No such topic as " + requested.topic};
-            else if (image_.partition(topic->id, index) == nullptr)
+            } else if (image_.partition(topic->id, index) == nullptr) {
                 outcome = base::Error{ErrorCode::unknown_topic_or_partition,
                                       fmt::format("No such partition as {}-{}", requested.topic, number)};
-            else if (!seen.emplace(requested.topic, number).second)
+            } else if (!seen.emplace(requested.topic, number).second) {
                 outcome = base::Error(ErrorCode::election_not_needed);
-            else
+            } else {
                 outcome = elect(*topic, index, preferred, decision.records);
+            }
             add_election_result(result, index, outcome);
         }
     }

@@ -44,10 +44,11 @@ std::optional<std::string> unsafe_elr_downgrade(const ClusterImage& image, const
     // Without ELR, a partition that awaits unclean recovery gets a leader whose log was not compared.
     for (const auto& [topic, index] : image.lookup()->leaderless().sorted()) {
         const PartitionInfo& p = topic->partitions[static_cast<std::size_t>(index.value)];
-        if (p.isr.empty() && p.elr.empty() && p.replicas.size() > 1)
+        if (p.isr.empty() && p.elr.empty() && p.replicas.size() > 1) {
             return fmt::format("{}-{} is offline and could lose records. Start its brokers first, or "
                                "request an unsafe downgrade.",
                                topic->name, index.value);
+        }
     }
     return std::nullopt;
 }
@@ -68,16 +69,19 @@ base::Result<> ControllerCore::check_feature(const FeatureUpdate& update) const 
     const FeatureRanges own = supported_features();
     if (const auto why = unsupported(fmt::format("Local controller {}", settings_.id.value), own, update))
         return refuse(*why);
-    for (const auto& [id, broker] : image_.brokers())
+    for (const auto& [id, broker] : image_.brokers()) {
         if (const auto why = unsupported(fmt::format("Broker {}", id.value), broker.features, update))
             return refuse(*why);
-    for (const auto& [id, controller] : image_.controllers())
+    }
+    for (const auto& [id, controller] : image_.controllers()) {
         if (const auto why = unsupported(fmt::format("Controller {}", id.value), controller.features, update))
             return refuse(*why);
+    }
     const std::int16_t present = image_.feature_level(update.feature);
-    if (update.max_version_level < present && type == UpgradeType::upgrade)
+    if (update.max_version_level < present && type == UpgradeType::upgrade) {
         return refuse("Can't downgrade the version of this feature without setting the upgrade type to "
                       "either safe or unsafe downgrade.");
+    }
     if (update.max_version_level > present && type != UpgradeType::upgrade)
         return refuse("Can't downgrade to a newer version.");
     if (!own.contains(update.feature)) return refuse(fmt::format("Feature {} not found.", update.feature));
@@ -108,10 +112,11 @@ void ControllerCore::set_elr_enabled(bool on, Records& records) const {
     const ConfigLayers at_start{.static_broker = &settings_.static_config};
     if (!image_.configs_of(ConfigResourceType::broker, "").contains(min_isr_key))
         records.push_back(versioned(minimum_of("", std::to_string(broker_integer(min_isr_key, at_start)))));
-    for (const auto& [resource, configs] : image_.configs())
+    for (const auto& [resource, configs] : image_.configs()) {
         if (resource.type == ConfigResourceType::broker && !resource.name.empty() &&
             configs.contains(min_isr_key))
             records.push_back(versioned(minimum_of(resource.name, std::nullopt)));
+    }
 }
 
 Decision<wire::UpdateFeaturesResponse>

@@ -27,9 +27,10 @@ base::Result<> check_quota_entity(const QuotaEntry& entry) {
         if (!types.insert(part.entity_type).second)
             return bad_quota(fmt::format("Duplicate entity type {}", part.entity_type));
     }
-    if (types.contains("ip") && types.size() > 1)
+    if (types.contains("ip") && types.size() > 1) {
         return bad_quota(
             "Invalid quota entity combination, IP entity should not be combined with User or ClientId");
+    }
     return {};
 }
 

@@ -42,9 +42,10 @@ PartitionTarget reassignment_target(const PartitionInfo& p, const Replicas& want
 
 ControllerCore::Change ControllerCore::cancel_reassignment(const TopicInfo& topic, PartitionIndex index,
                                                            const PartitionInfo& p) const {
-    if (!reassigning(p))
+    if (!reassigning(p)) {
         return base::Error(ErrorCode::no_reassignment_in_progress,
                            std::string(kafka::message(ErrorCode::no_reassignment_in_progress)));
+    }
     const TopicRules rules = rules_of(topic);
     PartitionTarget target(p);
     target.replicas = without(p.replicas, p.adding);
@@ -53,11 +54,12 @@ ControllerCore::Change ControllerCore::cancel_reassignment(const TopicInfo& topi
     target.removing.clear();
     // This also applies when the ISR is already empty. The replicas to be removed may be the only ones with
     // all committed records, and without them the partition would stay offline.
-    if (target.isr.empty() && !rules.unclean_allowed)
+    if (target.isr.empty() && !rules.unclean_allowed) {
         return base::Error(ErrorCode::invalid_replica_assignment,
                            fmt::format("Unable to revert partition assignment for {}:{} because it would "
                                        "require an unclean leader election.",
                                        topic.name, index.value));
+    }
     return change_partition(topic.id, index, p, std::move(target), rules, broker_rules());
 }
 
@@ -66,10 +68,11 @@ ControllerCore::Change ControllerCore::change_reassignment(const TopicInfo& topi
                                                            const std::vector<std::int32_t>& wanted,
                                                            bool may_change_factor) const {
     if (const auto ok = check_replicas(wanted, std::nullopt); !ok) return ok.error();
-    if (!may_change_factor && wanted.size() != settled_size(p))
+    if (!may_change_factor && wanted.size() != settled_size(p)) {
         return base::Error(
             ErrorCode::invalid_replication_factor,
             fmt::format("The replication factor is changed from {} to {}", settled_size(p), wanted.size()));
+    }
     const TopicRules rules = rules_of(topic);
     PartitionTarget target = reassignment_target(p, to_replicas(wanted));
     return change_partition(topic.id, index, p, std::move(target), rules, broker_rules());
@@ -78,14 +81,16 @@ ControllerCore::Change ControllerCore::change_reassignment(const TopicInfo& topi
 base::Result<> ControllerCore::reassign(const std::string& name, const Target& requested,
                                         bool may_change_factor, Records& records) const {
     const TopicInfo* topic = image_.topic(name);
-    if (topic == nullptr)
+    if (topic == nullptr) {
         return base::Error(ErrorCode::unknown_topic_or_partition,
                            fmt::format("Unable to find a topic named {}.", name));
+    }
     const PartitionIndex index(requested.partition_index);
     const PartitionInfo* p = image_.partition(topic->id, index);
-    if (p == nullptr)
+    if (p == nullptr) {
         return base::Error(ErrorCode::unknown_topic_or_partition,
                            fmt::format("Unable to find partition {}:{}.", name, requested.partition_index));
+    }
     auto record = requested.replicas
                       ? change_reassignment(*topic, index, *p, *requested.replicas, may_change_factor)
                       : cancel_reassignment(*topic, index, *p);
@@ -106,11 +111,12 @@ ControllerCore::alter_reassignments(const wire::AlterPartitionReassignmentsReque
             auto& result = topic_result.partitions.emplace_back();
             result.partition_index = requested.partition_index;
             base::Result<> outcome;
-            if (!seen.emplace(topic.name, requested.partition_index).second)
+            if (!seen.emplace(topic.name, requested.partition_index).second) {
                 outcome = base::Error(ErrorCode::invalid_request, "Duplicate partition.");
-            else
+            } else {
                 outcome = reassign(topic.name, requested, request.allow_replication_factor_change,
                                    decision.records);
+            }
             if (outcome) continue;
             result.error_code = static_cast<std::int16_t>(outcome.error().code);
             result.error_message = outcome.error().detail;

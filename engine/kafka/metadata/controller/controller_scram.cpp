@@ -56,9 +56,10 @@ ControllerCore::alter_scram_credentials(const wire::AlterUserScramCredentialsReq
     ScramChanges all;
     for (const auto& deletion : request.deletions) {
         base::Result<> status = check_scram_user(deletion.name, deletion.mechanism);
-        if (status && !scram_credential_of(image_, deletion.name, deletion.mechanism))
+        if (status && !scram_credential_of(image_, deletion.name, deletion.mechanism)) {
             status = base::Error(kafka::ErrorCode::resource_not_found,
                                  "Attempt to delete a user credential that does not exist");
+        }
         RemoveUserScramCredentialRecord record;
         record.name = deletion.name;
         record.mechanism = deletion.mechanism;

@@ -107,21 +107,24 @@ Decision<wire::CreateTopicsResponse> ControllerCore::create_topics(const wire::C
 
 base::Result<> ControllerCore::check_new_topic(const CreatableTopic& topic) const {
     if (const auto ok = validate_topic_name(topic.name); !ok) return ok;
-    if (image_.topic(topic.name) != nullptr)
+    if (image_.topic(topic.name) != nullptr) {
         return base::Error(ErrorCode::topic_already_exists,
                            fmt::format("Topic '{}' already exists.", topic.name));
+    }
     const auto& colliding = image_.topics_colliding_with(unify_collision_characters(topic.name));
-    if (!colliding.empty())
+    if (!colliding.empty()) {
         return base::Error(
             ErrorCode::invalid_topic_exception,
             fmt::format("Topic '{}' collides with existing topic: {}", topic.name, *colliding.begin()));
+    }
     std::vector<std::string_view> without_value;
     for (const auto& config : topic.configs)
         if (!config.value) without_value.push_back(config.name);
-    if (!without_value.empty())
+    if (!without_value.empty()) {
         return base::Error(
             ErrorCode::invalid_config,
             fmt::format("Null value not supported for topic configs: {}", fmt::join(without_value, ",")));
+    }
     const ClusterImage::Configs configs = configs_of(topic);
     if (const auto ok = validate_topic_configs(configs, layers(nullptr)); !ok) return ok;
     return validate_tiering_change(topic.name, nullptr, layers(&configs));
@@ -135,10 +138,11 @@ base::Result<ControllerCore::CreatedTopic> ControllerCore::create_topic(const Cr
 
     // Names within one request can also collide with each other.
     const std::string unified = unify_collision_characters(topic.name);
-    if (const auto other = creation.names.find(unified); other != creation.names.end())
+    if (const auto other = creation.names.find(unified); other != creation.names.end()) {
         return base::Error(
             ErrorCode::invalid_topic_exception,
             fmt::format("Topic '{}' collides with existing topic: {}", topic.name, other->second));
+    }
     if (creation.quota)
         if (const auto ok = creation.quota(assignments->size()); !ok) return ok.error();
 
@@ -192,12 +196,14 @@ base::Result<ControllerCore::CreatedTopic> ControllerCore::create_topic(const Cr
 
 base::Result<ControllerCore::Assignments> ControllerCore::assign(const CreatableTopic& topic) {
     if (!topic.assignments.empty()) return manual_assignments(topic);
-    if (topic.replication_factor < -1 || topic.replication_factor == 0)
+    if (topic.replication_factor < -1 || topic.replication_factor == 0) {
         return base::Error(ErrorCode::invalid_replication_factor,
                            "Replication factor must be larger than 0, or -1 to use the default value.");
-    if (topic.num_partitions < -1 || topic.num_partitions == 0)
+    }
+    if (topic.num_partitions < -1 || topic.num_partitions == 0) {
         return base::Error(ErrorCode::invalid_partitions,
                            "Number of partitions was set to an invalid non-positive value.");
+    }
     const ConfigLayers defaults = layers(nullptr);
     const auto partitions = topic.num_partitions == -1
                                 ? static_cast<std::int32_t>(broker_integer("num.partitions", defaults))
@@ -221,29 +227,33 @@ base::Result<ControllerCore::Assignments> ControllerCore::place_partitions(std::
             fmt::format("Unable to replicate the partition {} time(s): {}", replication_factor, why));
     };
     if (!placed) return unable(placed.error().detail);
-    for (const Replicas& replicas : *placed)
+    for (const Replicas& replicas : *placed) {
         if (std::none_of(replicas.begin(), replicas.end(), [&](BrokerId id) { return active(id); }))
             return unable("All brokers are currently fenced or in controlled shutdown.");
+    }
     return placed;
 }
 
 base::Result<ControllerCore::Assignments>
 ControllerCore::manual_assignments(const CreatableTopic& topic) const {
-    if (topic.replication_factor != -1)
+    if (topic.replication_factor != -1) {
         return base::Error(
             ErrorCode::invalid_request,
             "A manual partition assignment was specified, but replication factor was not set to -1.");
-    if (topic.num_partitions != -1)
+    }
+    if (topic.num_partitions != -1) {
         return base::Error(
             ErrorCode::invalid_request,
             "A manual partition assignment was specified, but numPartitions was not set to -1.");
+    }
     std::map<std::int32_t, Replicas> by_index;
     std::optional<std::size_t> replication_factor;
     for (const auto& assignment : topic.assignments) {
-        if (by_index.contains(assignment.partition_index))
+        if (by_index.contains(assignment.partition_index)) {
             return base::Error(ErrorCode::invalid_replica_assignment,
                                fmt::format("Found multiple manual partition assignments for partition {}",
                                            assignment.partition_index));
+        }
         const auto ok = check_manual_assignment(
             assignment.broker_ids, static_cast<std::size_t>(assignment.partition_index), replication_factor);
         if (!ok) return ok.error();
@@ -252,9 +262,10 @@ ControllerCore::manual_assignments(const CreatableTopic& topic) const {
     }
     Assignments assignments;
     for (auto& [index, replicas] : by_index) {
-        if (static_cast<std::size_t>(index) != assignments.size())
+        if (static_cast<std::size_t>(index) != assignments.size()) {
             return base::Error(ErrorCode::invalid_replica_assignment,
                                "partitions should be a consecutive 0-based integer sequence");
+        }
         assignments.push_back(std::move(replicas));
     }
     return assignments;
@@ -269,20 +280,23 @@ base::Result<> ControllerCore::check_replicas(const std::vector<std::int32_t>& b
     std::vector<std::int32_t> sorted = brokers;
     std::sort(sorted.begin(), sorted.end());
     for (std::size_t i = 0; i < sorted.size(); ++i) {
-        if (image_.broker(BrokerId(sorted[i])) == nullptr)
+        if (image_.broker(BrokerId(sorted[i])) == nullptr) {
             return bad(
                 fmt::format("The manual partition assignment includes broker {}, but no such broker is "
                             "registered.",
                             sorted[i]));
-        if (i > 0 && sorted[i] == sorted[i - 1])
+        }
+        if (i > 0 && sorted[i] == sorted[i - 1]) {
             return bad(fmt::format("The manual partition assignment includes the broker {} more than once.",
                                    sorted[i]));
+        }
     }
-    if (replication_factor && sorted.size() != *replication_factor)
+    if (replication_factor && sorted.size() != *replication_factor) {
         return bad(fmt::format(
             "The manual partition assignment includes a partition with {} replica(s), but this is "
             "not consistent with previous partitions, which have {} replica(s).",
             sorted.size(), *replication_factor));
+    }
     return {};
 }
 
@@ -290,13 +304,14 @@ base::Result<> ControllerCore::check_manual_assignment(const std::vector<std::in
                                                        std::size_t partition,
                                                        std::optional<std::size_t> replication_factor) const {
     if (const auto ok = check_replicas(brokers, replication_factor); !ok) return ok;
-    if (std::none_of(brokers.begin(), brokers.end(), [&](std::int32_t id) { return active(BrokerId(id)); }))
+    if (std::none_of(brokers.begin(), brokers.end(), [&](std::int32_t id) { return active(BrokerId(id)); })) {
         return base::Error(
             ErrorCode::invalid_replica_assignment,
             fmt::format(
                 "All brokers specified in the manual partition assignment for partition {} are fenced "
                 "or in controlled shutdown.",
                 static_cast<std::int32_t>(partition)));
+    }
     return {};
 }
 
@@ -306,12 +321,13 @@ base::Result<PartitionRecord> ControllerCore::new_partition(TopicId id, std::int
     partition.replicas = replicas;
     std::copy_if(replicas.begin(), replicas.end(), std::back_inserter(partition.isr),
                  [&](BrokerId broker) { return active(broker); });
-    if (partition.isr.empty())
+    if (partition.isr.empty()) {
         return base::Error(
             ErrorCode::invalid_replication_factor,
             fmt::format("Unable to replicate the partition {} time(s): All brokers are currently fenced or "
                         "in controlled shutdown.",
                         replicas.size()));
+    }
     partition.leader = partition.isr.front();
     partition.leader_epoch = LeaderEpoch(0);
     partition.partition_epoch = 0;
@@ -334,9 +350,10 @@ ControllerCore::create_partitions(const wire::CreatePartitionsRequest& request, 
     const std::set<std::string> duplicates = repeated_names(request.topics);
     for (const std::string& name : duplicates)
         add_result(name, base::Error(ErrorCode::invalid_request, "Duplicate topic name."));
-    for (const AddPartitions& topic : request.topics)
+    for (const AddPartitions& topic : request.topics) {
         if (!duplicates.contains(topic.name))
             add_result(topic.name, add_partitions(topic, quota, decision.records));
+    }
     if (request.validate_only) decision.records.clear();
     return decision;
 }
@@ -347,26 +364,30 @@ base::Result<> ControllerCore::add_partitions(const AddPartitions& topic, const 
     if (info == nullptr) return base::Error(ErrorCode::unknown_topic_or_partition);
     if (const auto ok = protect_remote_log_metadata(topic.name, "add partitions to"); !ok) return ok;
     const auto present = static_cast<std::int32_t>(info->partitions.size());
-    if (topic.count == present)
+    if (topic.count == present) {
         return base::Error(ErrorCode::invalid_partitions,
                            fmt::format("Topic already has {} partition(s).", present));
-    if (topic.count < present)
+    }
+    if (topic.count < present) {
         return base::Error(
             ErrorCode::invalid_partitions,
             fmt::format("The topic {} currently has {} partition(s); {} would not be an increase.",
                         topic.name, present, topic.count));
+    }
     const std::int32_t additional = topic.count - present;
-    if (topic.assignments && topic.assignments->size() != static_cast<std::size_t>(additional))
+    if (topic.assignments && topic.assignments->size() != static_cast<std::size_t>(additional)) {
         return base::Error(
             ErrorCode::invalid_replica_assignment,
             fmt::format("Attempted to add {} additional partition(s), but only {} assignment(s) were "
                         "specified.",
                         additional, topic.assignments->size()));
+    }
     if (quota)
         if (const auto ok = quota(static_cast<std::size_t>(additional)); !ok) return ok;
-    if (records.size() + static_cast<std::size_t>(additional) > max_partitions_per_request)
+    if (records.size() + static_cast<std::size_t>(additional) > max_partitions_per_request) {
         return base::Error(ErrorCode::policy_violation,
                            "Excessively large number of partitions per request.");
+    }
     const std::size_t replication_factor = info->partitions.empty() ? 1 : info->partitions[0].replicas.size();
     Assignments assignments;
     if (topic.assignments) {

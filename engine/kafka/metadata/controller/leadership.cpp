@@ -94,10 +94,12 @@ void append_partition_changes(const ClusterImage& image, const BrokerChange& cha
 }
 
 std::optional<std::string> broken_invariant(const ClusterImage& image) {
-    for (const auto& [name, topic] : image.topics())
-        for (std::size_t i = 0; i < topic.partitions.size(); ++i)
+    for (const auto& [name, topic] : image.topics()) {
+        for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             if (const auto why = partition_violation(image, topic.partitions[i]))
                 return fmt::format("{}-{}: {}", name, i, *why);
+        }
+    }
     if (image.lookup() != nullptr)
         if (auto why = image.lookup()->difference(image)) return "the lookup is wrong about " + *why;
     return std::nullopt;

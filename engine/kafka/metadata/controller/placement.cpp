@@ -122,15 +122,17 @@ base::Result<std::vector<std::vector<BrokerId>>> place_replicas(const std::vecto
                                                                 std::int32_t replication_factor,
                                                                 base::Rng& rng) {
     Racks racks(brokers, rng);
-    if (replication_factor <= 0)
+    if (replication_factor <= 0) {
         return placement_error(fmt::format(
             "Invalid replication factor {}: the replication factor must be positive.", replication_factor));
+    }
     if (racks.unfenced() == 0) return placement_error("All brokers are currently fenced.");
-    if (static_cast<std::size_t>(replication_factor) > brokers.size())
+    if (static_cast<std::size_t>(replication_factor) > brokers.size()) {
         return placement_error(
             fmt::format("The target replication factor of {} cannot be reached because only {} broker(s) "
                         "are registered.",
                         replication_factor, brokers.size()));
+    }
     std::vector<std::vector<BrokerId>> placed;
     placed.reserve(static_cast<std::size_t>(std::max(partitions, 0)));
     for (std::int32_t i = 0; i < partitions; ++i) placed.push_back(racks.place(replication_factor));

@@ -95,9 +95,10 @@ std::span<const ConfigDefinition> keys_before_4(ConfigResourceType type) {
 bool was_added_later(KafkaRelease release, ConfigResourceType type, std::string_view name) {
     if (!has_config_resource(release, type)) return true;
     if (type == ConfigResourceType::client_metrics || type == ConfigResourceType::broker_logger) return false;
-    for (const AddedKey& added : added_keys)
+    for (const AddedKey& added : added_keys) {
         if (added.name.ends_with('.') ? name.starts_with(added.name) : name == added.name)
             return release.number < added.since && !(release.tiered && added.in_msk_tiered);
+    }
     return false;
 }
 
@@ -130,9 +131,10 @@ const ConfigDefinition* find_config(KafkaRelease release, ConfigResourceType typ
 std::vector<const ConfigDefinition*> config_definitions(KafkaRelease release, ConfigResourceType type) {
     std::vector<const ConfigDefinition*> all;
     for (const auto table :
-         {config_definitions(type), keys::keys_before_4(type), std::span(&keys::msk_disable_policy, 1)})
+         {config_definitions(type), keys::keys_before_4(type), std::span(&keys::msk_disable_policy, 1)}) {
         for (const ConfigDefinition& key : table)
             if (find_config(release, type, key.name) == &key) all.push_back(&key);
+    }
     std::ranges::sort(all, {}, &ConfigDefinition::name);
     return all;
 }

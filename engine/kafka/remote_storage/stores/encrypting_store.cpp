@@ -64,9 +64,10 @@ Result<std::size_t> EncryptingStore::decrypt(const std::string& key, base::Bytes
     if (!id) return corrupt("is not encrypted, so this cluster did not write it");
     if (!SealedBlocks::has_name(header, key)) return corrupt("was encrypted under another name");
     const auto secret = keys_.find(*id);
-    if (!secret)
+    if (!secret) {
         return base::Error(ErrorCode::kafka_storage_error,
                            fmt::format("{} cannot be read: {}", location(key), secret.error().detail));
+    }
     const SealedBlocks blocks(**secret, header);
     std::array<base::Byte, SealedBlocks::page> plain;
     std::size_t filled = 0;

@@ -173,9 +173,10 @@ Result<> FolderStore::remove(const std::string& key, std::stop_token stop) {
 
 void FolderStore::discard_interrupted_uploads() {
     platform::PosixDisk disk;
-    if (const auto entries = disk.list(root_))
+    if (const auto entries = disk.list(root_)) {
         for (const platform::DirectoryEntry& entry : *entries)
             if (entry.name.starts_with(upload_file_prefix)) (void)disk.remove(root_ / entry.name);
+    }
 }
 
 } // namespace remote_storage

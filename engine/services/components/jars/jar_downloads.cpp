@@ -68,11 +68,12 @@ base::Result<> download_jars(const JavaPackage& package, const PackageStore& sto
     for (const PinnedJar& jar : missing) {
         const auto file =
             std::ranges::find_if(*files, [&](const fs::path& it) { return it.native().ends_with(jar.path); });
-        if (file == files->end() || !adopt_jar(*file, jar, store))
+        if (file == files->end() || !adopt_jar(*file, jar, store)) {
             return install_error(fmt::format(
                 "{} does not have the pinned checksum, so it was not installed. Delete it from Maven's local "
                 "repository, check the mirror in ~/.m2/settings.xml, and try again.",
                 file == files->end() ? jar.path : file->string()));
+        }
     }
     return {};
 }

@@ -46,10 +46,12 @@ platform::CommandLine server_jvm(const std::string& java, const std::vector<std:
                                   environment,
                                   {}};
     command.arguments.insert(command.arguments.end(), options.begin(), options.end());
-    for (const char* variable : {"HEAP_OPTS", "OPTS"})
-        if (const auto found = environment.find(prefix + variable); found != environment.end())
+    for (const char* variable : {"HEAP_OPTS", "OPTS"}) {
+        if (const auto found = environment.find(prefix + variable); found != environment.end()) {
             for (const std::string& option : base::split(found->second, ' '))
                 if (!option.empty()) command.arguments.push_back(option);
+        }
+    }
     return command;
 }
 

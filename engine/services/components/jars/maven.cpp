@@ -27,9 +27,10 @@ std::string pom_of(const MavenRequest& request) {
     std::string exclusions, dependencies;
     for (const std::string& name : request.excluded)
         exclusions += fmt::format("<exclusion>{}</exclusion>", coordinates_xml(name));
-    for (const std::string& name : request.artifacts)
+    for (const std::string& name : request.artifacts) {
         dependencies += fmt::format("<dependency>{}<exclusions>{}</exclusions></dependency>\n",
                                     coordinates_xml(name), exclusions);
+    }
     return fmt::format(
         "<project><modelVersion>4.0.0</modelVersion>{}<dependencies>\n{}</dependencies></project>\n",
         coordinates_xml("io.riparium:download:1"), dependencies);
@@ -58,10 +59,11 @@ std::string explain_maven_failure(const ProcessResult& result, const std::string
     if (mentions("JAVA_HOME")) return "Maven cannot use JAVA_HOME. Correct or unset it, and try again.";
     constexpr std::string_view not_found = "Could not find artifact ",
                                not_sent = "Could not transfer artifact ";
-    if (mentions(not_found))
+    if (mentions(not_found)) {
         return fmt::format(
             "the repository has no {}. Check the coordinates, and the mirror in ~/.m2/settings.xml.",
             word_after(not_found));
+    }
     std::string cause = fmt::format("Maven exited with code {}", result.exit_code);
     if (result.timed_out)
         cause = "Maven did not finish in time";

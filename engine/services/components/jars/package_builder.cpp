@@ -87,19 +87,21 @@ base::Result<> PackageBuilder::compile(const JavaPackage& package, const fs::pat
     fs::create_directories(classes);
     arguments->insert(arguments->end(), {"-d", classes, "-cp", class_path_of({staged, options.provided})});
     std::map<std::string, std::string> entries;
-    for (const auto& [path, content] : package.sources)
+    for (const auto& [path, content] : package.sources) {
         if (path.starts_with("resources/")) {
             entries.emplace(path.substr(path.find('/') + 1), content);
         } else if (path.ends_with(".java")) {
             append_to_file(folder / path, content);
             arguments->emplace_back(path);
         }
+    }
     const auto result = run_process(java_.tool(*arguments, folder), {}, std::chrono::minutes(15), 0, stop_);
     if (!result) return result.error();
-    if (result->exit_code != 0)
+    if (result->exit_code != 0) {
         return install_error(fmt::format("Cannot compile {} with {}. Check that the disk has room, or set "
                                          "JAVA_HOME to another Java. The cause: {}",
                                          package.name, java_.executable.string(), compiler_failure(*result)));
+    }
     for (const fs::directory_entry& file : fs::recursive_directory_iterator(classes))
         if (file.is_regular_file()) entries[file.path().lexically_relative(classes)] = file_content(file);
     // The name sorts first, so that its classes and resources take precedence.

@@ -65,11 +65,12 @@ std::optional<std::uint32_t> take_code_point_escape(std::string_view& text) {
 
 /// Moves the meaning of the escape at the start of `text` to `out`. Returns false if there is none.
 bool take_escape(std::string_view& text, std::string& out) {
-    for (const std::string_view prefix : {"%", "\\x"})
+    for (const std::string_view prefix : {"%", "\\x"}) {
         if (const auto byte = take_hex_escape(text, prefix, 2)) {
             out += static_cast<char>(*byte);
             return true;
         }
+    }
 
     if (const auto c = take_code_point_escape(text)) {
         const bool is_valid = *c < 0xd800 || (*c > 0xdfff && *c <= 0x10ffff);
@@ -81,12 +82,13 @@ bool take_escape(std::string_view& text, std::string& out) {
         {"\\\\", '\\'}, {"\\\"", '"'},   {"\\'", '\''},    {"\\/", '/'},     {"\\.", '.'},
         {"\\n", '\n'},  {"\\r", '\r'},   {"\\t", '\t'},    {"&amp;", '&'},   {"&lt;", '<'},
         {"&gt;", '>'},  {"&quot;", '"'}, {"&apos;", '\''}, {"&commat;", '@'}};
-    for (const auto& [escape, meaning] : named)
+    for (const auto& [escape, meaning] : named) {
         if (text.starts_with(escape)) {
             text.remove_prefix(escape.size());
             out += meaning;
             return true;
         }
+    }
     return false;
 }
 

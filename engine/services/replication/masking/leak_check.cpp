@@ -96,9 +96,10 @@ public:
             return cached(without_words_, [](const Entry& value) { return !is_ordinary_word(value.bytes); });
 
         // To keep a timestamp means that its date and its time are harmless too.
-        if (place.location.treatment == Treatment::kept && is_iso_timestamp(place.bytes))
+        if (place.location.treatment == Treatment::kept && is_iso_timestamp(place.bytes)) {
             return cached(only_masked_,
                           [](const Entry& value) { return value.location.treatment == Treatment::masked; });
+        }
         return for_all();
     }
 
@@ -155,10 +156,11 @@ std::optional<Leak> LeakCheck::find() const {
     for (const Entry& entry : copied_) {
         ValueSearch& search = searches.for_place(entry);
         const ValueSearch::Outcome outcome = search.search(entry.bytes);
-        if (outcome == ValueSearch::Outcome::unknown)
+        if (outcome == ValueSearch::Outcome::unknown) {
             return Leak{false, fmt::format("its {} is too large, too deeply encoded or too damaged to be "
                                            "searched for masked values. Mask it too",
                                            location_text(entry.location, searches.for_all()))};
+        }
 
         auto value = values.end();
         if (outcome == ValueSearch::Outcome::found)

@@ -195,9 +195,10 @@ std::set<std::string> rejected_fields(const JsonTree& tree, const JsonEdits& edi
     for (const auto& [edited, replacement, is_name] : edits) {
         if (is_name) continue;
         std::string path = ".";
-        for (std::uint32_t node = edited; node != 0; node = tree.node(node).parent)
+        for (std::uint32_t node = edited; node != 0; node = tree.node(node).parent) {
             path.insert(0, tree.has_name(node) ? '.' + names.name(node)
                                                : fmt::format("[{}]", tree.node(node).row));
+        }
         path.insert(0, "$");
         if (path.starts_with(error.path + '.') || path.starts_with(error.path + '['))
             fields.insert(field_of(tree, edited));
@@ -291,9 +292,10 @@ RecordMasker::Leaf RecordMasker::leaf_of(const Scope& scope, const JsonTree& tre
 
     const std::string text = tree.value(node);
     current_.leaks.add_replaced(scope, text);
-    if (tree.node(node).kind == JsonKind::string)
+    if (tree.node(node).kind == JsonKind::string) {
         return {node,
                 {json_string(pseudonyms_.of_text(text)), json_string(pseudonyms_.with_same_shape(text))}};
+    }
     const std::string similar = pseudonyms_.with_same_shape(text.substr(0, text.find_first_of("eE")));
     if (exact_integer(text)) return {node, {pseudonyms_.of_text(text), similar}};
     return {node, {similar}, false};
@@ -463,9 +465,10 @@ RecordMasker::Replacement RecordMasker::mask_frame(Scope scope, const serde::Fra
             const std::vector<std::string>& choices =
                 choice < own ? leaf.replacements : samples_for(known.samples[message], tree, leaf.node);
             const std::size_t index = choice < own ? choice : choice - own;
-            if (index >= choices.size())
+            if (index >= choices.size()) {
                 throw fmt::format("its schema accepts no replacement for a masked field of its {}",
                                   scope.part);
+            }
             edits.push_back({leaf.node, choices[index], leaf.is_name});
         }
         const auto payload = schema.encode(edited_json(tree, edits), message);
@@ -556,9 +559,10 @@ bool RecordMasker::mask_part(const Scope& scope, std::optional<base::Bytes>& byt
     if (is_replaced(scope.treatment)) current_.has_masked_field = true;
 
     if (scope.is_key() && selector_.masks_integer_keys()) {
-        if (bytes->size() != 4 && bytes->size() != 8)
+        if (bytes->size() != 4 && bytes->size() != 8) {
             throw base::Error(base::ErrorCategory::invalid_argument,
                               "Its key is not an integer of 4 or 8 bytes. Mask @key instead.");
+        }
         bytes = base::as_bytes(current_.buffers.emplace_back(mask_binary(scope, *bytes)));
         return true;
     }

@@ -65,13 +65,14 @@ std::int64_t Pseudonyms::of_integer(std::int64_t number) const {
 
 std::vector<base::Byte> Pseudonyms::of_binary(base::Bytes bytes) const {
     std::vector<base::Byte> out(bytes.size());
-    if (bytes.size() == sizeof(std::int32_t))
+    if (bytes.size() == sizeof(std::int32_t)) {
         base::store_be(out.data(),
                        static_cast<std::int32_t>(of_integer(base::load_be<std::int32_t>(bytes.data()))));
-    else if (bytes.size() == sizeof(std::int64_t))
+    } else if (bytes.size() == sizeof(std::int64_t)) {
         base::store_be(out.data(), of_integer(base::load_be<std::int64_t>(bytes.data())));
-    else
+    } else {
         (out = digest('b', base::as_text(bytes))).resize(pseudonym_bytes);
+    }
     return out;
 }
 

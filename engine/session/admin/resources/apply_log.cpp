@@ -78,10 +78,11 @@ Awaitable<base::Result<StoredApplyEntries>> scan_apply_log(client::ClusterClient
     query.pace = {};
     const auto records = co_await collect_records(client, std::move(query));
     if (!records) co_return apply_log_error(records.error());
-    if (std::ssize(*records) >= max_records)
+    if (std::ssize(*records) >= max_records) {
         co_return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("The topic {} is too large to read. Delete it, and apply again.", base::apply_topic));
+    }
     co_return replay_apply_log(*records);
 }
 
@@ -156,9 +157,10 @@ Awaitable<base::Result<>> write_apply_log(client::ClusterClient& client, api::Wr
     }
     std::vector<client::ProducerRecord> records;
     for (const api::ApplyLogEntry& entry : command.entries) {
-        if (!ids->contains(entry.topic))
+        if (!ids->contains(entry.topic)) {
             co_return base::Error(kafka::ErrorCode::unknown_topic_or_partition,
                                   fmt::format("Topic {} was deleted meanwhile. Apply again.", entry.topic));
+        }
         records.push_back(apply_log_record(ids->at(entry.topic), entry));
     }
     const auto written = co_await client.produce_all(records);

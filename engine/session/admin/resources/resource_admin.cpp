@@ -82,11 +82,12 @@ private:
 };
 
 base::Result<> ResourceReconciler::check_readable() const {
-    if (api::has_pipelines(desired_))
+    if (api::has_pipelines(desired_)) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "The sections functions, mappings and firehose need a cluster of a local AWS "
                            "account. Name the data folder of a cluster of the window or of 'ripariumctl aws "
                            "serve', or remove these sections.");
+    }
     for (const auto& [type, error] : current_.unavailable) {
         // An empty list matches a cluster that lacks the feature, but what is hidden cannot be pruned.
         const bool prunes_hidden =
@@ -133,10 +134,11 @@ Awaitable<base::Result<>> ResourceReconciler::inspect_existing_topics() {
         }
         if (topic.seed.empty()) continue;
         const auto missing = co_await missing_seed_records(client_, topic, !command_.tolerate_drift);
-        if (!missing)
+        if (!missing) {
             co_return base::Error(missing.error(),
                                   api::located_message(desired_, api::ResourceType::topic, topic.name, "seed",
                                                        missing.error().detail));
+        }
         if (missing->records.empty()) found->seed = topic.seed;
         if (missing->has_other_records) unseeded_topics_.push_back(topic.name);
     }
@@ -144,14 +146,17 @@ Awaitable<base::Result<>> ResourceReconciler::inspect_existing_topics() {
 }
 
 void ResourceReconciler::check_seeds_and_passwords(const ResourceRequests& requests) {
-    for (const api::TopicSpec* topic : requests.seeded_topics)
+    for (const api::TopicSpec* topic : requests.seeded_topics) {
         if (const auto records = read_seed_file(topic->seed); !records)
             reject(api::ResourceType::topic, topic->name, "seed", records.error().detail);
-    for (const api::UserSpec* user : requests.new_credentials)
-        if (user->password.value_or("").empty())
+    }
+    for (const api::UserSpec* user : requests.new_credentials) {
+        if (user->password.value_or("").empty()) {
             reject(api::ResourceType::user, user->name, "password_env",
                    fmt::format("The environment variable {} is not set. Set it to the password of user {}.",
                                user->password_env, user->name));
+        }
+    }
 }
 
 void ResourceReconciler::reject(api::ResourceType type, const std::string& name, std::string_view field,
@@ -160,11 +165,13 @@ void ResourceReconciler::reject(api::ResourceType type, const std::string& name,
     if (found == steps_.end()) return;
     api::ResourceChange& step = *found->second;
     // Kafka's message names the config that it rejects.
-    if (field.empty())
-        for (const api::FieldChange& change : step.fields)
+    if (field.empty()) {
+        for (const api::FieldChange& change : step.fields) {
             if (change.field.starts_with(api::config_field_prefix) && change.field.size() > field.size() &&
                 why.find(change.field.substr(api::config_field_prefix.size())) != std::string_view::npos)
                 field = change.field;
+        }
+    }
     step.action = PlanAction::impossible;
     step.note = api::located_message(desired_, type, name, field, why);
 }
@@ -197,9 +204,10 @@ Awaitable<base::Result<>> ResourceReconciler::send_validatable(const ResourceReq
     if (is_cancelled_()) co_return apply_cancelled();
     const auto quotas = co_await client::alter_quotas(client_, requests.quota_changes, validate_only);
     if (!quotas) co_return quotas.error();
-    for (const auto& [entity, error] : *quotas)
+    for (const auto& [entity, error] : *quotas) {
         reject(api::ResourceType::quota, api::quota_description(entity), {},
                "The cluster rejects the quota: " + error.with_name() + '.');
+    }
     co_return base::Result<>();
 }
 
@@ -244,7 +252,7 @@ Awaitable<base::Result<>> ResourceReconciler::await_propagation() {
     const auto brokers = co_await client_.metadata(no_topics);
     if (!brokers) co_return brokers.error();
     base::Duration pause = std::chrono::milliseconds(10);
-    for (const client::Node& node : brokers->nodes)
+    for (const client::Node& node : brokers->nodes) {
         while (std::chrono::steady_clock::now() < deadline) {
             const auto seen = co_await read_resources(client_, &desired_, node.id);
             if (!seen || std::ranges::none_of(api::plan_changes(seen->resources, desired_, command_.prune),
@@ -253,6 +261,7 @@ Awaitable<base::Result<>> ResourceReconciler::await_propagation() {
             co_await pause_for(pause);
             pause += pause / 2;
         }
+    }
     co_return base::Result<>();
 }
 
@@ -339,10 +348,11 @@ Awaitable<base::Result<api::PlanResponse>> reconcile_resources(client::ClusterCl
         if (done && applies) done = reconciler.check_applicable();
         if (done && applies) {
             done = co_await reconciler.apply();
-            if (!done)
+            if (!done) {
                 done = base::Error(done.error(),
                                    done.error().detail +
                                        " Other steps may have been carried out. Apply again to do the rest.");
+            }
         }
         if (reconciler.lost_race() && pause < longest_pause) {
             co_await pause_for(pause);
@@ -353,9 +363,10 @@ Awaitable<base::Result<api::PlanResponse>> reconcile_resources(client::ClusterCl
         if (!done) co_return done.error();
         api::PlanResponse response;
         response.changes = std::move(reconciler.changes());
-        if (applies && !is_start)
+        if (applies && !is_start) {
             std::erase_if(response.changes,
                           [](const auto& step) { return is_kept(step) && step.note.empty(); });
+        }
         co_return response;
     }
 }

@@ -97,11 +97,12 @@ Awaitable<base::Result<>> read_acl_specs(client::ClusterClient& client, std::opt
     for (const security::Acl& from : *acls) {
         const api::Acl acl = to_api_acl(from);
         if (api::kafka_name(acl.operation) == "UNKNOWN" || api::kafka_name(acl.resource.kind) == "UNKNOWN" ||
-            api::kafka_name(acl.resource.pattern) == "UNKNOWN")
+            api::kafka_name(acl.resource.pattern) == "UNKNOWN") {
             snapshot.warnings.push_back("An ACL of an unknown kind was left out: " +
                                         api::acl_description(acl));
-        else
+        } else {
             specs.push_back(acl);
+        }
     }
     std::ranges::sort(specs);
     specs.erase(std::unique(specs.begin(), specs.end()), specs.end());
@@ -118,15 +119,16 @@ Awaitable<base::Result<>> read_quota_specs(client::ClusterClient& client, std::o
     const auto looks_like_default = [](const auto& part) { return part.second == api::default_quota_entity; };
     auto& specs = snapshot.resources.quotas.emplace();
     for (const client::Quota& quota : *quotas) {
-        if (!std::ranges::all_of(quota.owner, is_standard))
+        if (!std::ranges::all_of(quota.owner, is_standard)) {
             snapshot.warnings.push_back("A quota of an unknown kind was left out: " +
                                         api::quota_description(quota.owner));
-        else if (std::ranges::any_of(quota.owner, looks_like_default))
+        } else if (std::ranges::any_of(quota.owner, looks_like_default)) {
             snapshot.warnings.push_back(
                 "A quota was left out, because in a file its name means the default quota: " +
                 api::quota_description(quota.owner));
-        else if (!quota.limits.empty())
+        } else if (!quota.limits.empty()) {
             specs.push_back(api::Quota{quota.owner, quota.limits});
+        }
     }
     std::ranges::sort(specs, {}, &api::Quota::owner);
     co_return base::Result<>();
@@ -154,10 +156,11 @@ void add_dumped_brokers(api::ResourcesResponse& dump, const std::vector<client::
     for (const client::Node& node : registered) {
         if (!ids.insert(node.id).second) continue;
         nodes.push_back(node);
-        if (!with_replicas.contains(node.id))
+        if (!with_replicas.contains(node.id)) {
             dump.warnings.push_back(fmt::format(
                 "Broker {} is offline and has no replicas. It is included, because it is still registered.",
                 node.id));
+        }
     }
 
     std::vector<std::int32_t> unknown;
@@ -167,11 +170,12 @@ void add_dumped_brokers(api::ResourcesResponse& dump, const std::vector<client::
         node.id = id;
         node.rack = "unknown";
     }
-    if (!unknown.empty())
+    if (!unknown.empty()) {
         dump.gaps.push_back(
             {api::DumpGap::Part::brokers,
              fmt::format("These brokers are offline, and the cluster does not report their racks: {}.",
                          fmt::join(unknown, ", "))});
+    }
 
     dump.azs = brokers_by_rack(nodes);
 }
@@ -194,9 +198,10 @@ Awaitable<void> exclude_added_replicas(const client::ClusterClient& client, Reso
         co_return;
     }
 
-    for (api::TopicSpec& topic : *snapshot.resources.topics)
+    for (api::TopicSpec& topic : *snapshot.resources.topics) {
         if (const auto before = factors->find(topic.name); before != factors->end())
             topic.replication_factor = std::min(topic.replication_factor, before->second);
+    }
 }
 
 /// Adds one message for each kind of error, so that a denied topic does not hide a failed one.
@@ -231,11 +236,13 @@ std::map<std::string, std::string> notable_broker_config(const api::ConfigRespon
 }
 
 void find_foreign_configs(api::ResourcesResponse& dump) {
-    for (const api::TopicSpec& topic : *dump.resources.topics)
-        for (const auto& [key, value] : topic.config)
+    for (const api::TopicSpec& topic : *dump.resources.topics) {
+        for (const auto& [key, value] : topic.config) {
             // A local cluster gets tiered storage if one of its topics needs it.
             if (key != "remote.storage.enable" && !metadata::validate_topic_configs({{key, value}}))
                 dump.foreign_configs[topic.name].push_back(key);
+        }
+    }
 }
 
 } // namespace
@@ -291,11 +298,12 @@ Awaitable<base::Result<api::ResourcesResponse>> dump_resources(client::ClusterCl
     api::DescribeConfig of_brokers;
     of_brokers.owner.kind = api::ConfigResource::all_brokers;
     const auto config = co_await describe_config(client, of_brokers);
-    if (config)
+    if (config) {
         dump.broker_config = notable_broker_config(*config);
-    else
+    } else {
         api::add_unread_part(dump, api::DumpGap::Part::resources, config.error(),
                              "The brokers' configuration cannot be read: " + config.error().detail);
+    }
     co_return dump;
 }
 

@@ -14,9 +14,10 @@ using StepAction = api::ResourceChange::Action;
 class StepIndex {
 public:
     explicit StepIndex(const std::vector<api::ResourceChange>& changes) {
-        for (const api::ResourceChange& change : changes)
+        for (const api::ResourceChange& change : changes) {
             if (change.action != StepAction::keep && change.action != StepAction::impossible)
                 steps_[{change.type, change.name}] = &change;
+        }
     }
     const api::ResourceChange* find(api::ResourceType type, const std::string& name) const {
         const auto found = steps_.find({type, name});
@@ -49,9 +50,10 @@ void add_topic_requests(const api::TopicSpec& topic, const api::ResourceChange& 
         if (change.field == "seed") requests.seeded_topics.push_back(&topic);
         if (step.action != StepAction::update) continue;
         if (change.field == "partitions") requests.partition_counts[topic.name] = topic.partitions;
-        if (change.field.starts_with(api::config_field_prefix))
+        if (change.field.starts_with(api::config_field_prefix)) {
             requests.config_changes[topic.name][change.field.substr(api::config_field_prefix.size())] =
                 change.after;
+        }
     }
 }
 
@@ -69,25 +71,32 @@ ResourceRequests requests_for(const std::vector<api::ResourceChange>& changes,
     ResourceRequests requests;
     for (const api::TopicSpec& spec : listed_specs(desired.topics))
         if (const auto* step = steps.find(topic, spec.name)) add_topic_requests(spec, *step, requests);
-    for (const api::ResourceChange& step : changes)
+    for (const api::ResourceChange& step : changes) {
         if (step.type == topic && step.action == StepAction::remove)
             requests.deleted_topics.push_back(step.name);
+    }
 
-    for (const api::UserSpec& spec : listed_specs(desired.users))
+    for (const api::UserSpec& spec : listed_specs(desired.users)) {
         if (steps.changes(user, spec.name, api::scram_mechanism_name(spec.mechanism), true))
             requests.new_credentials.push_back(&spec);
-    for (const api::UserSpec& spec : listed_specs(current.users))
+    }
+    for (const api::UserSpec& spec : listed_specs(current.users)) {
         if (steps.changes(user, spec.name, api::scram_mechanism_name(spec.mechanism), false))
             requests.deleted_credentials.push_back(&spec);
+    }
 
-    for (const api::Quota& spec : listed_specs(desired.quotas))
-        for (const auto& [key, limit] : spec.limits)
+    for (const api::Quota& spec : listed_specs(desired.quotas)) {
+        for (const auto& [key, limit] : spec.limits) {
             if (steps.changes(quota, api::quota_description(spec.owner), key, true))
                 requests.quota_changes[spec.owner][key] = limit;
-    for (const api::Quota& spec : listed_specs(current.quotas))
-        for (const auto& limit : spec.limits)
+        }
+    }
+    for (const api::Quota& spec : listed_specs(current.quotas)) {
+        for (const auto& limit : spec.limits) {
             if (steps.changes(quota, api::quota_description(spec.owner), limit.first, false))
                 requests.quota_changes[spec.owner][limit.first] = std::nullopt;
+        }
+    }
 
     for (const api::Acl& spec : listed_specs(desired.acls))
         if (steps.find(acl, api::acl_description(spec))) requests.new_acls.push_back(to_kafka_acl(spec));

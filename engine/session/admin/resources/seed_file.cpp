@@ -24,11 +24,12 @@ base::Result<std::vector<serde::RecordDraft>> read_seed_file(const std::string& 
         auto record = file.next();
         if (!record) return invalid(record.error().detail);
         if (!*record) return records;
-        if ((*record)->key_original || (*record)->value_original)
+        if ((*record)->key_original || (*record)->value_original) {
             return invalid(fmt::format("line {0}: {1} was edited, or {1}Checksum is missing, and a seed is "
                                        "not encoded with a schema. Load the file with 'ripariumctl produce "
                                        "--json' and export it again, or remove {1}Base64 to write plain JSON",
                                        file.line(), (*record)->key_original ? "key" : "value"));
+        }
         records.push_back(std::move(**record));
     }
     return invalid("a seed has at most 64 MiB and 1,000,000 records. Load more with 'ripariumctl produce'");
@@ -42,9 +43,10 @@ std::vector<std::vector<serde::RecordDraft>> assign_seed(std::vector<serde::Reco
     std::vector<std::vector<serde::RecordDraft>> assigned(static_cast<std::size_t>(partitions));
     std::int32_t next = 0;
     for (serde::RecordDraft& record : records) {
-        if (!record.partition || !keeps_partitions)
+        if (!record.partition || !keeps_partitions) {
             record.partition =
                 record.key ? base::partition_of_key(*record.key, partitions) : next++ % partitions;
+        }
         assigned[static_cast<std::size_t>(*record.partition)].push_back(std::move(record));
     }
     return assigned;

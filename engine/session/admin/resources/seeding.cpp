@@ -91,9 +91,10 @@ Awaitable<base::Result<MissingSeed>> missing_seed_records(client::ClusterClient&
             complete ? *stored == StoredRecord::different : *stored != StoredRecord::same;
     }
     if (missing.has_other_records) co_return missing;
-    for (std::size_t index = 0; index < seed.size(); ++index)
+    for (std::size_t index = 0; index < seed.size(); ++index) {
         for (std::size_t i = written[index]; i < seed[index].size(); ++i)
             missing.records.push_back(seed_record(topic.name, seed[index][i]));
+    }
     co_return missing;
 }
 

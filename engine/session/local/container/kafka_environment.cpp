@@ -41,14 +41,16 @@ std::vector<std::string> lower_case_items(std::string_view list) {
 std::vector<PublishedListener> default_published_listeners(const std::string& host,
                                                            const std::string& container) {
     std::vector<PublishedListener> all;
-    for (const auto& [advertised, first_port] : {std::pair{host, 10'000}, {container, 20'000}})
+    for (const auto& [advertised, first_port] : {std::pair{host, 10'000}, {container, 20'000}}) {
         for (const api::ListenerKind kind : api::listener_kinds) {
             const auto port = static_cast<std::uint16_t>(first_port + port_of({}, kind) % 10 * 100);
-            if (!advertised.empty())
+            if (!advertised.empty()) {
                 all.push_back({kind,
                                {listener_name(kind), "", port, true},
                                {listener_name(kind), advertised, port, true}});
+            }
         }
+    }
     return all;
 }
 
@@ -64,9 +66,10 @@ public:
         merge_listener_settings();
         read_security();
         read_broker_config();
-        if (!ignored_.empty())
+        if (!ignored_.empty()) {
             config_.warnings.push_back(
                 fmt::format("These settings have no effect in Riparium: {}.", fmt::join(ignored_, ", ")));
+        }
         return std::move(config_);
     }
 
@@ -98,26 +101,30 @@ private:
         const auto mounted = contexts::parse_properties(inputs_.properties);
         if (!mounted) fail("server.properties", mounted.error().detail);
         for (const auto& [key, value] : *mounted) settings_[key] = {value, key};
-        for (const auto& [name, value] : inputs_.variables)
-            if (name.starts_with(prefix))
+        for (const auto& [name, value] : inputs_.variables) {
+            if (name.starts_with(prefix)) {
                 settings_[config_key_of(name.substr(prefix.size()))] = {std::string(base::trimmed(value)),
                                                                         name};
+            }
+        }
         std::erase_if(settings_, [](const auto& it) { return it.second.value.empty(); });
     }
 
     void read_node() {
-        if (const Setting zookeeper = take("zookeeper.connect"); !zookeeper.value.empty())
+        if (const Setting zookeeper = take("zookeeper.connect"); !zookeeper.value.empty()) {
             fail(zookeeper.source,
                  "Riparium has no ZooKeeper mode. Remove this setting and the ZooKeeper container.");
+        }
         constexpr const char* one_container =
             "Riparium runs all brokers and controllers in one container. Keep one, and remove this setting. "
             "For three "
             "brokers, give it the command 'ripariumctl serve --container --preset ha'.";
         if (const Setting roles = take("process.roles"); lower_case_items(roles.value).size() == 1)
             fail(roles.source, one_container);
-        for (const char* key : {"controller.quorum.voters", "controller.quorum.bootstrap.servers"})
+        for (const char* key : {"controller.quorum.voters", "controller.quorum.bootstrap.servers"}) {
             if (const Setting voters = take(key); lower_case_items(voters.value).size() > 1)
                 fail(voters.source, one_container);
+        }
         for (const char* key : {"broker.id", "node.id"}) {
             const Setting setting = take(key);
             const std::int64_t id = metadata::parse_integer(setting.value).value_or(0);
@@ -126,21 +133,24 @@ private:
             else if (!setting.value.empty())
                 ignored_.insert(setting.source);
         }
-        for (const char* key : {"log.dir", "log.dirs"})
+        for (const char* key : {"log.dir", "log.dirs"}) {
             if (const std::string folders = take(key).value; !folders.empty())
                 config_.log_dir = folders.substr(0, folders.find(','));
+        }
         const std::string id = variable("CLUSTER_ID");
         config_.cluster_id = base::Uuid::parse(id);
-        if (!id.empty() && !config_.cluster_id)
+        if (!id.empty() && !config_.cluster_id) {
             config_.warnings.emplace_back(
                 "CLUSTER_ID is not a UUID in Base64, so the cluster has a random ID.");
+        }
     }
 
     static api::ListenerKind kind_of(const std::string& listener, const Setting& protocols) {
         std::string protocol = base::lower_case(listener);
-        for (const std::string& entry : lower_case_items(protocols.value))
+        for (const std::string& entry : lower_case_items(protocols.value)) {
             if (entry.starts_with(base::lower_case(listener) + ':'))
                 protocol = base::trimmed(entry.substr(listener.size() + 1));
+        }
         for (const api::ListenerKind kind : api::listener_kinds)
             if (protocol == base::lower_case(listener_name(kind))) return kind;
         fail("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP",
@@ -172,30 +182,35 @@ private:
             if (std::ranges::count(controllers, base::lower_case(advertised.name)) > 0) continue;
             if (bound_setting.value.empty()) bound.emplace_back(advertised).host.clear();
             const auto listener = std::ranges::find(bound, advertised.name, &ListenerAddress::name);
-            if (listener == bound.end())
+            if (listener == bound.end()) {
                 fail(advertised_setting.source, fmt::format("Nothing listens for {}. Add it to {}.",
                                                             advertised.name, bound_setting.source));
+            }
             if (advertised.host.empty()) advertised.host = inputs_.host_name;
-            if (advertised.is_wildcard())
+            if (advertised.is_wildcard()) {
                 fail(advertised_setting.source, fmt::format("Clients cannot connect to {}. For {}, advertise "
                                                             "localhost to the host, or the service's "
                                                             "name to other containers.",
                                                             advertised.host, advertised.name));
+            }
             config_.listeners.push_back({kind_of(advertised.name, protocols), *listener, advertised});
             config_.plan->open(config_.listeners.back().kind, true);
             bound.erase(listener);
         }
-        if (config_.listeners.empty())
+        if (config_.listeners.empty()) {
             fail(advertised_setting.source,
                  "Add a listener for clients, such as PLAINTEXT://localhost:9092.");
+        }
         // Generated client settings name the first listener of each kind.
         std::ranges::stable_partition(config_.listeners, [](const PublishedListener& it) {
             return it.advertised.host == "localhost" || it.advertised.host == "127.0.0.1";
         });
-        for (const ListenerAddress& unused : bound)
-            if (std::ranges::count(controllers, base::lower_case(unused.name)) == 0)
+        for (const ListenerAddress& unused : bound) {
+            if (std::ranges::count(controllers, base::lower_case(unused.name)) == 0) {
                 config_.warnings.push_back(
                     fmt::format("The listener {} stays closed, because it is not advertised.", unused.name));
+            }
+        }
     }
 
     /// Returns what follows "listener.name.NAME." in the key of a published listener. A variable may spell
@@ -250,10 +265,11 @@ private:
         const std::string source = take("opts").source;
         const auto sections = contexts::parse_jaas_file(inputs_.jaas);
         if (!sections) fail(source, sections.error().detail);
-        for (const auto& [section, module] : *sections)
+        for (const auto& [section, module] : *sections) {
             if (section == "KafkaServer" ||
                 without_listener_prefix("listener.name." + section) == "KafkaServer")
                 read_users(source, module);
+        }
     }
 
     void read_security() {
@@ -266,22 +282,26 @@ private:
         const bool may_encrypt = !plan || plan->tls || plan->scram || plan->iam;
         if (plan) plan->in_cluster_tls = may_encrypt || plan->sasl_plaintext || !authorizer.value.empty();
         const std::string mode = base::lower_case(take("ssl.client.auth").value);
-        if (!mode.empty() || !inputs_.has_layout)
+        if (!mode.empty() || !inputs_.has_layout) {
             config_.certificate = mode.empty() || mode == "none" ? api::ClientCertificate::none
                                   : mode == "requested"          ? api::ClientCertificate::accepted
                                                                  : api::ClientCertificate::required;
+        }
         for (const auto& [key, setting] : settings_) {
-            if (may_encrypt && key.starts_with("ssl.keystore."))
+            if (may_encrypt && key.starts_with("ssl.keystore.")) {
                 fail(setting.source,
                      "Riparium reads no key store, and issues its own certificates. Remove the key store's "
                      "settings. Then let clients trust its CA, or run 'ripariumctl certificate import'.");
-            if (key == "sasl.enabled.mechanisms" && setting.value.find("GSSAPI") != std::string::npos)
+            }
+            if (key == "sasl.enabled.mechanisms" && setting.value.find("GSSAPI") != std::string::npos) {
                 fail(setting.source,
                      "Riparium has no Kerberos. Use PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER.");
+            }
             if (key == "sasl.server.callback.handler.class" &&
-                !setting.value.starts_with("org.apache.kafka."))
+                !setting.value.starts_with("org.apache.kafka.")) {
                 fail(setting.source, "Riparium loads no Java plug-ins, so it cannot check logins this way. "
                                      "Remove this setting.");
+            }
         }
     }
 

@@ -60,9 +60,10 @@ net::TunnelServer::Route route_remote_request(const fs::path& data_dir, const st
     if (request == describe_request) {
         (void)load_admin_connection(data_dir); // Issues or renews the owner's certificate.
         base::JsonObject description{{"build", build_name(version)}};
-        for (const char* name : mirrored_files)
+        for (const char* name : mirrored_files) {
             if (std::ifstream file(data_dir / name); file)
                 description[name] = std::string(std::istreambuf_iterator<char>(file), {});
+        }
         return {base::json_text(description)};
     }
     platform::PosixDisk disk;
@@ -108,7 +109,7 @@ Attachment::~Attachment() {
 
 base::Result<> Attachment::refresh() {
     const auto text = tunnel_.request(describe_request);
-    if (!text)
+    if (!text) {
         return base::Error(
             text.error(),
             text.error().detail +
@@ -116,20 +117,23 @@ base::Result<> Attachment::refresh() {
                      ? fmt::format(" Start the container with RIPARIUM_TOKEN, and publish its port {}.",
                                    remote_access_port)
                      : " Set RIPARIUM_TOKEN to the value that the container has."));
+    }
     if (lock_ && *text == description_) return {};
     const base::JsonObject description = base::parse_object(*text).value_or(base::JsonObject());
-    if (const std::string build = base::text_at(description, "build"); build != build_name(version_))
+    if (const std::string build = base::text_at(description, "build"); build != build_name(version_)) {
         return base::Error(
             base::ErrorCategory::not_supported,
             fmt::format("The cluster runs Riparium {:.60}, and this is {}. Use the same version for both.",
                         build, build_name(version_)));
+    }
     base::Result<> done = lock_ ? base::Result<>() : create_folder();
     if (done && !lock_)
         return {}; // Another process serves the folder. This one takes over when that one ends.
-    for (const char* name : mirrored_files)
+    for (const char* name : mirrored_files) {
         if (const base::Json* content = description.if_contains(name);
             done && content && content->is_string())
             done = platform::write_private_file(folder_ / name, content->get_string());
+    }
     if (done) done = forward_addresses();
     if (!done) return base::Error(base::ErrorCategory::aborted, done.error().detail);
     ClusterRegistry().add(folder_);
@@ -156,27 +160,32 @@ base::Result<> Attachment::forward_addresses() {
     platform::PosixDisk disk;
     auto list = load_node_list(disk, folder_);
     const auto endpoints = list ? attachable_endpoints(*list) : std::set<net::Endpoint>();
-    if (endpoints.empty())
+    if (endpoints.empty()) {
         return base::Error(base::ErrorCategory::unavailable,
                            "The cluster has no addresses of its own. Read its log.");
+    }
     list->document_file.clear(); // It is a path of another machine.
     if (auto saved = save_node_list(disk, folder_, *list); !saved) return saved;
     const std::int32_t range = net::address_parts_of(*endpoints.begin())->range;
     if (std::exchange(range_, range) != range) claim_ = net::RangeClaim(range);
-    if (!claim_.is_acquired())
+    if (!claim_.is_acquired()) {
         return base::Error(
             base::ErrorCategory::unavailable,
             fmt::format(
                 "A cluster on this machine already uses the addresses 127.{}.0.0/16. Stop it, or start "
                 "one of the two with --new-addresses.",
                 range));
-    for (const net::Endpoint& endpoint : endpoints)
-        if (forwarded_.insert(endpoint).second)
-            if (const auto opened = tunnel_.forward(endpoint, endpoint.text()); !opened)
+    }
+    for (const net::Endpoint& endpoint : endpoints) {
+        if (forwarded_.insert(endpoint).second) {
+            if (const auto opened = tunnel_.forward(endpoint, endpoint.text()); !opened) {
                 base::log::warn("cluster",
                                 "{} Clients of that address may reach another program. Stop that program, "
                                 "and attach again.",
                                 opened.error().detail);
+            }
+        }
+    }
     return {};
 }
 

@@ -59,9 +59,10 @@ public:
             if (refused_.erase(response.request_id) > 0) response.body = api::Failed{refusal_};
         if (!batch.cluster) return batch;
         batch.cluster->data_dir = folder_;
-        if (batch.cluster->state == api::ClusterState::stopped)
+        if (batch.cluster->state == api::ClusterState::stopped) {
             batch.cluster->watch.warnings = {"The attached cluster does not respond. Start its container, "
                                              "and keep 'ripariumctl attach' running."};
+        }
         if (std::string& ca = batch.cluster->security.authority_file; !ca.empty())
             ca = Secrets(folder_, clock_).trusted();
         return batch;

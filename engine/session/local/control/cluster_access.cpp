@@ -51,10 +51,11 @@ base::Result<client::ClusterOptions> options_of_saved_context(const std::string&
 base::Result<client::ClusterOptions> options_of_running_cluster(const std::filesystem::path& data_dir) {
     // Another cluster may have taken over the addresses of a stopped one.
     const auto socket = connect_control_socket(data_dir);
-    if (!socket)
+    if (!socket) {
         return base::Error(
             base::ErrorCategory::unavailable,
             fmt::format("The cluster in {} is not running. Start it first.", data_dir.string()));
+    }
     platform::close_descriptor(*socket);
     const auto owner = load_admin_connection(data_dir);
     if (!owner) return owner.error();
@@ -74,9 +75,10 @@ base::Result<client::ClusterOptions> options_of_running_cluster(const std::files
 } // namespace
 
 base::Result<client::ClusterOptions> client_options_for(const api::ClusterRef& cluster, AccessMode mode) {
-    if (cluster.context.empty() == cluster.data_dir.empty())
+    if (cluster.context.empty() == cluster.data_dir.empty()) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "Name either a context or a local cluster's data folder.");
+    }
     return cluster.context.empty() ? options_of_running_cluster(cluster.data_dir)
                                    : options_of_saved_context(cluster.context, mode);
 }
@@ -86,10 +88,11 @@ base::Result<> check_write_access(const api::ClusterRef& cluster) {
     const auto saved = contexts::ContextStore().list();
     if (!saved) return saved.error();
     const auto context = std::ranges::find(*saved, cluster.context, &api::Context::name);
-    if (context == saved->end())
+    if (context == saved->end()) {
         return base::Error(
             base::ErrorCategory::refused,
             fmt::format("The context {} was removed or cannot be read. Add it again.", cluster.context));
+    }
     if (context->read_only) return read_only_context_error(cluster.context);
     return {};
 }

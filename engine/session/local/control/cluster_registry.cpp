@@ -34,9 +34,10 @@ std::optional<RegisteredCluster> inspect_data_dir(const fs::path& data_dir) {
     platform::PosixDisk disk;
     if (const auto list = load_node_list(disk, data_dir)) {
         cluster.name = list->cluster;
-        for (const NodeList::Node& node : list->nodes)
+        for (const NodeList::Node& node : list->nodes) {
             if (node.ref.kind == api::NodeKind::broker)
                 cluster.bootstrap += (cluster.bootstrap.empty() ? "" : ",") + node.endpoint.text();
+        }
     }
     if (!is_own_file(data_dir / control_socket_name, platform::FileType::socket)) return cluster;
     if (const auto socket = connect_control_socket(data_dir)) {
@@ -64,16 +65,18 @@ void ClusterRegistry::add(const fs::path& data_dir) const {
         const auto digest = crypto::hash(crypto::Digest::sha256, base::as_bytes(target.native()));
         fs::create_symlink(target, root_ / fmt::format("{:02x}", fmt::join(digest, "")), error);
     }
-    if (error && error != std::errc::file_exists)
+    if (error && error != std::errc::file_exists) {
         base::log::warn("cluster",
                         "Cannot write to {} ({}), so ripariumctl needs --data-dir for this cluster.",
                         root_.string(), error.message());
+    }
 }
 
 void ClusterRegistry::prune() const {
-    for (const fs::path& entry : entries())
+    for (const fs::path& entry : entries()) {
         if (std::error_code error; fs::status(entry, error).type() == fs::file_type::not_found)
             fs::remove(entry, error);
+    }
 }
 
 std::vector<RegisteredCluster> ClusterRegistry::list() const {

@@ -147,11 +147,12 @@ Result<std::unique_ptr<ControlSocket>> ControlSocket::open(net::Loop& loop, cons
         error.assign(failure.value(), boost::system::system_category());
     }
     if (!error) state->acceptor.listen(stream_protocol::acceptor::max_listen_connections, error);
-    if (error)
+    if (error) {
         return Error(
             ErrorCategory::io,
             fmt::format("Cannot create {} ({}), so ripariumctl will not be able to reach this cluster.",
                         path.string(), error.message()));
+    }
     state->accept();
     return std::unique_ptr<ControlSocket>(new ControlSocket(state));
 }
@@ -163,10 +164,11 @@ ControlSocket::~ControlSocket() {
 }
 
 Result<int> connect_control_socket(const fs::path& folder) {
-    if (std::error_code error; fs::is_symlink(folder / control_socket_name, error))
+    if (std::error_code error; fs::is_symlink(folder / control_socket_name, error)) {
         return Error(ErrorCategory::unavailable,
                      fmt::format("{} is a symbolic link, and could lead to another program. Remove it.",
                                  (folder / control_socket_name).string()));
+    }
     const SocketPath path(folder);
     platform::Descriptor socket = platform::open_local_socket(platform::LocalSocketType::stream);
     if (socket && platform::connect_local(socket.get(), path.text)) {
@@ -178,16 +180,18 @@ Result<int> connect_control_socket(const fs::path& folder) {
     }
     const int reason = errno;
     const std::string name = folder.string();
-    if (reason == ENOENT && !fs::exists(folder))
+    if (reason == ENOENT && !fs::exists(folder)) {
         return Error(ErrorCategory::unavailable,
                      fmt::format("There is no folder {}. 'ripariumctl cluster list' shows the names and "
                                  "folders of your clusters.",
                                  name));
-    if (reason == ENOENT || reason == ECONNREFUSED)
+    }
+    if (reason == ENOENT || reason == ECONNREFUSED) {
         return Error(ErrorCategory::unavailable,
                      fmt::format("No cluster is running on {}. Start it with 'ripariumctl serve' or in the "
                                  "window.",
                                  name));
+    }
     return Error(ErrorCategory::unavailable,
                  fmt::format("The cluster on {} cannot be reached: {}.", name, std::strerror(reason)));
 }

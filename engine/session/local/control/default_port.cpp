@@ -61,9 +61,10 @@ bool DefaultPortFile::is_owned_by(const std::filesystem::path& data_dir) const {
 /// Saves the owner that `change` returns, if any, under the lock of the state folder.
 template <class Change>
 base::Result<> DefaultPortFile::update(Change change) const {
-    if (file_.empty())
+    if (file_.empty()) {
         return base::Error(base::ErrorCategory::io,
                            "Cannot assign localhost:9092, because there is no state folder. Set HOME.");
+    }
     std::error_code ignored; // Writing reports the problem.
     std::filesystem::create_directories(file_.parent_path(), ignored);
     const platform::DirectoryLock lock(file_.parent_path());
@@ -74,9 +75,10 @@ base::Result<> DefaultPortFile::update(Change change) const {
 }
 
 base::Result<> DefaultPortFile::assign(const std::filesystem::path& data_dir, bool temporary) const {
-    if (data_dir.empty())
+    if (data_dir.empty()) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "This cluster has no data folder yet. Start it first.");
+    }
     return update([&] { return DefaultPortOwner{canonical_data_dir(data_dir), temporary}; });
 }
 

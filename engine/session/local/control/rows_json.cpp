@@ -123,9 +123,10 @@ void set_unknown(json::object& object, std::initializer_list<const char*> keys) 
 template <class T>
 void add_described(json::object& object, const T& value) {
     using namespace boost::describe;
-    if constexpr (has_describe_members<T>::value)
+    if constexpr (has_describe_members<T>::value) {
         boost::mp11::mp_for_each<describe_members<T, mod_public>>(
             [&](auto member) { add_member(object, member.name, value.*member.pointer); });
+    }
 }
 
 // ---- rows
@@ -313,9 +314,10 @@ json::array rows_json(const std::map<Key, Row>& rows) {
 template <class Key, class Row>
 json::array nodes_json(const api::RowStore& rows, api::NodeKind kind, const std::map<Key, Row>& nodes) {
     json::array array;
-    for (const auto& [key, row] : nodes)
+    for (const auto& [key, row] : nodes) {
         add_if_set(array.emplace_back(described_json(row)).as_object(), "condition",
                    api::diagnose_node(rows, {kind, row.id}).condition);
+    }
     return array;
 }
 

@@ -100,9 +100,10 @@ json::object access_json(const api::Access& access) {
     for (const api::EntryPoint& entry : access.entry_points) entry_points.push_back(json_of(entry));
 
     json::array warnings;
-    for (const api::AccessWarning& warning : access.warnings)
+    for (const api::AccessWarning& warning : access.warnings) {
         warnings.push_back(
             {{"kind", json_name(warning.kind)}, {"message", api::access_warning_text(warning)}});
+    }
 
     return {{"known", true}, {"entry_points", std::move(entry_points)}, {"warnings", std::move(warnings)}};
 }

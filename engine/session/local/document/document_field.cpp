@@ -87,10 +87,12 @@ std::vector<DocumentField> DocumentField::members() const {
 }
 
 void DocumentField::expect_keys(const Words& known) const {
-    for (const DocumentField& member : members())
-        if (!errors_->first && std::ranges::count(known, member.key()) == 0)
+    for (const DocumentField& member : members()) {
+        if (!errors_->first && std::ranges::count(known, member.key()) == 0) {
             member.fail(fmt::format("unknown key.{} The keys here are: {}.",
                                     spelling_hint(member.key(), known), fmt::join(known, ", ")));
+        }
+    }
 }
 
 std::vector<DocumentField> DocumentField::items() const {

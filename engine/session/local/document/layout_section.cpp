@@ -88,9 +88,10 @@ void read_broker_config(const DocumentField& config, api::ClusterLayout& layout)
     if (valid) return;
     const std::string& message = valid.error().detail;
     std::string_view named; // Kafka's message names the key.
-    for (const auto& setting : layout.broker_config)
+    for (const auto& setting : layout.broker_config) {
         if (setting.first.size() > named.size() && message.find(setting.first) != std::string::npos)
             named = setting.first;
+    }
     const DocumentField culprit = config[named];
     config.fail(message + (message.ends_with('.') ? "" : "."), &culprit);
 }
@@ -120,9 +121,10 @@ void write_storage(const api::ClusterLayout& layout, DocumentNode& root) {
         root.add("tiered_storage", Kind::boolean, "true");
     } else if (layout.tiered_storage) {
         DocumentNode& store = root.add("tiered_storage", Kind::map);
-        for (const auto& [key, member] : remote_store_fields)
+        for (const auto& [key, member] : remote_store_fields) {
             if (const std::string& text = (*layout.tiered_storage).*member; !text.empty())
                 store.add(key, Kind::string, text);
+        }
     }
     if (layout.enforce_volume_size) root.add("enforce_volume_size", Kind::boolean, "true");
     if (layout.automatic_recovery) root.add("automatic_recovery", Kind::boolean, "true");
@@ -140,12 +142,14 @@ void write_listeners(const api::ClusterLayout& layout, DocumentNode& listeners) 
         listeners.add("plaintext", Kind::boolean, "false");
     for (const auto& [key, member] : listener_switches)
         if (plan.*member) listeners.add(key, Kind::boolean, "true");
-    if (plan.certificate != api::ClientCertificate::none)
+    if (plan.certificate != api::ClientCertificate::none) {
         listeners.add("client_certificates", Kind::string,
                       std::string(client_certificate_modes[static_cast<std::size_t>(plan.certificate)]));
-    if (plan.reach != api::ListenerReach::machine)
+    }
+    if (plan.reach != api::ListenerReach::machine) {
         listeners.add("reach", Kind::string,
                       std::string(api::listener_reach_names[static_cast<std::size_t>(plan.reach)]));
+    }
 }
 
 api::FeatureSettings read_feature_settings(const DocumentField& root) {
@@ -191,9 +195,10 @@ DocumentField::Words layout_keys() {
 std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root) {
     if (!root["azs"] && !root["preset"]) {
         if (root["name"]) root["name"].text();
-        for (const std::string_view key : layout_keys())
+        for (const std::string_view key : layout_keys()) {
             if (key != "name" && root[key])
                 root[key].fail("this key needs a layout. Add azs, or a preset such as ha.");
+        }
         return std::nullopt;
     }
     api::ClusterLayout layout;

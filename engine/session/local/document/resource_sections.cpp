@@ -47,19 +47,21 @@ void read_topics(const DocumentField& section, ClusterResources& resources) {
         const api::TopicSpec& topic = topics.emplace_back(read_topic(item));
         const auto [other, is_new] =
             names.emplace(metadata::unify_collision_characters(topic.name), topic.name);
-        if (!is_new)
+        if (!is_new) {
             item["name"].fail(
                 other->second == topic.name
                     ? fmt::format("topic {} is declared twice. Remove one of them.", topic.name)
                     : fmt::format("{} collides with {}, because Kafka treats '.' and '_' alike.", topic.name,
                                   other->second));
+        }
         record_locations(resources, ResourceType::topic, topic.name, item,
                          {"partitions", "replication_factor", "seed"});
         if (topic.config.empty()) continue;
-        for (const DocumentField& setting : item["config"].members())
+        for (const DocumentField& setting : item["config"].members()) {
             resources.locations[api::location_key(ResourceType::topic, topic.name,
                                                   std::string(api::config_field_prefix) + setting.key())] =
                 setting.location();
+        }
     }
 }
 
@@ -108,20 +110,22 @@ void read_users(const DocumentField& section, ClusterResources& resources) {
     auto& users = resources.users.emplace();
     std::set<std::pair<std::string, ScramMechanism>> credentials;
     for (const DocumentField& item : section.items()) {
-        if (item["password"])
+        if (item["password"]) {
             item["password"].fail(
                 "a password must not be written into the file. Name an environment variable "
                 "with password_env instead.");
+        }
         item.expect_keys({"name", "password_env", "mechanism"});
         api::UserSpec& user = users.emplace_back();
         user.name = item["name"].text();
         if (user.name == "*" || user.name == "ANONYMOUS" || base::trimmed(user.name) != user.name)
             item["name"].fail("a user name cannot be * or ANONYMOUS, or start or end with a space.");
         user.password_env = read_secret_variable(item["password_env"]);
-        if (const auto field = item["mechanism"])
+        if (const auto field = item["mechanism"]) {
             if (field.choice({scram_mechanism_name(ScramMechanism::sha_512),
                               scram_mechanism_name(ScramMechanism::sha_256)}) == 1)
                 user.mechanism = ScramMechanism::sha_256;
+        }
         if (!credentials.emplace(user.name, user.mechanism).second)
             item["name"].fail(fmt::format("user {} is declared twice. Remove one of them.", user.name));
         record_locations(resources, ResourceType::user, user.name, item, {"password_env"});
@@ -250,21 +254,24 @@ void read_quotas(const DocumentField& section, ClusterResources& resources) {
     for (const DocumentField& item : section.items()) {
         item.expect_keys(keys);
         api::Quota& quota = quotas.emplace_back();
-        for (const auto& [key, type] : quota_entity_keys)
+        for (const auto& [key, type] : quota_entity_keys) {
             if (const auto field = item[key]) {
                 const std::string name = field.text();
                 quota.owner[type] = name == api::default_quota_entity ? std::nullopt : std::optional(name);
             }
+        }
         const bool is_of_ip = quota.owner.contains("ip");
         if (quota.owner.empty() || (is_of_ip && quota.owner.size() > 1))
             item.fail("a quota needs a user, a client_id, both of them, or an ip.");
-        for (const std::string_view key : quota_limit_keys)
+        for (const std::string_view key : quota_limit_keys) {
             if (const auto field = item[key]) {
                 quota.limits[std::string(key)] = field.positive_number();
-                if (is_of_ip != (key == metadata::connection_creation_rate))
+                if (is_of_ip != (key == metadata::connection_creation_rate)) {
                     field.fail(
                         "an ip takes only connection_creation_rate, and nothing else takes that limit.");
+                }
             }
+        }
         if (quota.limits.empty()) item.fail("a quota needs a limit, such as producer_byte_rate.");
         if (!record_locations(resources, ResourceType::quota, api::quota_description(quota.owner), item, {}))
             item.fail("this quota is declared twice. Put its limits into one entry.");
@@ -276,10 +283,12 @@ void write_quotas(const ClusterResources& resources, DocumentNode& root) {
     DocumentNode& list = root.add("quotas", ValueKind::list);
     for (const api::Quota& quota : *resources.quotas) {
         DocumentNode& item = list.add({}, ValueKind::map);
-        for (const auto& [key, type] : quota_entity_keys)
-            if (const auto found = quota.owner.find(type); found != quota.owner.end())
+        for (const auto& [key, type] : quota_entity_keys) {
+            if (const auto found = quota.owner.find(type); found != quota.owner.end()) {
                 item.add(key, ValueKind::string,
                          found->second.value_or(std::string(api::default_quota_entity)));
+            }
+        }
         for (const auto& [key, limit] : quota.limits)
             item.add(key, ValueKind::number, fmt::format("{}", limit));
     }
@@ -289,21 +298,23 @@ void write_quotas(const ClusterResources& resources, DocumentNode& root) {
 
 bool record_locations(ClusterResources& resources, ResourceType type, const std::string& name,
                       const DocumentField& item, const DocumentField::Words& fields) {
-    for (const std::string_view key : fields)
+    for (const std::string_view key : fields) {
         if (const DocumentField field = item[key])
             resources.locations[api::location_key(type, name, key)] = field.location();
+    }
     return resources.locations.emplace(api::location_key(type, name), item.location()).second;
 }
 
 std::string read_secret_variable(const DocumentField& field) {
     const std::string name = field.text();
-    if (!is_variable_name(name))
+    if (!is_variable_name(name)) {
         field.fail(
             "the name of an environment variable is expected here, such as APP_PASSWORD, without a $.");
-    else if (is_credential_variable(name))
+    } else if (is_credential_variable(name)) {
         field.fail(fmt::format("{} usually holds a credential of another service, so a cluster file may not "
                                "read it. Use a variable such as APP_PASSWORD.",
                                name));
+    }
     return name;
 }
 
@@ -324,11 +335,12 @@ DocumentField::Words resource_section_keys() {
 
 ClusterResources read_resource_sections(const DocumentField& root) {
     ClusterResources resources;
-    for (const ResourceSection& section : resource_sections())
+    for (const ResourceSection& section : resource_sections()) {
         if (const DocumentField field = root[section.key]) {
             section.read(field, resources);
             resources.locations[api::location_key(section.type, {})] = field.location();
         }
+    }
     return resources;
 }
 

@@ -122,13 +122,15 @@ void NodeCommands::set_link(const std::string& from, const std::string& to, cons
 void NodeCommands::handle(api::RequestId request_id, const api::SetLink& command) {
     for (const std::string& az : {command.from_az, command.to_az})
         if (!fleet_.az(az)) return reject_request(request_id, fleet_.unknown_az_message(az));
-    if (command.from_az == command.to_az)
+    if (command.from_az == command.to_az) {
         return reject_request(request_id,
                               "A link must connect two different AZs, or an AZ and the clients outside.");
+    }
     if (command.state.latency_ms < 0 || command.state.bandwidth < 0 || !(command.state.loss >= 0) ||
-        command.state.loss > 1)
+        command.state.loss > 1) {
         return reject_request(
             request_id, "Latency and bandwidth must not be negative, and loss must be between 0 and 1.");
+    }
     set_link(command.from_az, command.to_az, command.state);
     if (command.both_ways) set_link(command.to_az, command.from_az, command.state);
     publish_links();
@@ -197,10 +199,11 @@ void NodeCommands::handle(api::RequestId request_id, const api::SetDisk& command
 void NodeCommands::handle(api::RequestId request_id, const api::LoseVolume& command) {
     NodeHost* node = find(request_id, {api::NodeKind::broker, command.broker});
     if (!node) return;
-    if (node->busy() || node->being_removed())
+    if (node->busy() || node->being_removed()) {
         return reject_request(request_id, fmt::format("Broker {} is starting, stopping or being removed. Try "
                                                       "again in a moment.",
                                                       command.broker));
+    }
     // Both operations are queued now, so that nothing can start the broker between them.
     if (node->state() == NodeHost::State::down) // It keeps the fault that says why.
         faults_.add_fault({.kind = FaultKind::volume_lost, .node = node->ref()});

@@ -61,9 +61,10 @@ std::vector<FaultRow> FaultRegistry::all() const {
 }
 
 void FaultRegistry::clear_node_faults(api::NodeRef node) {
-    for (const FaultRow& fault : all())
+    for (const FaultRow& fault : all()) {
         if (fault.node == node && (api::stops_node(fault.kind) || fault.kind == FaultKind::node_frozen))
             clear_fault(fault.key);
+    }
 }
 
 void FaultRegistry::clear_all() {

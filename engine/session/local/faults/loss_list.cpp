@@ -15,11 +15,12 @@ json::object loss_state_to_json(const PartitionLossState& entry) {
                         {"partition", entry.partition},
                         {"epoch", entry.leader_epoch},
                         {"committed", entry.committed}};
-    if (entry.lost != api::RecordLoss{})
+    if (entry.lost != api::RecordLoss{}) {
         object["lost"] = {{"committed", entry.lost.committed},
                           {"uncommitted", entry.lost.uncommitted},
                           {"end", entry.lost.end},
                           {"at", entry.lost.at_ms}};
+    }
     return object;
 }
 

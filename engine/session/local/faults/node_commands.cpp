@@ -127,9 +127,10 @@ void NodeCommands::thaw(NodeHost& node, Done done) {
 void NodeCommands::handle(api::RequestId request_id, const api::StopNode& command) {
     NodeHost* node = find_running(request_id, command.node);
     if (!node) return;
-    if (node->busy())
+    if (node->busy()) {
         return reject_request(request_id, fmt::format("{} is starting or stopping. Try again in a moment.",
                                                       name_of(command.node)));
+    }
     const auto gone = [this, ref = command.node] {
         // If it was killed during the shutdown, keep that fault.
         if (!faults_.find_for_node(api::FaultKind::node_killed, ref))
@@ -150,9 +151,10 @@ void NodeCommands::handle(api::RequestId request_id, const api::KillNode& comman
 void NodeCommands::handle(api::RequestId request_id, const api::StartNode& command) {
     NodeHost* node = find(request_id, command.node);
     if (!node) return;
-    if (node->state() != NodeHost::State::down || node->busy())
+    if (node->state() != NodeHost::State::down || node->busy()) {
         return reject_request(request_id, fmt::format("{} is already running, or is starting or stopping.",
                                                       name_of(command.node)));
+    }
     start(*node, [this, request_id](const Result<>& result) { responder_.respond(request_id, result); });
 }
 

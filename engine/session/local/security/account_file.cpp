@@ -16,9 +16,10 @@ base::Result<base::JsonObject> read_json_object(const std::filesystem::path& fil
     const auto content = platform::read_file(disk, file, max_bytes);
     if (!content) return content.error();
     auto object = base::parse_object(base::as_text(*content));
-    if (!object)
+    if (!object) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("{} is not a JSON object. Repair or delete it.", file.string()));
+    }
     return std::move(*object);
 }
 

@@ -126,9 +126,10 @@ api::Approval declared_connector_approval(const fs::path& document, const api::C
 
 std::vector<api::Approval> declared_connector_approvals(const fs::path& document) {
     std::vector<api::Approval> approvals;
-    if (const auto loaded = load_cluster_document(document); loaded && loaded->resources.connectors)
+    if (const auto loaded = load_cluster_document(document); loaded && loaded->resources.connectors) {
         for (const api::ConnectorSpec& connector : *loaded->resources.connectors)
             approvals.push_back(declared_connector_approval(document, connector));
+    }
     return approvals;
 }
 
@@ -160,10 +161,11 @@ base::Result<std::vector<api::Approval>> find_symlinks(const fs::path& folder, c
             }
         }
         if (error && fs::is_directory(current, ignored) &&
-            platform::can_access(current, platform::Access::execute))
+            platform::can_access(current, platform::Access::execute)) {
             return base::Error(base::ErrorCategory::io,
                                fmt::format("{} cannot be checked for symbolic links: {}. Make it readable.",
                                            current.string(), error.message()));
+        }
     }
     return links;
 }
@@ -176,13 +178,15 @@ base::Result<> check_safe_to_write(const fs::path& folder, const ApprovalStore& 
 base::Result<> check_symlinks(const fs::path& folder, const ApprovalStore& store) {
     const auto links = find_symlinks(folder, store);
     if (!links) return links.error();
-    for (const api::Approval& link : *links)
-        if (!store.contains(link))
+    for (const api::Approval& link : *links) {
+        if (!store.contains(link)) {
             return base::Error(base::ErrorCategory::refused,
                                fmt::format("The symbolic link {} is not approved, and could redirect writes "
                                            "outside the folder. Remove it, or review it with 'ripariumctl "
                                            "approval list {}'.",
                                            store.status_of(link).display_value, folder.string()));
+        }
+    }
     return {};
 }
 
@@ -192,10 +196,12 @@ scan_cluster(const fs::path& document, const fs::path& data_dir, const ApprovalS
     if (!links) return links.error();
     std::vector<api::ApprovalStatus> found;
     for (const auto& approvals : {monitoring_approvals(data_dir), layout_approvals(document, data_dir),
-                                  declared_connector_approvals(document), *links})
-        for (const api::Approval& approval : approvals)
+                                  declared_connector_approvals(document), *links}) {
+        for (const api::Approval& approval : approvals) {
             if (std::ranges::count(found, approval, &api::ApprovalStatus::approval) == 0)
                 found.push_back(store.status_of(approval));
+        }
+    }
     return found;
 }
 

@@ -113,21 +113,23 @@ base::Result<> ApprovalStore::set(const api::Approval& approval, bool approved) 
         if (auto made = disk.make_folder(approval.folder); !made) return made;
         platform::restrict_to_owner(approval.folder);
     }
-    if (root_.empty())
+    if (root_.empty()) {
         return base::Error(
             base::ErrorCategory::io,
             "Approvals cannot be stored, because there is no home folder. Set XDG_STATE_HOME.");
+    }
     const fs::path file = file_of(approval);
     std::error_code error;
     if (approved)
         fs::create_directories(file.parent_path(), error);
     else
         fs::remove(file, error);
-    if (error)
+    if (error) {
         return base::Error(base::ErrorCategory::io,
                            fmt::format("Approvals cannot be stored in {}: {}. Make it writable, or set "
                                        "XDG_STATE_HOME.",
                                        root_.string(), error.message()));
+    }
     if (!approved) return {};
     if (const auto hidden = platform::make_private_folder(root_); !hidden) return hidden;
     return platform::write_private_file(file, {});
@@ -148,9 +150,10 @@ void ApprovalStore::pin(const api::Approval& approval, std::string_view fingerpr
     if (root_.empty() || !fs::exists(file, error)) return;
     record_use(file);
     if (fingerprint.empty()) return fs::resize_file(file, 0, error); // This works on a full disk.
-    if (const auto saved = platform::write_private_file(file, fingerprint); !saved)
+    if (const auto saved = platform::write_private_file(file, fingerprint); !saved) {
         base::log::warn("cluster", "a change of the code in {} will not need a new approval: {}",
                         approval.folder, saved.error().detail);
+    }
 }
 
 std::jthread ApprovalStore::begin_use(const api::Approval& approval, std::string_view fingerprint,
@@ -178,10 +181,12 @@ void ApprovalStore::revoke_all(const fs::path& folder) const {
 std::string files_fingerprint(const fs::path& path) {
     std::set<std::string> files;
     std::error_code error;
-    for (const platform::FileStatus& info : stat_tree(path, error))
-        if (info.type == platform::FileType::regular)
+    for (const platform::FileStatus& info : stat_tree(path, error)) {
+        if (info.type == platform::FileType::regular) {
             files.insert(fmt::format("{} {} {}.{}", info.inode, info.size, info.changed.seconds,
                                      info.changed.nanoseconds));
+        }
+    }
     return approval_digest(fmt::format("{} {}", error.value(), fmt::join(files, "\n")));
 }
 

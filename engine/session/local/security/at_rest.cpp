@@ -42,20 +42,22 @@ bool AtRest::is_encrypted() const {
 
 base::Result<crypto::SecretKey> AtRest::load_master_key() const {
     if (!master_key_.place.entry.empty()) return crypto::SecretKey::parse(master_key_.secret);
-    if (master_key_.place.file.empty())
+    if (master_key_.place.file.empty()) {
         return Error(
             ErrorCategory::io,
             fmt::format(
                 "The cluster in {} is encrypted: specify its master key file (--master-key FILE). A key in "
                 "the desktop keyring can be saved to a file under Security, Encryption at rest",
                 data_dir_.string()));
+    }
     std::error_code error;
-    if (!fs::exists(master_key_.place.file, error))
+    if (!fs::exists(master_key_.place.file, error)) {
         return Error(
             ErrorCategory::io,
             fmt::format(
                 "The master key {} is missing, and without it nothing in {} can be read. Nothing was changed",
                 master_key_.place.file, data_dir_.string()));
+    }
     const auto text = platform::read_private_file(master_key_.place.file);
     if (!text) return text.error();
     auto key = crypto::SecretKey::parse(*text);
@@ -79,9 +81,10 @@ base::Result<crypto::Keyring> AtRest::read() const {
     const auto text = platform::read_private_file(file_);
     if (!text) return text.error();
     auto ring = crypto::Keyring::parse(*text, *key);
-    if (!ring)
+    if (!ring) {
         return Error(ring.error(), fmt::format("{}: {}", master_key_.place.file + master_key_.place.entry,
                                                ring.error().detail));
+    }
     return ring;
 }
 
@@ -100,9 +103,10 @@ base::Result<crypto::Keyring> AtRest::open() const {
 }
 
 base::Result<> AtRest::modify_keyring(const std::function<base::Result<>(crypto::Keyring&)>& with) const {
-    if (!is_encrypted())
+    if (!is_encrypted()) {
         return Error(ErrorCategory::not_found,
                      fmt::format("The cluster in {} is not encrypted", data_dir_.string()));
+    }
     const platform::DirectoryLock lock(file_.parent_path());
     auto ring = read();
     if (!ring) return ring.error();
@@ -144,9 +148,10 @@ base::Result<> AtRest::save_key_location() const {
 std::optional<api::AtRestRow> AtRest::row() const {
     if (!is_encrypted()) return std::nullopt;
     api::AtRestRow result;
-    if (const auto line = platform::read_private_file(data_dir_ / master_key_location_file))
+    if (const auto line = platform::read_private_file(data_dir_ / master_key_location_file)) {
         (line->starts_with('/') ? result.master.file : result.master.entry) =
             line->substr(0, line->rfind('\n'));
+    }
     const auto ring = read();
     if (!ring) return result;
     for (const crypto::KeyMetadata& key : ring->keys()) {
@@ -252,9 +257,10 @@ public:
         if (!remote) return remote.error();
         const auto entries = plain_.list(data_dir_);
         if (!entries) return entries.error();
-        for (const platform::DirectoryEntry& entry : *entries)
+        for (const platform::DirectoryEntry& entry : *entries) {
             if (entry.directory && (goal_ == Goal::decrypt || is_node_folder(entry)))
                 if (auto done = folder(data_dir_ / entry.name); !done) return done.error();
+        }
         return count_;
     }
 
@@ -278,10 +284,11 @@ private:
     base::Result<> folder(const fs::path& path) {
         const auto entries = plain_.list(path);
         if (!entries) return unreadable(path, entries.error());
-        for (const platform::DirectoryEntry& entry : *entries)
+        for (const platform::DirectoryEntry& entry : *entries) {
             if (auto done = entry.directory ? folder(path / entry.name) : file(path / entry.name, entry.size);
                 !done)
                 return done;
+        }
         return goal_ == Goal::verify ? base::Result<>() : plain_.sync_folder(path);
     }
     base::Result<> file(const fs::path& path, std::uint64_t size) {
@@ -328,11 +335,12 @@ base::Result<> set_enforced(const AtRest& keys, bool enforced) {
 } // namespace
 
 base::Result<crypto::Keyring> AtRest::open_and_encrypt() const {
-    if (const std::string& key = master_key_.place.file; !key.empty() && is_inside_folder(key, data_dir_))
+    if (const std::string& key = master_key_.place.file; !key.empty() && is_inside_folder(key, data_dir_)) {
         return Error(ErrorCategory::invalid_argument,
                      fmt::format("{} is inside the data folder, where it protects nothing and could itself "
                                  "be encrypted. Keep the master key elsewhere",
                                  key));
+    }
     auto ring = open();
     if (!ring) return ring;
     // A key file does not replace a recorded keyring entry. Write errors are ignored, so that a full disk
@@ -357,23 +365,25 @@ std::map<std::uint32_t, std::int64_t> AtRest::files_by_key(std::string_view node
         const auto entries = plain.list(folder);
         if (!entries && plain.exists(folder)) ++files[unreadable];
         if (!entries) continue;
-        for (const platform::DirectoryEntry& entry : *entries)
+        for (const platform::DirectoryEntry& entry : *entries) {
             if (folder == data_dir_ && (!is_node_folder(entry) || !entry.name.starts_with(nodes)))
                 continue;
             else if (entry.directory)
                 folders.push_back(folder / entry.name);
             else if (const auto key = key_of_file(plain, folder / entry.name))
                 ++files[*key];
+        }
     }
     return files;
 }
 
 base::Result<> AtRest::check_unused(std::uint32_t key) const {
     auto files = files_by_key();
-    if (files[unreadable] > 0)
+    if (files[unreadable] > 0) {
         return Error(ErrorCategory::io,
                      fmt::format("Not all files in {} can be read, and they may need key {}.",
                                  data_dir_.string(), key));
+    }
     if (files[key] == 0) return check_key_unused_remotely(data_dir_, key);
     return Error(ErrorCategory::invalid_argument,
                  fmt::format("{} files still have key {}, and would be lost with it. Re-encrypt them first.",
@@ -395,9 +405,10 @@ base::Result<> AtRest::check_readable() const {
     if (!is_encrypted()) return {};
     const auto ring = read();
     if (!ring) return {}; // Running nodes already have their keys.
-    for (const crypto::KeyMetadata& key : ring->keys())
+    for (const crypto::KeyMetadata& key : ring->keys()) {
         if (const auto usable = ring->key(key.id); !usable && files_by_key().contains(key.id))
             return usable.error();
+    }
     return {};
 }
 

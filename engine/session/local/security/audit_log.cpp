@@ -11,9 +11,10 @@ namespace local {
 
 std::string AuditLog::lines_of(const std::vector<api::Event>& events) {
     std::string lines;
-    for (const api::Event& event : events)
+    for (const api::Event& event : events) {
         if (std::holds_alternative<api::AccessRefused>(event.body))
             lines += boost::json::serialize(event_json(event)) + '\n';
+    }
     return lines;
 }
 
@@ -29,9 +30,10 @@ std::filesystem::path AuditLog::file(int number) const {
 
 base::Result<> AuditLog::roll() {
     if (const auto removed = disk_.remove(file(limits_.files - 1)); !removed) return removed;
-    for (int number = limits_.files - 2; number >= 0; --number)
+    for (int number = limits_.files - 2; number >= 0; --number) {
         if (disk_.exists(file(number)))
             if (const auto moved = disk_.rename(file(number), file(number + 1)); !moved) return moved;
+    }
     return {};
 }
 

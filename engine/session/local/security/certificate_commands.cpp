@@ -71,9 +71,10 @@ struct CertificateHandlers {
     Body operator()(const api::RevokeCertificate& command) const {
         const auto count = secrets.revoke(command.serial);
         if (!count) return api::Failed(count.error());
-        if (*count == 0)
+        if (*count == 0) {
             return api::Failed(base::ErrorCategory::not_found,
                                "No such certificate exists, or it is already revoked.");
+        }
         return api::Done{};
     }
     Body operator()(const api::ImportCa& command) const {

@@ -84,12 +84,13 @@ base::Result<std::vector<std::string>> write_client_files(const fs::path& folder
     const std::string name = file_name_for(facts->subject);
     if (auto made = make_folders(folder); !made) return made.error();
     std::error_code error;
-    if (fs::exists(folder / (name + ".pem"), error))
+    if (fs::exists(folder / (name + ".pem"), error)) {
         return base::Error(
             ErrorCode::duplicate_resource,
             fmt::format(
                 "{} already exists, and its key would be lost. Choose another folder, or remove the file.",
                 (folder / (name + ".pem")).string()));
+    }
     return write_files(folder, name, identity, trusted, password);
 }
 
@@ -101,26 +102,30 @@ base::Result<std::vector<std::string>> renew_client_files(const fs::path& folder
     if (!facts) return facts.error();
     const std::string name = file_name_for(facts->subject);
     std::error_code error;
-    if (!fs::exists(folder / (name + ".pem"), error))
+    if (!fs::exists(folder / (name + ".pem"), error)) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("Choose the folder that holds {}.pem: the key is in that file.", name));
-    if (password.empty() && fs::exists(folder / (name + ".p12"), error))
+    }
+    if (password.empty() && fs::exists(folder / (name + ".p12"), error)) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("{}.p12 would keep the old certificate: renew it as PKCS12 too.", name));
+    }
     if (const auto store = platform::read_private_file(folder / (name + ".p12"));
         store && password == default_store_password &&
-        !crypto::can_open_store(base::as_bytes(*store), password))
+        !crypto::can_open_store(base::as_bytes(*store), password)) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("{}.p12 has a different password. Specify it with --password-stdin.", name));
+    }
     const auto kept = platform::read_private_file(folder / (name + ".pem"));
     if (!kept) return kept.error();
     const crypto::Identity identity{certificate, crypto::extract_private_key(*kept)};
-    if (auto fits = crypto::check_identity(identity, facts->period.from); !fits)
+    if (auto fits = crypto::check_identity(identity, facts->period.from); !fits) {
         return base::Error(fits.error(),
                            fmt::format("{}: {}", (folder / (name + ".pem")).string(), fits.error().detail));
+    }
     return write_files(folder, name, identity, trusted, password);
 }
 
@@ -128,9 +133,10 @@ base::Result<> write_trusted_file(const fs::path& folder, const std::string& tru
     platform::PosixDisk disk;
     const fs::path file = folder / "ca.pem";
     if (const auto there = platform::read_file(disk, file); there && base::as_text(*there) != trusted) {
-        if (disk.exists(folder / "ca.key"))
+        if (disk.exists(folder / "ca.key")) {
             return base::Error(base::ErrorCategory::invalid_argument,
                                file.string() + " is the certificate of another CA. Choose another folder.");
+        }
         const auto kept = folder / fmt::format("former-ca-{}.pem", base::SystemClock().wall_ms());
         if (auto moved = disk.rename(file, kept); !moved) return moved;
     }

@@ -143,17 +143,19 @@ base::Result<> EncryptedFile::apply_file_header(Bytes head) {
     blocks_.reset();
     if (SealedBlocks::is_unwritten(head)) return {};
     const auto id = SealedBlocks::key_id(head);
-    if (!id || (check_name_ && !SealedBlocks::has_name(head, name_)))
+    if (!id || (check_name_ && !SealedBlocks::has_name(head, name_))) {
         return base::Error(
             ErrorCategory::io,
             fmt::format("{} is refused: it {}, so this cluster did not write it there. Put the "
                         "original file back, or remove this one; a broker copies missing "
                         "records from the other replicas",
                         path_.string(), id ? "was encrypted under another name" : "is not encrypted"));
+    }
     const auto key = keys_->key(*id);
-    if (!key)
+    if (!key) {
         return base::Error(key.error(),
                            fmt::format("{} cannot be read: {}", path_.string(), key.error().detail));
+    }
     blocks_.emplace(**key, head);
     return {};
 }

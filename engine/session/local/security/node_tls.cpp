@@ -42,11 +42,12 @@ std::vector<std::string> certificate_names_of(const node::Config& node) {
 /// Inter-node listeners accept only node certificates, regardless of the signer.
 Result<net::TlsPeer> verify_node_peer(const x509_st& certificate) {
     const crypto::CertificateInfo facts = crypto::describe(certificate);
-    if (!facts.node)
+    if (!facts.node) {
         return Error(
             ErrorCategory::permission_denied,
             fmt::format("{} is a client certificate, but this listener is only for the cluster's nodes",
                         facts.subject));
+    }
     net::TlsPeer peer;
     peer.principal.name = facts.subject;
     peer.node = true;
@@ -66,19 +67,22 @@ net::TlsContext::Identify rule_based_principal_mapper(security::PrincipalRules r
     return [rules = std::move(rules), account = std::move(account), own_ca = secrets.authority(),
             account_ca = secrets.account_authority()](const x509_st& certificate) -> Result<net::TlsPeer> {
         const crypto::CertificateInfo facts = crypto::describe(certificate);
-        if (facts.node && !is_signed_by_ca(certificate, own_ca))
+        if (facts.node && !is_signed_by_ca(certificate, own_ca)) {
             return Error(
                 ErrorCategory::permission_denied,
                 fmt::format("{} is a node certificate that this cluster's CA did not sign", facts.subject));
-        if (!account->trusts_certificate(facts.serial) && is_signed_by_ca(certificate, account_ca))
+        }
+        if (!account->trusts_certificate(facts.serial) && is_signed_by_ca(certificate, account_ca)) {
             return Error(ErrorCategory::permission_denied,
                          fmt::format("the CA of {} is not in the cluster's CertificateAuthorityArnList",
                                      facts.subject));
+        }
 
         const auto principal = rules.principal(facts.subject);
-        if (!principal)
+        if (!principal) {
             return Error(ErrorCategory::permission_denied,
                          fmt::format("no rule in {} maps {} to a principal", rules_key, facts.subject));
+        }
         net::TlsPeer peer;
         peer.principal = *principal;
         peer.node = facts.node;
@@ -162,9 +166,10 @@ Result<> NodeTls::reload() {
         if (const auto loaded = files ? context->reload(*files) : context->reload(); !loaded && first)
             first = loaded;
     }
-    for (const auto& [name, context] : client_contexts_)
+    for (const auto& [name, context] : client_contexts_) {
         if (context->is_ready())
             if (const auto loaded = context->reload(); !loaded && first) first = loaded;
+    }
     return first;
 }
 
@@ -173,9 +178,10 @@ void NodeTls::revoke_removed_brokers(const std::vector<node::Config>& brokers) {
         const std::string& name = known.first;
         if (!name.starts_with("broker-") || std::ranges::count(brokers, name, &node::Config::name) > 0)
             return false;
-        if (const auto retired = secrets_.revoke_and_delete_node(name); !retired)
+        if (const auto retired = secrets_.revoke_and_delete_node(name); !retired) {
             base::log::warn("cluster", "the certificate of {} is not revoked: {}", name,
                             retired.error().detail);
+        }
         client_contexts_.erase(name);
         std::erase_if(listeners_, [&](const ListenerContext& entry) { return entry.node == name; });
         return true;

@@ -39,11 +39,13 @@ base::Result<> validate_ca(const crypto::Identity& authority, base::TimestampMs 
         authority,
         {"CN=broker-1", {"127.10.1.1", "localhost"}, crypto::Usage::node, crypto::validity_period(now, 1)});
     if (!made) return made.error();
-    for (const auto side : {crypto::Side::server, crypto::Side::client})
+    for (const auto side : {crypto::Side::server, crypto::Side::client}) {
         if (const auto good = crypto::check_chain(made->certificates, authority.certificates, side, now);
-            !good)
+            !good) {
             return base::Error(good.error(), "Broker certificates signed by this CA would be rejected: " +
                                                  good.error().detail);
+        }
+    }
     return {};
 }
 
@@ -124,11 +126,12 @@ base::Result<> Secrets::write_trusted(const std::string& own) const {
 base::Result<crypto::Identity> Secrets::signer() const {
     auto ca = read_identity(authority(), folder_ / "ca.key");
     if (!ca) return ca;
-    if (const auto good = crypto::check_identity(*ca, clock_.wall_ms()); !good)
+    if (const auto good = crypto::check_identity(*ca, clock_.wall_ms()); !good) {
         return base::Error(good.error(),
                            fmt::format("{} cannot sign: {}. Renew the CA under Security, Certificates "
                                        "('ripariumctl certificate reset'), or import another.",
                                        authority().string(), good.error().detail));
+    }
     return ca;
 }
 
@@ -172,9 +175,10 @@ base::Result<Secrets::Files> Secrets::server_certificate(const std::string& name
     if (!identity) return identity.error();
     // As in Kafka, a broker starts with an expired certificate. It is reported as a Problem instead.
     const auto info = crypto::describe(identity->certificates);
-    if (const auto good = crypto::check_identity(*identity, info ? info->period.from : 0); !good)
+    if (const auto good = crypto::check_identity(*identity, info ? info->period.from : 0); !good) {
         return base::Error(good.error(),
                            fmt::format("{}: {}", imported.certificates.string(), good.error().detail));
+    }
     return imported;
 }
 
@@ -186,9 +190,10 @@ base::Result<crypto::Identity> Secrets::issue(const crypto::CertificateSpec& wan
     if (!ca) return ca.error();
     auto made = crypto::issue(*ca, wanted);
     if (!made) return made;
-    if (const auto info = crypto::describe(made->certificates); info && is_node_principal(info->subject))
+    if (const auto info = crypto::describe(made->certificates); info && is_node_principal(info->subject)) {
         return base::Error(ErrorCategory::invalid_argument,
                            info->subject + " is reserved for a node of the cluster. Choose another name.");
+    }
     if (auto kept = store_issued(made->certificates); !kept) return kept.error();
     return made;
 }
@@ -297,10 +302,11 @@ base::Result<std::string> Secrets::renew(const std::string& serial, int days) {
     const auto all = issued();
     if (!all) return all.error();
     const auto at = std::ranges::find(*all, serial, [](const Issued& each) { return each.info.serial; });
-    if (at == all->end() || at->revoked)
+    if (at == all->end() || at->revoked) {
         return base::Error(
             ErrorCategory::not_found,
             fmt::format("No valid certificate with serial number {} was issued by this cluster", serial));
+    }
     const auto text = platform::read_private_file(folder_ / "issued" / (serial + ".pem"));
     if (!text) return text.error();
     auto made = crypto::renewed(*ca, *text, crypto::validity_period(clock_.wall_ms(), days));
@@ -315,15 +321,17 @@ base::Result<> Secrets::import_authority(const crypto::Identity& imported) {
     if (auto good = crypto::check_identity(imported, clock_.wall_ms()); !good) return good;
     const auto info = crypto::describe(imported.certificates);
     if (!info) return info.error();
-    if (!info->authority || !crypto::signed_by(imported.certificates, imported.certificates))
+    if (!info->authority || !crypto::signed_by(imported.certificates, imported.certificates)) {
         return base::Error(
             ErrorCategory::invalid_argument,
             fmt::format("{} is not a root CA. Import a self-signed CA certificate", info->subject));
+    }
     // The imported file is given to every client.
-    if (imported.certificates.find("PRIVATE KEY") != std::string::npos)
+    if (imported.certificates.find("PRIVATE KEY") != std::string::npos) {
         return base::Error(
             ErrorCategory::invalid_argument,
             "The certificate file also contains a private key. Provide them as two separate files");
+    }
     if (auto good = validate_ca(imported, clock_.wall_ms()); !good) return good;
     if (auto made = platform::make_private_folder(folder_); !made) return made;
     const platform::DirectoryLock lock(folder_);
@@ -358,14 +366,16 @@ base::Result<> Secrets::import_server_certificate(const std::string& name, const
     if (!authorities.empty()) {
         if (auto info = crypto::describe(authorities); !info) return info.error();
     }
-    if (authorities.find("PRIVATE KEY") != std::string::npos)
+    if (authorities.find("PRIVATE KEY") != std::string::npos) {
         return base::Error(ErrorCategory::invalid_argument,
                            "The CA file also contains a private key, which every client would receive");
+    }
     if (const auto good =
             crypto::check_chain(identity.certificates, authorities, crypto::Side::server, clock_.wall_ms());
-        !good)
+        !good) {
         return base::Error(good.error(),
                            "Clients would reject it as a server certificate: " + good.error().detail);
+    }
     const platform::DirectoryLock lock(folder_);
     const auto own = platform::read_private_file(authority());
     if (!own) return own.error();
@@ -383,9 +393,10 @@ base::Result<> Secrets::reset_authority() {
 base::Result<> Secrets::reset_server_certificate(const std::string& name) {
     const platform::DirectoryLock lock(folder_);
     std::error_code error;
-    if (!fs::remove(folder_ / (name + ".own.pem"), error))
+    if (!fs::remove(folder_ / (name + ".own.pem"), error)) {
         return base::Error(ErrorCategory::not_found,
                            error ? error.message() : fmt::format("No certificate was imported for {}", name));
+    }
     fs::remove(folder_ / (name + ".own.key"), error);
     fs::remove(folder_ / (name + ".signers"), error);
     const auto own = platform::read_private_file(authority());

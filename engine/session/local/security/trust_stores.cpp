@@ -13,9 +13,10 @@ namespace {
 
 /// Returns the content of the first of these files that can be read, or an empty string. Null is skipped.
 std::string first_readable_file(std::initializer_list<const char*> paths) {
-    for (const char* path : paths)
+    for (const char* path : paths) {
         if (path != nullptr)
             if (auto text = contexts::read_small_file(path)) return std::move(*text);
+    }
     return {};
 }
 

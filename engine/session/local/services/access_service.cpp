@@ -114,7 +114,7 @@ void AccessService::update_row() {
 
     const bool is_for_containers = cluster_.layout.listeners.reach == api::ListenerReach::containers;
     std::set<std::string> foreign;
-    for (const node::Config& broker : cluster_.active_broker_configs())
+    for (const node::Config& broker : cluster_.active_broker_configs()) {
         for (const node::Listener& listener : broker.listeners) {
             if (listener.name == node::nodes_listener) continue;
 
@@ -124,6 +124,7 @@ void AccessService::update_row() {
             if (advertises_foreign_address(listener, broker.id.value, cluster_.options.published))
                 foreign.insert(listener.client_endpoint().text());
         }
+    }
     facts.foreign_addresses.assign(foreign.begin(), foreign.end());
 
     const TopologyStore::PreviousRun& previous = cluster_.topology_store.previous_run();
@@ -163,13 +164,15 @@ void AccessService::log_changes() {
         return logged_.insert(line).second && !before.contains(line);
     };
 
-    for (const api::EntryPoint& entry : access.entry_points)
+    for (const api::EntryPoint& entry : access.entry_points) {
         if (const std::string line = api::entry_point_text(entry); is_new(line))
             base::log::info("security", "access to {} through {}", cluster_.row.name, line);
+    }
 
-    for (const api::AccessWarning& warning : access.warnings)
+    for (const api::AccessWarning& warning : access.warnings) {
         if (const std::string line = api::access_warning_text(warning); is_new(line))
             base::log::warn("security", "{}: {}", cluster_.row.name, line);
+    }
 }
 
 } // namespace local

@@ -58,9 +58,10 @@ base::Result<> AccountService::apply(const std::string& document) {
         base::read_json(base::object_at(base::parse_object(document).value_or(base::JsonObject()), "ingress"),
                         ingress, "ingress");
     // Unknown access keys are never accepted when other machines can connect.
-    if (result)
+    if (result) {
         result = account_->set(document, cluster_.layout.listeners.reach != api::ListenerReach::network &&
                                              cluster_.options.published.empty());
+    }
     net::SecurityGroups& groups = cluster_.network_rules->security_groups;
     if (!result || ingress == *groups.policy()) return result;
     groups.set(std::move(ingress));

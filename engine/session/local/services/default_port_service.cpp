@@ -58,10 +58,11 @@ void DefaultPortService::on_brokers_changed() {
 }
 
 void DefaultPortService::set_default_port(api::RequestId request_id, const api::SetDefaultPort& command) {
-    if (cluster_.options.default_port == DefaultPortPolicy::never)
+    if (cluster_.options.default_port == DefaultPortPolicy::never) {
         return cluster_.responder.fail(request_id, base::ErrorCategory::invalid_argument,
                                        "A cluster of 'ripariumctl run' never takes localhost:9092. Use its "
                                        "KAFKA_BOOTSTRAP_SERVERS variable instead.");
+    }
     const DataDir& folder = cluster_.data_dir;
     const auto saved =
         command.chosen ? file_.assign(folder.path(), folder.temporary()) : file_.release(folder.path());
@@ -124,9 +125,10 @@ std::vector<net::Endpoint> DefaultPortService::live_brokers() {
     std::vector<net::Endpoint> live, others;
     for (const NodeHost* broker : cluster_.fleet->brokers()) {
         if (broker->state() != NodeHost::State::up || broker->frozen()) continue;
-        for (const node::Listener& listener : cluster_.active_config(broker->config()).listeners)
+        for (const node::Listener& listener : cluster_.active_config(broker->config()).listeners) {
             if (listener.name == node::plaintext_listener)
                 (cluster_.state.online(broker->ref()) ? live : others).push_back(listener.endpoint);
+        }
     }
     if (!live.empty())
         std::ranges::rotate(live, live.begin() + static_cast<long>(next_broker_++ % live.size()));

@@ -55,27 +55,30 @@ void log_applied_plan(const api::PlanResponse& plan, const std::vector<api::Acl>
     int applied = 0;
     for (const api::ResourceChange& change : plan.changes) {
         const bool is_acl = change.type == api::ResourceType::acl;
-        if (change.action != Action::keep)
+        if (change.action != Action::keep) {
             ++applied;
-        else if (!change.note.empty())
+        } else if (!change.note.empty()) {
             base::log::warn("cluster", "{}", change.note);
-        else if (is_acl)
+        } else if (is_acl) {
             warn_of_undeclared(change.type, change.name, acl_advice[change.name]);
-        else if (change.type == api::ResourceType::user)
+        } else if (change.type == api::ResourceType::user) {
             warn_of_undeclared(change.type, change.name,
                                fmt::format("To remove it, run: ripariumctl user remove {} {}", options,
                                            base::shell_quoted(change.name)));
+        }
 
-        if (is_restart && is_acl && change.action == Action::create)
+        if (is_restart && is_acl && change.action == Action::create) {
             base::log::warn("cluster",
                             "This start creates the ACL {:?}, which the cluster file declares. If it was "
                             "removed on purpose, delete it from the file too. {}",
                             change.name, acl_advice[change.name]);
+        }
     }
 
-    if (applied > 0)
+    if (applied > 0) {
         base::log::info("cluster", "resources created or updated from {}: {}",
                         cluster.options.document.string(), applied);
+    }
 }
 
 /// The file may undo a revocation. REQUIRES: the unchanged passwords were dropped.
@@ -84,18 +87,19 @@ void warn_of_restored_passwords(const std::vector<api::UserSpec>& users,
     for (const api::UserSpec& user : users) {
         if (!user.password) continue;
 
-        if (state.scram_credentials(user.name).empty())
+        if (state.scram_credentials(user.name).empty()) {
             base::log::warn(
                 "cluster",
                 "This start creates the user {:?} with the password in ${}, as the cluster file declares. If "
                 "the user was removed on purpose, delete it from the file and remove it again.",
                 user.name, user.password_env);
-        else
+        } else {
             base::log::warn("cluster",
                             "This start replaces the password of the user {:?} with the one in ${}, as the "
                             "cluster file declares. If that is an old password, it works again: put the new "
                             "one in the variable and restart.",
                             user.name, user.password_env);
+        }
     }
 }
 
@@ -105,22 +109,27 @@ void warn_of_undeclared_credentials(const std::vector<api::UserSpec>& users,
     std::set<std::pair<std::string, security::ScramMechanism>> declared;
     for (const api::UserSpec& user : users)
         declared.emplace(user.name, static_cast<security::ScramMechanism>(user.mechanism));
-    for (const api::UserSpec& user : users)
-        for (const auto& [mechanism, stored] : state.scram_credentials(user.name))
-            if (!declared.contains({user.name, mechanism}))
+    for (const api::UserSpec& user : users) {
+        for (const auto& [mechanism, stored] : state.scram_credentials(user.name)) {
+            if (!declared.contains({user.name, mechanism})) {
                 base::log::warn("cluster",
                                 "The user {:?} can still log in with a password for another SCRAM mechanism "
                                 "than the declared one. To remove it, delete the user and start again.",
                                 user.name);
+            }
+        }
+    }
 }
 
 /// A start must write the other passwords, or fail. These need no write, so a full disk does not prevent it.
 void drop_unchanged_passwords(std::vector<api::UserSpec>& users, const ClusterStateAggregator& state) {
-    for (api::UserSpec& user : users)
-        for (const auto& [mechanism, stored] : state.scram_credentials(user.name))
+    for (api::UserSpec& user : users) {
+        for (const auto& [mechanism, stored] : state.scram_credentials(user.name)) {
             if (user.password && mechanism == static_cast<security::ScramMechanism>(user.mechanism) &&
                 security::is_password_of(mechanism, stored, *user.password))
                 user.password.reset();
+        }
+    }
 }
 
 /// Waits until every broker, even a fenced one, has loaded the metadata that is committed now.
@@ -138,17 +147,20 @@ public:
         if (cluster_.waits.closed()) return done_(cluster_stopped());
         if (lagging_.empty()) return done_({});
         const auto waited = interval * polls_++;
-        if (waited == std::chrono::seconds(1))
+        if (waited == std::chrono::seconds(1)) {
             base::log::warn("cluster", "Clients wait until broker {} has the declared users and ACLs.",
                             *lagging_.begin());
-        if (waited > node_start_timeout)
+        }
+        if (waited > node_start_timeout) {
             return done_(base::Error(
                 base::ErrorCategory::aborted,
                 fmt::format("Broker {} has not loaded the declared users and ACLs in time. Check its disk.",
                             *lagging_.begin())));
-        for (NodeHost* host : cluster_.fleet->brokers())
+        }
+        for (NodeHost* host : cluster_.fleet->brokers()) {
             if (lagging_.contains(host->ref().id))
                 host->inspect_broker(std::bind_front(&MetadataBarrier::inspect, shared_from_this()));
+        }
         cluster_.waits.until([this] { return lagging_.empty(); }, interval,
                              [self = shared_from_this()](bool) { self->poll(); });
     }
@@ -179,9 +191,10 @@ void DocumentService::register_commands(router::CommandRouter& router) {
                                                    const router::CommandRouter::Handler& next) {
         const auto add_layout = [this, request_id](api::ResponseBody body) {
             if (auto* dump = body.get_if<api::ResourcesResponse>()) {
-                if (std::error_code error; exists(cluster_.data_dir.path() / replaced_quotas_file, error))
+                if (std::error_code error; exists(cluster_.data_dir.path() / replaced_quotas_file, error)) {
                     dump->warnings.emplace_back("Some quotas have the temporary values of a scenario. Repeat "
                                                 "this after the scenario, or after a restart.");
+                }
                 dump->layout = cluster_.layout;
                 std::erase_if(dump->gaps, [](const api::DumpGap& gap) {
                     return gap.part == api::DumpGap::Part::brokers;
@@ -209,22 +222,25 @@ base::Result<> DocumentService::prepare() {
     is_restart_ = stored_id && stored_id->has_value();
 
     // Without the declared policies, every IAM client would be the account root.
-    if (declares_iam(resources_) && !cluster_.options.applies_iam_section)
+    if (declares_iam(resources_) && !cluster_.options.applies_iam_section) {
         return base::Error(base::ErrorCategory::not_supported,
                            fmt::format("{}: this section needs the cluster's own AWS account. Start the "
                                        "cluster with 'ripariumctl serve {}'. The window can then open it.",
                                        resources_.locations.at(iam_section_key), path.string()));
+    }
     if (const std::string ignored = api::drop_foreign_configs(resources_); !ignored.empty())
         base::log::warn("cluster", "{}", ignored);
     // Opening a stranger's file must not invoke the user's functions or write to their buckets.
-    if (api::has_pipelines(resources_))
+    if (api::has_pipelines(resources_)) {
         base::log::warn("cluster",
                         "A start does not create the functions, mappings and Firehose streams of the cluster "
                         "file. Apply the file to a cluster of the window or of 'ripariumctl aws serve'.");
+    }
     for (const api::PipelineSection& section : api::pipeline_sections) (resources_.*section.list).reset();
-    if (resources_.users)
+    if (resources_.users) {
         for (const api::UserSpec& user : *resources_.users)
             base::log::info("cluster", "the cluster file reads a password from ${}", user.password_env);
+    }
     // The user may have removed a broker, and the existing topics then keep their lower replication factor.
     const bool has_shrunk =
         document->layout && document->layout->broker_count() > cluster_.layout.broker_count();

@@ -77,10 +77,11 @@ void FaultService::stop() {
 
 api::ResponseBody FaultService::add_rule(const api::FaultRule& rule) {
     std::string problem = capture::problem_of(rule);
-    if (!node::find_api(broker::broker_apis(), rule.api) || wire::api_name(rule.api) == "SaslAuthenticate")
+    if (!node::find_api(broker::broker_apis(), rule.api) || wire::api_name(rule.api) == "SaslAuthenticate") {
         problem = fmt::format("Fault rules apply to SaslHandshake and to the requests that clients send to "
                               "brokers after authentication. {} is not one of them.",
                               wire::api_name(rule.api));
+    }
     if (rule.broker != 0 && !cluster_.fleet->node({api::NodeKind::broker, rule.broker}))
         problem = fmt::format("There is no broker {}.", rule.broker);
     if (!problem.empty()) return api::Failed{base::ErrorCategory::invalid_argument, problem};

@@ -45,9 +45,10 @@ void LocalAdminService::connect() {
 
 std::vector<net::Endpoint> LocalAdminService::broker_endpoints() const {
     std::vector<net::Endpoint> endpoints;
-    for (const node::Config& broker : cluster_.active_broker_configs())
+    for (const node::Config& broker : cluster_.active_broker_configs()) {
         for (const node::Listener& listener : broker.listeners)
             if (listener.name == listener_) endpoints.push_back(listener.endpoint);
+    }
     return endpoints;
 }
 
@@ -84,18 +85,21 @@ void LocalAdminService::unregister_removed_brokers() {
 void LocalAdminService::detect_hanging_transactions() {
     api::DescribeTransactions query;
     for (const auto& [key, offset] :
-         std::exchange(stable_offsets_, cluster_.state.open_transaction_offsets()))
+         std::exchange(stable_offsets_, cluster_.state.open_transaction_offsets())) {
         if (const auto current = stable_offsets_.find(key);
             current != stable_offsets_.end() && current->second == offset)
             query.held_back.push_back({key.topic, key.partition});
+    }
     const auto publish = [this](const api::ResponseBody& body) {
         const auto* response = body.get_if<api::TransactionsResponse>();
         if (!response) return;
         const auto previous = std::exchange(cluster_.row.hanging, {});
-        for (const api::Transaction& transaction : response->transactions)
-            if (transaction.id.empty())
+        for (const api::Transaction& transaction : response->transactions) {
+            if (transaction.id.empty()) {
                 cluster_.row.hanging.emplace_back(transaction.places.front().topic,
                                                   transaction.places.front().partition);
+            }
+        }
         if (cluster_.row.hanging != previous) cluster_.publish_row();
     };
     if (query.held_back.empty()) return publish(api::TransactionsResponse());

@@ -20,9 +20,10 @@ public:
         const std::lock_guard lock(mutex_);
         if (!broker.has_caught_up()) outdated_.insert(broker.config().id);
         const auto [entry, is_new] = pending_.try_emplace(broker.config().id);
-        if (is_new && broker.has_caught_up())
+        if (is_new && broker.has_caught_up()) {
             for (const auto& [key, partition] : broker.partitions())
                 if (result_.topics.contains(partition->name().topic)) entry->second.push_back({key});
+        }
         const base::Instant pause_at = broker.clock().now() + max_step_time;
         entry->second.remove_if([&](Replica& replica) {
             if (broker.clock().now() > pause_at) return false;
@@ -47,10 +48,11 @@ public:
             const base::BrokerId leader(it.leader);
             const bool is_clean =
                 pending_.contains(leader) && pending_.at(leader).empty() && !outdated_.contains(leader);
-            if (result_.topics.contains(it.key.topic) && !is_clean)
+            if (result_.topics.contains(it.key.topic) && !is_clean) {
                 failure_ =
                     fmt::format("{}-{} was not cleaned, because its leader is not available. Try again.",
                                 it.key.topic, it.key.partition);
+            }
         }
         if (pending_.empty()) failure_ = "No broker is running. Start one first.";
         if (!failure_.empty()) return api::Failed{base::ErrorCategory::unavailable, failure_};
@@ -117,13 +119,16 @@ void LogCleanupService::register_commands(router::CommandRouter& router) {
 
 void LogCleanupService::clean(api::RequestId request_id, const api::CleanTopics& command) {
     api::CleanupResponse empty;
-    for (const api::TopicRow& topic : cluster_.all_rows().topics)
+    for (const api::TopicRow& topic : cluster_.all_rows().topics) {
         if (command.topics.empty() ? !topic.internal : std::ranges::count(command.topics, topic.name) > 0)
             empty.topics.try_emplace(topic.name);
-    for (const std::string& name : command.topics)
-        if (!empty.topics.contains(name))
+    }
+    for (const std::string& name : command.topics) {
+        if (!empty.topics.contains(name)) {
             return cluster_.responder.fail(request_id, {kafka::ErrorCode::unknown_topic_or_partition,
                                                         fmt::format("There is no topic {}.", name)});
+        }
+    }
     poll(request_id, std::make_shared<Job>(std::move(empty)));
 }
 

@@ -109,12 +109,13 @@ void MonitoringService::log_new_events() {
     const std::uint64_t first = next_event_;
     const std::vector<api::Event> events = cluster_.state.events_since(next_event_);
     append_to_audit_log(AuditLog::lines_of(events));
-    if (const std::uint64_t dropped = next_event_ - first - events.size(); dropped > 0)
+    if (const std::uint64_t dropped = next_event_ - first - events.size(); dropped > 0) {
         monitor_.journal().write({cluster_.clock.wall_ms(),
                                   base::log::Level::warn,
                                   "state-change",
                                   {},
                                   fmt::format("{} further events were dropped", dropped)});
+    }
     for (const api::Event& event : events) {
         monitor_.journal().write(to_log_line(event));
         if (const auto* rebalanced = std::get_if<api::GroupRebalanced>(&event.body))

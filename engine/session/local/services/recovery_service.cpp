@@ -29,9 +29,10 @@ bool is_az_down(const ClusterContext& cluster, const std::string& az) {
 }
 
 base::Result<> set_automatic_recovery(ClusterContext& cluster, const api::SetAutomaticRecovery& command) {
-    if (command.delay_ms && (*command.delay_ms < 0 || *command.delay_ms > api::max_recovery_delay_ms))
+    if (command.delay_ms && (*command.delay_ms < 0 || *command.delay_ms > api::max_recovery_delay_ms)) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "The delay of the recovery must be between 0 and one hour.");
+    }
     const auto saved = cluster.change_layout([&](api::ClusterLayout& layout) {
         layout.automatic_recovery = command.enabled;
         layout.recovery_delay_ms = command.delay_ms.value_or(layout.recovery_delay_ms);

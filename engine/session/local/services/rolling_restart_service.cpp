@@ -49,10 +49,11 @@ void RollingRestartService::on_stopped() {
 
 void RollingRestartService::start_maintenance(api::RequestId request_id,
                                               const api::StartMaintenance& command) {
-    if (pending_change_)
+    if (pending_change_) {
         return cluster_.responder.fail(
             request_id, ErrorCategory::invalid_argument,
             "A rolling restart is already in progress. Wait until it has finished.");
+    }
     if (const auto restartable = services_.encryption.check_restartable(); !restartable)
         return cluster_.responder.respond(request_id, restartable);
     maintenance_->begin(request_id, command);
@@ -71,9 +72,10 @@ void RollingRestartService::switch_listeners(api::RequestId request_id, const ap
 /// The next start reads the document, so the change is written there.
 base::Result<> RollingRestartService::switch_listeners_while_stopped(const api::ListenerPlan& plan) {
     const std::filesystem::path& document = cluster_.options.document;
-    if (document.empty() && !cluster_.data_dir.temporary())
+    if (document.empty() && !cluster_.data_dir.temporary()) {
         return base::Error(ErrorCategory::invalid_argument,
                            "This cluster has no cluster file in which to save the change. Start it first.");
+    }
     auto wanted =
         document.empty() ? base::Result<api::ClusterLayout>(cluster_.layout) : load_document(document);
     if (!wanted) return wanted.error();
@@ -85,10 +87,11 @@ base::Result<> RollingRestartService::switch_listeners_while_stopped(const api::
         if (!lock) return lock.error();
         if (const auto saved = save_document(document, *wanted); !saved) return saved;
         // The file is unchanged, so the next start would keep the listeners of the previous run.
-        if (is_hand_written(document) && plan != cluster_.layout.listeners)
+        if (is_hand_written(document) && plan != cluster_.layout.listeners) {
             return base::Error(
                 ErrorCategory::invalid_argument,
                 "The listeners were set while the cluster ran. Start it, and then change them.");
+        }
     }
     if (services_.approvals.is_new_reach(plan.reach)) services_.approvals.approve_reach(plan.reach);
     cluster_.layout.listeners = plan;
@@ -107,38 +110,46 @@ base::Result<NodePlan> RollingRestartService::plan_for(const api::ClusterLayout&
         add_public_listeners(node, wanted.listeners, public_host);
         if (const auto done = advertise_listeners(node, wanted, cluster_.options.published); !done)
             return done.error();
-        for (const node::Listener& listener : node.listeners)
+        for (const node::Listener& listener : node.listeners) {
             if (std::ranges::count(active, listener.endpoint, &node::Listener::endpoint) == 0 &&
-                !net::can_bind(listener.endpoint))
+                !net::can_bind(listener.endpoint)) {
                 return base::Error(ErrorCategory::invalid_argument,
                                    "Another program listens on " + listener.endpoint.text() +
                                        ". Stop that program first; nothing was changed.");
+            }
+        }
     }
     for (node::Config& node : nodes.controllers) configure_listeners(node, wanted);
     const auto client_auth = static_cast<net::ClientCertificate>(wanted.listeners.certificate);
-    for (auto* const group : {&nodes.controllers, &nodes.brokers})
+    for (auto* const group : {&nodes.controllers, &nodes.brokers}) {
         for (node::Config& node : *group) {
             node.settings = node_settings(wanted);
             if (const auto issued = services_.security.tls().configure_tls(node, client_auth); !issued)
                 return issued.error();
         }
+    }
     return nodes;
 }
 
 base::Result<> RollingRestartService::check_can_apply() const {
     if (cluster_.row.state != api::ClusterState::running) return cluster_stopped();
-    if (cluster_.row.maintenance || pending_change_)
+    if (cluster_.row.maintenance || pending_change_) {
         return base::Error(ErrorCategory::invalid_argument,
                            "Brokers are already being restarted. Wait until they are back online.");
-    for (const NodeHost* node : cluster_.fleet->all())
-        if (node->state() != NodeHost::State::up || node->busy() || node->frozen())
+    }
+    for (const NodeHost* node : cluster_.fleet->all()) {
+        if (node->state() != NodeHost::State::up || node->busy() || node->frozen()) {
             return base::Error(ErrorCategory::invalid_argument,
                                node->config().name +
                                    " is not running. Bring it back first; nothing was changed.");
-    for (const api::FaultRow& fault : cluster_.faults.all())
-        if (fault.kind == api::FaultKind::az_cut)
+        }
+    }
+    for (const api::FaultRow& fault : cluster_.faults.all()) {
+        if (fault.kind == api::FaultKind::az_cut) {
             return base::Error(ErrorCategory::invalid_argument,
                                "AZ " + fault.az + " is cut off. Heal it first; nothing was changed.");
+        }
+    }
     return services_.encryption.check_restartable();
 }
 

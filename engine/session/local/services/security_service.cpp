@@ -48,12 +48,14 @@ base::Result<> SecurityService::prepare() {
     // The cluster must still start on a laptop that is no longer connected to its network.
     const auto host = public_host(approvals_.approved_reach(cluster_.layout.listeners.reach));
     cluster_.public_host = host ? *host : std::string();
-    if (!host)
+    if (!host) {
         base::log::warn("cluster", "{} is reachable from this machine only: {}", cluster_.row.name,
                         host.error().detail);
-    for (auto* const nodes : {&cluster_.plan.controllers, &cluster_.plan.brokers})
+    }
+    for (auto* const nodes : {&cluster_.plan.controllers, &cluster_.plan.brokers}) {
         for (node::Config& node : *nodes)
             if (const auto configured = configure_node(node); !configured) return configured;
+    }
     cluster_.refresh_row(); // The CA may have just been created.
     return {};
 }
@@ -160,9 +162,10 @@ void SecurityService::manage_certificates(api::RequestId request_id, const api::
 /// Connects like an outside client, with only the credentials in the command.
 void SecurityService::test_connection(api::RequestId request_id, const api::TryConnection& command) {
     router::Responder& responder = cluster_.responder;
-    if (command.certificate.ends_with(".p12"))
+    if (command.certificate.ends_with(".p12")) {
         return responder.fail(request_id, ErrorCategory::invalid_argument,
                               "Choose the .pem file beside it: it has the same certificate.");
+    }
     client::ConnectionOptions options;
     options.client_id = "riparium-trial";
     if (api::encrypts(command.listener)) {
@@ -181,22 +184,26 @@ void SecurityService::test_connection(api::RequestId request_id, const api::TryC
     // A real client must reach every broker that leads a partition.
     std::vector<net::Endpoint> endpoints;
     std::string missing_rule; // The listeners would not block this process.
-    for (const node::Config& broker : cluster_.active_broker_configs())
-        for (const node::Listener& listener : broker.listeners)
+    for (const node::Config& broker : cluster_.active_broker_configs()) {
+        for (const node::Listener& listener : broker.listeners) {
             if (listener.name == listener_name(command.listener) &&
                 cluster_.state.online({api::NodeKind::broker, broker.id.value})) {
                 endpoints.push_back(listener.endpoint);
                 missing_rule =
                     cluster_.network_rules->security_groups.missing_local_rule(listener.security_group_port);
             }
-    if (!missing_rule.empty())
+        }
+    }
+    if (!missing_rule.empty()) {
         return responder.fail(request_id, ErrorCategory::network,
                               "The security groups block local clients: " + missing_rule + '.');
-    if (endpoints.empty())
+    }
+    if (endpoints.empty()) {
         return responder.fail(request_id, ErrorCategory::invalid_argument,
                               cluster_.layout.listeners.is_open(command.listener)
                                   ? "No broker is online."
                                   : "This listener is closed.");
+    }
     const auto connect = [this, endpoints, options](client::ClusterClient&) {
         return connect_to_all(cluster_.control.context(), endpoints, options);
     };

@@ -94,9 +94,10 @@ void StaticConfigService::alter(api::RequestId request_id, api::AlterConfig comm
         if (value) changed.broker_config[name] = *value;
         // With at_start, the values come from an account's folder, and the gateway's handler has approved
         // them.
-        if (name == metadata::custom_listeners_key && !command.at_start && !command.validate_only)
+        if (name == metadata::custom_listeners_key && !command.at_start && !command.validate_only) {
             if (const auto approval = advertised_approval(cluster_.data_dir.path(), changed.broker_config))
                 ClusterApprovals(cluster_).approve(*approval);
+        }
     }
     if (std::erase_if(command.changes, is_static) == 0) return next(request_id, std::move(command));
     base::Result<> possible = validate_static_settings(changed);

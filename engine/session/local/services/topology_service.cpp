@@ -57,14 +57,16 @@ void TopologyService::export_to_kafka(api::RequestId request_id) {
     router::Responder& responder = cluster_.responder;
     if (const auto stopped = cluster_.check_stopped(); !stopped)
         return responder.respond(request_id, stopped);
-    if (cluster_.data_dir.path().empty())
+    if (cluster_.data_dir.path().empty()) {
         return responder.fail(
             request_id, base::ErrorCategory::invalid_argument,
             "This cluster has no persistent data. Give it a data folder and start it once.");
-    if (exporting_.exchange(true))
+    }
+    if (exporting_.exchange(true)) {
         return responder.fail(
             request_id, base::ErrorCategory::invalid_argument,
             "The cluster is already being exported. Wait until its remote segments are downloaded.");
+    }
     export_thread_ =
         std::jthread([this, &responder, request_id, folder = cluster_.data_dir.path()](std::stop_token stop) {
             const auto exported = write_kafka_export(folder, {std::move(stop), {}});

@@ -28,9 +28,10 @@ Result<> replay_remote_metadata(storage::Log& log, std::int32_t partition_count,
                 next = Offset(batch->header.next_offset());
                 if (batch->header.control() || !records::crc_matches(batch->bytes)) continue;
                 auto reader = records::BatchReader::open(buffer.slice(batch->position, batch->bytes.size()));
-                for (records::RecordView record; reader && reader->next(record);)
+                for (records::RecordView record; reader && reader->next(record);) {
                     if (record.value)
                         (void)cache.apply(*record.value, log.partition().partition.value, partition_count);
+                }
             }
         }
     }

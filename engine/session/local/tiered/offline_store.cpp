@@ -15,14 +15,17 @@ namespace local {
 
 bool may_have_remote_segments(const std::filesystem::path& data_dir) {
     platform::PosixDisk disk;
-    for (const std::int32_t broker : broker_folders(disk, data_dir))
-        if (const auto entries = disk.list(data_dir / fmt::format("broker-{}", broker)))
-            for (const platform::DirectoryEntry& entry : *entries)
+    for (const std::int32_t broker : broker_folders(disk, data_dir)) {
+        if (const auto entries = disk.list(data_dir / fmt::format("broker-{}", broker))) {
+            for (const platform::DirectoryEntry& entry : *entries) {
                 if (entry.name.starts_with(metadata::remote_log_metadata_topic)) {
                     // Without tiered storage, a client may have created a topic of that name.
                     const auto list = load_node_list(disk, data_dir);
                     return !list || (list->layout && list->layout->tiered_storage);
                 }
+            }
+        }
+    }
     return false;
 }
 
@@ -32,11 +35,12 @@ base::Result<RemoteStoreSpec> spec_of_last_run(const std::filesystem::path& data
     if (!list) return list.error();
     const auto cluster_id = DataDir(disk, data_dir).cluster_id();
     if (!cluster_id) return cluster_id.error();
-    if (!list->layout || !list->layout->tiered_storage || !*cluster_id)
+    if (!list->layout || !list->layout->tiered_storage || !*cluster_id) {
         return base::Error(
             base::ErrorCategory::invalid_config,
             fmt::format("{} names no remote store. Start the cluster once with tiered storage.",
                         (data_dir / node_list_name).string()));
+    }
     return RemoteStoreSpec{*list->layout->tiered_storage, data_dir, **cluster_id};
 }
 

@@ -34,10 +34,11 @@ Result<RemoteListing> list_remote_objects(const fs::path& data_dir, StoreAccess 
     if (!may_have_remote_segments(data_dir)) return RemoteListing();
     const auto raw = open_offline_store(data_dir, access);
     auto objects = raw ? (*raw)->list({}, {}) : raw.error();
-    if (!objects)
+    if (!objects) {
         return base::Error(objects.error(),
                            "Encryption at rest covers the remote segments, which cannot be accessed: " +
                                objects.error().detail);
+    }
     std::erase_if(*objects, [](const ObjectInfo& object) {
         return object.size == 0 || !remote_storage::parse_object_key(object.key);
     });
@@ -87,10 +88,11 @@ Result<> check_listing_complete(const RemoteListing& listing, platform::Disk& di
     for (const auto& [partition, log] : cache->logs()) {
         const metadata::TopicInfo* topic = image.topic(partition.topic_id);
         if (!topic) continue;
-        for (const auto& [position, segment] : log.finished())
+        for (const auto& [position, segment] : log.finished()) {
             if (auto listed = check_segment_listed(listing, *segment);
                 !listed && !is_below_log_start(logs, *topic, *segment))
                 return listed;
+        }
     }
     return {};
 }
@@ -119,10 +121,11 @@ Result<> rewrite_remote_objects(const fs::path& data_dir, const crypto::Keyring&
                                 const std::function<void()>& on_object) {
     const auto listing = list_remote_objects(data_dir, StoreAccess::write);
     if (!listing) return listing.error();
-    if (listing->raw && goal == RewriteGoal::encrypt && !ring.enforced())
+    if (listing->raw && goal == RewriteGoal::encrypt && !ring.enforced()) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "The remote segments cannot be checked, because an encryption or decryption was "
                            "interrupted. Start the cluster once, and then re-encrypt it.");
+    }
     const auto keys = std::make_shared<SharedKeyring>(ring);
     // Otherwise this continues an interrupted conversion, whose logs cannot be opened.
     if (ring.enforced() && goal != RewriteGoal::decrypt) {

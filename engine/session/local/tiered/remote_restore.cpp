@@ -92,12 +92,13 @@ Result<> RemoteRestore::plan_replica(PartitionPlan& partition, std::unique_ptr<s
     for (Offset next = start; next < end;) {
         const auto found = view.from(next);
         const Offset available = found == view.ranges().end() ? end : std::min(found->offsets.start, end);
-        if (available > next)
+        if (available > next) {
             return base::Error(base::ErrorCategory::io,
                                fmt::format("Offset {} of {} is in neither tier. Start the cluster until this "
                                            "replica is in sync, or delete the "
                                            "records before offset {}.",
                                            next.value, log->folder().string(), available.value));
+        }
         const tiering::OffsetRange offsets{next, std::min(found->offsets.end, end)};
         Download& download = partition.downloads[{offsets.start, offsets.end, found->segment->id}];
         download.range = {found->segment, offsets};

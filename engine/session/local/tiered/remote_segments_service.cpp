@@ -100,15 +100,17 @@ void RemoteSegmentsService::list_segments(Request request) {
                 add_segments(request, ranges);
             });
     });
-    if (!requested)
+    if (!requested) {
         respond(std::move(request),
                 "The broker is not running. Choose another replica to see the remote segments.");
+    }
 }
 
 void RemoteSegmentsService::add_segments(Request request, const Result<tiering::RemoteView::Ranges>& ranges) {
-    if (!ranges)
+    if (!ranges) {
         return respond(std::move(request),
                        "The broker is still reading __remote_log_metadata. Try again in a moment.");
+    }
     std::vector<api::SegmentFile>& files = request.response.segments;
     std::vector<api::SegmentFile> remote_only;
     tiering::SegmentPtr selected;
@@ -117,9 +119,10 @@ void RemoteSegmentsService::add_segments(Request request, const Result<tiering::
         const tiering::SegmentMetadata& segment = *range.segment;
         const std::string location = request.store->location(remote_storage::object_key(segment));
         // Replicas roll at different offsets, so a local segment names the copy that holds its last record.
-        for (; next + 1 < files.size() && files[next + 1].base_offset <= range.offsets.end.value; ++next)
+        for (; next + 1 < files.size() && files[next + 1].base_offset <= range.offsets.end.value; ++next) {
             if (files[next + 1].base_offset > segment.start_offset.value)
                 files[next].remote_location = location;
+        }
         if (!files.empty() && segment.start_offset.value >= files.front().base_offset) continue;
         // A new leader's copy can cover earlier ones.
         while (!remote_only.empty() && remote_only.back().base_offset >= segment.start_offset.value)
@@ -144,10 +147,11 @@ void RemoteSegmentsService::read_segment(Request request, const tiering::Segment
     if (cached_.segment == segment->id && cached_.position == position &&
         cluster_.clock.now() < cached_.expires)
         return finish(cached_.page);
-    if (pending_reads_ >= max_pending_reads)
+    if (pending_reads_ >= max_pending_reads) {
         return finish({.segment = segment->start_offset.value,
                        .remote_error =
                            "Earlier reads from the remote store are still pending. Try again in a moment."});
+    }
     ++pending_reads_;
     const auto read = [store = request.store, segment, position](const std::stop_token& stop) {
         return read_remote_page(*store, *segment, position, stop);

@@ -68,9 +68,10 @@ Result<> check_probe_object(ObjectStore& store, const std::string& key, const st
 Result<std::shared_ptr<ObjectStore>> open_raw_store(const RemoteStoreSpec& spec) {
     const std::string& location = spec.config.location;
     if (spec.config.is_s3()) return s3::open_store(spec.config, spec.cluster_id.text());
-    if (!location.empty() && (!location.starts_with('/') || location.size() > 2048))
+    if (!location.empty() && (!location.starts_with('/') || location.size() > 2048)) {
         return base::Error(base::ErrorCategory::invalid_config,
                            "The remote store must be s3://BUCKET/PREFIX or the absolute path of a folder.");
+    }
     return std::shared_ptr<ObjectStore>(std::make_shared<FolderStore>(remote_root_of(spec)));
 }
 

@@ -73,9 +73,10 @@ Result<> download_segment(const std::shared_ptr<remote_storage::ObjectStore>& st
     const auto transactions = remote_storage::fetch_index(*store, *range.segment, part, stop);
     if (!transactions) return transactions.error();
     storage::TransactionIndex aborted;
-    if (!aborted.load(*transactions))
+    if (!aborted.load(*transactions)) {
         return remote_storage::corrupt_object(*store, remote_storage::object_key(*range.segment, part),
                                               "it is malformed");
+    }
     remote_storage::SegmentReader reader(store);
     RestoredSegmentWriter writer(disk, folders, range.offsets);
     for (Offset next = range.offsets.start; next < range.offsets.end;) {

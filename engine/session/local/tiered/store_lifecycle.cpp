@@ -85,17 +85,19 @@ Result<> check_store_change(const fs::path& data_dir, const api::RemoteStoreConf
 
 Result<> reconcile_remote_store(const fs::path& data_dir, api::ClusterLayout& layout) {
     const auto previous = store_of_last_run(data_dir);
-    if (previous && !layout.tiered_storage)
+    if (previous && !layout.tiered_storage) {
         base::log::warn("cluster", "tiered storage cannot be turned off, so {} keeps its remote store in {}",
                         layout.name, api::remote_store_text(*previous));
+    }
     if (!layout.tiered_storage || layout.tiered_storage->location.empty()) {
-        if (previous)
+        if (previous) {
             layout.tiered_storage = previous;
-        else if (may_have_remote_segments(data_dir))
+        } else if (may_have_remote_segments(data_dir)) {
             return base::Error(base::ErrorCategory::invalid_config,
                                fmt::format("The cluster has used tiered storage, but {} no longer names its "
                                            "store. Name it in the cluster file or with --remote-store.",
                                            (data_dir / node_list_name).string()));
+        }
     }
     if (!layout.tiered_storage) return {};
     if (auto approved = check_remote_store_approved(data_dir, *layout.tiered_storage); !approved)
@@ -112,9 +114,10 @@ Result<> delete_remote_segments(const RemoteStoreSpec& spec, const std::stop_tok
             return segments_remain(spec, {owned.error(), "A newer copy has used the store."});
         const auto objects = owned ? list_segment_objects(spec, stop) : owned.error();
         if (!objects) return segments_remain(spec, objects.error());
-        for (const auto& [key, size] : *objects)
+        for (const auto& [key, size] : *objects) {
             if (const auto removed = (*store)->remove(key, stop); !removed)
                 return segments_remain(spec, removed.error());
+        }
     }
     if (store) (void)StoreFence(spec, *store).with_timeout(&StoreFence::release);
     release_remote_store(spec);

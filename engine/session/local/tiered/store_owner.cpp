@@ -36,19 +36,21 @@ base::Result<> claim_remote_store(const RemoteStoreSpec& spec) {
     std::error_code error;
     if (const auto owner = platform::read_private_file(file)) {
         if (fs::equivalent(*owner, spec.data_dir, error)) return {};
-        if (const auto other = spec_of_last_run(*owner); other && owner_file_of(*other) == file)
+        if (const auto other = spec_of_last_run(*owner); other && owner_file_of(*other) == file) {
             return base::Error(
                 base::ErrorCategory::refused,
                 fmt::format("The remote segments in {} belong to {}, which has the same cluster ID. Each "
                             "cluster would delete the other's segments. Give {} a copy of the store, or "
                             "delete the other data folder if you no longer need its records.",
                             remote_root_of(spec).string(), *owner, spec.data_dir.string()));
+        }
     }
     fs::create_directories(file.parent_path(), error);
     const fs::path folder = fs::weakly_canonical(fs::absolute(spec.data_dir, error), error);
-    if (const auto saved = platform::write_private_file(file, folder.string()); !saved)
+    if (const auto saved = platform::write_private_file(file, folder.string()); !saved) {
         base::log::warn("cluster", "a copy of the data folder will not be kept from its remote store: {}",
                         saved.error().detail);
+    }
     return {};
 }
 

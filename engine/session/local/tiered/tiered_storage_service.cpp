@@ -89,14 +89,16 @@ void TieredStorageService::tick() {
 void TieredStorageService::on_stopped() {
     jobs_.cancel();
     if (const auto advanced = fence_ ? fence_->with_timeout(&StoreFence::advance) : Result<>();
-        !advanced && !is_fenced(advanced))
+        !advanced && !is_fenced(advanced)) {
         base::log::warn("cluster",
                         "the remote store could not record this run, so do not start a backup with it until "
                         "this cluster has run again: {}",
                         advanced.error().detail);
-    if (store_ && cluster_.data_dir.temporary() && cluster_.row.state == api::ClusterState::stopping)
+    }
+    if (store_ && cluster_.data_dir.temporary() && cluster_.row.state == api::ClusterState::stopping) {
         if (const auto deleted = delete_remote_segments(spec_of(*cluster_.layout.tiered_storage)); !deleted)
             base::log::error("cluster", "{}", deleted.error().detail);
+    }
     use_store(nullptr);
 }
 
@@ -106,15 +108,17 @@ Result<> TieredStorageService::check_can_enable(const api::RemoteStoreConfig& co
     if (const auto problem = api::tiered_storage_problem(with_remote_store(cluster_.layout, config)))
         return base::Error(ErrorCategory::invalid_config, problem->message);
     if (!cluster_.fleet) return {};
-    if (cluster_.row.state != api::ClusterState::running)
+    if (cluster_.row.state != api::ClusterState::running) {
         return base::Error(ErrorCategory::aborted,
                            "The cluster is starting or stopping. Try again in a moment.");
+    }
     // During a rolling restart, the brokers would write to two stores.
-    if (store_ && !api::is_same_store(*cluster_.layout.tiered_storage, config))
+    if (store_ && !api::is_same_store(*cluster_.layout.tiered_storage, config)) {
         return base::Error(ErrorCategory::invalid_config,
                            "The cluster already has a remote store in " +
                                api::remote_store_text(*cluster_.layout.tiered_storage) +
                                ". To change the store, stop the cluster first.");
+    }
     return restarts_.check_can_apply();
 }
 
@@ -180,13 +184,15 @@ void TieredStorageService::enable_while_running(api::RequestId request_id,
 // ---- Faults
 
 Result<> TieredStorageService::set_fault(const api::SetRemoteStore& command) {
-    if (!store_)
+    if (!store_) {
         return base::Error(ErrorCategory::invalid_argument,
                            "This cluster has no remote store. Enable tiered storage first.");
+    }
     const bool slow = command.state == api::RemoteStoreState::slow;
-    if (slow && command.delay_ms < 1)
+    if (slow && command.delay_ms < 1) {
         return base::Error(ErrorCategory::invalid_argument,
                            "The delay of a slow store must be at least 1 ms.");
+    }
     const std::int32_t delay_ms = slow ? command.delay_ms : 0;
     store_->set_fault(
         {command.state == api::RemoteStoreState::unavailable, std::chrono::milliseconds(delay_ms)});

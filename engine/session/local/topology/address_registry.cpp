@@ -120,9 +120,10 @@ void AddressRegistry::update_release_times(const std::function<void(ReleaseTimes
 
     std::string text;
     for (const auto& [range, time] : times) text += fmt::format("{} {}\n", range, time);
-    if (const auto written = platform::replace_file(disk, file, base::as_bytes(text), false); !written)
+    if (const auto written = platform::replace_file(disk, file, base::as_bytes(text), false); !written) {
         base::log::warn("cluster", "the next cluster may get this one's addresses and clients: {}",
                         written.error().detail);
+    }
 }
 
 AddressRegistry::Entries AddressRegistry::read() const {
@@ -150,9 +151,10 @@ void AddressRegistry::write(const Entries& entries) const {
     platform::PosixDisk disk;
     const auto written =
         platform::replace_file(disk, file_, base::as_bytes(json::serialize(root) + "\n"), false);
-    if (!written)
+    if (!written) {
         base::log::warn("cluster", "other clusters may take this one's addresses: {}",
                         written.error().detail);
+    }
 }
 
 } // namespace local

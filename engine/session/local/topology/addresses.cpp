@@ -15,10 +15,11 @@ namespace {
 std::vector<std::int32_t> own_ranges(const AddressQuery& request) {
     std::vector<std::int32_t> own;
     if (request.layout.address_range > 0) own.push_back(request.layout.address_range);
-    for (const auto& [node, endpoint] : request.known)
+    for (const auto& [node, endpoint] : request.known) {
         if (const auto place = net::address_parts_of(endpoint);
             place && std::ranges::count(own, place->range) == 0)
             own.push_back(place->range);
+    }
     return own;
 }
 

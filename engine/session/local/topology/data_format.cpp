@@ -66,9 +66,10 @@ base::JsonObject read_versioned_file(const fs::path& path) {
         return base::parse_object(base::as_text(*bytes)).value_or(base::JsonObject());
 
     base::JsonObject numbers;
-    if (const auto properties = base::read_properties(base::as_text(*bytes)))
+    if (const auto properties = base::read_properties(base::as_text(*bytes))) {
         for (const base::Property& property : *properties)
             numbers[property.key] = std::strtoll(property.value.c_str(), nullptr, 10);
+    }
     return numbers;
 }
 
@@ -103,7 +104,7 @@ base::Result<> check_folder_format(const fs::path& folder) {
         folders = subfolders_of(folder / "clusters");
     folders.insert(folders.begin(), folder);
 
-    for (const fs::path& each : folders)
+    for (const fs::path& each : folders) {
         for (const VersionedFile& file : versioned_files_of(each)) {
             const base::JsonObject content = read_versioned_file(file.path);
             if (file.is_kafka_format && base::number_at(content, file.member) < file.supported) continue;
@@ -111,6 +112,7 @@ base::Result<> check_folder_format(const fs::path& folder) {
             const auto supported = check_format_version(file.path, content, file.supported, file.member);
             if (!supported) return supported;
         }
+    }
     return {};
 }
 

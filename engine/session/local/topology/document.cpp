@@ -41,19 +41,22 @@ void enable_needed_features(const DocumentField& root, const api::ClusterResourc
 Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const std::string& file,
                                                     bool needs_layout) {
     const auto tree = serde::parse_tree(text);
-    if (!tree)
+    if (!tree) {
         return Error(ErrorCategory::invalid_argument,
                      (file.empty() ? "" : fmt::format("{}:{}: ", file, tree.error().line)) +
                          tree.error().message);
+    }
     DocumentErrors errors{file, std::nullopt};
     const DocumentField root(*tree, errors);
-    if (const auto field = root["version"])
-        if (const auto version = field.integer(1, INT32_MAX); version > document_version)
+    if (const auto field = root["version"]) {
+        if (const auto version = field.integer(1, INT32_MAX); version > document_version) {
             return Error(
                 ErrorCategory::not_supported,
                 fmt::format("{}: this cluster file was written by a newer Riparium (version {}, this "
                             "program reads up to {}). Update Riparium to open it.",
                             field.location(), version, document_version));
+        }
+    }
     // `ripariumctl scenario` and `ripariumctl lab` read the keys after the first three.
     DocumentField::Words keys{"$schema", "version", iam_section_key, "description", "application",
                               "needs",   "load",    "steps",         "checks",      "lab"};
@@ -67,10 +70,11 @@ Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const
     if (const auto field = root[iam_section_key])
         document.resources.locations[iam_section_key] = field.location();
     if (document.layout) enable_needed_features(root, document.resources, *document.layout);
-    if (needs_layout && !document.layout)
+    if (needs_layout && !document.layout) {
         root["azs"].fail(
             "this key is missing. To start a cluster, the file needs a name, and azs or a preset "
             "such as ha.");
+    }
     if (errors.first) return *errors.first;
     return document;
 }
@@ -79,9 +83,10 @@ Result<std::string> resolve_seed(const fs::path& document, const std::string& se
     const auto resolved = resolve_named_file(document, seed, "a seed");
     if (!resolved) return resolved.error();
     const fs::path& file = *resolved;
-    if (file.extension() != ".jsonl" && file.extension() != ".ndjson")
+    if (file.extension() != ".jsonl" && file.extension() != ".ndjson") {
         return Error(ErrorCategory::invalid_argument,
                      "a seed must be a JSON Lines file that ends in .jsonl or .ndjson.");
+    }
     if (const auto records = admin::read_seed_file(file.string()); !records) return records.error();
     return file.string();
 }
@@ -99,9 +104,10 @@ Result<> write_document_text(const fs::path& path, const std::string& text, bool
 
 Result<std::string> read_document_text(const fs::path& path) {
     std::error_code error;
-    if (fs::exists(path, error) && !fs::is_regular_file(path, error)) // Opening a FIFO would block.
+    if (fs::exists(path, error) && !fs::is_regular_file(path, error)) { // Opening a FIFO would block.
         return Error(ErrorCategory::io,
                      fmt::format("{} is not a regular file. Name a cluster file.", path.string()));
+    }
     platform::PosixDisk disk;
     const auto content = platform::read_file(disk, path, serde::max_document_bytes);
     if (!content) return content.error();
@@ -120,10 +126,11 @@ Result<fs::path> resolve_named_file(const fs::path& document, const std::string&
     if (error) return invalid(fmt::format("{} is missing or cannot be read: {}.", name, error.message()));
     const fs::path relative = file.lexically_relative(folder);
     const auto is_hidden_or_above = [](const fs::path& part) { return part.native().starts_with('.'); };
-    if (relative.empty() || std::ranges::any_of(relative, is_hidden_or_above))
+    if (relative.empty() || std::ranges::any_of(relative, is_hidden_or_above)) {
         return invalid(what +
                        " must be in the cluster file's folder or below it, also after following symbolic "
                        "links, and not be hidden. Copy it there.");
+    }
     return file;
 }
 
@@ -132,27 +139,31 @@ Result<api::ClusterDocument> load_cluster_document(const fs::path& path) {
     auto document = text ? parse_cluster_document(*text, path.string(), false) : text.error();
     if (!document) return document;
     api::ClusterResources& resources = document->resources;
-    for (const ResourceSection& section : resource_sections())
+    for (const ResourceSection& section : resource_sections()) {
         if (section.load)
             if (const auto loaded = section.load(path, resources); !loaded) return loaded.error();
+    }
     if (declares_iam(resources))
         if (const auto declared = load_iam_section(path); !declared) return declared.error();
     std::map<std::string, std::string> seeds; // Many topics may share one file.
-    if (resources.topics)
+    if (resources.topics) {
         for (api::TopicSpec& topic : *resources.topics) {
             if (topic.seed.empty()) continue;
             if (!seeds.contains(topic.seed)) {
                 const auto file = resolve_seed(path, topic.seed);
-                if (!file)
+                if (!file) {
                     return Error(file.error(), api::located_message(resources, api::ResourceType::topic,
                                                                     topic.name, "seed", file.error().detail));
+                }
                 seeds[topic.seed] = *file;
             }
             topic.seed = seeds[topic.seed];
         }
-    if (resources.users)
+    }
+    if (resources.users) {
         for (api::UserSpec& user : *resources.users)
             if (const char* password = std::getenv(user.password_env.c_str())) user.password = password;
+    }
     return document;
 }
 
@@ -169,10 +180,12 @@ Result<> save_cluster_document(const fs::path& path, const api::ClusterDocument&
     std::error_code error;
     const fs::path file = fs::absolute(path, error);
     api::ClusterDocument saved = document;
-    if (saved.resources.topics)
-        for (api::TopicSpec& topic : *saved.resources.topics)
+    if (saved.resources.topics) {
+        for (api::TopicSpec& topic : *saved.resources.topics) {
             if (!topic.seed.empty())
                 topic.seed = fs::proximate(topic.seed, file.parent_path(), error).string();
+        }
+    }
     const bool is_yaml = path.extension() == ".yaml" || path.extension() == ".yml";
     return write_document_text(
         file,
@@ -187,10 +200,11 @@ Result<> check_local_resources(const api::ClusterResources& resources, const api
             return Error(ErrorCategory::invalid_argument,
                          api::located_message(resources, api::ResourceType::topic, topic.name, field, why));
         };
-        if (std::cmp_greater(topic.replication_factor, layout.broker_count()))
+        if (std::cmp_greater(topic.replication_factor, layout.broker_count())) {
             return invalid("replication_factor",
                            fmt::format("{} is more than the number of brokers, {}. Lower it, or add brokers.",
                                        topic.replication_factor, layout.broker_count()));
+        }
         for (const auto& [key, value] : topic.config) {
             const metadata::ConfigDefinition* definition = metadata::find_topic_config(key);
             const auto valid = definition ? metadata::validate_value(*definition, value)

@@ -23,9 +23,10 @@ Fleet::Fleet(Services services, int loops, std::vector<std::string> azs,
              const std::vector<node::Config>& brokers, const std::vector<node::Config>& controllers)
     : services_(services), azs_(std::move(azs)) {
     const std::size_t count = loop_count(loops, brokers.size() + controllers.size());
-    for (std::size_t i = 0; i < count; ++i)
+    for (std::size_t i = 0; i < count; ++i) {
         loops_.push_back(std::make_unique<net::Loop>(
             "loop-" + std::to_string(i), services_.control.liveness_clock(), net::LivenessRole::participant));
+    }
     // The extra thread serves the controllers' votes while every broker is syncing its disk.
     disk_pool_ = std::make_unique<node::DiskPool>(brokers.size() + 1);
     volumes_->set_enforced(std::ranges::any_of(brokers, &node::Config::enforce_volume_size));
@@ -79,9 +80,10 @@ std::optional<net::Az> Fleet::az(const std::string& name) const {
 }
 
 void Fleet::remove(api::NodeRef ref) {
-    if (const NodeHost* going = node(ref))
+    if (const NodeHost* going = node(ref)) {
         for (const node::Listener& entry : node::listeners_of(going->config()))
             links_->forget(entry.endpoint);
+    }
     std::erase_if(nodes_, [&](const auto& node) { return node->ref() == ref; });
 }
 

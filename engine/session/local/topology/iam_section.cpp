@@ -54,9 +54,10 @@ private:
         const std::string arn = field.text();
         real_account_ = account_in_msk_arn(arn);
         if (real_account_.empty() || !iam::matches("arn:aws:kafka:?*:*:cluster/?*/?*", arn) ||
-            !is_alphanumeric_or(":/-", arn) || std::ranges::count(arn, '/') != 2)
+            !is_alphanumeric_or(":/-", arn) || std::ranges::count(arn, '/') != 2) {
             field.fail("this is not the ARN of a cluster. Write it without wildcards, as in "
                        "arn:aws:kafka:eu-west-1:123456789012:cluster/NAME/UUID.");
+        }
         return with_local_account(arn);
     }
 
@@ -75,24 +76,26 @@ private:
         item.expect_keys(keys);
         DeclaredIdentity identity;
         identity.is_role = is_role;
-        if (const auto field = item["trust_policy"])
+        if (const auto field = item["trust_policy"]) {
             identity.trust_policy = read_policy(field, iam::Policy::Kind::trust);
-        else if (is_role)
+        } else if (is_role) {
             identity.trust_policy =
                 fmt::format(R"({{"Version":"2012-10-17","Statement":[{{"Effect":"Allow",)"
                             R"("Principal":{{"AWS":"{}"}},"Action":"sts:AssumeRole"}}]}})",
                             iam::root_arn);
+        }
         if (!item["policies"]) return identity;
         int number = 0;
         for (const DocumentField& field : item["policies"].items()) {
             const std::string name = fmt::format("policy-{}", ++number);
-            if (!field.is(DocumentNode::Kind::string) || !field.text().starts_with("arn:"))
+            if (!field.is(DocumentNode::Kind::string) || !field.text().starts_with("arn:")) {
                 identity.policies[name] = read_policy(field, iam::Policy::Kind::identity);
-            else if (iam::find_aws_managed_policy(field.text()))
+            } else if (iam::find_aws_managed_policy(field.text())) {
                 identity.aws_managed_policies.push_back(field.text());
-            else
+            } else {
                 field.fail(
                     "Riparium does not include this managed policy. Save it in a file, and name that.");
+            }
         }
         return identity;
     }
@@ -113,22 +116,26 @@ private:
             return {};
         }
         // Such a resource would match nothing, so a test that expects a denial would prove nothing.
-        for (const iam::Statement& statement : policy->statements)
-            for (const std::string& resource : statement.resources)
+        for (const iam::Statement& statement : policy->statements) {
+            for (const std::string& resource : statement.resources) {
                 if (const std::string account = account_in_msk_arn(resource);
-                    real_account_.empty() && !account.empty() && account != iam::account_id)
+                    real_account_.empty() && !account.empty() && account != iam::account_id) {
                     field.fail(fmt::format("{} is in a real account. Set iam.cluster_arn to the ARN of the "
                                            "cluster that this policy was written for.",
                                            resource));
+                }
+            }
+        }
         return with_local_account(*text);
     }
 
     /// Replaces the ID as a field of an ARN and as a whole JSON string, but not within a name or a UUID.
     std::string with_local_account(std::string text) const {
         if (real_account_.empty()) return text;
-        for (const char delimiter : {':', '"'})
+        for (const char delimiter : {':', '"'}) {
             boost::replace_all(text, fmt::format("{0}{1}{0}", delimiter, real_account_),
                                fmt::format("{0}{1}{0}", delimiter, iam::account_id));
+        }
         return text;
     }
 
@@ -142,10 +149,11 @@ base::Result<DeclaredIam> load_iam_section(const std::filesystem::path& document
     const auto text = read_document_text(document);
     if (!text) return text.error();
     const auto tree = serde::parse_tree(*text);
-    if (!tree)
+    if (!tree) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("{}:{}: {}", document.string(), tree.error().line, tree.error().message));
+    }
     DocumentErrors errors{document.string(), std::nullopt};
     const auto section = DocumentField(*tree, errors)[iam_section_key];
     DeclaredIam declared = section ? IamSectionReader(document).read(section) : DeclaredIam();

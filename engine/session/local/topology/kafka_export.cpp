@@ -44,9 +44,10 @@ node::Config config_of(const NodeList& list, const NodeList::Node& node, const f
     config.rack = node.az;
     config.endpoint = node.endpoint;
     config.folder = data_dir / node.name;
-    for (const NodeList::Node& entry : list.nodes)
+    for (const NodeList::Node& entry : list.nodes) {
         if (entry.ref.kind == api::NodeKind::controller)
             config.controllers.push_back({base::BrokerId(entry.ref.id), entry.endpoint});
+    }
     if (is_secured(list)) configure_listeners(config, *list.layout);
     return config;
 }
@@ -83,9 +84,10 @@ void add_scram_login_configs(Properties& settings) {
     for (const auto& [mechanism, key] : modules) {
         if (named && wanted.find(mechanism) == std::string::npos) continue;
         enabled.emplace_back(mechanism);
-        for (const char* listener : {"sasl_ssl", "sasl_plaintext"})
+        for (const char* listener : {"sasl_ssl", "sasl_plaintext"}) {
             settings[fmt::format("listener.name.{}.{}.sasl.jaas.config", listener, key)] =
                 "org.apache.kafka.common.security.scram.ScramLoginModule required;";
+        }
     }
     settings["sasl.enabled.mechanisms"] = fmt::format("{}", fmt::join(enabled, ","));
 }
@@ -146,22 +148,27 @@ std::string readme(const NodeList& list, const fs::path& folder) {
         "they are: nothing is copied.\n\nKeep the Riparium cluster stopped. Controllers first, each in a "
         "terminal or service of its own:\n\n",
         list.cluster);
-    for (const api::NodeKind kind : {api::NodeKind::controller, api::NodeKind::broker})
-        for (const NodeList::Node& node : list.nodes)
-            if (node.ref.kind == kind)
+    for (const api::NodeKind kind : {api::NodeKind::controller, api::NodeKind::broker}) {
+        for (const NodeList::Node& node : list.nodes) {
+            if (node.ref.kind == kind) {
                 text += fmt::format("    bin/kafka-server-start.sh {}\n",
                                     (folder / (node.name + ".properties")).string());
+            }
+        }
+    }
     text += "\nThe folders need no formatting: kafka-storage.sh is not to be run on them. Timeouts that "
             "Riparium shortens to show\nfaults at once are left to Kafka's defaults. Take a copy of the "
             "data folder first if you may want to come back.\n";
-    if (is_secured(list))
+    if (is_secured(list)) {
         text += "\nListeners, users, certificates and ACLs still apply. Nodes use TLS with each other and "
                 "are super users.\nApache Kafka does not check revoked certificates: deny those principals "
                 "with ACLs. Authentication mechanisms\nother than SCRAM must be configured manually.\n";
+    }
     if (list.layout &&
-        (list.layout->network_rules || list.layout->listeners.reach != api::ListenerReach::machine))
+        (list.layout->network_rules || list.layout->listeners.reach != api::ListenerReach::machine)) {
         text += "\nNetwork rules and the addresses for containers or the network are not exported: every "
                 "program on this machine\ncan connect, and no other.\n";
+    }
     return text;
 }
 
@@ -174,11 +181,12 @@ std::string tiered_storage_readme(const NodeList& list, const std::vector<std::s
                        "Kafka serves these topics, but logs an error for each and refuses changes to its "
                        "configuration until you run:\n\n";
     const net::Endpoint& broker = list.nodes.front().endpoint;
-    for (const std::string& topic : topics)
+    for (const std::string& topic : topics) {
         text +=
             fmt::format("    bin/kafka-configs.sh --bootstrap-server {}:{} --alter --topic {} --add-config "
                         "remote.storage.enable=false,remote.log.delete.on.disable=true\n",
                         broker.host, broker.port, topic);
+    }
     return text + "\nThat deletes no records. Delete the remote store yourself when you no longer need it.\n";
 }
 
@@ -199,32 +207,38 @@ Result<> check_exported_values(const NodeList& list, const fs::path& data_dir) {
 }
 
 Result<> check_node_folders(platform::Disk& disk, const NodeList& list, const fs::path& data_dir) {
-    for (const NodeList::Node& node : list.nodes)
-        if (!disk.exists(data_dir / node.name / "meta.properties"))
+    for (const NodeList::Node& node : list.nodes) {
+        if (!disk.exists(data_dir / node.name / "meta.properties")) {
             return Error(
                 ErrorCategory::io,
                 fmt::format("{} is missing: the cluster never started completely, or the folder was removed.",
                             (data_dir / node.name).string()));
+        }
+    }
     return {};
 }
 
 Result<> check_kafka_can_start(platform::Disk& disk, const NodeList& list, const fs::path& data_dir) {
     if (const auto complete = check_node_folders(disk, list, data_dir); !complete) return complete.error();
-    if (disk.exists(data_dir / keyring_file))
+    if (disk.exists(data_dir / keyring_file)) {
         return Error(ErrorCategory::invalid_argument,
                      fmt::format("{} is encrypted, and Apache Kafka cannot read it. Pass --master-key FILE "
                                  "to decrypt it first, as `ripariumctl decrypt` does.",
                                  data_dir.string()));
-    if (list.layout && list.layout->listeners.iam)
+    }
+    if (list.layout && list.layout->listeners.iam) {
         return Error(ErrorCategory::invalid_argument,
                      "Apache Kafka does not support IAM authentication. Disable that listener first, and "
                      "move its clients to SCRAM or mTLS.");
-    for (const std::string& user : scram_users(disk, data_dir))
-        if (is_node_principal(user))
+    }
+    for (const std::string& user : scram_users(disk, data_dir)) {
+        if (is_node_principal(user)) {
             return Error(ErrorCategory::invalid_argument,
                          fmt::format("Apache Kafka would treat the user {} as a node, which is a super user. "
                                      "Remove that user first.",
                                      user));
+        }
+    }
     return {};
 }
 
@@ -252,10 +266,11 @@ Result<api::ExportKafkaResponse> write_kafka_export(platform::Disk& disk, const 
     if (!list) return list.error();
     if (const auto valid = check_exported_values(*list, data_dir); !valid) return valid.error();
     const auto lock = DataDir(disk, data_dir).lock();
-    if (!lock)
+    if (!lock) {
         return Error(ErrorCategory::invalid_argument,
                      fmt::format("The cluster on {} is running or being changed. Stop it first. Cause: {}",
                                  data_dir.string(), lock.error().detail));
+    }
     if (const auto supported = check_kafka_can_start(disk, *list, data_dir); !supported)
         return supported.error();
     const auto tiered_topics = restore_remote_segments(disk, data_dir, options);
@@ -277,10 +292,11 @@ Result<api::ExportKafkaResponse> write_kafka_export(platform::Disk& disk, const 
         response.files.push_back((folder / name).string());
         return platform::write_private_file(folder / name, content); // settings may be secret
     };
-    for (const NodeList::Node& node : list->nodes)
+    for (const NodeList::Node& node : list->nodes) {
         if (const auto done = write(node.name + ".properties", server_properties(*list, node, data_dir));
             !done)
             return done.error();
+    }
     if (const auto done =
             write("README.md", readme(*list, folder) + tiered_storage_readme(*list, *tiered_topics));
         !done)

@@ -146,9 +146,10 @@ base::Result<api::ClusterLayout> apply_edit(const api::ClusterLayout& current, c
     }
 
     merged->azs = merge_brokers(current, edit);
-    if (current.network_rules && edit.before.network_rules && edit.after.network_rules)
+    if (current.network_rules && edit.before.network_rules && edit.after.network_rules) {
         merged->network_rules = merge_network_rules(*current.network_rules, *edit.before.network_rules,
                                                     *edit.after.network_rules);
+    }
     return merged;
 }
 

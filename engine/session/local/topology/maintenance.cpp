@@ -17,19 +17,22 @@ Maintenance::Maintenance(Fleet& fleet, NodeCommands& nodes, ClusterStateAggregat
       clock_(clock), publish_(std::move(publish)) {}
 
 void Maintenance::begin(api::RequestId request_id, const api::StartMaintenance& command) {
-    if (progress_)
+    if (progress_) {
         return responder_.fail(request_id, ErrorCategory::invalid_argument,
                                "Maintenance is already in progress.");
-    if (command.hold_ms < 0 || command.hold_ms > api::StartMaintenance::max_hold_ms)
+    }
+    if (command.hold_ms < 0 || command.hold_ms > api::StartMaintenance::max_hold_ms) {
         return responder_.fail(request_id, ErrorCategory::invalid_argument,
                                "A broker can be held down for at most one hour.");
+    }
     brokers_.clear();
     for (const NodeHost* node : fleet_.brokers()) {
-        if (node->state() != NodeHost::State::up || node->busy() || node->frozen())
+        if (node->state() != NodeHost::State::up || node->busy() || node->frozen()) {
             return responder_.fail(request_id, ErrorCategory::invalid_argument,
                                    fmt::format("Broker {} is not running. Bring every broker back before "
                                                "maintenance.",
                                                node->ref().id));
+        }
         brokers_.push_back(node->ref().id);
     }
     std::ranges::sort(brokers_);
@@ -49,9 +52,10 @@ void Maintenance::await_healthy() {
     constexpr auto never = std::chrono::hours(24 * 365);
     waits_.until([this] { return stop_requested_ || aggregator_.ready_for_restart(); }, never,
                  [this](bool) {
-                     if (stop_requested_)
+                     if (stop_requested_) {
                          return end(MaintenanceStep::stopped,
                                     Error(ErrorCategory::aborted, "Maintenance was stopped."));
+                     }
                      if (progress_->done > 0) emit_step(MaintenanceStep::back_in_sync);
                      restart_next();
                  });
@@ -62,10 +66,11 @@ void Maintenance::restart_next() {
     if (progress_->done == progress_->total) return end(MaintenanceStep::finished, {});
     const api::NodeRef ref{api::NodeKind::broker, brokers_[static_cast<std::size_t>(progress_->done)]};
     NodeHost* node = fleet_.node(ref);
-    if (!node || node->state() != NodeHost::State::up)
+    if (!node || node->state() != NodeHost::State::up) {
         return end(MaintenanceStep::stopped,
                    Error(ErrorCategory::aborted,
                          fmt::format("Broker {} became unavailable during maintenance.", ref.id)));
+    }
     progress_->broker = ref.id;
     publish_(progress_);
     emit_step(MaintenanceStep::restarting);

@@ -159,9 +159,10 @@ void Membership::clear_throttle(admin::ReassignmentThrottle throttled) {
         return remove_throttles_when_idle(client, throttled);
     };
     cluster_.admin.execute(free, [](const Result<>& result) {
-        if (!result && !result.error().is(base::ErrorCategory::aborted))
+        if (!result && !result.error().is(base::ErrorCategory::aborted)) {
             base::log::warn("cluster", "a replication throttle could not be removed: {}",
                             result.error().detail);
+        }
     });
 }
 
@@ -222,9 +223,10 @@ void Membership::add(api::RequestId request_id, const api::AddBroker& command) {
         return reject_request(request_id, cluster_.fleet.unknown_az_message(command.az));
     const std::int32_t id = next_free_broker_id();
     std::int64_t size = command.storage_bytes;
-    for (const api::AzLayout& entry : layout.azs)
+    for (const api::AzLayout& entry : layout.azs) {
         for (const api::BrokerLayout& broker : entry.brokers)
             if (command.storage_bytes == 0) size = std::max(size, broker.storage_bytes);
+    }
     az->brokers.push_back({id, size});
     if (const auto problems = api::problems_of(layout); !problems.empty())
         return reject_request(request_id, problems[0].message);
@@ -268,17 +270,20 @@ void Membership::roll_back_add(std::int32_t broker) {
 void Membership::grow_storage(api::RequestId request_id, const api::GrowStorage& command) {
     const auto matches = [&](const auto& config) { return config.id.value == command.broker; };
     const auto config = std::ranges::find_if(cluster_.plan.brokers, matches);
-    if (config == cluster_.plan.brokers.end())
+    if (config == cluster_.plan.brokers.end()) {
         return reject_request(request_id,
                               fmt::format("Broker {} is not part of this cluster.", command.broker));
-    if (command.storage_bytes < config->storage_bytes)
+    }
+    if (command.storage_bytes < config->storage_bytes) {
         return reject_request(
             request_id, fmt::format("Broker {} has {} GiB, and storage can only grow, as on Amazon MSK.",
                                     command.broker, config->storage_bytes >> 30));
+    }
     api::ClusterLayout layout = cluster_.layout;
-    for (api::AzLayout& az : layout.azs)
+    for (api::AzLayout& az : layout.azs) {
         for (api::BrokerLayout& broker : az.brokers)
             if (broker.id == command.broker) broker.storage_bytes = command.storage_bytes;
+    }
     if (const auto problems = api::problems_of(layout); !problems.empty())
         return reject_request(request_id, problems[0].message);
     std::swap(cluster_.layout, layout);

@@ -70,9 +70,10 @@ private:
 
 Assignments assignments_of(const metadata::ClusterImage& image) {
     Assignments assigned;
-    for (const auto& [name, topic] : image.topics())
+    for (const auto& [name, topic] : image.topics()) {
         for (const metadata::PartitionInfo& partition : topic.partitions)
             for (const base::BrokerId broker : partition.replicas) ++assigned[broker.value].replicas;
+    }
     for (const auto& [id, broker] : image.brokers()) assigned[id.value].az = broker.rack.value_or("");
     return assigned;
 }

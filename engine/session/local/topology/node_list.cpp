@@ -93,13 +93,14 @@ KnownAddresses addresses_of(const NodeList& list) {
 
 Result<> save_node_list(platform::Disk& disk, const std::filesystem::path& data_dir, const NodeList& list) {
     json::array nodes;
-    for (const NodeList::Node& node : list.nodes)
+    for (const NodeList::Node& node : list.nodes) {
         nodes.push_back({{"kind", node.ref.kind == api::NodeKind::broker ? "broker" : "controller"},
                          {"id", node.ref.id},
                          {"name", node.name},
                          {"az", node.az},
                          {"host", node.endpoint.host},
                          {"port", node.endpoint.port}});
+    }
     json::object settings;
     for (const auto& [key, value] : list.settings) settings[key] = value;
     json::object root{{"version", data_folder_version},
@@ -114,10 +115,11 @@ Result<> save_node_list(platform::Disk& disk, const std::filesystem::path& data_
     const std::string text = json::serialize(root) + "\n";
     const auto path = data_dir / node_list_name;
     // Most starts change nothing, and reading the file is faster than syncing it.
-    if (disk.exists(path))
+    if (disk.exists(path)) {
         if (const auto before = platform::read_file(disk, path, max_node_list_bytes);
             before && base::as_text(*before) == text)
             return {};
+    }
     if ((list.layout && has_secret(*list.layout)) || (list.document && has_secret(*list.document)))
         return platform::write_private_file(path, text);
     return platform::replace_file(disk, path, base::as_bytes(text), true);
@@ -125,10 +127,11 @@ Result<> save_node_list(platform::Disk& disk, const std::filesystem::path& data_
 
 Result<NodeList> load_node_list(platform::Disk& disk, const std::filesystem::path& data_dir) {
     const auto path = data_dir / node_list_name;
-    if (!disk.exists(path))
+    if (!disk.exists(path)) {
         return Error(
             ErrorCategory::invalid_argument,
             fmt::format("{} is not the data folder of a cluster that was ever started.", data_dir.string()));
+    }
     const auto content = platform::read_file(disk, path, max_node_list_bytes);
     if (!content) return content.error();
     try {

@@ -86,18 +86,20 @@ base::Result<> check_distinct_addresses(const std::vector<metadata::ListenerAddr
     for (const api::AzLayout& az : layout.azs)
         for (const api::BrokerLayout& other : az.brokers) brokers.insert(other.id);
     std::map<net::Endpoint, std::string> users;
-    for (const metadata::ListenerAddress& address : addresses)
+    for (const metadata::ListenerAddress& address : addresses) {
         for (const std::int32_t id : brokers) {
             const std::string user = fmt::format("{} of broker {}", address.name, id);
             const auto [first, is_new] =
                 users.emplace(net::Endpoint(address.host_of(id), address.port_of(id)), user);
-            if (!is_new)
+            if (!is_new) {
                 return base::Error(
                     base::ErrorCategory::invalid_config,
                     fmt::format("The listeners {} and {} would both have the address {}. Give each its "
                                 "own port, as in {}://HOST:{}+{{broker_id}}.",
                                 first->second, user, first->first.text(), address.name, address.port));
+            }
         }
+    }
     return {};
 }
 
@@ -244,10 +246,12 @@ base::Result<> advertise_listeners(node::Config& node, const api::ClusterLayout&
         if (auto distinct = check_distinct_addresses(*addresses, layout, id); !distinct) return distinct;
     for (node::Listener& listener : node.listeners) listener.advertised.reset();
     if (!published.empty()) add_published_listeners(node, published);
-    for (node::Listener& listener : node.listeners)
-        for (const metadata::ListenerAddress& address : custom)
+    for (node::Listener& listener : node.listeners) {
+        for (const metadata::ListenerAddress& address : custom) {
             if (address.name == listener.name)
                 listener.advertised.emplace(address.host_of(id), address.port_of(id));
+        }
+    }
     return {};
 }
 
@@ -378,13 +382,15 @@ std::string bootstrap_of(const std::vector<node::Config>& brokers) {
 
 std::string bootstrap_of(const std::vector<node::Config>& brokers, std::string_view listener) {
     std::vector<node::Config> there;
-    for (const node::Config& broker : brokers)
-        for (const node::Listener& entry : broker.listeners)
+    for (const node::Config& broker : brokers) {
+        for (const node::Listener& entry : broker.listeners) {
             if (entry.name == listener) {
                 there.push_back(broker);
                 there.back().endpoint = entry.is_public() ? entry.client_endpoint() : entry.endpoint;
                 break;
             }
+        }
+    }
     return bootstrap_of(there);
 }
 

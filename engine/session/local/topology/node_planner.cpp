@@ -30,9 +30,10 @@ base::Result<> NodePlanner::load() {
     if (cluster_.options.override_layout) cluster_.options.override_layout(stored->layout);
     if (!folder.temporary())
         if (auto kept = reconcile_remote_store(folder.path(), stored->layout); !kept) return kept;
-    if (const auto problems = api::problems_of(stored->layout); !problems.empty())
+    if (const auto problems = api::problems_of(stored->layout); !problems.empty()) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            problems[0].path + ": " + problems[0].message);
+    }
     stored_ = std::move(*stored);
     cluster_.layout = stored_->layout;
     return {};

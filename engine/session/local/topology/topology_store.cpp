@@ -23,9 +23,10 @@ TopologyStore::StoredTopology TopologyStore::load_preview(const fs::path& data_d
     const auto list = load_node_list(disk_, data_dir);
     if (!list) return memory;
     memory.addresses = addresses_of(*list);
-    if (list->layout && list->document)
+    if (list->layout && list->document) {
         if (auto edited = apply_edit(*list->layout, {*list->document, given}))
             memory.layout = std::move(*edited);
+    }
     if (list->layout && !memory.layout.tiered_storage)
         memory.layout.tiered_storage = list->layout->tiered_storage;
     return memory;
@@ -53,12 +54,14 @@ bool same_layout(ClusterLayout document, std::optional<ClusterLayout> known) {
 
 /// A start lists undeclared users and ACLs only for the sections that the file still has.
 void warn_of_removed_sections(const std::set<std::string>& previous_keys, const std::set<std::string>& keys) {
-    for (const char* section : {"users", "acls"})
-        if (previous_keys.contains(section) && !keys.contains(section))
+    for (const char* section : {"users", "acls"}) {
+        if (previous_keys.contains(section) && !keys.contains(section)) {
             base::log::warn("cluster",
                             "The cluster file no longer has the section {0}, but its entries stay in effect. "
                             "To list them with their removal commands, add '{0}: []' and restart.",
                             section);
+        }
+    }
 }
 
 void log_kept_settings(const ClusterLayout& document, const ClusterLayout& layout) {
@@ -93,13 +96,14 @@ Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeL
     if (!document.empty()) {
         const fs::path owner = left.document_file;
         if (!owner.empty() && !same_file(document, owner) && disk_.exists(owner) &&
-            same_file(default_data_dir(document), data_dir) && same_file(default_data_dir(owner), data_dir))
+            same_file(default_data_dir(document), data_dir) && same_file(default_data_dir(owner), data_dir)) {
             return base::Error(
                 base::ErrorCategory::invalid_argument,
                 fmt::format(
                     "{0} holds the cluster of {1}, and {2} would use the same folder. Rename {2} "
                     "to start another cluster, or remove {1} if {2} replaces it. Nothing was changed.",
                     data_dir.string(), owner.string(), document));
+        }
         if (same_file(document, left.document_file) || same_file(default_data_dir(document), data_dir))
             return {};
         const bool has_its_own = disk_.exists(default_data_dir(document) / node_list_name);
@@ -110,7 +114,7 @@ Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeL
     const auto refuse = [](std::string message) {
         return base::Error(base::ErrorCategory::invalid_argument, std::move(message));
     };
-    if (same_name)
+    if (same_name) {
         return refuse(
             fmt::format("{} holds another cluster called {} than {} describes{}. Start each with its own "
                         "data folder. If they are the same cluster and only the cluster file has moved, move "
@@ -119,6 +123,7 @@ Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeL
                         data_dir.string(), left.cluster, document,
                         left.document_file.empty() ? "" : fmt::format(": that of {}", left.document_file),
                         default_data_dir(document).string()));
+    }
     const std::string remedy =
         document.empty() ? "To start it with its previous layout, omit --preset"
                          : fmt::format("{} describes the cluster {}: start each with its own data folder",
@@ -159,9 +164,10 @@ Result<TopologyStore::StoredTopology> TopologyStore::load(const fs::path& data_d
         inputs.previous_layout = list->layout;
         inputs.previous_document = list->document;
         warn_of_removed_sections(list->document_keys, configured_keys_);
-        for (const std::string& key : configured_keys_)
+        for (const std::string& key : configured_keys_) {
             if (!list->document_keys.empty() && !list->document_keys.contains(key))
                 inputs.added_keys.insert(key);
+        }
     }
     previous_run_ = {!inputs.folders.empty(), inputs.previous_layout};
 

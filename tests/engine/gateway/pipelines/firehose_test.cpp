@@ -50,9 +50,10 @@ std::string firehose_prefix(const std::string& members, Output output = Output::
 /// Returns "OFFSET=DATA " for each record that can be read now.
 std::string drain_spool(pipelines::Spool& spool) {
     std::string text;
-    for (std::vector<FirehoseRecord> records; !(records = spool.read().value()).empty();)
+    for (std::vector<FirehoseRecord> records; !(records = spool.read().value()).empty();) {
         for (const FirehoseRecord& record : records)
             text += std::to_string(record.offset) + '=' + record.data + ' ';
+    }
     return text;
 }
 
@@ -80,9 +81,10 @@ private slots:
         VERIFY_ENDS_WITH(firehose_key(R"("CompressionFormat": "GZIP", "FileExtension": ".json")"), ".json");
     }
     void keys_of_one_second_sort_in_delivery_order() {
-        for (std::uint64_t i = 1; i < 20; ++i)
+        for (std::uint64_t i = 1; i < 20; ++i) {
             QCOMPARE_LT(firehose_key("", Output::data, firehose_noon + std::int64_t(i) - 1, i),
                         firehose_key("", Output::data, firehose_noon + std::int64_t(i), i + 1));
+        }
     }
     void prefix_expressions_are_evaluated() {
         const std::string members =
@@ -208,9 +210,10 @@ private slots:
         QCOMPARE(errors,
                  "Lambda.ProcessingFailedStatus Lambda.JsonMappingException Lambda.DuplicatedRecordId "
                  "Lambda.MissingRecordId ");
-        for (const char* garbage : {"", "null", "{}", "{\"records\": 1}", "\xFF"})
+        for (const char* garbage : {"", "null", "{}", "{\"records\": 1}", "\xFF"}) {
             QCOMPARE(read_transformation_response(garbage, records, {}).error().code,
                      "Lambda.JsonProcessingException");
+        }
     }
     void the_spool_resumes_at_its_commit_after_a_power_cut() {
         SpoolFolder folder;

@@ -260,9 +260,10 @@ private slots:
         for (int i = 0; i < 200; ++i) monitor.add_batch({}, {});
         QCOMPARE(monitor.status().batches.size(), MappingMonitor::max_batches);
         QCOMPARE(monitor.content(1)->event, "event");
-        for (int i = 0; i < 7; ++i)
+        for (int i = 0; i < 7; ++i) {
             monitor.add_batch({.offsets = std::to_string(i), .error = "failed"},
                               {std::string(6 << 20, 'x'), {}, {}});
+        }
         QVERIFY(!monitor.content(203));
         QVERIFY(monitor.content(204));
         QVERIFY(monitor.content(208));

@@ -79,20 +79,24 @@ void ConnectorDraft::validate() {
 }
 
 void ConnectorDraft::addSuggestions(api::ConnectorConfigKey& key) const {
-    if (key.name == "topics" || key.name == "topic")
+    if (key.name == "topics" || key.name == "topic") {
         for (const auto& [topic, row] : cluster_.bridge().topics())
             if (!row.internal && !topic.name.starts_with('_')) key.recommended_values.push_back(topic.name);
-    if (key.name == "key.converter" || key.name == "value.converter")
-        for (const api::ConnectPlugin& plugin : plugins_)
+    }
+    if (key.name == "key.converter" || key.name == "value.converter") {
+        for (const api::ConnectPlugin& plugin : plugins_) {
             if (plugin.type == api::ConnectPlugin::Type::converter)
                 key.recommended_values.push_back(plugin.class_name);
+        }
+    }
 }
 
 std::vector<api::ConnectorConfigKey> ConnectorDraft::keys() const {
     std::vector<api::ConnectorConfigKey> all = validation_.keys;
-    for (const auto& [name, value] : config_)
+    for (const auto& [name, value] : config_) {
         if (std::ranges::count(validation_.keys, name, &api::ConnectorConfigKey::name) == 0)
             all.push_back({.name = name});
+    }
     return all;
 }
 

@@ -127,10 +127,12 @@ void ConnectorGallery::updateOffers() {
     for (const api::ConnectPlugin& it : draft_.plugins())
         if (it.type == Type::source || it.type == Type::sink) add({it.class_name, it.type == Type::sink, {}});
     // Only a worker knows the type of a class, so that of one that is not loaded follows from its name.
-    for (const api::PluginPackage& it : packages_)
-        for (const std::string& name : it.connector_classes)
+    for (const api::PluginPackage& it : packages_) {
+        for (const std::string& name : it.connector_classes) {
             add({name, simpleClassName(name).contains(u"Sink"),
                  it.state == api::PluginPackage::State::installed ? std::string() : it.name});
+        }
+    }
     std::ranges::stable_sort(offers, {},
                              [](const Offer& it) { return findConnectorProduct(it.className).second; });
     if (std::exchange(offers_, offers) != offers) showOffers();

@@ -30,13 +30,14 @@ QString previewStagesText(const api::Record& record, const std::vector<api::Prev
                       u"value: "_s + raw(record.value)};
     for (const api::PreviewStage& stage : stages) {
         lines << u"\n// "_s + PreviewTab::tr("After %1").arg(qt(stage.name));
-        if (!stage.error.empty())
+        if (!stage.error.empty()) {
             lines << previewValue(stage.error);
-        else if (stage.dropped)
+        } else if (stage.dropped) {
             lines << PreviewTab::tr("Dropped by %1").arg(qt(stage.name));
-        else
+        } else {
             lines << u"topic: "_s + qt(stage.topic) << u"key:   "_s + previewValue(stage.key)
                   << u"value: "_s + previewValue(stage.value);
+        }
     }
     return lines.join(u'\n');
 }
@@ -81,10 +82,11 @@ void PreviewTab::run() {
     const QString configured = settingOf(draft_.config(), "topics").section(u',', 0, 0).trimmed();
     if (!topicChosen_ && !configured.isEmpty()) topic_->choose(configured);
     request_.discard();
-    if (topic_->text().empty())
+    if (topic_->text().empty()) {
         return showMessage(
             tr("Choose a topic"),
             tr("Its newest records pass through the converters and transforms. Nothing is written."));
+    }
     showMessage(tr("Loading…"));
     api::ScanRecords scan{.topic = topic_->text(), .limit = 10};
     if (failedRecord_ && failedRecord_->topic == scan.topic) {

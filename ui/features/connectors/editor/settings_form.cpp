@@ -71,9 +71,10 @@ SettingsForm::Rank SettingsForm::rankOf(const api::ConnectorConfigKey& key) cons
 bool SettingsForm::shows(const api::ConnectorConfigKey& key) const {
     if (!prefix_.empty()) return key.name.starts_with(prefix_);
     if (key.name == "name" || key.name == "connector.class") return !key.errors.empty();
-    if (const QString text = search_->text().trimmed(); !text.isEmpty())
+    if (const QString text = search_->text().trimmed(); !text.isEmpty()) {
         return qt(key.name + ' ' + key.display_name + ' ' + key.documentation)
             .contains(text, Qt::CaseInsensitive);
+    }
     const Row& row = rows_.at(key.name);
     return showAll_->isChecked() || row.isPinned ||
            (key.visible && row.rank != Rank::other && !key.name.starts_with("transforms"));

@@ -105,12 +105,13 @@ void AnalysisReport::showCounts() {
     counts_->set(recordCount, format::number(all.records),
                  aside.arg(format::bytes(all.keys.bytes + all.values.bytes)), normal,
                  tr("The size is that of the keys and values, before compression"));
-    if (all.distinct_keys_exact)
+    if (all.distinct_keys_exact) {
         counts_->set(keyCount, format::number(all.distinct_keys));
-    else
+    } else {
         counts_->set(keyCount, u"≈ "_s + format::shortNumber(static_cast<double>(all.distinct_keys)),
                      tr("estimate"), normal,
                      tr("There are too many keys to count exactly. The estimate is usually within 1 %."));
+    }
     counts_->set(nullKeyCount, format::number(all.keys.nulls),
                  aside.arg(format::percent(shareOf(all.keys.nulls))));
     counts_->set(nullValueCount, format::number(all.values.nulls),
@@ -190,11 +191,12 @@ void AnalysisReport::showHotKeys(const RecordDecoder& decoder) {
         lines.push_back(std::move(line));
     }
     hotKeys_->set(std::move(lines));
-    if (statistics_.distinct_keys == 0)
+    if (statistics_.distinct_keys == 0) {
         hotKeys_->empty().offer(u"info"_s, tr("No record has a key"));
-    else
+    } else {
         hotKeys_->empty().offer(u"info"_s, tr("No key stands out"),
                                 tr("None has more than %1 records.").arg(format::number(2 * error)));
+    }
 }
 
 } // namespace ui

@@ -108,9 +108,10 @@ void AnalysisTab::refresh() {
         parts << tr("%1 of the topic read").arg(format::percent(done));
     if (last_.aborted > 0)
         parts << tr("aborted records, which are not counted: %1").arg(format::number(last_.aborted));
-    if (last_.pending > 0)
+    if (last_.pending > 0) {
         parts << tr("records past the last stable offset, which are counted: %1")
                      .arg(format::number(last_.pending));
+    }
     summary_->setText(parts.join(u" · "_s));
     progress_->setVisible(scanId_.has_value());
     progress_->setValue(qRound(done * 1000));
@@ -128,20 +129,23 @@ void AnalysisTab::showEmptyState() {
     if (showUnavailable(*empty_, cluster_, u"search"_s, tr("No records to analyze"),
                         consumeDisabledReason(cluster_)))
         return;
-    if (scanId_)
+    if (scanId_) {
         return empty_->offer(u"search"_s, tr("Reading the topic…"),
                              tr("Records so far: %1").arg(format::number(last_.statistics.records)));
+    }
     if (last_.failure)
         return offer(u"warning"_s, tr("The topic could not be read"), failureMessage(*last_.failure));
-    if (last_.finished && !last_.cancelled)
+    if (last_.finished && !last_.cancelled) {
         return offer(u"document"_s, tr("No records to analyze"),
                      tr("The topic had none at %1.").arg(startedAt_));
+    }
     QString message =
         tr("Counts the records, keys and nulls, and finds the size percentiles, the hottest keys and the "
            "skew across partitions. It reads every record once, and commits no offsets.");
-    if (row() && row()->remote_size > 0)
+    if (row() && row()->remote_size > 0) {
         message +=
             u' ' + tr("That includes the remote tier, which has %1.").arg(format::bytes(row()->remote_size));
+    }
     offer(u"search"_s, tr("Analyze this topic"), message);
 }
 

@@ -158,11 +158,12 @@ void PayloadEdit::encode() {
     encoded_.clear();
     field_->setExtraSelections({});
     schemaProblem_ = form() == Form::schema ? picker_->problem() : QString();
-    if (form() == Form::text && watch_.state() == SubjectWatch::State::unknown && !isVerbatim_ && !chosen())
+    if (form() == Form::text && watch_.state() == SubjectWatch::State::unknown && !isVerbatim_ && !chosen()) {
         schemaProblem_ =
             watch_.failure().isEmpty()
                 ? SchemaPicker::tr("Loading the schema…")
                 : tr("Choose Text to send without a schema. The registry failed: %1").arg(watch_.failure());
+    }
     if (form() != Form::schema || !picker_->encoder()) return;
     auto result = picker_->encoder()->encode(field_->toPlainText().toStdString());
     if (result) {

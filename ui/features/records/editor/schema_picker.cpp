@@ -102,10 +102,11 @@ void SchemaPicker::load() {
         if (mine != generation_) return;
         if (const auto* failed = response.get_if<api::Failed>()) {
             setResult({}, qt(failed->detail));
-            if (!failed->is(base::ErrorCategory::not_found))
+            if (!failed->is(base::ErrorCategory::not_found)) {
                 QTimer::singleShot(SubjectWatch::retryIntervalMs, this, [this, mine] {
                     if (mine == generation_) load();
                 });
+            }
         }
         if (const auto* found = response.get_if<api::SchemaResponse>()) onSchema(*found);
     });
@@ -117,9 +118,10 @@ void SchemaPicker::onSchema(const api::SchemaResponse& response) {
         if (mine != generation_) return;
         version_->setText(u"v%1"_s.arg(version));
         if (!encoder) return setResult({}, qt(encoder.error().detail));
-        if (!choice_.message.empty())
+        if (!choice_.message.empty()) {
             if (const auto selected = encoder->select_message(choice_.message); !selected)
                 return setResult({}, qt(selected.error().detail));
+        }
         setResult(std::move(*encoder), {});
     };
     runInPool([response] { return api::to_encoder(response); }, this, done);
@@ -142,14 +144,17 @@ void SchemaPicker::showVersionMenu(const api::SubjectResponse& subject) {
         action->setChecked(checked);
     };
     add(tr("Latest version"), serde::latest_version, {}, choice_.version == serde::latest_version);
-    for (auto it = subject.versions.rbegin(); it != subject.versions.rend(); ++it)
+    for (auto it = subject.versions.rbegin(); it != subject.versions.rend(); ++it) {
         if (!it->deleted)
             add(tr("Version %1").arg(it->version), it->version, {}, choice_.version == it->version);
+    }
     menu->addSeparator();
-    if (encoder_)
-        for (const std::string& name : encoder_->message_names())
+    if (encoder_) {
+        for (const std::string& name : encoder_->message_names()) {
             add(qt(name), choice_.version, name,
                 name == (choice_.message.empty() ? encoder_->schema().name() : choice_.message));
+        }
+    }
     popUp(menu, version_->mapToGlobal(QPoint(0, version_->height())));
 }
 

@@ -59,13 +59,14 @@ void AccessTab::refresh() {
     }
     entryPoints_->set(std::move(lines));
 
-    if (access.is_known)
+    if (access.is_known) {
         entryPoints_->empty().offer(u"lock"_s, tr("No client can connect"),
                                     tr("The cluster is not running."));
-    else
+    } else {
         entryPoints_->empty().offer(
             u"lock"_s, tr("Access is unknown"),
             tr("Kafka's APIs do not show who can reach this cluster. Check its listeners and its firewall."));
+    }
 }
 
 } // namespace ui

@@ -43,9 +43,10 @@ base::Result<api::ConnectProperties> restore_secrets(api::ConnectProperties conf
                                                      const api::ConnectProperties& current) {
     for (auto& [key, value] : config) {
         if (value != api::masked_secret) continue;
-        if (!current.contains(key))
+        if (!current.contains(key)) {
             return base::Error(base::ErrorCategory::invalid_config,
                                key + " is masked, and the connector has no value to keep. Enter its value.");
+        }
         value = current.at(key);
     }
     return config;

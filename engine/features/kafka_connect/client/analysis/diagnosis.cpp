@@ -27,20 +27,23 @@ struct Evidence {
     }
     /// Returns the word after the first of `markers` that occurs, unmasked.
     std::string word_after(Texts markers) const {
-        for (const std::string_view marker : markers)
+        for (const std::string_view marker : markers) {
             if (const std::size_t at = trace.rfind(marker); at != trace.npos) {
                 const std::string_view rest = trace.substr(at + marker.size(), 300);
                 return std::string(rest.substr(0, rest.find_first_of(" ,])\r\n")));
             }
+        }
         return {};
     }
     /// Returns a key of the connector itself, not of its converters or Kafka clients.
     std::string key_ending(Texts endings) const {
-        for (const std::string_view ending : endings)
-            for (const auto& [key, value] : config.masked_config())
+        for (const std::string_view ending : endings) {
+            for (const auto& [key, value] : config.masked_config()) {
                 if (key.ends_with(ending) && key.find("converter.") == key.npos &&
                     key.find(".override.") == key.npos && key.find("store.password") == key.npos)
                     return key;
+            }
+        }
         return {};
     }
     std::string converter_key() const {
@@ -168,10 +171,11 @@ Match kafka_denial(const Evidence& it) {
 }
 
 Match aws_refusal(const Evidence& it) {
-    if (it.has({"NoSuchBucket", "bucket does not exist"}))
+    if (it.has({"NoSuchBucket", "bucket does not exist"})) {
         return Finding{"The S3 bucket does not exist.",
                        "Create the bucket or correct its name, then restart the connector.",
                        it.key_ending({"bucket.name", "bucket"})};
+    }
     const std::string action = it.config.mask(it.word_after({"not authorized to perform: "}));
     if (action.empty() && !it.has({"Status Code: 403"})) return {};
     return Finding{
@@ -191,11 +195,12 @@ Match wrong_password(const Evidence& it) {
 }
 
 Match change_capture_off(const Evidence& it) {
-    if (it.has({"wal_level"}))
+    if (it.has({"wal_level"})) {
         return Finding{
             "PostgreSQL does not publish logical changes.",
             "Set wal_level=logical, or rds.logical_replication=1 on RDS, and restart the database.",
             {}};
+    }
     if (!it.has({"file \"decoderbufs\""})) return {};
     return Finding{"PostgreSQL does not have the decoderbufs plugin.", "Set plugin.name=pgoutput.",
                    "plugin.name"};
@@ -231,10 +236,11 @@ Match missing_topic(const Evidence& it) {
 }
 
 Match broker_limit(const Evidence& it) {
-    if (it.has({"RecordTooLargeException"}))
+    if (it.has({"RecordTooLargeException"})) {
         return Finding{"A record is larger than the producer or the topic allows.",
                        "Raise producer.override.max.request.size and the topic's max.message.bytes.",
                        "producer.override.max.request.size"};
+    }
     if (!it.has({"InvalidReplicationFactorException"})) return {};
     const std::string key = it.has({"DeadLetterQueueReporter"})
                                 ? "errors.deadletterqueue.topic.replication.factor"
@@ -248,23 +254,26 @@ constexpr std::string_view skip_advice =
 
 Match converter_mismatch(const Evidence& it) {
     const std::string key = it.converter_key();
-    if (it.has({"with schemas.enable requires"}))
+    if (it.has({"with schemas.enable requires"})) {
         return Finding{
             "The record is plain JSON, but JsonConverter expects the members \"schema\" and \"payload\".",
             fmt::format("Set {0}=org.apache.kafka.connect.json.JsonConverter and {0}.schemas.enable=false.",
                         key),
             key + ".schemas.enable"};
+    }
     const std::string fix = fmt::format("Set {} to the format of the topic. {}", key, skip_advice);
-    if (it.has({"magic byte"}))
+    if (it.has({"magic byte"})) {
         return Finding{
             "The converter expects a schema ID, but the record was written without a schema registry.", fix,
             key};
-    if (it.has({"JsonConverter.toConnectData"}))
+    }
+    if (it.has({"JsonConverter.toConnectData"})) {
         return Finding{it.has({"CTRL-CHAR, code 0)", "Invalid UTF-32"})
                            ? "The record is not JSON. It seems to start with a schema ID, as Avro and "
                              "Protobuf records do."
                            : "The record is not valid JSON.",
                        fix, key};
+    }
     if (it.has({".toConnectData("})) return Finding{"The converter cannot read the record.", fix, key};
     if (!it.has({"Only Struct objects supported", "Only Map objects supported"})) return {};
     return Finding{"A transform needs a record with fields, but got a plain value.", fix, key};

@@ -46,12 +46,14 @@ Health health_of(const InstanceReport& instance, const Observation& seen) {
 
 api::ConnectorFailure worker_failure(const std::string& id, const Observation& seen) {
     const api::WorkerStatus* worker = find_worker(seen, id);
-    if (!seen.group || (worker && worker->state == api::WorkerStatus::State::running))
+    if (!seen.group || (worker && worker->state == api::WorkerStatus::State::running)) {
         return failure_with(seen.poll_error,
                             "Check the workers and the network. This is the last known status.");
-    if (worker && worker->state == api::WorkerStatus::State::az_down)
+    }
+    if (worker && worker->state == api::WorkerStatus::State::az_down) {
         return failure_with(fmt::format("The worker {} is down with its AZ, {}.", id, worker->az),
                             "Restore the AZ, or run workers in other AZs too.");
+    }
     const std::string& problem = worker && !worker->problem.empty() ? worker->problem : seen.group->problem;
     return failure_with(
         problem.empty() ? fmt::format("The worker {} is not running.", id) : problem,
@@ -80,11 +82,12 @@ struct HealthTracker::Evaluation {
     Health check(const InstanceReport& instance, std::optional<std::int32_t> task) {
         const Health health = health_of(instance, seen);
         if (health == Health::worker_down) raise(health, worker_failure(instance.worker, seen), task);
-        if (health == Health::failed && status.health != health)
+        if (health == Health::failed && status.health != health) {
             raise(health,
                   diagnose(instance.trace, secrets, seen.deployment,
                            instance.counters ? instance.counters->failed_record : std::nullopt),
                   task);
+        }
         return health;
     }
 
@@ -100,20 +103,25 @@ struct HealthTracker::Evaluation {
         status.topics = topics_of(report);
         status.notices = report.notices;
         // A worker that keeps running out of memory looks healthy between its crashes.
-        if (seen.group)
-            for (const api::WorkerStatus& worker : seen.group->workers)
-                if (worker.state == api::WorkerStatus::State::running && !worker.problem.empty())
+        if (seen.group) {
+            for (const api::WorkerStatus& worker : seen.group->workers) {
+                if (worker.state == api::WorkerStatus::State::running && !worker.problem.empty()) {
                     status.notices.push_back(fmt::format("Worker {} was restarted (restarts: {}). {}",
                                                          worker.id, worker.restarts, worker.problem));
+                }
+            }
+        }
         if (report.type != api::ConnectorType::sink) return;
         status.consumer_group = consumer_group_of(report);
         status.lag = seen.sink.lag;
         status.dead_letter_topic = setting(status.config, "errors.deadletterqueue.topic.name");
         // An external session may not have read a topic yet, or may not be allowed to see it.
-        if (seen.group && report.config.contains("topics"))
-            for (const std::string& topic : seen.sink.missing_topics)
+        if (seen.group && report.config.contains("topics")) {
+            for (const std::string& topic : seen.sink.missing_topics) {
                 status.notices.push_back(fmt::format(
                     "The topic {} does not exist. Create it, or correct the setting \"topics\".", topic));
+            }
+        }
     }
 };
 
@@ -173,15 +181,16 @@ void HealthTracker::check_startup(Evaluation& it) {
     const bool lacks_tasks = it.status.health == Health::running && it.report.tasks.empty();
     const base::Duration waited =
         startup_timer_.update(lacks_tasks || it.status.health == Health::starting, lacks_tasks, it.seen.time);
-    if (lacks_tasks && waited < task_creation_time)
+    if (lacks_tasks && waited < task_creation_time) {
         it.status.health = Health::starting;
-    else if (lacks_tasks)
+    } else if (lacks_tasks) {
         it.status.notices.emplace_back(
             "The connector has no tasks. It has found no work, or its log has an error.");
-    else if (waited >= assignment_time)
+    } else if (waited >= assignment_time) {
         it.raise(Health::stalled,
                  failure_with("The connector or one of its tasks has not started for two minutes.",
                               "Read the connector's log, and check that all workers are running."));
+    }
 }
 
 void HealthTracker::check_lag(Evaluation& it) {
@@ -190,9 +199,10 @@ void HealthTracker::check_lag(Evaluation& it) {
     const base::Duration waited =
         lag_timer_.update(is_behind, sink.committed + it.records.value_or(0), it.seen.time);
     if (waited < (it.records ? lag_stall_time : lag_stall_time_without_counters)) return;
-    if (sink.backlog <= it.active_records)
+    if (sink.backlog <= it.active_records) {
         return it.status.notices.push_back(
             fmt::format("The sink has read {} records that it has not committed yet.", it.active_records));
+    }
     it.raise(Health::stalled,
              failure_with(fmt::format("The sink is {} records behind, and has made no progress for {} s.",
                                       sink.lag.value_or(0), waited / std::chrono::seconds(1)),
@@ -201,9 +211,10 @@ void HealthTracker::check_lag(Evaluation& it) {
 
 std::optional<double> HealthTracker::rate(std::int64_t records, base::Instant now) {
     if (sampled_at_ && now - *sampled_at_ < rate_window) return rate_;
-    if (sampled_at_) // A task that restarts counts from zero again.
+    if (sampled_at_) { // A task that restarts counts from zero again.
         rate_ = static_cast<double>(std::max<std::int64_t>(0, records - sampled_records_)) /
                 std::chrono::duration<double>(now - *sampled_at_).count();
+    }
     sampled_at_ = now;
     sampled_records_ = records;
     return rate_;

@@ -10,9 +10,10 @@ namespace kafka_connect {
 
 std::vector<std::string> topics_of(const ConnectorReport& report) {
     std::set<std::string> topics;
-    if (report.type == api::ConnectorType::sink)
+    if (report.type == api::ConnectorType::sink) {
         for (const std::string& name : base::split(setting(report.config, "topics"), ','))
             topics.emplace(base::trimmed(name));
+    }
     topics.erase("");
     if (topics.empty()) topics.insert(report.active_topics.begin(), report.active_topics.end());
     return {topics.begin(), topics.end()};

@@ -40,9 +40,10 @@ TaskCounters parse_counters(const base::JsonObject& json) {
                           count_at(json, "activeRecords"), {},
                           base::text_at(json, "notice"),   base::text_at(json, "lastError")};
     counters.offset_reset = base::text_at(json, "offsetReset");
-    if (const base::JsonObject& record = base::object_at(json, "failedRecord"); !record.empty())
+    if (const base::JsonObject& record = base::object_at(json, "failedRecord"); !record.empty()) {
         counters.failed_record = {base::text_at(record, "topic"), int32_at(record, "partition"),
                                   base::number_at(record, "offset")};
+    }
     return counters;
 }
 
@@ -77,9 +78,10 @@ api::ConnectProperties parse_config(const base::JsonObject& json) {
         else if (!key.starts_with("riparium.") || key == api::masked_keys_setting)
             config.emplace(key, value);
     }
-    if (const base::Json* added = json.if_contains("riparium.added"); added && added->is_string())
+    if (const base::Json* added = json.if_contains("riparium.added"); added && added->is_string()) {
         for (const std::string& key : base::split(added->get_string().subview(0, 16 << 10), ','))
             config.erase(key);
+    }
     return config;
 }
 
@@ -112,13 +114,14 @@ void add_counters(const std::string& worker, const base::Json& json, std::vector
         const base::JsonObject& task = members_of(element);
         listed[{base::text_at(task, "connector"), int32_at(task, "task")}] = &task;
     }
-    for (ConnectorReport& report : reports)
+    for (ConnectorReport& report : reports) {
         for (InstanceReport& task : report.tasks) {
             if (task.worker != worker) continue;
             const auto found = listed.find({report.name, task.id});
             task.is_absent = found == listed.end();
             if (!task.is_absent) task.counters = parse_counters(*found->second);
         }
+    }
 }
 
 base::Result<api::ConnectPluginsResponse> parse_plugins(const base::Json& json) {
@@ -130,9 +133,10 @@ base::Result<api::ConnectPluginsResponse> parse_plugins(const base::Json& json) 
     for (const base::Json& element : json.get_array()) {
         const base::JsonObject& plugin = members_of(element);
         const auto* type = std::find(std::begin(types), std::end(types), base::text_at(plugin, "type"));
-        if (type != std::end(types))
+        if (type != std::end(types)) {
             response.plugins.push_back({base::text_at(plugin, "class"), base::text_at(plugin, "version"),
                                         static_cast<api::ConnectPlugin::Type>(type - types)});
+        }
     }
     return response;
 }
@@ -195,10 +199,11 @@ base::JsonArray records_json(const std::vector<api::Record>& records) {
     base::JsonArray list;
     for (const api::Record& record : records) {
         base::JsonArray headers;
-        for (const api::Header& it : record.headers)
+        for (const api::Header& it : record.headers) {
             headers.push_back(base::JsonObject{
                 {"key", base::as_utf8(it.key)},
                 {"value", it.value ? base::Json(base::to_base64(*it.value)) : base::Json()}});
+        }
         list.push_back(base::JsonObject{{"partition", record.partition},
                                         {"offset", record.offset},
                                         {"timestamp", record.timestamp_ms},

@@ -61,9 +61,10 @@ base::Result<base::JsonObject> MskConnectClient::call(const aws_sdk::ServiceRequ
         aws_sdk::make_http_request(endpoint_, request, &*signer, base::SystemClock().wall_ms());
     signed_request.keep_connection = true;
     const auto response = transport_(signed_request, stop);
-    if (!response)
+    if (!response) {
         return base::Error(response.error(),
                            fmt::format("Cannot reach MSK Connect: {}.", response.error().detail));
+    }
     if (response->status / 100 == 2) {
         if (auto output = base::parse_object(response->body)) return std::move(*output);
         return unexpected_response();
@@ -87,9 +88,10 @@ base::Result<std::vector<MskConnectClient::Summary>> MskConnectClient::summaries
             const base::JsonObject& it = members_of(element);
             if (std::ranges::any_of(
                     cluster_domains_of(base::text_at(it, "kafkaCluster.apacheKafkaCluster.bootstrapServers")),
-                    [&](const std::string& domain) { return cluster_domains_.contains(domain); }))
+                    [&](const std::string& domain) { return cluster_domains_.contains(domain); })) {
                 found.push_back({base::text_at(it, "connectorName"), base::text_at(it, "connectorArn"),
                                  base::text_at(it, "currentVersion"), base::text_at(it, "connectorState")});
+            }
         }
         bytes += base::json_text(*page).size();
         if (bytes > max_response_bytes || found.size() > max_connectors) break;
@@ -144,9 +146,10 @@ base::Result<std::vector<ConnectorReport>> MskConnectClient::list(Stop stop) {
 
 base::Result<api::ConnectorSavedResponse> MskConnectClient::put(const api::PutConnector& command, Stop stop) {
     const auto summary = find(command.ref.name, stop);
-    if (!command.replace || failed_with(summary, base::ErrorCategory::not_found))
+    if (!command.replace || failed_with(summary, base::ErrorCategory::not_found)) {
         return msk_connect_cannot("create a connector without a plugin, a role, subnets and a capacity",
                                   "Use 'aws kafkaconnect create-connector' or Terraform.");
+    }
     const auto current = summary ? describe(*summary, stop) : summary.error();
     const auto config = current ? restore_secrets(command.config, current->config) : current.error();
     if (!config) return config.error();

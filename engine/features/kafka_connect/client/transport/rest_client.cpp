@@ -70,11 +70,13 @@ base::Result<RestClient::Keys> RestClient::password_keys_of_class(const std::str
     // Connect before 3.2 has no definitions, and a missing plugin may be installed at any time.
     Definition& definition = definitions_[class_name];
     definition.expires = now + std::chrono::seconds(response ? 600 : is_poll ? 10 : 0);
-    if (response)
-        for (const base::Json& key : elements_of(response->json))
+    if (response) {
+        for (const base::Json& key : elements_of(response->json)) {
             if (base::text_at(members_of(key), "type") == "PASSWORD" &&
                 definition.password_keys.size() < 1000)
                 definition.password_keys.insert(base::text_at(members_of(key), "name").substr(0, 256));
+        }
+    }
     return definition.password_keys;
 }
 
@@ -125,10 +127,11 @@ base::Result<std::vector<ConnectorReport>> RestClient::list(Stop stop) {
     }
     add_active_topics(*reports, stop);
     if (deployment() == Deployment::external) return reports;
-    for (const RestEndpoint::Worker& worker : endpoint_.running_workers())
+    for (const RestEndpoint::Worker& worker : endpoint_.running_workers()) {
         if (const auto tasks = endpoint_.call_worker(
                 worker, {.method = "GET", .target = "/riparium/tasks", .is_poll = true}, stop))
             add_counters(worker.id, tasks->json, *reports);
+    }
     return reports;
 }
 
@@ -158,9 +161,10 @@ base::Result<RestRequest> RestClient::config_request(const std::string& name, ap
 base::Result<api::ConnectorValidationResponse> RestClient::validate(const api::ValidateConnector& command,
                                                                     Stop stop) {
     const std::string class_name = setting(command.config, "connector.class");
-    if (class_name.empty())
+    if (class_name.empty()) {
         return base::Error(ErrorCategory::invalid_config,
                            "The configuration has no connector.class. Add it.");
+    }
     auto request = config_request(command.ref.name, command.config, stop);
     if (!request) return request.error();
     request->target = "/connector-plugins/" + iam::percent_encoded(class_name) + "/config/validate";
@@ -187,9 +191,10 @@ base::Result<api::ConnectorSavedResponse> RestClient::put(const api::PutConnecto
     if (const auto valid = check_connector_name(name); !valid) return valid.error();
     // Connect 4 would create such a connector, but its HTTP server refuses every later request for it.
     if (deployment() == Deployment::local &&
-        (name.find_first_of("/%\\") != name.npos || base::trimmed(name) != name))
+        (name.find_first_of("/%\\") != name.npos || base::trimmed(name) != name)) {
         return base::Error(ErrorCategory::invalid_argument,
                            "A connector name cannot contain /, % or \\, or start or end with a space.");
+    }
     const auto request = config_request(name, command.config, stop);
     if (!request) return request.error();
     if (deployment() != Deployment::external) request->secrets.register_all();
@@ -207,20 +212,23 @@ base::Result<api::ConnectorSavedResponse> RestClient::put(const api::PutConnecto
 
 base::Result<api::ConnectorPreviewResponse> RestClient::preview(const api::PreviewConnector& command,
                                                                 Stop stop) {
-    if (deployment() == Deployment::external)
+    if (deployment() == Deployment::external) {
         return base::Error(ErrorCategory::not_supported,
                            "A preview needs Riparium's own workers. Clone the topic into a local cluster, "
                            "and preview it there.");
+    }
     const auto request = config_request(command.ref.name, command.config, stop);
     if (!request) return request.error();
     const base::JsonObject body{
         {"config", request->body}, {"topic", command.topic}, {"records", records_json(command.records)}};
     const auto response = endpoint_.call({"POST", "/riparium/preview", body, request->secrets}, stop);
     auto result = response ? parse_preview(response->json) : response.error();
-    if (result)
-        for (auto& stages : result->records)
+    if (result) {
+        for (auto& stages : result->records) {
             for (api::PreviewStage& stage : stages)
                 stage.error = explain_refusal(stage.error, request->secrets, deployment());
+        }
+    }
     return result;
 }
 
@@ -257,9 +265,10 @@ base::Result<> RestClient::restart(const api::ControlConnector& command, Stop st
     // Connect before 3.0 ignores the query, restarts no task and responds without a body.
     const auto status = call_connector(name, {"GET", "/status"}, stop);
     if (!status) return status.error();
-    for (const base::Json& task : base::array_at(members_of(status->json), "tasks"))
+    for (const base::Json& task : base::array_at(members_of(status->json), "tasks")) {
         if (!only_failed || base::text_at(members_of(task), "state") == "FAILED")
             if (const auto done = restart_task(base::number_at(members_of(task), "id")); !done) return done;
+    }
     return {};
 }
 
@@ -294,11 +303,12 @@ base::Result<> RestClient::alter_offsets(const api::AlterConnectorOffsets& comma
     const std::string state = base::text_at(members_of(before->json), "connector.state");
     if (state == "STOPPED") return outcome_of(altered);
     const auto restored = call_connector(name, {"PUT", state == "PAUSED" ? "/pause" : "/resume"}, stop);
-    if (!restored)
+    if (!restored) {
         return base::Error(restored.error(),
                            fmt::format("{} The connector is still stopped, so resume it. {}",
                                        altered ? "The offsets were changed." : altered.error().detail,
                                        restored.error().detail));
+    }
     // Otherwise a second change would take STOPPED for the state to restore.
     await_status(name, stop, [](const base::JsonObject& status) {
         return base::text_at(status, "connector.state") != "STOPPED";

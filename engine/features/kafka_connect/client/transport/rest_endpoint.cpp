@@ -88,9 +88,10 @@ base::Result<RestResponse> RestEndpoint::call_worker(const Worker& worker, const
     sent.keep_connection = request.is_poll;
     if (!request.body.empty()) sent.body = base::json_text(request.body);
     const auto response = options_.transport(sent, stop);
-    if (!response)
+    if (!response) {
         return base::Error(response.error(),
                            fmt::format("Cannot reach Kafka Connect: {}.", response.error().detail));
+    }
     if (response->status / 100 != 2) return error_of(*response, request.secrets);
     RestResponse parsed;
     boost::json::error_code malformed;
@@ -110,22 +111,26 @@ base::Error RestEndpoint::error_of(const http::ClientResponse& response, const C
     const std::string message = base::text_at(
         body, "message", fmt::format("Kafka Connect responded with the HTTP status {}.", status));
     const auto says = [&](std::string_view text) { return message.find(text) != message.npos; };
-    if (status == 401)
+    if (status == 401) {
         return {unauthenticated,
                 "Kafka Connect requires valid credentials. Check the user name and the password."};
+    }
     // Until a worker has started, its web server responds with a 404 that has no error_code.
     if (status / 100 == 3 || status == 502 || status == 503 ||
-        (status == 404 && !body.contains("error_code")))
+        (status == 404 && !body.contains("error_code"))) {
         return {network,
                 fmt::format("Kafka Connect is not ready, or its URL is wrong (HTTP status {}).", status)};
-    if (status == 405 || (status == 404 && says("HTTP 404")))
+    }
+    if (status == 405 || (status == 404 && says("HTTP 404"))) {
         return {not_supported,
                 "This Kafka Connect cluster lacks the operation. Stopping a connector and reading "
                 "its offsets need version 3.5, and changing them needs 3.6."};
+    }
     if ((status == 409 && !says("already exists")) ||
-        (status == 500 && says("trying to forward REST request")))
+        (status == 500 && says("trying to forward REST request"))) {
         return {kafka::ErrorCode::rebalance_in_progress,
                 "The workers are rebalancing. Try again later. " + secrets.mask(message)};
+    }
     base::ErrorCategory category = status / 100 == 4 ? invalid_argument : other;
     if (status == 403) category = permission_denied;
     if (status == 404) category = not_found;

@@ -102,9 +102,10 @@ std::optional<Enum> optional_enum(const JsonObject& object, std::string_view nam
     const base::Json* member = non_null_member(object, name);
     if (!member || *member == "") return std::nullopt;
     const auto value = serde::parse_name<Enum>(base::text_at(object, name));
-    if (!value)
+    if (!value) {
         throw_malformed(
             fmt::format("The member '{}' must be one of {}.", name, fmt::join(enum_names(Enum()), ", ")));
+    }
     return value;
 }
 
@@ -180,9 +181,10 @@ serde::SchemaDefinition read_definition(const JsonObject& object) {
     definition.text = required_text(object, "schema");
     const base::Json* references = non_null_member(object, "references");
     if (!references) return definition;
-    if (!references->is_array() || references->get_array().size() > serde::max_dependencies)
+    if (!references->is_array() || references->get_array().size() > serde::max_dependencies) {
         throw_malformed(fmt::format("The member 'references' must be an array of at most {} objects.",
                                     serde::max_dependencies));
+    }
     for (const base::Json& item : references->get_array()) {
         const JsonObject* reference = item.if_object();
         const auto version = reference ? read_int32(*reference, "version") : std::nullopt;
@@ -195,10 +197,11 @@ serde::SchemaDefinition read_definition(const JsonObject& object) {
 
 void write_definition(JsonObject& object, const serde::SchemaDefinition& definition) {
     object["schemaType"] = serde::name_of(definition.type);
-    for (const serde::SchemaReference& reference : definition.references)
+    for (const serde::SchemaReference& reference : definition.references) {
         base::make_array_at(object, "references")
             .push_back(JsonObject{
                 {"name", reference.name}, {"subject", reference.subject}, {"version", reference.version}});
+    }
     object["schema"] = definition.text;
 }
 

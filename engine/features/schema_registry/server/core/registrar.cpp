@@ -33,17 +33,18 @@ serde::SchemaResult<serde::SchemaSource> resolve_references(const State& state,
     serde::SchemaSource source{definition.type, definition.text, {}};
     std::size_t bytes = 0;
     for (std::deque<const serde::SchemaDefinition*> pending{&definition}; !pending.empty();
-         pending.pop_front())
+         pending.pop_front()) {
         for (const serde::SchemaReference& reference : pending.front()->references) {
             if (source.dependencies.contains(reference.name)) continue;
             const auto version =
                 state.find_version({reference.subject, reference.version}, Deleted::included);
             if (!version) return serde::SchemaError{missing_reference_message(reference)};
             const serde::SchemaDefinition& target = state.schema_of(*version).definition;
-            if (target.type != definition.type)
+            if (target.type != definition.type) {
                 return serde::SchemaError{fmt::format("the reference '{}' is {}, not {}.", reference.name,
                                                       serde::name_of(target.type),
                                                       serde::name_of(definition.type))};
+            }
             source.dependencies.emplace(reference.name, target.text);
             pending.push_back(&target);
             bytes += reference.name.size() + target.text.size();
@@ -51,6 +52,7 @@ serde::SchemaResult<serde::SchemaSource> resolve_references(const State& state,
             if (bytes > serde::max_dependency_bytes || source.dependencies.size() > serde::max_dependencies)
                 return source;
         }
+    }
     return source;
 }
 
@@ -63,10 +65,11 @@ std::vector<serde::SchemaReference> sorted_references(std::vector<serde::SchemaR
 }
 
 std::int32_t successor(std::int32_t highest, std::string_view what) {
-    if (highest == std::numeric_limits<std::int32_t>::max())
+    if (highest == std::numeric_limits<std::int32_t>::max()) {
         throw RegistryError{
             ErrorCode::not_permitted,
             fmt::format("No {0} is left after {1}. Choose a free {0} in IMPORT mode.", what, highest)};
+    }
     return highest + 1;
 }
 
@@ -99,9 +102,10 @@ Version Registrar::lookup(const SchemaRequest& request, Deleted deleted) {
 
 std::vector<std::string> Registrar::check(const SchemaRequest& request, std::optional<std::int32_t> version) {
     std::vector<Version> earlier = state_.versions(request.subject, Deleted::hidden);
-    if (version && *version != serde::latest_version && earlier.empty())
+    if (version && *version != serde::latest_version && earlier.empty()) {
         throw RegistryError{ErrorCode::version_not_found,
                             fmt::format("Version {} of '{}' not found.", *version, request.subject)};
+    }
     if (version && !earlier.empty())
         earlier = {state_.require_version({request.subject, *version}, Deleted::hidden)};
     const Candidate candidate = prepare(request, Deleted::hidden);
@@ -122,29 +126,33 @@ Registration Registrar::plan(const SchemaRequest& request) {
         return existing(subject, *found);
     validate(candidate);
     require_writable(state_, subject);
-    if (importing)
+    if (importing) {
         throw RegistryError{
             ErrorCode::not_permitted,
             fmt::format(
                 "Subject '{}' is in IMPORT mode. Give the schema an ID, or set the mode to READWRITE.",
                 subject)};
+    }
     const std::int32_t version = next_version(subject);
-    if (version == 1 && subject.starts_with(":."))
+    if (version == 1 && subject.starts_with(":.")) {
         throw RegistryError{ErrorCode::invalid_subject,
                             "This registry does not support contexts. Remove the prefix ':.CONTEXT:'."};
-    if (request.id || request.version.value_or(version) != version)
+    }
+    if (request.id || request.version.value_or(version) != version) {
         throw RegistryError{
             ErrorCode::not_permitted,
             fmt::format("Subject '{}' is not in IMPORT mode, so the ID and the version cannot be chosen.",
                         subject)};
+    }
     if (const auto messages = incompatibilities(candidate, state_.versions(subject, Deleted::hidden));
-        !messages.empty())
+        !messages.empty()) {
         throw RegistryError{ErrorCode::incompatible,
                             fmt::format("Schema being registered is incompatible with an earlier schema for "
                                         "subject \"{}\" at level {}. {}",
                                         subject,
                                         serde::name_of(*state_.effective_config(subject).compatibility),
                                         fmt::join(messages, " "))};
+    }
     const StoredSchema* known = state_.find(candidate.definition);
     const std::int32_t id = known ? known->id : successor(state_.max_id(), "ID");
     return {{subject, version, id, guid_of(candidate.definition), std::move(candidate.definition)}, true};
@@ -153,9 +161,10 @@ Registration Registrar::plan(const SchemaRequest& request) {
 Registration Registrar::plan_import(const SchemaRequest& request) {
     Candidate candidate = prepare(request, Deleted::included);
     const StoredSchema* known = state_.find(*request.id);
-    if (known && !is_equal(*known, candidate))
+    if (known && !is_equal(*known, candidate)) {
         throw RegistryError{ErrorCode::not_permitted,
                             fmt::format("ID {} already belongs to another schema.", *request.id)};
+    }
     const auto occupant = request.version
                               ? state_.find_version({request.subject, *request.version}, Deleted::included)
                               : find_equal(candidate, Deleted::hidden);
@@ -179,11 +188,12 @@ Registration Registrar::plan_import(const SchemaRequest& request) {
 
 /// Records may still use the ID, so it moves to a soft-deleted version of the subject "_replaced.SUBJECT".
 std::optional<SchemaRecord> Registrar::displace(const std::string& subject, const Version& version) const {
-    if (!version.deleted || !state_.referrers({subject, version.number}, Deleted::included).empty())
+    if (!version.deleted || !state_.referrers({subject, version.number}, Deleted::included).empty()) {
         throw RegistryError{ErrorCode::not_permitted,
                             fmt::format("Version {} of '{}' already has the schema with ID {}{}.",
                                         version.number, subject, version.id,
                                         version.deleted ? ", which another schema references" : "")};
+    }
     const StoredSchema& schema = state_.schema_of(version);
     if (schema.versions.size() > 1) return std::nullopt;
     const std::string keeper = "_replaced." + subject;
@@ -201,10 +211,11 @@ std::int32_t Registrar::next_version(const std::string& subject) const {
 }
 
 serde::SchemaResult<serde::SchemaPtr> Registrar::try_parse(const serde::SchemaDefinition& definition) const {
-    if (is_overdue_())
+    if (is_overdue_()) {
         throw RegistryError{ErrorCode::timed_out,
                             "Comparing the schema with the subject's versions took too long. Delete old "
                             "versions, or use a level that is not transitive."};
+    }
     const auto source = resolve_references(state_, definition);
     if (!source) return source.error();
     return serde::parse_registered_schema(*source);
@@ -253,10 +264,11 @@ std::optional<Version> Registrar::find_equal(const Candidate& candidate, Deleted
     auto found = std::find_if(versions.rbegin(), versions.rend(), [&](const Version& version) {
         return state_.schema_of(version).definition == candidate.definition;
     });
-    if (found == versions.rend())
+    if (found == versions.rend()) {
         found = std::find_if(versions.rbegin(), versions.rend(), [&](const Version& version) {
             return is_equal(state_.schema_of(version), candidate);
         });
+    }
     return found == versions.rend() ? std::nullopt : std::optional(*found);
 }
 
@@ -302,10 +314,11 @@ std::vector<std::string> Registrar::incompatibilities(const Candidate& candidate
     if (level == serde::CompatibilityLevel::none) return {};
     for (auto version = earlier.rbegin(); version != earlier.rend(); ++version) {
         const auto parsed = try_parse(state_.schema_of(*version).definition);
-        if (!parsed)
+        if (!parsed) {
             return {
                 fmt::format("Version {} is invalid ({}). Delete it, or set the compatibility level to NONE.",
                             version->number, serde::describe(parsed.error()))};
+        }
         auto messages = serde::check_compatibility(level, *candidate.parsed, **parsed, version->number);
         if (!messages.empty() || !serde::is_transitive(level)) return messages;
     }

@@ -14,10 +14,12 @@ bool is_visible(const Version& version, Deleted deleted) {
 } // namespace
 
 base::Result<> State::apply(LogRecord record) {
-    if (const auto* schema = std::get_if<SchemaRecord>(&record))
-        if (const StoredSchema* known = find(schema->id); known && known->definition != schema->definition)
+    if (const auto* schema = std::get_if<SchemaRecord>(&record)) {
+        if (const StoredSchema* known = find(schema->id); known && known->definition != schema->definition) {
             return base::Error(base::ErrorCategory::corruption,
                                fmt::format("ID {} already belongs to another schema.", schema->id));
+        }
+    }
     std::visit([this](auto& alternative) { replay(std::move(alternative)); }, record);
     return {};
 }
@@ -69,9 +71,10 @@ void State::replay(const DeleteSubjectRecord& record) {
 
 void State::replay(const ClearSubjectRecord& record) {
     for (const std::string& subject :
-         record.subject.empty() ? subjects("", Deleted::included) : std::vector{record.subject})
+         record.subject.empty() ? subjects("", Deleted::included) : std::vector{record.subject}) {
         for (const Version& version : versions(subject, Deleted::included))
             if (version.deleted) replay(SchemaTombstone{subject, version.number});
+    }
 }
 
 void State::replay(const NoopRecord& record) {
@@ -105,9 +108,10 @@ std::vector<std::string> State::subjects(std::string_view prefix, Deleted delete
 
 std::vector<Version> State::versions(const std::string& subject, Deleted deleted) const {
     std::vector<Version> visible;
-    if (const auto found = subjects_.find(subject); found != subjects_.end())
+    if (const auto found = subjects_.find(subject); found != subjects_.end()) {
         for (const auto& [number, version] : found->second)
             if (is_visible(version, deleted)) visible.push_back(version);
+    }
     return visible;
 }
 
@@ -115,9 +119,10 @@ std::optional<Version> State::find_version(const VersionKey& key, Deleted delete
     const auto subject = subjects_.find(key.subject);
     if (subject == subjects_.end()) return std::nullopt;
     const auto& all = subject->second;
-    if (key.version == serde::latest_version)
+    if (key.version == serde::latest_version) {
         for (auto at = all.rbegin(); at != all.rend(); ++at)
             if (is_visible(at->second, deleted)) return at->second;
+    }
     const auto found = all.find(key.version);
     if (found == all.end() || !is_visible(found->second, deleted)) return std::nullopt;
     return found->second;
@@ -139,9 +144,10 @@ Version State::require_version(const VersionKey& key, Deleted deleted) const {
 std::vector<VersionKey> State::referrers(const VersionKey& target, Deleted deleted) const {
     std::vector<VersionKey> found;
     for (auto at = referring_ids_.lower_bound({target, 0}); at != referring_ids_.end() && at->first == target;
-         ++at)
+         ++at) {
         for (const VersionKey& key : schemas_.at(at->second).versions)
             if (find_version(key, deleted)) found.push_back(key);
+    }
     return found;
 }
 

@@ -27,10 +27,11 @@ base::Result<RemoteFetched> RemoteFetchBuffer::read(const Partition& partition, 
     const base::Instant now = loop_.turn_time();
     if (!timer_.armed()) timer_.set_after(remote_sweep_interval, [this] { sweep(); });
     Client& client = clients_[fetch.connection];
-    if (fetch.may_repeat)
+    if (fetch.may_repeat) {
         drop_if(client, [&](const Block& old) {
             return old.key == partition.key() && old.loaded() && old.load->next_offset <= fetch.from;
         });
+    }
     RemoteFetched result{.records = {{}, fetch.from}, .aborted = {}, .pending = true};
     Block* block = find(client, partition, fetch.read_committed, fetch.from);
     if (!block) {

@@ -65,13 +65,14 @@ base::Result<std::size_t> RemoteBatchLoad::execute(remote_storage::SegmentReader
         next_offset = Offset(at->header.next_offset());
         needs_aborts_ = needs_aborts_ || (read_committed_ && at->header.transactional());
     }
-    if (size > 0)
+    if (size > 0) {
         batches =
             size == read->data.size() ? read->data : base::Buffer::copy_of(read->data.bytes().first(size));
-    else if (at && at->header.base_offset >= upto.value && upto < limit_)
+    } else if (at && at->header.base_offset >= upto.value && upto < limit_) {
         next_offset = upto; // Compaction had removed the rest of this range.
-    else
+    } else {
         return base::Error(kafka::ErrorCode::offset_not_available);
+    }
     return size;
 }
 

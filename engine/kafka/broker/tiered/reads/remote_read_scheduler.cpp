@@ -95,9 +95,10 @@ void RemoteReadScheduler::dispatch() {
     while (tier && running_ < tier->reader_threads()) {
         const std::size_t share = std::max<std::size_t>(1, tier->reader_threads() / 2);
         Client* next = nullptr;
-        for (auto& [connection, client] : clients_)
+        for (auto& [connection, client] : clients_) {
             if (!client.queued.empty() && client.running < share && (!next || client.turn < next->turn))
                 next = &client;
+        }
         if (!next) return;
         // Polling lets a raised quota take effect at once.
         if (tier->next_read_at() > broker_.loop().turn_time() || !run(next->queued.begin()->second.lock()))
