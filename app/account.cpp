@@ -16,11 +16,13 @@ ui::AccountPort engineAccount(QString folder, const QString& upstream) {
         folder = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
                  QLatin1StringView("/riparium/account");
     }
+
     // The choice is stored as a user setting. It cannot be inferred from the account's folder, because
     // opening any account page creates that folder.
     static constexpr QLatin1StringView setting("aws/endpointEnabled");
     port.endpointEnabled = named || QSettings().value(setting).toBool();
     if (!named) port.storeEndpointEnabled = [](bool enabled) { QSettings().setValue(setting, enabled); };
+
     port.open =
         [folder, upstream, named, listen = port.endpointEnabled](
             std::function<void(const ui::AccountHostRequest&)> host) -> base::Result<ui::AccountPort::Call> {
@@ -34,17 +36,20 @@ ui::AccountPort engineAccount(QString folder, const QString& upstream) {
                   QString::fromStdString(host_request.document),
                   QString::fromStdString(host_request.master_key)});
         };
+
         auto opened = gateway::Account::open(std::move(options));
         if (!opened) return opened.error();
         return ui::AccountPort::Call(
             std::bind_front(&gateway::Account::call, std::shared_ptr(std::move(*opened))));
     };
+
     port.listsCluster = [folder](const QString& dataDir) {
         const auto store = gateway::load_account_store(folder.toStdString());
         return store && std::ranges::any_of(store->msk.clusters, [&dataDir](const auto& entry) {
                    return entry.second.folder == dataDir.toStdString();
                });
     };
+
     return port;
 }
 

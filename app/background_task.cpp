@@ -17,6 +17,7 @@ public:
         : QObject(QCoreApplication::instance()), owner_(owner), mailbox_(std::make_shared<Mailbox>()) {
         setObjectName(QStringLiteral("backgroundTask"));
         mailbox_->task = this;
+
         std::promise<void> finished;
         finished_ = finished.get_future();
         thread_ = std::jthread([mailbox = mailbox_, work = std::move(work),
@@ -26,9 +27,11 @@ public:
                     if (task.owner_) callback();
                 });
             });
+
             finished.set_value();
             mailbox->post([](BackgroundTask& task) { task.deleteLater(); });
         });
+
         connect(owner, &QObject::destroyed, this, [this] { thread_.request_stop(); });
     }
     /// A keyring prompt or a name lookup cannot be interrupted, so the thread is abandoned after a while.

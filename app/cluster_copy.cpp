@@ -40,14 +40,17 @@ public:
     api::ResponseBody operator()(api::Command command) {
         command.confirm(); // The user has confirmed the copy as a whole.
         const api::RequestId id = session_->submit(std::move(command));
+
         for (int waits_after_stop = 0; waits_after_stop < 20; waits_after_stop += stop_.stop_requested()) {
             api::Batch batch = session_->drain();
             for (api::Response& response : batch.responses)
                 if (response.request_id == id) return std::move(response.body);
+
             std::unique_lock lock(mutex_);
             updated_.wait_for(lock, std::chrono::milliseconds(100),
                               [this] { return std::exchange(has_updates_, false); });
         }
+
         return api::Failed{base::ErrorCategory::aborted, "Stopped."};
     }
 
@@ -73,19 +76,24 @@ base::Result<std::unique_ptr<api::Session>> open_for_copy(const api::ClusterRef&
 void copy_registry(const api::ClusterRef& from, const api::ClusterRef& to, const std::stop_token& stop,
                    const CopyCallback& on_progress, api::CopyProgress& progress) {
     std::chrono::steady_clock::time_point next_report;
+
     const auto may_continue = [&]() -> base::Result<> {
         if (stop.stop_requested()) return base::cancelled_error();
         if (std::chrono::steady_clock::now() < next_report) return {};
+
         next_report = std::chrono::steady_clock::now() + std::chrono::milliseconds(250);
         on_progress(progress);
         return local::check_write_access(to);
     };
+
     const auto done = [&]() -> base::Result<> {
         auto source = open_for_copy(from), target = open_for_copy(to);
         if (!source || !target) return (source ? target : source).error();
+
         CopySession reader(std::move(*source), stop), writer(std::move(*target), stop);
         return schema_registry::copy_schemas(std::ref(reader), std::ref(writer), may_continue, progress);
     }();
+
     using enum api::CopyPhase;
     progress.phase = done ? finished : stop.stop_requested() ? stopped : failed;
     if (progress.phase == failed) progress.failure = done.error().detail;
@@ -94,17 +102,20 @@ void copy_registry(const api::ClusterRef& from, const api::ClusterRef& to, const
 /// The secret must be the same when a copy is resumed, so it is saved beside the contexts.
 base::Result<std::string> mask_secret() {
     if (const char* given = std::getenv("RIPARIUM_MASK_SECRET"); given && *given) return std::string(given);
+
     const std::filesystem::path folder = contexts::ContextStore::default_folder(),
                                 file = folder / "mask-secret";
     std::error_code error;
     std::filesystem::create_directories(folder.parent_path(), error);
     if (const auto made = platform::make_private_folder(folder); !made) return made.error();
+
     const platform::DirectoryLock lock(folder);
     if (!std::filesystem::exists(file, error)) {
         if (const auto saved = platform::write_private_file(file, base::to_base64(net::secure_random(32)));
             !saved)
             return saved.error();
     }
+
     const auto secret = platform::read_private_file(file);
     if (!secret) return secret.error();
     if (base::trimmed(*secret).empty())
@@ -116,8 +127,10 @@ base::Result<replication::MaskSettings> mask_settings(const api::ClusterRef& fro
                                                       const std::stop_token& stop) {
     auto secret = mask_secret();
     if (!secret) return secret.error();
+
     auto opened = open_for_copy(from);
     if (!opened) return opened.error();
+
     const auto session = std::make_shared<CopySession>(std::move(*opened), stop);
     return replication::MaskSettings{
         std::move(*secret), [session](const serde::SchemaId& id) -> base::Result<serde::SchemaSource> {

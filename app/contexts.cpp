@@ -27,11 +27,13 @@ void testContext(const api::Context& context, QObject* owner, ui::ContextPort::S
             const auto report = [&](const api::ConnectionStepResult& result) {
                 post([onStep, result] { onStep(result); });
             };
+
             const base::Result<api::Context> complete = contexts::ContextStore().with_secrets(context);
             if (complete) {
                 contexts::test_connection(*complete, stop, report);
                 return;
             }
+
             report({api::ConnectionStep::settings, api::StepOutcome::failed, complete.error().detail, {}, 0});
             for (int step = int(api::ConnectionStep::dns); step <= int(api::ConnectionStep::authorization);
                  ++step)

@@ -28,12 +28,14 @@ constexpr std::size_t max_message_size = 8192; // A command letter and a path.
 std::optional<std::string> socketAddress(const QString& document) {
     QString name = qEnvironmentVariable("WAYLAND_DISPLAY", qEnvironmentVariable("DISPLAY"));
     name.replace(u'/', u'_');
+
     if (!document.isEmpty()) {
         const QString file = QFileInfo(document).canonicalFilePath();
         const QByteArray path = (file.isEmpty() ? document : file).toUtf8();
         name += u'-' + QString::fromLatin1(
                            QCryptographicHash::hash(path, QCryptographicHash::Sha256).toHex().left(16));
     }
+
     const QString folder = QStandardPaths::writableLocation(QStandardPaths::RuntimeLocation);
     const QByteArray path = QFile::encodeName(folder + u"/riparium-"_s + name + u".sock"_s);
     if (folder.isEmpty() || !platform::fits_local_address(path.toStdString())) return std::nullopt;
@@ -100,10 +102,13 @@ void HiddenWindow::listen() {
     if (window_.background().isHidden() || window_.isMinimized()) wanted.insert(QString());
     for (const auto& cluster : window_.openClusters().clusters())
         if (!cluster->document().isEmpty()) wanted.insert(cluster->document());
+
     std::erase_if(listeners_, [&](const auto& listener) { return !wanted.contains(listener.first); });
+
     for (const QString& document : wanted) {
         const auto address = listeners_.contains(document) ? std::nullopt : socketAddress(document);
         if (!address || sendTo(*address, {})) continue; // Another window already listens there.
+
         const auto& listener = listeners_[document] = std::make_unique<Listener>(*address);
         if (!listener->notifier) continue;
         connect(listener->notifier.get(), &QSocketNotifier::activated, this,
@@ -115,9 +120,11 @@ void HiddenWindow::readRequest(int socket, const QString& open) {
     std::array<char, max_message_size> buffer{};
     const std::ptrdiff_t size = platform::receive_available(socket, buffer.data(), buffer.size());
     if (size < 1) return;
+
     const bool start = buffer[0] == 's';
     // The request may name the open document by another path.
     const QString document = open.isEmpty() ? QString::fromUtf8(buffer.data() + 1, size - 1) : open;
+
     // Queued, because this may destroy the notifier whose signal is being handled.
     QMetaObject::invokeMethod(
         this,

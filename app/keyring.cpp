@@ -21,13 +21,16 @@ void callKeyring(QObject* owner, const std::function<base::Result<std::string>()
 ui::DesktopKeyring desktopKeyring() {
     using Done = ui::DesktopKeyring::Done;
     ui::DesktopKeyring keyring;
+
     keyring.read = [](const QString& entry, QObject* owner, const Done& done) {
         callKeyring(owner, std::bind_front(contexts::load_master_key, entry.toStdString()), done);
     };
+
     keyring.write = [](const QString& entry, const QString& key, QObject* owner, const Done& done) {
         callKeyring(
             owner, std::bind_front(contexts::store_master_key, entry.toStdString(), key.toStdString()), done);
     };
+
     return keyring;
 }
 

@@ -47,6 +47,7 @@ Arguments parse(const QCoreApplication& app) {
     parser.addPositionalArgument(u"FILE.riparium"_s,
                                  QCoreApplication::translate("main", "The cluster to open."),
                                  u"[FILE.riparium]"_s);
+
     const QCommandLineOption start(
         u"start"_s, QCoreApplication::translate("main", "Start the cluster after opening it."));
     const QCommandLineOption folder(
@@ -63,8 +64,10 @@ Arguments parse(const QCoreApplication& app) {
         QCoreApplication::translate(
             "main", "Forward S3, EC2, Lambda functions and other AWS services to this emulator."),
         u"URL"_s);
+
     parser.addOptions({start, folder, account, upstream});
     parser.process(app);
+
     // `ripariumctl run` and `ripariumctl attach` set the variable for their command.
     const QString named =
         parser.isSet(folder) ? parser.value(folder) : qEnvironmentVariable("RIPARIUM_DATA_DIR");
@@ -94,20 +97,25 @@ int main(int argc, char** argv) {
     platform::install_crash_handlers("riparium");
     QElapsedTimer since;
     since.start();
+
     const bool verbose = qEnvironmentVariableIsSet("RIPARIUM_DEBUG");
     base::log::start(verbose ? base::log::Level::debug : base::log::Level::warn);
+
     if (isHelpOrVersion(argc, argv)) {
         const QCoreApplication app(argc, argv);
         setApplicationIdentity();
         parse(app);
         return 0;
     }
+
     QApplication app(argc, argv);
     setApplicationIdentity();
     QGuiApplication::setDesktopFileName(u"org.riparium.Riparium"_s);
     ui::LogSource::instance().start(verbose ? base::log::Level::debug : base::log::Level::info);
+
     const Arguments arguments = parse(app);
     if (app::showHidden(arguments.document, arguments.start)) return 0;
+
     ui::style::startLanguage();
     ui::style::Theme::instance().start(app);
 
@@ -116,11 +124,14 @@ int main(int argc, char** argv) {
     sessions.keyring = app::desktopKeyring();
     sessions.contexts = app::engineContexts();
     sessions.account = app::engineAccount(arguments.account, arguments.upstream);
+
     app::Shell shell(std::move(sessions));
     platform::start_shutdown_watchdog();
     app::quitOnSignal(&shell);
+
     base::log::debug("ui", "window shown {} ms after main", since.elapsed());
     if (verbose) new app::EventLoopGap(&shell);
+
     // Open clusters from the event loop, so that the window appears before any slow work.
     QMetaObject::invokeMethod(&shell, [&shell] { shell.window().restoreSession(); }, Qt::QueuedConnection);
     if (!arguments.document.isEmpty()) {
@@ -133,6 +144,7 @@ int main(int argc, char** argv) {
             aws::riparium::GetAccount(), &shell, {},
             [&shell](const QString& why) { ui::showMessageBox(&shell.window(), u"Amazon MSK"_s, why); });
     }
+
     const int code = QApplication::exec();
     platform::begin_shutdown();
     return code;

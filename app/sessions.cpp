@@ -79,12 +79,14 @@ ui::SessionFactory engineSessions() {
     factory.make = makeSession;
     factory.remove = removeCluster;
     factory.isServed = isServed;
+
     factory.approvals = {listApprovals, [](const api::Approval& approval, bool approved) {
                              return local::ApprovalStore().set(approval, approved);
                          }};
     factory.freeRange = [] {
         return local::free_range(local::AddressRegistry(local::AddressRegistry::default_path()));
     };
+
     return factory;
 }
 

@@ -38,10 +38,13 @@ Shell::Shell(ui::SessionFactory sessions) {
 
 void Shell::show(std::unique_ptr<ui::MainWindow> window) {
     window->show(); // Show it first, because closing the last window quits the program.
+
     hidden_.reset();
     window_ = std::move(window);
     hidden_.emplace(*window_);
+
     connect(&window_->background(), &ui::Background::notificationNotShown, this, notifyDesktop);
+
     const auto translate = [this] {
         ui::style::startLanguage();
         show(std::make_unique<ui::MainWindow>(*window_, standardPanes()));

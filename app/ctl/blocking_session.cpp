@@ -29,6 +29,7 @@ std::set<std::string> no_effect_warnings(const api::Command& command) {
     const auto check = [&](const std::string& key, api::ConfigUse use = api::ConfigUse::dynamic) {
         if (const auto warning = api::no_effect_warning(key, use)) warnings.insert(*warning);
     };
+
     if (const auto* alter = command.get_if<api::AlterConfig>()) {
         for (const auto& [key, value] : alter->changes)
             if (value) check(key, alter->at_start ? api::ConfigUse::at_start : api::ConfigUse::dynamic);
@@ -39,6 +40,7 @@ std::set<std::string> no_effect_warnings(const api::Command& command) {
         for (const api::TopicSpec& topic : *plan->resources.topics)
             for (const auto& [key, value] : topic.config) check(key);
     }
+
     return warnings;
 }
 
@@ -50,18 +52,22 @@ BlockingSession::BlockingSession(const Invocation& call, Rows rows, Monitoring m
         exit_code_ = usage_error(selection.error().detail);
         return;
     }
+
     open(*selection, rows, monitoring);
+
     const bool uses_brokers = call.command->target == Command::Target::brokers;
     // Other commands need no connection, because logs and metrics are also read from a stopped cluster's
     // folder.
     if (uses_brokers || rows == Rows::with || (context_ && monitoring != Monitoring::stored))
         (void)send_request(api::Ping{});
+
     // With an expired CA, the cluster's admin client would retry until its timeout. This check fails early
     // and tells the user how to fix it.
     if (session_ && uses_brokers && !selection->data_dir.empty()) {
         if (const auto owner = local::load_admin_connection(selection->data_dir); !owner)
             report(owner.error(), {});
     }
+
     adds_hints_ = uses_brokers && !call.has("--rolling");
 }
 
@@ -81,10 +87,12 @@ void BlockingSession::open(const ClusterSelection& selection, Rows rows, Monitor
         if (monitoring != Monitoring::off && !context_->name.empty())
             options.state_folder = contexts::ContextStore().state_folder(context_->name);
         options.client_id = "ripariumctl";
+
         session_ = external::open_session(std::move(options));
     } else {
         session_ = local::attach_to(selection.data_dir, rows == Rows::with);
     }
+
     session_->set_wake([this] {
         const std::lock_guard lock(mutex_);
         has_updates_ = true;
@@ -119,12 +127,14 @@ std::vector<api::Event> BlockingSession::take_events(bool wait) {
         wait_for_update();
         (void)drain();
     }
+
     // The session reports a lost connection with a synthetic event, which is not part of the cluster's
     // history.
     std::erase_if(events_, [](const api::Event& event) {
         const auto* change = std::get_if<api::ClusterStateChanged>(&event.body);
         return change && change->state == api::ClusterState::stopped && !change->failure.empty();
     });
+
     return std::exchange(events_, {});
 }
 
@@ -147,6 +157,7 @@ void BlockingSession::follow_safety() {
 base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
                                                           const std::function<void()>& on_update) {
     if (!session_) return base::Error(base::ErrorCategory::unavailable, "The session is closed.");
+
     const bool follows_safety = command.is<api::ApplyResources>() || is_interrupted_ != nullptr;
     if (follows_safety) follow_safety();
     if (const api::Impact impact = command.impact();
@@ -160,12 +171,14 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
         for (const std::string& warning : no_effect_warnings(command))
             std::cerr << "Warning: " << printable(warning) << '\n';
     }
+
     const auto start = std::chrono::steady_clock::now();
     std::vector<api::Record> scanned; // The pages of a scan are joined into one response.
     for (const api::RequestId request_id = session_->submit(std::move(command));; wait_for_update()) {
         for (api::Response& response : drain()) {
             if (response.request_id != request_id) continue;
             if (const auto* failure = response.body.get_if<api::Failed>()) return base::Error(*failure);
+
             if (auto* page = response.body.get_if<api::RecordsResponse>()) {
                 std::ranges::move(page->records, std::back_inserter(scanned));
                 if (!page->finished) continue;
@@ -173,10 +186,12 @@ base::Result<api::ResponseBody> BlockingSession::wait_for(api::Command command,
             }
             return std::move(response.body);
         }
+
         if (is_interrupted_ && is_interrupted_())
             return base::Error(base::ErrorCategory::aborted, "Interrupted.");
         if (timeout_ && std::chrono::steady_clock::now() - start > *timeout_)
             return base::Error(base::ErrorCategory::timed_out, "The cluster did not respond in time.");
+
         if (follows_safety) follow_safety();
         if (on_update) on_update();
     }

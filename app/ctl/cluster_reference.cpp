@@ -17,19 +17,23 @@ base::Result<api::ClusterRef> parse_cluster_reference(std::string_view name) {
     if (!saved) return saved.error();
     if (std::ranges::count(*saved, name, &api::Context::name) > 0)
         return api::ClusterRef{{}, std::string(name)};
+
     if (name == local_cluster_name) {
         const auto data_dir = default_data_dir();
         if (!data_dir) return data_dir.error();
         return api::ClusterRef{*data_dir, {}};
     }
+
     // A folder that holds no cluster must not hide a running cluster of the same name.
     const auto supported = supported_data_dir(name);
     if (!supported) return supported.error();
+
     const std::filesystem::path data_dir = *supported;
     std::error_code ignored;
     if (!name.empty() &&
         (data_dir != name || std::filesystem::exists(data_dir / local::node_list_name, ignored)))
         return api::ClusterRef{data_dir.string(), {}};
+
     std::vector<std::string> folders;
     for (const local::RegisteredCluster& cluster : local::ClusterRegistry().list())
         if (cluster.running && cluster.name == name) folders.push_back(cluster.data_dir.string());

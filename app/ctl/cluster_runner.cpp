@@ -52,6 +52,7 @@ std::string ClusterRunner::ready_line() const {
     boost::json::array brokers;
     for (const auto& [id, row] : brokers_)
         brokers.push_back({{"id", row.id}, {"az", row.az}, {"address", row.address}});
+
     boost::json::object line{{"state", "ready"},
                              {"cluster", row_.name},
                              {"cluster_id", row_.cluster_id},
@@ -60,15 +61,18 @@ std::string ClusterRunner::ready_line() const {
                              {"brokers", std::move(brokers)}};
     if (row_.security.plan != api::ListenerPlan()) local::add_listeners_json(line, row_.security);
     if (row_.default_port.listening) line["default_port"] = local::default_kafka_address;
+
     for (const api::ServiceStatus& service : row_.features.statuses()) {
         if (service.state ? service.state == api::ServiceState::running : !service.url.empty())
             line[service.id] = service.url;
         if (service.state && !service.problem.empty()) line[service.id + "_problem"] = service.problem;
     }
+
     if (!row_.findings.empty()) {
         boost::json::array& found = line["found"].emplace_array();
         for (const api::Finding& finding : row_.findings) found.emplace_back(local::finding_message(finding));
     }
+
     return base::json_text(line);
 }
 

@@ -42,6 +42,7 @@ base::Result<std::string> find_only_running_cluster(bool accepts_bootstrap) {
             "{}. 'ripariumctl cluster list' shows the stopped clusters.",
             accepts_bootstrap ? "--bootstrap-server HOST:PORT or --context NAME" : "--data-dir DIR"));
     }
+
     std::string message = fmt::format("{} clusters are running. Select one:", clusters.size());
     for (const local::RegisteredCluster& cluster : clusters) {
         message +=
@@ -76,6 +77,7 @@ base::Result<std::string> selected_context_name(const Invocation& call) {
         return *name;
     }
     if (has_selection_option(call)) return std::string();
+
     const char* const name = std::getenv(context_variable);
     const char* const other = selection_variable();
     if (name && other) {
@@ -84,6 +86,7 @@ base::Result<std::string> selected_context_name(const Invocation& call) {
                         context_variable, other));
     }
     if (name && !*name) return selection_error(fmt::format("{} is set but empty.", context_variable));
+
     if (name) return std::string(name);
     if (other) return std::string();
     return contexts::ContextStore().current();
@@ -110,13 +113,16 @@ bool names_only_removed_brokers(const std::string& servers, const std::string& d
 bool uses_bootstrap(const Invocation& call) {
     if (!accepts_external(call) || call.has("--data-dir") || call.has("--context")) return false;
     if (has_selection_option(call)) return true;
+
     const std::string servers = option_or_variable(call, "--bootstrap-server", bootstrap_variable);
     if (servers.empty()) return false;
+
     // `run` sets both variables. Only the data folder gives the cluster's own rows and, if it is secured, the
     // owner's access.
     const auto data_dir = named_data_dir_of(call);
     if (!data_dir || call.has("--command-property") || call.has("--socks-proxy")) return true;
     if (call.command->target == Command::Target::any_cluster) return false;
+
     const auto owner = local::load_admin_connection(*data_dir);
     return owner && !*owner && !names_only_removed_brokers(servers, *data_dir);
 }
@@ -129,6 +135,7 @@ base::Result<> check_option_conflicts(const Invocation& call) {
                 return selection_error(fmt::format("{} and {} cannot be used together.", remote, other));
         }
     }
+
     // This also keeps a context's secrets from being sent to other servers.
     if (call.has("--context") &&
         (call.has("--bootstrap-server") || call.has("--command-config") || has_bootstrap_property(call))) {
@@ -152,11 +159,13 @@ void apply_registry_variable(api::Context& context) {
 
 base::Result<ClusterSelection> select_external(const Invocation& call, api::Context context) {
     if (const auto applied = apply_connection_options(call, context); !applied) return applied.error();
+
     if (context.bootstrap_servers.empty()) {
         return selection_error("The bootstrap servers are missing. Pass --bootstrap-server HOST:PORT, or set "
                                "bootstrap.servers in the --command-config file.");
     }
     if (const auto valid = check_bootstrap_servers(context); !valid) return valid.error();
+
     // `apply -b OTHER` must not change the registry of the cluster that the environment names.
     if (context.name.empty() && !(has_selection_option(call) && call.command->section == section::documents))
         apply_registry_variable(context);
@@ -165,25 +174,30 @@ base::Result<ClusterSelection> select_external(const Invocation& call, api::Cont
 
 base::Result<ClusterSelection> compute_selection(const Invocation& call) {
     if (const auto allowed = check_option_conflicts(call); !allowed) return allowed.error();
+
     const auto name = selected_context_name(call);
     if (!name) return name.error();
+
     // This also keeps a context's secrets from being sent to another registry.
     if (call.has("--schema-registry-url") && (names_saved_context(*name) || !uses_bootstrap(call))) {
         return selection_error(
             "--schema-registry-url cannot be used with a context or a local cluster's folder. Pass "
             "--bootstrap-server HOST:PORT, or save the URL with 'ripariumctl context set'.");
     }
+
     if (names_saved_context(*name) && accepts_external(call)) {
         auto context = find_context(*name);
         if (!context) return context.error();
         return select_external(call, std::move(*context));
     }
+
     if (uses_bootstrap(call)) {
         api::Context context;
         context.bootstrap_servers = option_or_variable(call, "--bootstrap-server", bootstrap_variable);
         context.read_only = false;
         return select_external(call, std::move(context));
     }
+
     if (call.has("--command-property") || call.has("--socks-proxy"))
         return selection_error("-X and --socks-proxy require --bootstrap-server HOST:PORT or a context.");
     auto data_dir = data_dir_of(call);
@@ -204,16 +218,19 @@ base::Result<std::string> find_data_dir(const std::string& named, NameMatch matc
     const bool is_path =
         named.find('/') != named.npos || named.starts_with('.') || local::has_document_extension(named);
     if (is_path || (match == NameMatch::best && local::holds_cluster(folder))) return folder.string();
+
     // The list is read once, so that a confirmation and the change apply to the same cluster.
     static const auto registered = local::ClusterRegistry().list();
     const auto runs = [&](const auto& cluster) { return cluster.name == named && cluster.running; };
     const bool only_running = match == NameMatch::best && std::ranges::any_of(registered, runs);
+
     std::set<std::string> folders;
     std::error_code ignored;
     for (const local::RegisteredCluster& cluster : registered) {
         if (only_running ? runs(cluster) : cluster.name == named)
             folders.insert(weakly_canonical(cluster.data_dir, ignored));
     }
+
     if (folders.empty()) return match == NameMatch::best ? folder.string() : named;
     if (local::holds_cluster(folder)) folders.insert(weakly_canonical(folder, ignored));
     if (folders.size() > 1) {
@@ -221,6 +238,7 @@ base::Result<std::string> find_data_dir(const std::string& named, NameMatch matc
             printable(fmt::format("{} clusters are named {}. Use one of their data folders: {}.",
                                   folders.size(), named, fmt::join(folders, ", "))));
     }
+
     // The user may have meant a folder that does not exist yet.
     if (static bool announced = false; !std::exchange(announced, true))
         std::cerr << printable("Cluster: " + *folders.begin()) << '\n';
@@ -234,6 +252,7 @@ base::Result<std::string> named_data_dir_of(const Invocation& call) {
         return found ? supported_data_dir(*found) : found;
     }
     if (!named.empty()) return supported_data_dir(named);
+
     std::string cause;
     if (!call.has("--data-dir") && std::getenv(data_dir_variable))
         cause = fmt::format(", because {} is set but empty", data_dir_variable);
@@ -253,6 +272,7 @@ base::Result<std::string> default_data_dir() {
 
 base::Result<std::string> data_dir_of(const Invocation& call) {
     if (call.command->target == Command::Target::no_cluster) return named_data_dir_of(call);
+
     const auto name = selected_context_name(call);
     if (!name) return name.error();
     if (names_saved_context(*name)) {
@@ -263,9 +283,11 @@ base::Result<std::string> data_dir_of(const Invocation& call) {
             : std::getenv(context_variable) ? fmt::format(", or unset {}", context_variable)
                                             : ", or run 'ripariumctl context use local'"));
     }
+
     const bool is_named = name->empty() ? has_selection_option(call) || selection_variable() != nullptr
                                         : std::getenv(data_dir_variable) != nullptr;
     if (is_named) return named_data_dir_of(call);
+
     static const auto only = find_only_running_cluster(accepts_external(call));
     return only;
 }
@@ -297,6 +319,7 @@ std::string implicit_selection_text(const Invocation& call) {
     if (call.command->target == Command::Target::no_cluster || has_selection_option(call) ||
         selection_variable())
         return {};
+
     const auto selection = select_cluster(call);
     if (!selection) return {};
     if (!selection->context) return printable("Cluster: " + selection->data_dir);

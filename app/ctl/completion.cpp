@@ -109,10 +109,12 @@ void add_cluster_names(const Invocation& call, ValueKind::Completion source, Can
     using enum ValueKind::Completion;
     const auto selection = select_cluster(call);
     if (!selection) return;
+
     const bool needs_rows = source == brokers || source == azs;
     BlockingSession cluster(*selection,
                             needs_rows ? BlockingSession::Rows::with : BlockingSession::Rows::without,
                             std::chrono::seconds(1));
+
     if (source == groups) {
         if (const auto response = cluster.request<api::GroupsResponse>(api::DescribeGroups{}))
             for (const api::Group& group : response->groups) candidates.add(group.id, group.state);
@@ -145,6 +147,7 @@ void add_values(const Invocation& call, std::string_view word, Candidates& candi
     const auto choices = alternatives(placeholder_name(word));
     if (choices.size() > 1)
         for (const std::string_view choice : choices) candidates.add(choice);
+
     const ValueKind* kind = find_value_kind(word);
     using Completion = ValueKind::Completion;
     switch (kind ? kind->completion : Completion::nothing) {
@@ -182,9 +185,11 @@ void add_commands(const std::vector<std::string>& words, Candidates& candidates)
     for (const Command& command : commands()) {
         const auto own = split_words(command.name);
         if (command.section.empty() || own.size() <= words.size()) continue;
+
         bool fits = true;
         for (std::size_t i = 0; i < words.size(); ++i)
             fits = fits && std::ranges::count(alternatives(own[i]), words[i]) > 0;
+
         const bool last = own.size() == words.size() + 1;
         if (fits) {
             for (const std::string_view word : alternatives(own[words.size()]))
@@ -222,18 +227,22 @@ int complete(const std::vector<std::string>& words) {
     const std::string now = words.empty() ? "" : words.back();
     const std::vector<std::string> before(words.begin(), words.empty() ? words.end() : words.end() - 1);
     Candidates candidates(now);
+
     ParseResult parsed = parse_command_line(before); // Errors are ignored: the line is incomplete.
     const Invocation& call = parsed.call;
+
     if (!call.command) {
         if (!before.empty() && before.back() == "--context") {
             add_context_names(call, candidates);
             return print(candidates.text());
         }
+
         const auto command_start =
             before.begin() + static_cast<std::ptrdiff_t>(count_global_option_words(before));
         add_commands({command_start, before.end()}, candidates);
         return print(candidates.text());
     }
+
     const bool in_command = std::ranges::count(before, "--") > 0;
     const Option* option = resolve_option(*call.command, before.back());
     if (!in_command && option && !option->value.empty()) {
@@ -244,6 +253,7 @@ int complete(const std::vector<std::string>& words) {
         add_options(call, candidates);
     else
         add_values(call, next_argument(call), candidates);
+
     std::vector<std::string> command_words;
     for (const std::string_view word : split_words(call.command_name)) command_words.emplace_back(word);
     if (call.arguments.empty() && call.options.empty())

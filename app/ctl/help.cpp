@@ -40,6 +40,7 @@ std::string wrap_help_text(std::string_view text, std::size_t indent, std::size_
             out += ' ';
             ++column;
         }
+
         out += word;
         column += word.size();
     }
@@ -77,6 +78,7 @@ void for_each_line(std::string_view text, Paragraph paragraph, Example example) 
     while (!text.empty()) {
         const auto end = std::min(text.find('\n'), text.size());
         const std::string_view line = text.substr(0, end);
+
         if (line.starts_with("  "))
             example(line.substr(2));
         else
@@ -89,9 +91,11 @@ void for_each_line(std::string_view text, Paragraph paragraph, Example example) 
 std::string command_lines(std::string_view first) {
     std::string out;
     std::string_view section;
+
     for (const Command& command : commands()) {
         if (command.section.empty() || (!first.empty() && split_words(command.name)[0] != first)) continue;
         if (command.section != section) out += fmt::format("\n{}\n", section = command.section);
+
         std::string left = "  " + std::string(command.name);
         if (!command.arguments.empty()) left += ' ' + std::string(command.arguments);
         out += two_column_line(left, 47, command.summary);
@@ -104,17 +108,20 @@ std::string overview_text() {
     std::vector<std::pair<std::string_view, std::vector<std::string_view>>> sections;
     for (const Command& command : commands()) {
         if (command.section.empty()) continue;
+
         if (sections.empty() || sections.back().first != command.section)
             sections.push_back({command.section, {}});
         const std::string_view word = split_words(command.name)[0];
         if (std::ranges::count(sections.back().second, word) == 0) sections.back().second.push_back(word);
     }
+
     std::string out = "ripariumctl: a real, multi-AZ, Kafka-compatible cluster in one process\n\n"
                       "Usage: ripariumctl COMMAND [SUBCOMMAND] [OPTION...]\n\nCommands:\n";
     for (const auto& [title, words] : sections) {
         out += two_column_line(fmt::format("  {}", title.substr(0, title.find_first_of("(:"))), 47,
                                fmt::format("{}", fmt::join(words, ", ")));
     }
+
     return out +
            "\nExamples:\n  ripariumctl serve --preset ha\n  ripariumctl topic create orders -p 6 -r 3\n"
            "  ripariumctl topic ls -b localhost:9092 -o json\n" +
@@ -137,6 +144,7 @@ std::string escape_troff(std::string_view text) {
         else
             out += c;
     }
+
     return out.starts_with('.') ? "\\&" + out : out;
 }
 
@@ -165,9 +173,11 @@ int man_page(const Invocation&) {
         "SYNOPSIS\n.B ripariumctl\n\\fICOMMAND\\fR [\\fIOPTION\\fR...]\n.SH DESCRIPTION\nRuns Riparium\\(aqs "
         "clusters without a window, runs a command against a temporary cluster, injects and clears faults, "
         "and manages the topics, records and configs of any Kafka cluster.\n.SH SELECTING A CLUSTER\n";
+
     for (const Option& option : common_options(Command::Target::brokers))
         out += man_page_entry(global_options(), option);
     out += fmt::format(".SH CONVENTIONS\n{}\n", escape_troff(conventions));
+
     std::string_view section;
     for (const Command& command : commands()) {
         if (command.section.empty()) continue;
@@ -175,6 +185,7 @@ int man_page(const Invocation&) {
             out += fmt::format(".SH {}\n", escape_troff(section = command.section));
         out += man_page_entry(command);
     }
+
     out += fmt::format(".SH EXIT STATUS\n{}\n", escape_troff(exit_codes));
     return print(out);
 }
@@ -197,6 +208,7 @@ std::string help_text(const Command& command) {
     for_each_line(
         command.description, [&](std::string_view line) { out += '\n' + wrap_help_text(line, 0, 0) + '\n'; },
         [&](std::string_view line) { examples += fmt::format("  {}\n", line); });
+
     const std::string prefix = std::string(command.name) + ' ';
     std::string subcommands;
     for (const Command& other : commands()) {
@@ -204,6 +216,7 @@ std::string help_text(const Command& command) {
             subcommands += two_column_line("  " + std::string(other.name), 36, other.summary);
     }
     if (!subcommands.empty()) out += "\nSubcommands:\n" + subcommands;
+
     if (!examples.empty()) out += "\nExamples:\n" + examples;
     return out + "\nOptions:\n" + option_lines(command, command.options) +
            option_lines(command, common_options(command.target));

@@ -10,6 +10,7 @@ base::Result<std::string> read_input_file(const std::string& path, std::size_t m
     std::ifstream file;
     if (path != "-") file.open(path, std::ios::binary);
     std::istream& in = path == "-" ? std::cin : file;
+
     std::string text((max_mib << 20) + 1, '\0');
     in.read(text.data(), std::ssize(text));
     if (!in.eof()) {

@@ -49,11 +49,14 @@ base::Result<client::ClusterOptions> client_options_of(const BrokerAccess& acces
 base::Result<BrokerAccess, int> broker_access_of(const Invocation& call, const Impacts& impacts) {
     if (const auto selection = select_cluster(call); selection && selection->context)
         return external_access(call, *selection->context, impacts);
+
     const BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
+
     const api::ClusterRow& row = cluster.rows().cluster;
     auto bootstrap = net::parse_bootstrap(row.bootstrap);
     if (!bootstrap) return report_failure(fmt::format("The cluster on {} is not ready yet.", row.data_dir));
+
     auto owner = local::load_admin_connection(row.data_dir);
     if (!owner) return report_failure(owner.error().detail);
     return BrokerAccess{std::move(*bootstrap), std::move(*owner), std::nullopt, row.cluster_id, row.data_dir};
@@ -63,8 +66,10 @@ base::Result<std::unique_ptr<client::WaitingClient>, int> connect_client(const I
                                                                          const Impacts& impacts) {
     const auto access = broker_access_of(call, impacts);
     if (!access) return access.error();
+
     auto options = client_options_of(*access);
     if (!options) return report_failure(options.error().detail);
+
     options->operation_timeout = std::chrono::seconds(20);
     options->metadata_timeout = std::chrono::seconds(5);
     options->missing_topic_timeout = std::chrono::milliseconds(500);
@@ -72,6 +77,7 @@ base::Result<std::unique_ptr<client::WaitingClient>, int> connect_client(const I
         options->connection.client_id = "ripariumctl";
     // Otherwise every run would send its first record without a key to the same partition.
     options->first_partition = static_cast<std::uint32_t>(base::Rng::from_system().next());
+
     return std::make_unique<client::WaitingClient>(std::move(*options));
 }
 

@@ -17,11 +17,14 @@ base::Result<api::ListenerPlan> parse_listener_names(std::string_view text) {
     api::ListenerPlan plan;
     plan.plaintext = false;
     bool optional = false;
+
     while (!text.empty()) {
         const std::string_view word = text.substr(0, text.find(','));
         text.remove_prefix(std::min(word.size() + 1, text.size()));
+
         optional = optional || word == "tls";
         if (word == "mtls") plan.certificate = api::ClientCertificate::required;
+
         if (word == "plaintext") {
             plan.plaintext = true;
         } else if (word == "tls" || word == "mtls") {
@@ -39,6 +42,7 @@ base::Result<api::ListenerPlan> parse_listener_names(std::string_view text) {
                                      word));
         }
     }
+
     if (optional && plan.certificate == api::ClientCertificate::required)
         plan.certificate = api::ClientCertificate::accepted;
     return plan;
@@ -50,12 +54,15 @@ base::Result<> parse_listener_list(const std::string& names, const std::optional
                                    api::ListenerPlan& plan) {
     const auto read = parse_listener_names(names);
     if (!read) return read.error();
+
     const api::ListenerPlan before = std::exchange(plan, *read);
     plan.reach = before.reach;
+
     // Authentication implies inter-broker TLS, as on MSK. It also gives the owner access that no ACL can
     // deny.
     const bool authenticates = plan.scram || plan.iam || plan.certificate != api::ClientCertificate::none;
     plan.in_cluster_tls = inter_broker ? *inter_broker == "tls" : before.in_cluster_tls || authenticates;
+
     if (!inter_broker || plan.in_cluster_tls || plan.plaintext) return {};
     return Error(ErrorCategory::invalid_argument,
                  "--inter-broker plaintext needs the plaintext listener, which is closed.");
@@ -66,9 +73,11 @@ base::Result<> apply_listener_options(const Invocation& call, api::ListenerPlan&
         if (const auto host = local::public_host(*reach); !host) return host.error();
         plan.reach = *reach;
     }
+
     const auto names = call.value("--listeners");
     const auto inter_broker = call.value("--inter-broker");
     if (names) return parse_listener_list(*names, inter_broker, plan);
+
     if (call.has("--aws") || call.has("--aws-identity")) plan.iam = plan.in_cluster_tls = true;
     if (inter_broker) plan.in_cluster_tls = *inter_broker == "tls";
     return {};

@@ -18,8 +18,10 @@ int main(std::vector<std::string> words) {
         std::cout << "ripariumctl " << RIPARIUM_VERSION << '\n';
         return 0;
     }
+
     if (!words.empty() && words[0] == "help") words[0] = "--help";
     if (words.size() == 2 && words[0] == "--help" && words[1] == "all") return print(all_commands_text());
+
     const ParseResult parsed = parse_command_line(words);
     if (parsed.help) {
         const Command* command = parsed.call.command;
@@ -27,11 +29,13 @@ int main(std::vector<std::string> words) {
                                                            : help_text(parsed.call.command_name));
         return 0;
     }
+
     if (!parsed.error.empty()) return usage_error(parsed.error);
     if (const auto named = parsed.call.value("--data-dir"); named && !named->empty()) {
         if (const auto folder = supported_data_dir(*named); !folder)
             return report_failure(folder.error().detail);
     }
+
     // Exit silently when the reader of standard output closes the pipe, like any Unix filter.
     if (parsed.call.command->target != Command::Target::no_cluster) std::signal(platform::sigpipe, SIG_DFL);
     return parsed.call.command->run(parsed.call);

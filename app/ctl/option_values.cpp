@@ -28,6 +28,7 @@ std::optional<std::map<std::string, std::string>> key_value_options(const Invoca
                 fmt::format("{} must be KEY=VALUE, e.g. retention.ms=3600000, not {}.", option, text));
             return std::nullopt;
         }
+
         settings[text.substr(0, equals)] = text.substr(equals + 1);
     }
     return settings;
@@ -49,6 +50,7 @@ std::optional<std::vector<std::int32_t>> parse_id_list(std::string_view text) {
         const auto comma = std::min(text.find(','), text.size());
         const auto id = integer(text.substr(0, comma));
         if (!id || *id < 0 || *id > INT32_MAX) return std::nullopt;
+
         ids.push_back(static_cast<std::int32_t>(*id));
         text.remove_prefix(std::min(comma + 1, text.size()));
     } while (!text.empty());
@@ -100,6 +102,7 @@ std::optional<double> ValueReader::quantity(std::string_view option, const Unit&
                                             double max) {
     const auto text = call_.value(option);
     if (!text) return std::nullopt;
+
     const auto value = unit.parse(*text);
     if (value && *value >= min && *value <= max) return value;
     fail(value ? fmt::format("{} must be between {} and {}, not {}.", option, unit.format(min),

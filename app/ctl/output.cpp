@@ -55,6 +55,7 @@ std::string ask(const std::string& prompt) {
         path && !platform::is_terminal(platform::standard_error))
         terminal.open(path);
     (terminal.is_open() ? terminal : std::cerr) << printable_lines(prompt) << std::flush;
+
     std::string response;
     std::getline(std::cin, response);
     return response;
@@ -89,6 +90,7 @@ std::string printable_lines(std::string_view text) {
         else
             out += (byte < ' ' && c != '\n' && c != '\t') || byte == 0x7f ? '?' : c;
     }
+
     return out;
 }
 
@@ -112,6 +114,7 @@ std::string Table::text() const {
             if (i > 0 && !is_numeric_cell(rows_[i][at])) figures[at] = false;
         }
     }
+
     std::string out;
     for (const auto& row : rows_) {
         std::string line;
@@ -119,6 +122,7 @@ std::string Table::text() const {
             const std::string room(widths[at] - width_of(row[at]), ' ');
             line += (at > 0 ? "  " : "") + (figures[at] ? room + row[at] : row[at] + room);
         }
+
         line.erase(line.find_last_not_of(' ') + 1);
         out += line + '\n';
     }
@@ -134,6 +138,7 @@ bool write_stdout(std::string_view text) {
             report_failure(fmt::format("standard output cannot be written: {}.", std::strerror(errno)));
             return false;
         }
+
         text.remove_prefix(static_cast<std::size_t>(written));
     }
     return true;

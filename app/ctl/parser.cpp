@@ -91,6 +91,7 @@ std::string unknown_command(const std::vector<std::string>& words) {
         return fmt::format("{} requires a subcommand: {}.", words[0], choice);
     if (!subcommands.empty())
         return fmt::format("{} has no subcommand \"{}\". Use one of: {}.", words[0], words[1], choice);
+
     std::vector<std::string_view> firsts;
     for (const Command& command : commands()) {
         if (!command.section.empty()) {
@@ -110,6 +111,7 @@ std::string unknown_option(const Invocation& call, const std::string& name) {
         return fmt::format("{} works only on a local cluster. Use --data-dir DIR instead of {}.",
                            call.command_name, name);
     }
+
     // For a misspelled alias, suggest the documented spelling.
     const Option* option = resolve_option(command, base::closest_spelling(name, option_spellings(command)));
     const std::string_view meant = option ? option->name : std::string_view();
@@ -143,11 +145,14 @@ public:
     void check_argument_count() {
         const auto wanted = split_words(command_.arguments);
         const auto& given = result_.call.arguments;
+
         bool optional = false, many = false;
         std::size_t places = 0;
+
         for (const std::string_view word : wanted) {
             optional = optional || word.starts_with("[");
             if (placeholder_name(word) == "--") continue;
+
             if (!optional && places >= given.size()) {
                 const ValueKind* kind = find_value_kind(word);
                 return fail(fmt::format("{} requires {}.", result_.call.command_name,
@@ -159,11 +164,13 @@ public:
                 return fail(fmt::format("{} requires one of {}.", result_.call.command_name,
                                         fmt::join(choices, ", ")));
             }
+
             if (word.ends_with("]")) optional = false;
             many = many || word.find("...") != std::string_view::npos;
             // An optional list, as in "[RESOURCE...] KEY...", may be empty.
             if (!word.ends_with("...]")) ++places;
         }
+
         if (!many && given.size() > places)
             fail(fmt::format("{}: unexpected argument \"{}\".", result_.call.command_name, given[places]));
     }
@@ -192,6 +199,7 @@ private:
         for (std::size_t at = 1; at < word.size(); ++at) {
             const std::string name{'-', word[at]};
             const Option* option = resolve_option(command_, name);
+
             if (at + 1 == word.size()) return add_option(name, std::nullopt, next);
             if (option && !option->value.empty())
                 return add_option(name, word.substr(at + (word[at + 1] == '=' ? 2 : 1)), next);
@@ -204,6 +212,7 @@ private:
                            const std::string* next) {
         const Option* option = resolve_option(command_, name);
         if (!option) return reject(unknown_option(result_.call, name));
+
         if (option->name == "--help") {
             result_.help = true;
             return 0;
@@ -218,6 +227,7 @@ private:
         const auto choices = alternatives(option->value);
         if (choices.size() > 1 && std::ranges::find(choices, value) == choices.end())
             fail(fmt::format("{} must be one of {}.", name, fmt::join(choices, ", ")));
+
         result_.call.options.emplace_back(option->name, std::move(value));
         return takes_value && !attached ? 1 : 0;
     }
@@ -266,10 +276,12 @@ std::pair<const Command*, std::size_t> find_command(const std::vector<std::strin
     for (const Command& command : commands()) {
         const auto own = split_words(command.name);
         if (own.size() <= best.second || own.size() > words.size()) continue;
+
         bool fits = true;
         for (std::size_t i = 0; i < own.size(); ++i) fits = fits && is_alternative(own[i], words[i]);
         if (fits) best = {&command, own.size()};
     }
+
     return best;
 }
 
@@ -304,6 +316,7 @@ ParseResult parse_command_line(const std::vector<std::string>& words) {
     const std::size_t begin = count_global_option_words(words);
     const std::vector<std::string> typed(words.begin() + static_cast<std::ptrdiff_t>(begin), words.end());
     std::vector<std::string> own = resolve_command_alias(typed);
+
     std::vector<std::string> others(words.begin(), words.begin() + static_cast<std::ptrdiff_t>(begin));
     const auto is_help_flag = [](const std::string& word) { return word == "--help" || word == "-h"; };
     if (own.empty()) {
@@ -311,6 +324,7 @@ ParseResult parse_command_line(const std::vector<std::string>& words) {
         if (!parsed.help) parsed.error = "a command is missing.";
         return parsed;
     }
+
     const auto [command, length] = find_command(own);
     if (!command) {
         const bool has_second_word = own.size() > 1 && !own[1].starts_with('-');
@@ -331,6 +345,7 @@ ParseResult parse_command_line(const std::vector<std::string>& words) {
     parsed.call.command_name =
         fmt::format("{}", fmt::join(own.begin(), own.begin() + static_cast<std::ptrdiff_t>(length), " "));
     own.erase(own.begin(), own.begin() + static_cast<std::ptrdiff_t>(length));
+
     ArgumentParser reader(parsed, *command);
     reader.parse_words(others);
     reader.parse_words(own);

@@ -17,6 +17,7 @@ std::string restart_progress(const api::RowStore& rows) {
                                                                : "Restarting broker {} ({} of {})"),
                            restart->broker, restart->done + 1, restart->total);
     }
+
     for (const auto& [key, controller] : rows.controllers) {
         if (controller.state != api::NodeState::online)
             return fmt::format("Restarting controller {}", key.id);
@@ -28,6 +29,7 @@ std::string reassignment_progress(const api::RowStore& rows) {
     std::int64_t partitions = 0, records = 0, copied = 0;
     for (const auto& [key, row] : rows.partitions) {
         if (row.adding.empty() && row.removing.empty()) continue;
+
         ++partitions;
         const std::int64_t length = std::max<std::int64_t>(0, row.log_end_offset - row.log_start_offset);
         records += length * std::ssize(row.adding);
@@ -36,6 +38,7 @@ std::string reassignment_progress(const api::RowStore& rows) {
                 copied += std::clamp<std::int64_t>(replica.log_end_offset - row.log_start_offset, 0, length);
         }
     }
+
     if (partitions == 0) return {};
     return fmt::format("Reassigning {}: {}% copied", pluralize(partitions, "partition"),
                        records == 0 ? 100 : copied * 100 / records);

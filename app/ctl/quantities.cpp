@@ -22,6 +22,7 @@ parse_number_with_unit(std::string_view text,
         if (value) return *value * factor;
         return {};
     }
+
     return number(text);
 }
 
@@ -79,28 +80,34 @@ std::optional<double> bytes(std::string_view text) {
 std::optional<std::int64_t> parse_timestamp_ms(std::string_view text, std::int64_t now_ms) {
     if (const auto ms = integer(text); ms && *ms >= 0) return ms;
     if (const auto ago = milliseconds(text)) return now_ms - static_cast<std::int64_t>(*ago);
+
     const bool utc = text.ends_with("Z");
     if (utc) text.remove_suffix(1);
+
     const auto day_end = std::min(text.find_first_of("T "), text.size());
     std::string_view day = text.substr(0, day_end);
     std::string_view clock = text.substr(std::min(day_end + 1, text.size()));
     const auto year = consume_digits(day, '-'), month = consume_digits(day, '-'),
                date = consume_digits(day, '-');
     if (!year || !month || !date || !day.empty()) return {};
+
     std::tm when{};
     when.tm_year = *year - 1900;
     when.tm_mon = *month - 1;
     when.tm_mday = *date;
     when.tm_isdst = -1;
+
     double seconds = 0;
     if (!clock.empty()) {
         const auto hour = consume_digits(clock, ':'), minute = consume_digits(clock, ':');
         const auto rest = clock.empty() ? std::optional<double>(0) : number(clock);
         if (!hour || !minute || !rest || *hour > 23 || *minute > 59 || *rest >= 61) return {};
+
         when.tm_hour = *hour;
         when.tm_min = *minute;
         seconds = *rest;
     }
+
     const std::tm requested = when;
     const std::time_t begun = utc ? ::timegm(&when) : std::mktime(&when);
     if (begun == -1 || when.tm_mday != requested.tm_mday || when.tm_mon != requested.tm_mon)

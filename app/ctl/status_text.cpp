@@ -59,6 +59,7 @@ std::string az_text(const api::RowStore& rows, const api::AzRow& az) {
     std::string out = fmt::format("AZ {}  {}{}\n", az.name, az.subnet, az.cut ? "  CUT OFF" : "");
     for (const auto& [key, broker] : rows.brokers)
         if (broker.az == az.name) out += broker_line(rows, broker);
+
     for (const auto& [key, node] : rows.controllers) {
         if (node.az == az.name) {
             out += fmt::format("  controller {} {:<10} {:<20} {}epoch {}{}\n", node.id,
@@ -107,6 +108,7 @@ std::string losses_text(const std::vector<api::Problem>& problems) {
     std::string out;
     for (const api::Problem& problem : problems) {
         if (problem.losses.empty()) continue;
+
         const bool committed = problem.kind == ProblemKind::records_lost;
         out += fmt::format("{} {}:", pluralize(problem.records, "record"),
                            committed ? "lost that were acknowledged with acks=all"
@@ -115,6 +117,7 @@ std::string losses_text(const std::vector<api::Problem>& problems) {
             out += fmt::format(" {}-{} {}", loss.key.topic, loss.key.partition, loss.records);
         out += '\n';
     }
+
     return out.empty() ? out : out + "('losses dismiss' clears this warning)\n";
 }
 
@@ -134,6 +137,7 @@ std::string fault_text(const api::FaultRow& fault) {
     if (fault.kind == Kind::rule) return "rule: " + capture::describe_rule(fault.rule);
     if (fault.kind == Kind::link)
         return fmt::format("link {} -> {}: {}", fault.az, fault.to_az, link_text(fault.link));
+
     std::string what = enum_words(fault.kind);
     if (constexpr std::string_view prefix = "node "; what.starts_with(prefix)) what.erase(0, prefix.size());
     if (fault.kind == Kind::disk_slow || fault.kind == Kind::remote_store_slow)
@@ -225,6 +229,7 @@ std::string partitions_text(const api::RowStore& rows) {
         {at_min_isr, "at min ISR"},
         {under_replicated, "under-replicated"},
         {healthy, "healthy"}};
+
     if (rows.partitions.empty()) return {};
     const auto name = [](const api::PartitionKey& key) {
         return fmt::format("{}-{}", key.topic, key.partition);
@@ -232,8 +237,10 @@ std::string partitions_text(const api::RowStore& rows) {
     const auto ids = [](const std::vector<std::int32_t>& all) {
         return all.empty() ? "none" : fmt::format("{}", fmt::join(all, ","));
     };
+
     std::size_t width = std::string_view("PARTITION").size();
     for (const auto& [key, row] : rows.partitions) width = std::max(width, name(key).size());
+
     static constexpr std::string_view line = "{:<{}}  {:<16}  {:<6}  {:<12}  {}\n";
     std::string out = fmt::format(line, "PARTITION", width, "STATE", "LEADER", "REPLICAS", "IN SYNC");
     const api::Reach reach(rows);
@@ -293,12 +300,14 @@ std::string quorum_text(const api::RowStore& rows) {
 std::string data_age_text(const api::ExternalRow& external, std::int64_t now_ms) {
     std::vector<std::string> ages;
     std::string unavailable;
+
     for (const auto& [kind, data] : external.data) {
         const double age = std::max(0.0, static_cast<double>(now_ms - data.observed_ms) / 1000);
         if (data.observed_ms > 0) ages.push_back(fmt::format("{} {:.1f} s", enum_words(kind), age));
         if (data.availability != api::Availability::available)
             unavailable += fmt::format("Cannot read {}: {}\n", enum_words(kind), printable(data.detail));
     }
+
     return fmt::format("Data age: {}\n{}", fmt::join(ages, ", "), unavailable);
 }
 
@@ -306,12 +315,14 @@ std::string data_age_text(const api::ExternalRow& external, std::int64_t now_ms)
 std::string external_status_text(const ClusterStatus& status, bool lists_partitions, std::int64_t now_ms) {
     const api::ClusterRow& cluster = status.rows.cluster;
     const api::ExternalRow& external = *cluster.external;
+
     std::string out =
         printable(fmt::format("{}  {}  {}", external.context.empty() ? cluster.cluster_id : external.context,
                               enum_words(status.summary.verdict), cluster.bootstrap));
     out += '\n' + connection_text(external) + access_text(cluster) + racks_text(status.rows) +
            quorum_text(status.rows);
     out += online_brokers_text(status) + '\n' + counts_text(status);
+
     if (lists_partitions) out += partitions_text(status.rows);
     for (const api::Problem& problem : status.problems) out += problem_text(problem, cluster);
     return out + data_age_text(external, now_ms);
@@ -337,9 +348,11 @@ std::string endpoints_text(const api::ClusterRow& cluster) {
                 out += fmt::format("  {}{}  {}\n", is_public ? "public " : "", name, addresses);
         }
     }
+
     if (cluster.default_port.listening) out += fmt::format("  also at {}\n", local::default_kafka_address);
     if (!cluster.default_port.problem.empty()) out += fmt::format("  {}\n", cluster.default_port.problem);
     for (const api::ServiceStatus& service : cluster.features.statuses()) out += service_text(service);
+
     if (const api::SecurityRow& row = cluster.security; !row.security_groups.empty()) {
         out += fmt::format("  security groups {} allow {}\n", fmt::join(row.security_groups, ", "),
                            row.ingress_rules.empty() ? "no clients"
@@ -367,6 +380,7 @@ std::string remote_tier_text(const api::RowStore& rows) {
 
 std::string remote_problem_text(const api::Problem& problem) {
     const std::string cause = problem.detail.empty() ? "" : "  " + printable(problem.detail) + '\n';
+
     if (problem.kind == ProblemKind::remote_store_failing) {
         return "The remote store is failing: brokers keep their local segments, and consumers of remote "
                "offsets wait.\n" +
@@ -395,11 +409,13 @@ std::string status_text(const api::RowStore& rows, bool lists_partitions, std::i
     const ClusterStatus status{rows};
     const api::ClusterRow& cluster = rows.cluster;
     if (cluster.external) return external_status_text(status, lists_partitions, now_ms);
+
     std::string state = enum_words(cluster.state);
     if (cluster.state == api::ClusterState::running) state += ", " + enum_words(status.summary.verdict);
     std::string out =
         fmt::format("{}  {}  {}\n{}", cluster.name, state, cluster.bootstrap, endpoints_text(cluster));
     out += access_text(cluster);
+
     for (const auto& [key, az] : rows.azs) out += az_text(rows, az);
     out +=
         fmt::format("{}, {} of {} running{}\n", online_brokers_text(status), status.summary.controllers_alive,
@@ -408,6 +424,7 @@ std::string status_text(const api::RowStore& rows, bool lists_partitions, std::i
     out += counts_text(status);
     if (cluster.layout->tiered_storage) out += remote_tier_text(rows);
     if (lists_partitions) out += partitions_text(rows);
+
     out += losses_text(status.problems);
     if (cluster.maintenance) out += rolling_restart_text(*cluster.maintenance);
     for (const api::BrokerRecovery& recovery : cluster.recoveries)
@@ -415,6 +432,7 @@ std::string status_text(const api::RowStore& rows, bool lists_partitions, std::i
     for (const api::Problem& problem : status.problems) out += problem_text(problem, cluster);
     for (const std::string& alarm : cluster.watch.alarms) out += "In ALARM: " + alarm + '\n';
     for (const std::string& warning : cluster.watch.warnings) out += warning + '\n';
+
     if (!rows.faults.empty()) out += "Injected faults:\n";
     for (const auto& [key, fault] : rows.faults) out += "  " + fault_text(fault) + '\n';
     return out;

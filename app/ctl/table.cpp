@@ -10,6 +10,7 @@ const std::vector<Command>& commands() {
     static const Commands all = [] {
         Commands table;
         const std::vector<Feature> features = all_features();
+
         for (const auto family : {serve_commands,
                                   run_commands,
                                   attach_commands,
@@ -85,6 +86,7 @@ const std::vector<Option>& common_options(Target target) {
                              "or the current context)"};
     constexpr Option registry{"--schema-registry-url", "URL",
                               "Without a context, use this schema registry (default: $SCHEMA_REGISTRY_URL)"};
+
     static const std::vector<Option> none{help}, host{folder, help}, any{context,
                                                                          brokers,
                                                                          command_config_option,

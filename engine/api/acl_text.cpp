@@ -80,6 +80,7 @@ std::optional<Acl> parse_rule(const ResourcePattern& resource, std::string_view 
     const auto operation = member(line, ", operation=", ", permissionType=");
     const auto permission = member(line, ", permissionType=", ")");
     if (!principal || !host || !operation || !permission) return std::nullopt;
+
     const auto known = lookup_acl_value(operations, *operation);
     const bool allow = *permission == "ALLOW";
     if (!known || principal->find(':') == principal->npos || (!allow && *permission != "DENY"))
@@ -118,6 +119,7 @@ std::span<const Operation> operations_of(ResourceKind kind) {
     static constexpr std::array of_transactions{all, write, describe};
     static constexpr std::array of_tokens{all, describe};
     static constexpr std::array of_users{all, create_tokens, describe_tokens};
+
     switch (kind) {
     case ResourceKind::topic:
         return of_topics;
@@ -138,6 +140,7 @@ std::span<const Operation> operations_of(ResourceKind kind) {
 std::string acl_list(std::span<const Acl> acls) {
     std::map<ResourcePattern, std::vector<const Acl*>> by_resource;
     for (const Acl& acl : acls) by_resource[acl.resource].push_back(&acl);
+
     std::string text;
     for (const auto& [resource, rules] : by_resource) {
         text += fmt::format(
@@ -157,15 +160,18 @@ base::Result<std::vector<Acl>> parse_acl_list(std::string_view text) {
     std::vector<Acl> acls;
     std::optional<ResourcePattern> resource;
     int number = 0;
+
     while (!text.empty()) {
         const auto end = std::min(text.find('\n'), text.size());
         const std::string_view line = text.substr(0, end);
         text.remove_prefix(std::min(end + 1, text.size()));
         ++number;
+
         const auto wrong = [&](std::string_view what) {
             return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("Line {}: {}", number, what));
         };
+
         if (line.find("ResourcePattern(") != line.npos) {
             resource = parse_resource(line);
             if (!resource) return wrong("invalid resource pattern.");
@@ -176,6 +182,7 @@ base::Result<std::vector<Acl>> parse_acl_list(std::string_view text) {
             acls.push_back(*acl);
         }
     }
+
     return acls;
 }
 
@@ -186,6 +193,7 @@ AclLintWarning lint_acl(const Acl& acl) {
         acl.principal.find('=') < comma && comma != std::string::npos && acl.principal[comma - 1] != '\\')
         return AclLintWarning::space_in_subject;
     if (acl.host != "*" && !is_canonical_address(acl.host)) return AclLintWarning::host_not_an_address;
+
     const ResourcePattern& it = acl.resource;
     const bool all = it.name == "*" && it.pattern == PatternKind::literal;
     return it.kind == ResourceKind::topic && !all && it.name.find('*') != std::string::npos

@@ -28,9 +28,11 @@ inline std::optional<ProduceRecord> make_bad_record(const BadRecord& bad,
     const auto copy = [](const std::optional<base::Buffer>& from) {
         return from ? std::optional(Data(from->bytes().begin(), from->bytes().end())) : std::nullopt;
     };
+
     const Record* newest = scanned.empty() ? nullptr : &scanned.back();
     ProduceRecord record{.topic = bad.topic, .partition = newest ? newest->partition : bad.partition};
     record.key = newest ? copy(newest->key) : Data{'b', 'a', 'd'}; // A compacted topic requires a key.
+
     switch (bad.kind) {
     case BadRecordKind::duplicate:
         if (!newest) return std::nullopt;

@@ -48,6 +48,7 @@ std::string java_client_config(const ClientAccess& access) {
         settings.emplace_back("ssl.keystore.type", "PEM");
         settings.emplace_back("ssl.keystore.location", access.certificate);
     }
+
     if (!access.user.empty()) {
         const bool plain = access.mechanism == "PLAIN";
         settings.emplace_back("sasl.mechanism", access.mechanism);
@@ -57,6 +58,7 @@ std::string java_client_config(const ClientAccess& access) {
                         plain ? "plain.PlainLoginModule" : "scram.ScramLoginModule",
                         base::jaas_quoted(access.user), base::jaas_quoted(access.password)));
     }
+
     std::string text =
         "# kafka-topics.sh --bootstrap-server HOST:PORT --command-config client.properties --list\n";
     for (const auto& [key, value] : settings)
@@ -72,6 +74,7 @@ Settings librdkafka_settings(const ClientAccess& access) {
         settings.emplace_back("ssl.certificate.location", access.certificate);
         settings.emplace_back("ssl.key.location", access.certificate);
     }
+
     if (!access.user.empty()) {
         settings.emplace_back("sasl.mechanism", access.mechanism);
         settings.emplace_back("sasl.username", access.user);
@@ -100,11 +103,13 @@ std::string python_client_config(const ClientAccess& access) {
     const auto add = [&text](std::string_view key, std::string_view value) {
         text += fmt::format("    \"{}\": {},\n", key, in_quotes(value));
     };
+
     if (access.encrypted && !access.authority.empty()) add("ssl_cafile", access.authority);
     if (access.encrypted && !access.certificate.empty()) {
         add("ssl_certfile", access.certificate);
         add("ssl_keyfile", access.certificate);
     }
+
     if (!access.user.empty()) {
         add("sasl_mechanism", access.mechanism);
         add("sasl_plain_username", access.user);
@@ -119,6 +124,7 @@ std::string kafkajs_client_config(const ClientAccess& access) {
                     "const {{ readFileSync }} = require('node:fs')\n\nmodule.exports = {{\n"
                     "  brokers: [{}],\n",
                     quoted_list(access.bootstrap));
+
     if (access.encrypted) {
         std::string files;
         if (!access.authority.empty())
@@ -129,6 +135,7 @@ std::string kafkajs_client_config(const ClientAccess& access) {
         }
         text += files.empty() ? "  ssl: true,\n" : "  ssl: {\n" + files + "  },\n";
     }
+
     if (!access.user.empty()) {
         std::string mechanism = access.mechanism;
         std::ranges::transform(mechanism, mechanism.begin(),
@@ -136,6 +143,7 @@ std::string kafkajs_client_config(const ClientAccess& access) {
         text += fmt::format("  sasl: {{ mechanism: {}, username: {}, password: {} }},\n",
                             in_quotes(mechanism), in_quotes(access.user), in_quotes(access.password));
     }
+
     return text + "}\n";
 }
 
@@ -154,6 +162,7 @@ std::string go_sasl_option(const ClientAccess& access) {
 std::string go_client_config(const ClientAccess& access) {
     const bool authority = access.encrypted && !access.authority.empty();
     const bool certificate = access.encrypted && !access.certificate.empty();
+
     std::string imports, body;
     if (access.encrypted) imports += "\t\"crypto/tls\"\n";
     if (authority) imports += "\t\"crypto/x509\"\n\t\"os\"\n";
@@ -163,6 +172,7 @@ std::string go_client_config(const ClientAccess& access) {
         imports += fmt::format("\t\"github.com/twmb/franz-go/pkg/sasl/{}\"\n",
                                access.mechanism == "PLAIN" ? "plain" : "scram");
     }
+
     if (access.encrypted) body += "\tencryption := &tls.Config{}\n";
     if (authority) {
         body +=
@@ -179,6 +189,7 @@ std::string go_client_config(const ClientAccess& access) {
     }
     if (access.encrypted) body += "\toptions = append(options, kgo.DialTLSConfig(encryption))\n";
     if (!access.user.empty()) body += go_sasl_option(access);
+
     return fmt::format(
         "package main\n\nimport (\n{})\n\n"
         "// Client reaches the cluster; further options say what it is to do.\n"
@@ -189,6 +200,7 @@ std::string go_client_config(const ClientAccess& access) {
 
 ClientConfig broker_client_config(ClientLanguage language, const ClientAccess& access) {
     if (access.iam) return {client_config(language, {}).file, iam_client_text(language, access)};
+
     switch (language) {
     case ClientLanguage::java:
         return {"client.properties", java_client_config(access)};

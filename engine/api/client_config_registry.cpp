@@ -28,6 +28,7 @@ std::string java_registry_text(const RegistryAccess& registry) {
     const auto add = [&](const char* prefix, const std::string& value) {
         if (!value.empty()) text += prefix + base::property_value(value) + '\n';
     };
+
     add("schema.registry.url=", registry.url);
     add("basic.auth.credentials.source=USER_INFO\nbasic.auth.user.info=", user_info_of(registry));
     add("schema.registry.ssl.truststore.type=PEM\nschema.registry.ssl.truststore.location=",
@@ -79,11 +80,13 @@ std::string go_registry_text(const RegistryAccess& registry) {
 RegistryAccess registry_access(const ClusterRow& cluster, const ClientAccess& access) {
     const SchemaRegistryRow& row = cluster.features.get<SchemaRegistryRow>();
     if (row.kind != SchemaRegistryRow::Kind::confluent) return {};
+
     RegistryAccess registry{.url = row.url};
     if (row.basic_auth) {
         registry.user = access.user.empty() ? "USER" : access.user;
         registry.password = access.user.empty() ? "PASSWORD" : access.password;
     }
+
     if (cluster.external || !row.url.starts_with("https:")) return registry;
     registry.authority = access.authority.empty() ? cluster.security.authority_file : access.authority;
     if (!row.basic_auth) registry.certificate = access.certificate;
@@ -92,6 +95,7 @@ RegistryAccess registry_access(const ClusterRow& cluster, const ClientAccess& ac
 
 std::string registry_client_text(ClientLanguage language, const RegistryAccess& registry) {
     if (registry.url.empty()) return {};
+
     switch (language) {
     case ClientLanguage::java:
         return java_registry_text(registry);

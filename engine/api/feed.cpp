@@ -20,13 +20,17 @@ void Feed::change(Change&& apply) {
     {
         const std::lock_guard lock(mutex_);
         apply();
+
         if (dirty_) return;
         dirty_ = true;
         if (!wake_) return;
+
         wake = wake_;
         ++wakes_in_flight_;
     }
+
     wake();
+
     {
         const std::lock_guard lock(mutex_);
         --wakes_in_flight_;
@@ -117,18 +121,21 @@ void Feed::remove(GroupKey key) {
 
 void Feed::take(Batch batch) {
     if (batch.full) reset();
+
     const auto remove_all = [this](auto&... lists) {
         (std::ranges::for_each(lists, [this](auto& key) { remove(std::move(key)); }), ...);
     };
     const auto put_all = [this](auto&... lists) {
         (std::ranges::for_each(lists, [this](auto& row) { put(std::move(row)); }), ...);
     };
+
     remove_all(batch.removed_brokers, batch.removed_controllers, batch.removed_topics,
                batch.removed_partitions, batch.removed_faults, batch.removed_load_generators,
                batch.removed_groups);
     put_all(batch.azs, batch.links, batch.brokers, batch.controllers, batch.topics, batch.partitions,
             batch.faults, batch.load_generators, batch.groups);
     if (batch.cluster) put(std::move(*batch.cluster));
+
     for (Event& one : batch.events) event(std::move(one.body), one.time_ms);
     if (batch.events_dropped > 0) change([&] { events_dropped_ += batch.events_dropped; });
     for (Response& one : batch.responses) respond(one.request_id, std::move(one.body));
@@ -163,6 +170,7 @@ void Feed::respond(RequestId request_id, ResponseBody body) {
 void Feed::reset() {
     change([&] {
         full_ = true;
+
         cluster_.reset();
         azs_.clear();
         brokers_.clear();
@@ -201,15 +209,18 @@ Batch Feed::drain() {
     decltype(load_generators_) load_generators;
     decltype(groups_) groups;
     decltype(events_) events;
+
     {
         const std::lock_guard lock(mutex_);
         dirty_ = false;
         batch.full = std::exchange(full_, false);
         batch.cluster = std::exchange(cluster_, std::nullopt);
+
         for (auto& [name, row] : azs_) batch.azs.push_back(std::move(row));
         azs_.clear();
         for (auto& [key, row] : links_) batch.links.push_back(std::move(row));
         links_.clear();
+
         brokers.swap(brokers_);
         controllers.swap(controllers_);
         topics.swap(topics_);
@@ -217,10 +228,12 @@ Batch Feed::drain() {
         faults.swap(faults_);
         load_generators.swap(load_generators_);
         groups.swap(groups_);
+
         events.swap(events_);
         batch.events_dropped = std::exchange(events_dropped_, 0);
         batch.responses.swap(responses_);
     }
+
     split(brokers, batch.brokers, batch.removed_brokers);
     split(controllers, batch.controllers, batch.removed_controllers);
     split(topics, batch.topics, batch.removed_topics);

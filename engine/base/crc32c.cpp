@@ -7,6 +7,7 @@ namespace base {
 std::uint32_t crc32c(Bytes bytes, std::uint32_t previous) {
     // ISA-L takes a mutable pointer and an int length. The caller must invert the initial and final CRC.
     constexpr std::size_t step = std::size_t{1} << 30U;
+
     std::uint32_t crc = ~previous;
     while (!bytes.empty()) {
         const std::size_t n = std::min(step, bytes.size());

@@ -24,15 +24,18 @@ std::uint32_t load_le(const Byte* p) {
 
 std::int32_t murmur2(Bytes key) {
     std::uint32_t h = murmur_seed ^ static_cast<std::uint32_t>(key.size());
+
     for (; key.size() >= 4; key = key.subspan(4)) {
         std::uint32_t k = load_le(key.data()) * murmur_multiplier;
         k = (k ^ k >> 24U) * murmur_multiplier;
         h = h * murmur_multiplier ^ k;
     }
+
     if (!key.empty()) {
         for (std::size_t i = 0; i < key.size(); ++i) h ^= std::uint32_t{key[i]} << 8U * i;
         h *= murmur_multiplier;
     }
+
     h = (h ^ h >> 13U) * murmur_multiplier;
     return static_cast<std::int32_t>(h ^ h >> 15U);
 }
@@ -50,10 +53,12 @@ std::int32_t java_string_hash(std::string_view text) {
             h = 31 * h + c;
             continue;
         }
+
         const char32_t rest = c - first_supplementary_code_point;
         h = 31 * h + (0xd800U + (rest >> 10U));
         h = 31 * h + (0xdc00U + (rest & 0x3ffU));
     }
+
     return static_cast<std::int32_t>(h);
 }
 

@@ -57,6 +57,7 @@ spdlog::logger& logger() {
         made->flush_on(spdlog::level::warn);
         return made;
     }();
+
     return *instance;
 }
 
@@ -93,8 +94,10 @@ void write(Level level, std::string_view category, std::string_view unmasked) {
         else
             logger().log(to_spdlog(level), "[{}] {}: {}", category, current_node, text);
     }
+
     const Line line{SystemClock().wall_ms(), level, std::string(category), std::string(current_node), text};
     if (current_journal) current_journal->write(line);
+
     if (level < sink_level) return;
     const std::lock_guard lock(sink_mutex);
     if (sink) sink(line);

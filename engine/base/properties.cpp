@@ -58,6 +58,7 @@ std::optional<char32_t> code_unit(std::string_view text) {
 std::optional<std::string> unescaped(std::string_view text) {
     constexpr std::string_view escapes = "tnrf", escaped = "\t\n\r\f";
     std::string out;
+
     for (std::size_t i = 0; i < text.size(); ++i) {
         if (text[i] != '\\' || i + 1 == text.size()) {
             out += text[i];
@@ -68,6 +69,7 @@ std::optional<std::string> unescaped(std::string_view text) {
             auto code = code_unit(text.substr(i + 1));
             if (!code) return std::nullopt;
             i += 4;
+
             const char32_t low =
                 text.substr(i + 1).starts_with("\\u") ? code_unit(text.substr(i + 3)).value_or(0) : 0;
             if (*code >= 0xD800 && *code < 0xDC00 && low >= 0xDC00 && low < 0xE000) {
@@ -77,6 +79,7 @@ std::optional<std::string> unescaped(std::string_view text) {
             append_utf8(out, *code >= 0xD800 && *code < 0xE000 ? replacement_character : *code);
         }
     }
+
     return out;
 }
 
@@ -86,6 +89,7 @@ std::string logical_line(const std::vector<std::string_view>& lines, std::size_t
     for (;; ++index) {
         const std::string_view line = lines[index];
         joined += line;
+
         const std::size_t backslashes = line.size() - (line.find_last_not_of('\\') + 1);
         if (backslashes % 2 == 0) return joined;
         joined.pop_back();
@@ -120,12 +124,14 @@ Result<std::vector<Property>> read_properties(std::string_view text, PropertySyn
     const std::string decoded = decode_properties_text(text);
     const std::vector<std::string_view> lines = physical_lines(decoded);
     const bool literal = syntax == PropertySyntax::literal;
+
     std::vector<Property> properties;
     for (std::size_t i = 0; i < lines.size(); ++i) {
         if (is_blank_or_comment(lines[i])) continue;
         const std::size_t number = i + 1;
         const std::string line = literal ? std::string(lines[i]) : logical_line(lines, i);
         if (line.empty()) continue;
+
         const auto [raw_key, raw_value] = key_and_value(line);
         const auto key = unescaped(raw_key);
         const auto value = literal ? std::optional(std::string(raw_value)) : unescaped(raw_value);
@@ -141,6 +147,7 @@ Result<std::vector<Property>> read_properties(std::string_view text, PropertySyn
                             "end the line with a backslash.",
                             number));
         }
+
         properties.push_back({*key, std::string(trimmed(*value)), number});
     }
     return properties;
@@ -156,6 +163,7 @@ bool has_any_property(std::string_view text, std::initializer_list<std::string_v
 std::string property_value(std::string_view text) {
     constexpr char32_t first_beyond_ascii = 0x7F, first_of_pairs = 0x10000;
     std::string out;
+
     while (!text.empty()) {
         const auto code = static_cast<std::uint32_t>(take_utf8(text));
         if (code >= first_of_pairs) {

@@ -25,6 +25,7 @@ Rng Rng::from_system() {
 
 std::uint64_t Rng::next() {
     const std::uint64_t result = std::rotl(state_[1] * 5, 7) * 9;
+
     const std::uint64_t t = state_[1] << 17U;
     state_[2] ^= state_[0];
     state_[3] ^= state_[1];
@@ -32,6 +33,7 @@ std::uint64_t Rng::next() {
     state_[0] ^= state_[3];
     state_[2] ^= t;
     state_[3] = std::rotl(state_[3], 45);
+
     return result;
 }
 

@@ -30,6 +30,7 @@ char32_t take_utf8(std::string_view& text) {
         text.remove_prefix(1);
         return lead;
     }
+
     bool valid = length != 0 && length <= text.size();
     char32_t c = valid ? lead & (0xffU >> (length + 1)) : 0;
     for (std::size_t i = 1; valid && i < length; ++i) {
@@ -37,6 +38,7 @@ char32_t take_utf8(std::string_view& text) {
         c = c << 6U | (byte_at(text, i) & 0x3fU);
     }
     valid = valid && is_scalar_value(c, length);
+
     text.remove_prefix(valid ? length : 1);
     return valid ? c : replacement_character;
 }
@@ -44,6 +46,7 @@ char32_t take_utf8(std::string_view& text) {
 void append_utf8(std::string& out, char32_t c) {
     const auto put = [&](char32_t byte) { out += static_cast<char>(static_cast<unsigned char>(byte)); };
     const auto tail = [&](unsigned shift) { put(0x80U | (c >> shift & 0x3fU)); };
+
     if (c < 0x80) {
         put(c);
     } else if (c < 0x800) {

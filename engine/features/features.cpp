@@ -35,6 +35,7 @@ bool register_features() {
         add(feature.document_sections);
         add(feature.compared_resources);
     }
+
     return true;
 }
 

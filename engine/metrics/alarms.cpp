@@ -61,6 +61,7 @@ std::vector<api::Alarm> recommended_alarms() {
 std::string problem_of(const api::Alarm& alarm) {
     if (alarm.name.empty() || alarm.name.size() > 255) return "An alarm needs a name of 1 to 255 bytes.";
     if (std::string problem = problem_of(alarm.what); !problem.empty()) return problem;
+
     if (!std::isfinite(alarm.threshold)) return "The threshold must be a number.";
     if (alarm.period_s < 1 || alarm.periods < 1 || std::int64_t{alarm.period_s} * alarm.periods > 86'400)
         return "The period must be at least one second, and all periods together at most one day.";
@@ -128,6 +129,7 @@ void AlarmEvaluator::record_latest(const std::map<api::Series, double>& second) 
         if (status_.latest && ++seconds_without_sample_ > max_sample_gap_s) status_.latest.reset();
         return;
     }
+
     seconds_without_sample_ = 0;
     const auto [lowest, highest] =
         std::ranges::minmax_element(second, {}, [](const auto& sample) { return sample.second; });
@@ -155,19 +157,23 @@ api::AlarmState AlarmEvaluator::end_period(bool keeps_firing_series) {
     const bool resumes = status_.state == api::AlarmState::alarm && !status_.value;
     const bool follows_breaching_gap =
         alarm_.treat_missing_data == api::MissingData::breaching && !status_.value;
+
     for (auto& [series, entry] : series_states_) {
         const Tally period = std::exchange(entry.period, {});
         const bool is_kept = keeps_firing_series && entry.breaches == alarm_.periods;
         entry.missing = period.count > 0 || is_kept ? 0 : entry.missing + alarm_.period_s;
         if (period.count == 0) continue;
+
         entry.value = period.of(alarm_.statistic);
         if (follows_breaching_gap) entry.breaches = breaches_;
         if (resumes) entry.breaches = alarm_.periods;
         entry.breaches = breaches(entry.value) ? std::min(alarm_.periods, entry.breaches + 1) : 0;
     }
+
     std::erase_if(series_states_, [](const std::pair<const api::Series, SeriesState>& entry) {
         return entry.second.missing > max_sample_gap_s;
     });
+
     status_.value.reset();
     status_.series = {alarm_.what.metric};
     if (series_states_.empty()) return end_period_without_data();
@@ -176,6 +182,7 @@ api::AlarmState AlarmEvaluator::end_period(bool keeps_firing_series) {
     const auto worst = std::ranges::max_element(series_states_, {}, [&](const auto& entry) {
         return std::pair(entry.second.breaches, worse * entry.second.value);
     });
+
     status_.series = qualified(worst->first);
     status_.value = worst->second.value;
     breaches_ = worst->second.breaches;

@@ -11,6 +11,7 @@ std::vector<Metric> default_metrics() {
     using enum Unit;
     using enum Subject;
     constexpr auto level = api::MetricLevel::basic;
+
     return {
         {"ActiveControllerCount", level, cluster, count, "1 while a controller leads the quorum."},
         {"GlobalPartitionCount", level, cluster, count, "Partitions of all topics, without their replicas."},
@@ -60,6 +61,7 @@ std::vector<Metric> enhanced_monitoring_metrics() {
     using enum Unit;
     using enum Subject;
     using enum api::MetricLevel;
+
     constexpr std::string_view
         queue = "Time in the request queue.",
         local = "Time spent processing the request on the broker's thread.",
@@ -68,6 +70,7 @@ std::vector<Metric> enhanced_monitoring_metrics() {
         total = "Time from reading the request to sending its response, including the wait for records.",
         throttle = "Throttle time of clients that exceed their quota.",
         throttled = "Clients that are currently throttled.";
+
     return {
         {"ConnectionCreationRate", per_broker, broker, per_second, "Connections that were accepted."},
         {"ConnectionCloseRate", per_broker, broker, per_second, "Connections that ended."},
@@ -139,6 +142,7 @@ std::vector<Metric> tiered_storage_metrics() {
     using enum Unit;
     using enum Subject;
     using enum api::MetricLevel;
+
     return {
         {"RemoteCopyBytesPerSec", per_broker, broker_and_topic, bytes_per_second,
          "Bytes copied to the remote tier."},
@@ -166,17 +170,20 @@ std::vector<Metric> tiered_storage_metrics() {
 void add_non_local_metrics(std::vector<Metric>& all) {
     using enum Unit;
     using enum api::MetricLevel;
+
     const auto add = [&](api::MetricLevel level, Unit unit, std::string_view why,
                          std::initializer_list<std::string_view> names) {
         for (const std::string_view name : names)
             all.push_back({name, level, Subject::broker, unit, why, false});
     };
+
     constexpr std::string_view
         credits = "Credits and allowances exist only on EC2 and EBS.",
         packets = "All brokers share the loopback interface, which counts packets for the whole machine.",
         zookeeper = "The cluster runs KRaft: there is no ZooKeeper.",
         formats = "As in Kafka 4, old formats are not converted.",
         iam = "Connections are not counted by listener: see ConnectionCreationRate.";
+
     add(basic, count, credits, {"CPUCreditBalance", "TrafficShaping"});
     add(basic, percent, credits, {"BurstBalance"});
     add(basic, percent, "Linux reports it per processor, not per thread: see VolumeQueueLength.",
@@ -188,6 +195,7 @@ void add_non_local_metrics(std::vector<Metric>& all) {
          "NetworkTxPackets"});
     add(basic, milliseconds, zookeeper, {"ZooKeeperRequestLatencyMsMean"});
     add(basic, count, zookeeper, {"ZooKeeperSessionState"});
+
     add(per_broker, count, credits,
         {"BwInAllowanceExceeded", "BwOutAllowanceExceeded", "ConnTrackAllowanceExceeded",
          "PpsAllowanceExceeded", "CpuCreditUsage"});
@@ -207,6 +215,7 @@ std::span<const Metric> catalogue() {
         std::ranges::copy(enhanced_monitoring_metrics(), std::back_inserter(all));
         std::ranges::copy(tiered_storage_metrics(), std::back_inserter(all));
         add_non_local_metrics(all);
+
         std::ranges::sort(all, {}, &Metric::name);
         return all;
     }();
@@ -259,9 +268,11 @@ api::MetricLevel Metric::min_monitoring_level(bool topic) const {
 
 std::string problem_of(const api::Selection& what) {
     using enum api::Dimension;
+
     const Metric* metric = find_metric(what.metric);
     if (!metric) return fmt::format("There is no metric \"{}\".", what.metric);
     if (!metric->is_local) return fmt::format("{} is not available locally. {}", what.metric, metric->about);
+
     for (const auto dimension : {what.by, what.broker != 0 ? broker : none, what.topic.empty() ? none : topic,
                                  what.group.empty() ? none : group}) {
         if (!metric->has(dimension)) {
@@ -275,6 +286,7 @@ std::string problem_of(const api::Selection& what) {
 std::optional<api::Series> aggregate_series_of(const Metric& metric, const api::Selection& what,
                                                const api::Series& series) {
     using enum api::Dimension;
+
     if (series.metric != what.metric || (what.broker != 0 && what.broker != series.broker) ||
         (!what.topic.empty() && what.topic != series.topic) ||
         (!what.group.empty() && what.group != series.group))
@@ -283,6 +295,7 @@ std::optional<api::Series> aggregate_series_of(const Metric& metric, const api::
     if (metric.subject == Subject::broker_and_topic &&
         series.topic.empty() == (what.by == topic || !what.topic.empty()))
         return {};
+
     api::Series aggregate{what.metric};
     if (what.by == broker) aggregate.broker = series.broker;
     if (what.by == topic || what.by == partition) aggregate.topic = series.topic;

@@ -70,22 +70,27 @@ void GroupHistory::add(std::int64_t tick, const api::GroupRow& row, std::int64_t
     for (const api::GroupOffset& at : row.offsets) sum += static_cast<std::uint64_t>(at.offset);
     const auto now = static_cast<std::int64_t>(sum & (std::numeric_limits<std::int64_t>::max)());
     const std::int64_t before = std::exchange(offsets, now);
+
     evidence.group = row.id;
     evidence.lag = lag;
     evidence.partitions = std::ssize(row.offsets);
     const bool caught_up = lag <= evidence.partitions;
+
     if (before >= 0 && now != before) {
         ++commits;
         // It decays with time, not with commits, because the members may commit in a burst.
         usual_wait_s = std::max(usual_wait_s - waited_s - 1, waited_s + 1);
     }
     waited_s = caught_up || now != before ? 0 : waited_s + 1;
+
     // librdkafka goes on fetching while the application hangs, so fetches do not excuse an overdue commit.
     // A sink connector commits only when its buffer is full, and reports its own stalls.
     const bool overdue = commits >= 2 && waited_s > 4 * usual_wait_s && !row.id.starts_with("connect-");
     evidence.idle_s = overdue ? waited_s : fetched ? 0 : std::min(waited_s, evidence.idle_s + 1);
+
     auto& recent = evidence.commits;
     if (caught_up || now < before) recent.clear();
+
     if (before < 0 || now == before) return;
     if (!recent.empty() && tick - recent.back().time_s < min_commit_spacing_s) return;
     if (recent.size() == max_commits) recent.erase(recent.begin());
@@ -94,11 +99,13 @@ void GroupHistory::add(std::int64_t tick, const api::GroupRow& row, std::int64_t
 
 void ClientHistory::add(std::int64_t tick, std::int32_t broker, const ClientSample& sample) {
     if (sample.connections > 0 || sample.requests > 0) seen_tick_ = tick;
+
     BrokerUse& use = uses_[broker];
     if (sample.produce_version || sample.fetch_version) use.records_tick = tick;
     if (sample.waits || (sample.gave_up && use.stall_tick < 0)) use.wait_tick = tick;
     if (use.wait_tick == tick && use.stall_tick < 0) use.stall_tick = tick;
     if (!sample.known_brokers.empty()) known_brokers_ = sample.known_brokers;
+
     for (const auto& [topic, flow] : sample.produced) add_flow(tick, {topic, true}, flow);
     for (const auto& [topic, flow] : sample.fetched) add_flow(tick, {topic, false}, flow);
     if (!sample.unknown_topic.empty()) {
@@ -107,9 +114,11 @@ void ClientHistory::add(std::int64_t tick, std::int32_t broker, const ClientSamp
     }
     if (sample.fetch_version) activity_tick_ = tick;
     if (sample.produce_version) acks_all_ = !sample.weak_acks;
+
     misdirected_.add(tick, sample.misdirected);
     throttles_.add(tick, sample.throttle_ms > 0 ? 1 : 0);
     if (sample.throttle_ms > 0) throttle_ms_ = sample.throttle_ms;
+
     std::erase_if(groups_, [&](const auto& group) { return !is_member(tick, group.second, activity_tick_); });
     for (const std::string& group : sample.groups)
         if (groups_.size() < ClientSample::max_groups || groups_.contains(group)) groups_[group] = tick;
@@ -118,6 +127,7 @@ void ClientHistory::add(std::int64_t tick, std::int32_t broker, const ClientSamp
 void ClientHistory::add_flow(std::int64_t tick, const TopicKey& key, const FlowSample& flow) {
     if (flow.bytes > 0) activity_tick_ = tick;
     if (flow.bytes > 0 && !key.second) fetched_tick_ = tick;
+
     if (topics_.size() >= max_topics && !topics_.contains(key)) {
         // A topic with errors stays for longer, because it explains a failure.
         const auto last_use = [](const auto& entry) {
@@ -126,6 +136,7 @@ void ClientHistory::add_flow(std::int64_t tick, const TopicKey& key, const FlowS
         };
         topics_.erase(std::ranges::min_element(topics_, {}, last_use));
     }
+
     Topic& topic = topics_[key];
     if (flow.bytes > 0) topic.success_tick = tick;
     topic.errors.add(tick, flow.errors);
@@ -134,8 +145,10 @@ void ClientHistory::add_flow(std::int64_t tick, const TopicKey& key, const FlowS
 
 void ClientHistory::set_connected(std::int32_t broker, bool connected, const ClusterConditions& cluster) {
     const auto responds = [&](std::int32_t id) { return !cluster.unreachable_brokers.contains(id); };
+
     if (const auto use = uses_.find(broker); use != uses_.end() && responds(broker))
         use->second.stall_tick = -1;
+
     if (connected) {
         brokers_.insert(broker);
         if (responds(broker)) left_ = false;
@@ -157,10 +170,12 @@ bool ClientHistory::has_succeeded_since(const DenialHistory& denials) const {
     const std::int64_t denied = denials.counter.last_tick() + 1;
     const api::AccessRefused& denial = denials.latest;
     if (!denial.resource) return seen_tick_ > denied; // Only authenticated clients are sampled.
+
     if (denial.resource->kind == api::ResourceKind::group) {
         const auto group = groups_.find(denial.resource->name);
         return group != groups_.end() && group->second > denied;
     }
+
     return std::ranges::any_of(topics_, [&](const auto& entry) {
         const auto& [topic, produces] = entry.first;
         if (entry.second.success_tick <= denied) return false;
@@ -181,26 +196,32 @@ api::ClientEvidence ClientHistory::evidence(std::int64_t tick, const ClusterCond
                                .misdirected = misdirected_.at(tick),
                                .throttles = throttles_.at(tick),
                                .throttle_ms = throttle_ms_};
+
     if (denials && !has_succeeded_since(*denials)) {
         result.denial = denials->latest;
         result.denials = denials->counter.at(tick);
     }
+
     for (const auto& [key, topic] : topics_) {
         const auto found = cluster.outages.find(key.first);
         if (found == cluster.outages.end() && topic.errors.last_tick() < 0) continue;
+
         api::TopicEvidence& it = result.topics.emplace_back(
             api::TopicEvidence{key.first, key.second, age_of(topic.success_tick, tick), topic.errors.at(tick),
                                topic.last_error});
         if (found == cluster.outages.end()) continue;
+
         const auto& [outage, since] = found->second;
         it.unavailable = outage.offline + (it.produces && acks_all_ ? outage.writes_wait : 0);
         it.outage_s = tick - since;
         it.broker = outage.broker;
         it.az = outage.cut_az;
     }
+
     for (const auto& [broker, az] : cluster.unreachable_brokers) {
         const auto found = uses_.find(broker);
         if (found == uses_.end() || found->second.stall_tick < 0) continue;
+
         const BrokerUse& use = found->second;
         result.stalls.push_back(
             {.broker = broker,
@@ -211,6 +232,7 @@ api::ClientEvidence ClientHistory::evidence(std::int64_t tick, const ClusterCond
                  use.records_tick >= 0 && use.stall_tick - use.records_tick <= api::ClientEvidence::in_use_s,
              .in_metadata = std::ranges::count(known_brokers_, broker) > 0});
     }
+
     for (const std::string& group : groups(tick)) {
         if (const auto found = cluster.groups.find(group); found != cluster.groups.end())
             result.groups.push_back(found->second.evidence);

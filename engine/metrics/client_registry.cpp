@@ -29,18 +29,22 @@ void ClientRegistry::take(const Sample& sample) {
         // A broker that does not respond keeps reporting a connection that the client has closed.
         const bool is_abandoned = use.gave_up && use.connections == 0 && use.requests == 0;
         if (is_abandoned && !clients_.contains(name)) continue;
+
         if (clients_.size() >= max_clients && !clients_.contains(name)) {
             const auto oldest =
                 std::ranges::min_element(clients_, {}, [](const auto& one) { return one.second.seen; });
             if (oldest->second.seen >= current_tick_ - 1) continue;
             clients_.erase(oldest);
         }
+
         TrackedClient& client = clients_[name];
         client.history.add(current_tick_, sample.broker, use);
         if (is_abandoned) continue;
+
         client.seen = current_tick_;
         client.history.set_connected(sample.broker, true, conditions_);
         if (use.connections > 0) connected.insert(&client);
+
         api::Client& sum = client.gathered;
         if (use.connections > 0) sum.brokers.push_back(sample.broker);
         sum.connections += use.connections;
@@ -49,21 +53,25 @@ void ClientRegistry::take(const Sample& sample) {
         sum.bytes_out_rate += static_cast<double>(use.bytes_out) / sample.seconds;
         sum.throttle_ms = std::max(sum.throttle_ms, use.throttle_ms);
         if (!use.rack.empty()) sum.rack = use.rack;
+
         if (use.since < client.first_contact) {
             client.first_contact = use.since;
             client.first_broker = sample.broker;
         }
         client.batches += use.batches;
         client.batch_bytes += use.bytes_in;
+
         if (use.weak_acks) add_finding(client, {Finding::no_acks_all, {}, *use.weak_acks});
         if (use.produce_version && *use.produce_version < kafka_2_1_produce_version)
             add_finding(client, {Finding::old_protocol, "Produce", *use.produce_version});
         if (use.fetch_version && *use.fetch_version < kafka_2_1_fetch_version)
             add_finding(client, {Finding::old_protocol, "Fetch", *use.fetch_version});
+
         if (use.auto_commit_group.empty()) continue;
         client.auto_commit_group = use.auto_commit_group;
         client.auto_commit_tick = current_tick_;
     }
+
     for (auto& [name, client] : clients_)
         if (!connected.contains(&client)) client.history.set_connected(sample.broker, false, conditions_);
 }
@@ -97,12 +105,14 @@ void ClientRegistry::detect_problems(TrackedClient& client, const std::vector<ap
         client.usual_broker = client.first_broker;
         client.findings.erase(Finding::one_bootstrap_address);
     }
+
     if (brokers > 1 && client.bootstraps >= min_same_bootstraps) {
         add_finding(client,
                     {Finding::one_bootstrap_address, std::to_string(client.usual_broker), client.bootstraps});
     }
     if (client.batches >= many_batches && client.batch_bytes / client.batches < tiny_bytes)
         add_finding(client, {Finding::tiny_batches, {}, client.batch_bytes / client.batches});
+
     if (!client.auto_commit_group.empty() && client.auto_commit_tick == current_tick_) {
         // Right after a commit, the lag counts only records that have not been read.
         double lag = 0, time = 0;
@@ -111,12 +121,14 @@ void ClientRegistry::detect_problems(TrackedClient& client, const std::vector<ap
             if (series.metric == "SumOffsetLag") lag += value;
             if (series.metric == "EstimatedMaxTimeLag") time = std::max(time, value);
         }
+
         constexpr double two_commits_s = 10;
         if (lag >= high_lag && time > two_commits_s) {
             add_finding(client, {Finding::auto_commit_with_lag, client.auto_commit_group,
                                  static_cast<std::int64_t>(lag)});
         }
     }
+
     std::erase_if(client.findings, [this](const auto& one) {
         return current_tick_ - one.second.second > finding_retention_s;
     });
@@ -171,8 +183,10 @@ void ClientRegistry::judge_denied_clients(std::int64_t now_ms) {
         const api::AccessRefused& denial = client.history.latest;
         if (client.history.counter.last_tick() == current_tick_) client.seen_ms = now_ms;
         const api::Client before = std::exchange(client.listed, {}).value_or(api::Client());
+
         // A client that was denied an operation has authenticated, so a sample will report it.
         if (client.is_tracked || denial.operation || ++count > max_denied_clients) continue;
+
         const api::ClientHealth health = api::health_of(
             {.connected = false, .denial = denial, .denials = client.history.counter.at(current_tick_)});
         client.listed = api::Client{.name = {.id = denial.client_id, .principal = denial.principal},
@@ -185,21 +199,26 @@ void ClientRegistry::tick(const std::vector<api::Point>& points, const ClusterSn
                           std::int64_t now_ms) {
     update_conditions(points, cluster);
     for (auto& [key, client] : denied_) client.is_tracked = false;
+
     for (auto& [name, client] : clients_) {
         if (client.seen == current_tick_) {
             // Riparium's own clients are exempt.
             if (name.software != "riparium") detect_problems(client, points, cluster.brokers.size());
             client.gathered.seen_ms = now_ms;
         }
+
         if (current_tick_ % 5 == 0) client.batches = client.batch_bytes = 0;
         client.first_contact = base::Instant::max();
+
         client.gathered.groups = client.history.groups(current_tick_);
         client.gathered.health = judge(name, client, now_ms);
         client.published = std::exchange(client.gathered,
                                          {.rack = client.gathered.rack, .seen_ms = client.gathered.seen_ms});
     }
+
     judge_denied_clients(now_ms);
     ++current_tick_;
+
     std::erase_if(clients_,
                   [this](const auto& one) { return current_tick_ - one.second.seen > client_retention_s; });
     std::erase_if(denied_, [this](const auto& one) {
@@ -216,6 +235,7 @@ std::vector<api::Client> ClientRegistry::clients() const {
         std::ranges::sort(published.brokers);
         for (const auto& [kind, finding] : client.findings) published.findings.push_back(finding.first);
     }
+
     for (const auto& [key, client] : denied_)
         if (client.listed) all.push_back(*client.listed);
     return all;

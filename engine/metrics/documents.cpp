@@ -46,12 +46,14 @@ struct JsonObjectReader {
         api::Selection what{reader.text(object, "metric", path + "metric")};
         if (const Metric* metric = find_metric(what.metric)) what.by = metric->default_dimension();
         read("by", what.by, dimension_words);
+
         if (object.contains("broker")) {
             what.broker = broker_dimension(
                 static_cast<std::int32_t>(reader.number(object, "broker", path + "broker", 0, INT32_MAX)));
         }
         read("topic", what.topic);
         read("group", what.group);
+
         if (const std::string problem = problem_of(what); !problem.empty())
             reader.fail(path + "metric", problem);
         return what;
@@ -74,11 +76,13 @@ std::string format_json_multiline(const json::object& root) {
         std::vector<std::string> elements;
         if (value.is_array())
             for (const json::value& one : value.get_array()) elements.push_back(json::serialize(one));
+
         members.push_back(fmt::format("\"{}\": {}", std::string_view(key),
                                       elements.empty()
                                           ? json::serialize(value)
                                           : fmt::format("[\n    {}\n  ]", fmt::join(elements, ",\n    "))));
     }
+
     return fmt::format("{{\n  {}\n}}\n", fmt::join(members, ",\n  "));
 }
 
@@ -89,6 +93,7 @@ api::Alarm read_alarm(base::JsonReader& reader, const json::value& value, const 
                                                "statistic", "comparison", "threshold", "period_s", "periods",
                                                "treat_missing_data", "notify", "command", "webhook"}),
                                 path + '.'};
+
     api::Alarm alarm{reader.text(keys.object, "name", path + ".name"), keys.selection()};
     keys.read("statistic", alarm.statistic, statistic_words);
     keys.read("comparison", alarm.comparison, comparison_words);
@@ -97,12 +102,14 @@ api::Alarm read_alarm(base::JsonReader& reader, const json::value& value, const 
         alarm.threshold = threshold->to_number<double>();
     else
         reader.fail(path + ".threshold", "a number is expected here.");
+
     keys.read("period_s", alarm.period_s);
     keys.read("periods", alarm.periods);
     keys.read("treat_missing_data", alarm.treat_missing_data, missing_data_words);
     keys.read("notify", alarm.notify);
     keys.read("command", alarm.command);
     keys.read("webhook", alarm.webhook);
+
     if (const std::string problem = problem_of(alarm); !problem.empty()) reader.fail(path, problem);
     return alarm;
 }
@@ -113,10 +120,13 @@ base::Result<Dashboard> parse_dashboard(std::string_view text) {
     base::JsonReader reader;
     const json::value parsed = reader.parse(text);
     const json::object& root = reader.object(parsed, "document", {"name", "charts"});
+
     Dashboard dashboard{reader.text(root, "name", "name")};
     if (dashboard.name.empty()) reader.fail("name", "a dashboard needs a name.");
+
     for (const json::value& one : reader.array(root, "charts", "charts")) {
         if (reader.error()) break;
+
         const std::string path = fmt::format("charts[{}]", dashboard.charts.size());
         if (dashboard.charts.size() == Dashboard::max_charts)
             reader.fail(path, fmt::format("a dashboard can have at most {} charts.", Dashboard::max_charts));
@@ -124,11 +134,13 @@ base::Result<Dashboard> parse_dashboard(std::string_view text) {
             reader,
             reader.object(one, path, {"title", "metric", "by", "broker", "topic", "group", "statistic"}),
             path + '.'};
+
         Chart& chart = dashboard.charts.emplace_back();
         keys.read("title", chart.title);
         chart.what = keys.selection();
         keys.read("statistic", chart.statistic, statistic_words);
     }
+
     if (reader.error()) return *reader.error();
     return dashboard;
 }
@@ -151,10 +163,12 @@ base::Result<api::MonitoringSettings> parse_settings(std::string_view text) {
         reader.object(parsed, "document",
                       {"open_monitoring", "log_folder", "authorizer_log_folder", "log_levels", "alarms"}),
         {}};
+
     api::MonitoringSettings settings;
     root.read("open_monitoring", settings.open_monitoring);
     root.read("log_folder", settings.log_folder);
     root.read("authorizer_log_folder", settings.authorizer_log_folder);
+
     if (const json::value* given = root.object.if_contains("log_levels")) {
         const JsonObjectReader levels{reader, reader.object(*given, "log_levels", {}), "log_levels."};
         for (const auto& one : levels.object) {
@@ -162,14 +176,17 @@ base::Result<api::MonitoringSettings> parse_settings(std::string_view text) {
                         base::log::log_level_names);
         }
     }
+
     std::set<std::string> alarm_names;
     for (const json::value& one : reader.array(root.object, "alarms", "alarms")) {
         if (reader.error()) break;
+
         const std::string path = fmt::format("alarms[{}]", settings.alarms.size());
         settings.alarms.push_back(read_alarm(reader, one, path));
         if (!alarm_names.insert(settings.alarms.back().name).second)
             reader.fail(path + ".name", "another alarm has this name.");
     }
+
     if (reader.error()) return *reader.error();
     return settings;
 }
@@ -189,9 +206,11 @@ std::string print_settings(const api::MonitoringSettings& settings) {
                     {"webhook", alarm.webhook}});
         alarms.push_back(std::move(one));
     }
+
     json::object levels;
     for (const auto& [category, level] : settings.log_levels)
         levels[category] = name_of_enum(base::log::log_level_names, level);
+
     return format_json_multiline({{"open_monitoring", settings.open_monitoring},
                                   {"log_folder", settings.log_folder},
                                   {"authorizer_log_folder", settings.authorizer_log_folder},
@@ -213,9 +232,11 @@ std::string print_alarm_state(const std::string& cluster, const api::Alarm& alar
                               const api::AlarmStatus& status) {
     constexpr std::string_view operators[] = {"GreaterThanThreshold", "GreaterThanOrEqualToThreshold",
                                               "LessThanThreshold", "LessThanOrEqualToThreshold"};
+
     json::array dimensions(1, json::object{{"name", "Cluster Name"}, {"value", cluster}});
     for (const auto& [name, value] : dimensions_of(status.series))
         dimensions.push_back(json::object{{"name", name}, {"value", value}});
+
     const json::object trigger{
         {"Namespace", "AWS/Kafka"},
         {"MetricName", alarm.what.metric},
@@ -226,12 +247,14 @@ std::string print_alarm_state(const std::string& cluster, const api::Alarm& alar
         {"Period", alarm.period_s},
         {"EvaluationPeriods", alarm.periods},
         {"TreatMissingData", name_of_enum(missing_data_words, alarm.treat_missing_data)}};
+
     json::object notification{{"AlarmName", alarm.name},
                               {"NewStateValue", name_of_enum(state_words, status.state)},
                               {"StateChangeTimeMs", status.since_ms},
                               {"Trigger", trigger}};
     if (status.value) notification["Value"] = base::json_number(*status.value);
     if (!status.action_failure.empty()) notification["ActionFailure"] = status.action_failure;
+
     return json::serialize(notification);
 }
 

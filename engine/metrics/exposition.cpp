@@ -38,6 +38,7 @@ public:
             out.append(fmt::format("# HELP {0} Measured by Riparium\n# TYPE {0} {1}\n", family, type))
                 .append(lines);
         }
+
         return out;
     }
 
@@ -62,6 +63,7 @@ std::string name_label(std::string_view name) {
 
 void expose_traffic(MetricFamilies& out, const BrokerMetrics& broker) {
     using enum Counter;
+
     const std::string bean = "kafka_server_BrokerTopicMetrics";
     constexpr std::pair<const char*, Counter> meters[] = {{"MessagesInPerSec", records_in},
                                                           {"BytesInPerSec", bytes_in},
@@ -74,18 +76,22 @@ void expose_traffic(MetricFamilies& out, const BrokerMetrics& broker) {
                                                           {"ReplicationBytesInPerSec", replication_in},
                                                           {"ReplicationBytesOutPerSec", replication_out}};
     for (const auto& [name, counter] : meters) out.add_meter(bean, name_label(name), broker[counter]);
+
     for (const auto& [name, topic] : broker.topics) {
         if (topic.bytes_in.count + topic.bytes_out.count == 0) continue;
+
         const std::string which = ',' + label("topic", name);
         out.add_meter(bean, name_label("MessagesInPerSec") + which, topic.records_in);
         out.add_meter(bean, name_label("BytesInPerSec") + which, topic.bytes_in);
         out.add_meter(bean, name_label("BytesOutPerSec") + which, topic.bytes_out);
     }
+
     const std::string sockets = "kafka_server_socket_server_metrics_connection_",
                       processor = label("networkProcessor", "0");
     out.add(sockets + "count", processor, broker.last.connections);
     out.add(sockets + "creation_rate", processor, broker[connections_opened].averages[0]);
     out.add(sockets + "close_rate", processor, broker[connections_closed].averages[0]);
+
     const double idle = std::max(0.0, 1 - (broker[cpu_user_us].rate + broker[cpu_system_us].rate) / 1e6);
     out.add("kafka_network_SocketServer_Value", name_label("NetworkProcessorAvgIdlePercent"), idle);
     out.add("kafka_network_Processor_Value", name_label("IdlePercent") + ',' + processor, idle);
@@ -94,23 +100,28 @@ void expose_traffic(MetricFamilies& out, const BrokerMetrics& broker) {
 void expose_remote_tier(MetricFamilies& out, const BrokerMetrics& broker) {
     const auto& threads = broker.last.remote_threads;
     if (!threads) return;
+
     const std::string bean = "kafka_server_BrokerTopicMetrics";
     const auto add_levels = [&](const BrokerMetrics::RemoteLevels& levels, const std::string& which) {
         for (std::size_t i = 0; i < levels.size(); ++i)
             out.add(bean + "_Value", name_label(remote_gauges[i].name) + which, levels[i]);
     };
+
     add_levels(broker.remote_levels, {});
     for (const RemoteMeter& meter : remote_meters)
         out.add_meter(bean, name_label(meter.name), broker[meter.of_broker]);
     out.add_meter(bean, name_label("RemoteDeleteRequestsPerSec"), broker[Counter::remote_deletes]);
     out.add_meter(bean, name_label("RemoteDeleteErrorsPerSec"), broker[Counter::remote_delete_errors]);
+
     for (const auto& [name, topic] : broker.topics) {
         if (topic.remote_rates.empty()) continue;
+
         const std::string which = ',' + label("topic", name);
         add_levels(topic.remote_levels, which);
         for (std::size_t i = 0; i < remote_meters.size(); ++i)
             out.add_meter(bean, name_label(remote_meters[i].name) + which, topic.remote_rates[i]);
     }
+
     out.add("kafka_log_remote_RemoteLogManager_Value", name_label("RemoteLogManagerTasksAvgIdlePercent"),
             threads->tasks_idle);
     constexpr std::string_view readers =
@@ -129,12 +140,15 @@ void expose_requests(MetricFamilies& out, const BrokerMetrics& broker) {
                                                          {"_99thPercentile", 0.99},
                                                          {"_999thPercentile", 0.999},
                                                          {"_Max", 1}};
+
     for (const auto& [kind, requests] : broker.requests) {
         const std::string which = ',' + label("request", kind);
         out.add_meter(bean, name_label("RequestsPerSec") + which, requests.meter);
+
         for (std::size_t part = 0; part < RequestTimes::names.size(); ++part) {
             Histogram times = requests.older.parts[part];
             times.add(requests.newer.parts[part]);
+
             const std::string labels = name_label(RequestTimes::names[part]) + which;
             out.add(bean + "_Count", labels, requests.meter.count);
             out.add(bean + "_Mean", labels, times.mean() / 1e6);
@@ -143,6 +157,7 @@ void expose_requests(MetricFamilies& out, const BrokerMetrics& broker) {
                 out.add(bean + attribute, labels, times.percentile(share) / 1e6);
         }
     }
+
     // By Little's law, the mean length of a queue is the time spent in it per second.
     for (const auto& [name, part] : {std::pair("RequestQueueSize", RequestTimes::queue),
                                      {"ResponseQueueSize", RequestTimes::response_queue}}) {
@@ -152,6 +167,7 @@ void expose_requests(MetricFamilies& out, const BrokerMetrics& broker) {
         out.add("kafka_network_RequestChannel_Value", name_label(name),
                 waited_ns / 1e9 / broker.last.seconds);
     }
+
     out.add("kafka_server_KafkaRequestHandlerPool_OneMinuteRate", name_label("RequestHandlerAvgIdlePercent"),
             broker.handler_idle());
     out.add("kafka_server_FetchSessionCache_Value", name_label("NumIncrementalFetchSessions"),
@@ -172,13 +188,16 @@ void expose_replicas(MetricFamilies& out, const BrokerMetrics& broker) {
     out.add(bean + "_Value", name_label("AtMinIsrPartitionCount"), broker.at_min_isr);
     out.add(bean + "_Value", name_label("OfflineReplicaCount"),
             broker.last.log_dir_offline ? broker.replicas.size() : 0);
+
     out.add_meter(bean, name_label("IsrShrinksPerSec"), broker[Counter::isr_shrinks]);
     out.add_meter(bean, name_label("IsrExpandsPerSec"), broker[Counter::isr_expands]);
     out.add_meter(bean, name_label("FailedIsrUpdatesPerSec"), broker[Counter::failed_isr_updates]);
+
     // Kafka counts this on the controller. The new leader counts it here, so the sum over brokers is the
     // same.
     out.add_meter("kafka_controller_ControllerStats", name_label("UncleanLeaderElectionsPerSec"),
                   broker[Counter::unclean_elections]);
+
     const std::string flushes = name_label("LogFlushRateAndTimeMs");
     out.add_meter("kafka_log_LogFlushStats", flushes, broker[Counter::syncs]);
     out.add("kafka_log_LogFlushStats_Mean", flushes,
@@ -187,17 +206,21 @@ void expose_replicas(MetricFamilies& out, const BrokerMetrics& broker) {
                 1e6);
     out.add("kafka_log_LogManager_Value", name_label("OfflineLogDirectoryCount"),
             int{broker.last.log_dir_offline});
+
     std::string labels;
     for (const auto& [key, replica] : broker.replicas) {
         const std::string which = fmt::format("\",topic=\"{}\",partition=\"{}\"", key.topic, key.partition);
+
         const auto add = [&](std::string_view family, std::string_view name, std::int64_t value) {
             out.add(family, labels.assign("name=\"").append(name).append(which), value);
         };
+
         constexpr std::string_view partition = "kafka_cluster_Partition_Value", log = "kafka_log_Log_Value";
         add(partition, "UnderReplicated", replica.leads && replica.in_sync < replica.replicas);
         add(partition, "UnderMinIsr", replica.leads && replica.in_sync < replica.needed);
         add(partition, "InSyncReplicasCount", replica.leads ? replica.in_sync : 0);
         add(partition, "ReplicasCount", replica.leads ? replica.replicas : 0);
+
         add(log, "Size", replica.size);
         add(log, "NumLogSegments", replica.segments);
         add(log, "LogStartOffset", replica.log_start);
@@ -214,6 +237,7 @@ void expose_replication(MetricFamilies& out, const MetricsAggregator& aggregator
     }
     out.add("kafka_server_ReplicaFetcherManager_Value",
             name_label("MaxLag") + ',' + label("clientId", "Replica"), max_lag);
+
     const auto& reassigning = aggregator.snapshot().reassigning;
     out.add("kafka_server_ReplicaManager_Value", name_label("ReassigningPartitions"),
             reassigning.contains(id) ? reassigning.at(id) : 0);
@@ -222,6 +246,7 @@ void expose_replication(MetricFamilies& out, const MetricsAggregator& aggregator
 void expose_cluster(MetricFamilies& out, const ClusterSnapshot& snapshot) {
     constexpr std::string_view controller = "kafka_controller_KafkaController_Value",
                                groups = "kafka_coordinator_group_GroupMetadataManager_Value";
+
     const std::int64_t active = snapshot.controller_is_active;
     out.add(controller, name_label("ActiveControllerCount"), active);
     out.add(controller, name_label("OfflinePartitionsCount"), active * snapshot.offline);
@@ -229,15 +254,18 @@ void expose_cluster(MetricFamilies& out, const ClusterSnapshot& snapshot) {
     out.add(controller, name_label("GlobalTopicCount"), active * snapshot.topics);
     out.add(controller, name_label("PreferredReplicaImbalanceCount"),
             active * snapshot.non_preferred_leaders);
+
     const std::int64_t online =
         std::ranges::count(snapshot.brokers, api::NodeState::online, &api::BrokerRow::state);
     out.add(controller, name_label("ActiveBrokerCount"), active * online);
     out.add(controller, name_label("FencedBrokerCount"), active * (std::ssize(snapshot.brokers) - online));
+
     out.add(groups, name_label("NumGroups"), snapshot.groups.size());
     for (const std::string state : {"Stable", "Empty", "PreparingRebalance", "CompletingRebalance", "Dead"}) {
         out.add(groups, name_label("NumGroups" + state),
                 std::ranges::count(snapshot.groups, state, &api::GroupRow::state));
     }
+
     std::size_t offsets = 0;
     for (const api::GroupRow& group : snapshot.groups) offsets += group.offsets.size();
     out.add(groups, name_label("NumOffsets"), offsets);
@@ -275,21 +303,26 @@ constexpr Panel panels[] = {
 
 std::string jmx_exposition(const MetricsAggregator& aggregator, const api::BrokerRow& row, bool for_cluster) {
     const BrokerMetrics& broker = aggregator.brokers().at(row.id);
+
     MetricFamilies out;
     expose_traffic(out, broker);
     expose_remote_tier(out, broker);
     expose_requests(out, broker);
     expose_replicas(out, broker);
     expose_replication(out, aggregator, row.id);
+
     const ClusterSnapshot empty_snapshot;
     expose_cluster(out, for_cluster ? aggregator.snapshot() : empty_snapshot);
+
     for (const auto& [series, value] : aggregator.points()) {
         if (!for_cluster || series.group.empty()) continue;
+
         std::string labels = name_label(series.metric) + ',' + label("groupId", series.group) + ',' +
                              label("topic", series.topic);
         if (series.partition >= 0) labels += ',' + label("partition", std::to_string(series.partition));
         out.add("kafka_consumer_group_ConsumerLagMetrics_Value", labels, value);
     }
+
     constexpr int kafka_states[] = {0, 1, 2, 3, 6}; // Indexed by api::NodeState.
     out.add("kafka_server_KafkaServer_Value", name_label("BrokerState"),
             kafka_states[static_cast<std::size_t>(row.state)]);
@@ -297,19 +330,23 @@ std::string jmx_exposition(const MetricsAggregator& aggregator, const api::Broke
             static_cast<double>(broker[Counter::cpu_user_us].count + broker[Counter::cpu_system_us].count) /
                 1e6);
     out.add("process_resident_memory_bytes", {}, aggregator.machine().resident);
+
     return out.text();
 }
 
 std::string node_exposition(const MetricsAggregator& aggregator, const api::BrokerRow& row) {
     using enum Counter;
+
     const BrokerMetrics& broker = aggregator.brokers().at(row.id);
     const MachineStats& machine = aggregator.machine();
     MetricFamilies out;
+
     const double user = static_cast<double>(broker[cpu_user_us].count) / 1e6,
                  system = static_cast<double>(broker[cpu_system_us].count) / 1e6;
     const double idle = std::max(0.0, static_cast<double>(broker[cpu_user_us].seconds) - user - system);
     for (const auto& [mode, seconds] : {std::pair("user", user), {"system", system}, {"idle", idle}})
         out.add("node_cpu_seconds_total", label("cpu", "0") + ',' + label("mode", mode), seconds);
+
     const std::string disk = label("device", fmt::format("broker-{}", row.id)),
                       mount = disk + ',' + label("mountpoint", "/kafka/datalogs");
     const std::int64_t room =
@@ -318,18 +355,22 @@ std::string node_exposition(const MetricsAggregator& aggregator, const api::Brok
     out.add("node_filesystem_free_bytes", mount, room);
     out.add("node_filesystem_avail_bytes", mount, room);
     out.add("node_filesystem_readonly", mount, int{broker.last.log_dir_offline});
+
     out.add("node_disk_read_bytes_total", disk, broker[read_bytes].count);
     out.add("node_disk_written_bytes_total", disk, broker[written_bytes].count);
     out.add("node_disk_reads_completed_total", disk, broker[reads].count);
     out.add("node_disk_writes_completed_total", disk, broker[writes].count);
+
     out.add("node_network_receive_bytes_total", label("device", "lo"),
             broker[network_in].count + broker[replication_in].count);
     out.add("node_network_transmit_bytes_total", label("device", "lo"), broker[network_out].count);
+
     const std::pair<const char*, std::int64_t> memory[] = {
         {"MemTotal", machine.total},    {"MemFree", machine.free},  {"MemAvailable", machine.available},
         {"Buffers", machine.buffered},  {"Cached", machine.cached}, {"SwapTotal", machine.swap_total},
         {"SwapFree", machine.swap_free}};
     for (const auto& [name, bytes] : memory) out.add(fmt::format("node_memory_{}_bytes", name), {}, bytes);
+
     return out.text();
 }
 
@@ -347,12 +388,14 @@ std::string scrape_config(const std::vector<api::BrokerRow>& brokers) {
                                boost::json::serialize(boost::json::value(broker.az)));
         }
     }
+
     return out;
 }
 
 std::string grafana_dashboard(const std::string& cluster) {
     using boost::json::array;
     using boost::json::object;
+
     array all;
     for (const Panel& panel : panels) {
         const std::size_t n = all.size();
@@ -366,6 +409,7 @@ std::string grafana_dashboard(const std::string& cluster) {
             {"targets",
              array(1, object{{"refId", "A"}, {"expr", panel.query}, {"legendFormat", panel.legend}})}});
     }
+
     const object source{{"name", "source"}, {"type", "datasource"}, {"query", "prometheus"}};
     return boost::json::serialize(object{{"title", "Riparium: " + cluster},
                                          {"schemaVersion", 36},

@@ -87,10 +87,12 @@ using ScrapedSeries = std::set<std::pair<std::int32_t, std::string>>;
 void add_controller_point(const api::RowStore& rows, const RowFreshness& freshness, std::int64_t now_ms,
                           std::vector<api::Point>& points) {
     if (!freshness.external.uses_zookeeper && rows.controllers.empty()) return;
+
     const bool active =
         freshness.external.uses_zookeeper
             ? freshness.controller_broker >= 0
             : std::ranges::any_of(rows.controllers, [](const auto& it) { return it.second.active; });
+
     // A quorum without a leader cannot be described, so failing polls confirm that there is none.
     const bool is_lost = !active && data_status(freshness.external, DataKind::quorum).availability ==
                                         api::Availability::failing;
@@ -117,6 +119,7 @@ void add_broker_points(const api::RowStore& rows, KnownValues known, const Scrap
     struct Counts {
         double replicas = 0, leaders = 0, under_replicated = 0, under_min_isr = 0, size = 0;
     };
+
     std::map<std::int32_t, Counts> counts;
     bool is_under_min_isr_partial = false;
     for (const auto& [key, row] : rows.partitions) {
@@ -125,6 +128,7 @@ void add_broker_points(const api::RowStore& rows, KnownValues known, const Scrap
             ++replica.replicas;
             replica.size += static_cast<double>(row.size);
         }
+
         Counts& leader = counts[row.leader];
         ++leader.leaders;
         leader.under_replicated += row.isr.size() + row.adding.size() < row.replicas.size();
@@ -133,11 +137,14 @@ void add_broker_points(const api::RowStore& rows, KnownValues known, const Scrap
         else if (row.leader >= 0 && row.isr.size() < row.replicas.size())
             is_under_min_isr_partial = true;
     }
+
     for (const auto& [key, row] : rows.brokers) {
         if (row.state != api::NodeState::online) continue;
+
         const auto add = [&, broker = broker_dimension(row.id)](const char* metric, double value) {
             if (!scraped.contains({broker, metric})) points.push_back({{metric, broker}, value});
         };
+
         const Counts& own = counts[row.id];
         add("PartitionCount", own.replicas);
         add("LeaderCount", own.leaders);
@@ -145,6 +152,7 @@ void add_broker_points(const api::RowStore& rows, KnownValues known, const Scrap
         // The zeros of the other brokers would add up to a zero for the cluster.
         if (own.under_min_isr > 0 || (known.min_isr && !is_under_min_isr_partial))
             add("UnderMinIsrPartitionCount", own.under_min_isr);
+
         if (known.record_rates) add("MessagesInPerSec", row.records_in_rate);
         if (known.byte_rates) add("BytesInPerSec", row.bytes_in_rate);
         if (known.sizes) add("LogSizeBytes", own.size);
@@ -171,17 +179,21 @@ public:
         const auto is_scraped = [&](std::string_view metric) {
             return std::ranges::count(scraped, metric, &ScrapedSeries::value_type::second) > 0;
         };
+
         const bool estimates_bytes = known.byte_rates && !is_scraped("BytesInPerSec"),
                    estimates_records = known.record_rates && !is_scraped("MessagesInPerSec");
+
         for (const auto& [key, topic] : rows.topics) {
             if (topic.records == 0 && topic.size == 0 && topic.records_in_rate == 0) continue;
             if (estimates_records) add(topic.name, "MessagesInPerSec", 0, topic.records_in_rate);
+
             if (!by_broker_) {
                 if (estimates_bytes) add(topic.name, "BytesInPerSec", 0, topic.bytes_in_rate);
                 if (known.sizes && !topic.size_unknown)
                     add(topic.name, "LogSizeBytes", 0, static_cast<double>(topic.size));
                 continue;
             }
+
             for (auto at = rows.partitions.lower_bound({topic.name, 0});
                  at != rows.partitions.end() && at->first.topic == topic.name; ++at) {
                 const api::PartitionRow& row = at->second;
@@ -248,6 +260,7 @@ std::vector<api::Point> ExternalMetrics::tick(const api::RowStore& rows, const R
     std::vector<api::Point> points, of_partitions;
     ScrapedSeries scraped_series;
     TopicPoints topics(rows);
+
     for (const auto& [series, value] : scraped) {
         if (!series.topic.empty()) {
             topics.add(series.topic, series.metric, series.broker, value);
@@ -256,6 +269,7 @@ std::vector<api::Point> ExternalMetrics::tick(const api::RowStore& rows, const R
             points.push_back({series, value});
         }
     }
+
     const api::ExternalRow& external = freshness.external;
     is_complete_ = false;
     if (is_current(external, DataKind::metadata, now_ms)) {
@@ -263,16 +277,19 @@ std::vector<api::Point> ExternalMetrics::tick(const api::RowStore& rows, const R
                                 .sizes = is_current(external, DataKind::log_sizes, now_ms),
                                 .byte_rates = has_rates(external, DataKind::log_sizes, now_ms),
                                 .record_rates = has_rates(external, DataKind::offsets, now_ms)};
+
         add_controller_point(rows, freshness, now_ms, points);
         add_cluster_points(rows, points);
         add_broker_points(rows, known, scraped_series, points);
         if (is_current(external, DataKind::groups, now_ms) && is_current(external, DataKind::offsets, now_ms))
             add_lags(rows, freshness.stale_groups, now_ms, points, of_partitions);
         topics.add_estimates(rows, known, scraped_series);
+
         is_complete_ = known.record_rates && std::ranges::all_of(polled_metrics, [&](const PolledMetric& it) {
                            return data_status(external, it.source) != api::DataStatus();
                        });
     }
+
     topics.append_to(points);
     std::ranges::move(of_partitions, std::back_inserter(points));
     return points;
@@ -286,14 +303,17 @@ void ExternalMetrics::add_lags(const api::RowStore& rows, const std::set<std::st
         const api::GroupRow* group;
         const api::GroupOffset* offset;
     };
+
     std::vector<PartitionLag> lags;
     const PartitionsByTopic partitions = partitions_by_topic(rows);
     auto before = std::exchange(paces_, {});
+
     for (const auto& [key, group] : rows.groups) {
         if (stale_groups.contains(group.id)) continue;
         for (auto at = group.offsets.begin(); at != group.offsets.end();) {
             const std::string& topic = at->topic;
             const auto of_topic = partitions.find(topic);
+
             api::LagSum total;
             double largest = 0, committed = 0;
             std::size_t counted = 0;
@@ -301,6 +321,7 @@ void ExternalMetrics::add_lags(const api::RowStore& rows, const std::set<std::st
                 if (of_topic == partitions.end() || at->offset < 0 || at->partition < 0 ||
                     at->partition >= std::ssize(of_topic->second))
                     continue;
+
                 const api::PartitionRow& partition =
                     *of_topic->second[static_cast<std::size_t>(at->partition)];
                 const auto records = api::lag_of(rows, partition, *at);
@@ -313,6 +334,7 @@ void ExternalMetrics::add_lags(const api::RowStore& rows, const std::set<std::st
                 committed += static_cast<double>(at->offset);
                 ++counted;
             }
+
             if (!total.records()) continue;
 
             const auto sum = static_cast<double>(*total.records());
@@ -320,33 +342,39 @@ void ExternalMetrics::add_lags(const api::RowStore& rows, const std::set<std::st
                 paces_.insert(paces_.end(), before.extract(before.try_emplace({group.id, topic}).first))
                     ->second;
             pace.update(committed, counted, now_ms);
+
             of_groups.push_back({{"SumOffsetLag", 0, topic, group.id}, sum});
             of_groups.push_back({{"MaxOffsetLag", 0, topic, group.id}, largest});
             if (const auto seconds = pace.seconds_to_consume(sum, now_ms))
                 of_groups.push_back({{"EstimatedMaxTimeLag", 0, topic, group.id}, *seconds});
         }
     }
+
     if (lags.size() > max_partition_series) {
         std::ranges::nth_element(lags, lags.begin() + max_partition_series, std::greater(),
                                  &PartitionLag::lag);
         lags.resize(max_partition_series);
     }
+
     for (const auto& [lag, group, offset] : lags)
         of_partitions.push_back({{"OffsetLag", 0, offset->topic, group->id, offset->partition}, lag});
 }
 
 std::optional<MissingMetric> explain_missing(const api::Selection& what, const api::ExternalRow& external) {
     using enum MissingMetric::Cause;
+
     const auto failure_of = [&](DataKind kind) -> std::optional<MissingMetric> {
         const api::DataStatus status = data_status(external, kind);
         if (status.availability == api::Availability::available) return std::nullopt;
         return MissingMetric{source_failed,
                              fmt::format("{} is not available. {}", what.metric, status.detail)};
     };
+
     if (const PolledMetric* polled = find_polled(what.metric)) {
         for (const DataKind kind : {DataKind::metadata, polled->source})
             if (auto failure = failure_of(kind)) return failure;
         if (polled->source == DataKind::groups) return failure_of(DataKind::offsets);
+
         // These two are only partly known from the rows.
         const bool lacks_volume_size =
             what.metric == "KafkaDataLogsDiskUsed" && data_status(external, polled->source).observed_ms > 0;
@@ -356,6 +384,7 @@ std::optional<MissingMetric> explain_missing(const api::Selection& what, const a
     } else if (!can_be_scraped(what.metric)) {
         return MissingMetric{not_measured, what.metric + " is not available for an external cluster."};
     }
+
     const api::DataStatus prometheus = data_status(external, DataKind::prometheus);
     if (prometheus.availability == api::Availability::unsupported) {
         return MissingMetric{needs_prometheus, what.metric +
@@ -364,6 +393,7 @@ std::optional<MissingMetric> explain_missing(const api::Selection& what, const a
     }
     if (auto failure = failure_of(DataKind::prometheus)) return failure;
     if (prometheus.observed_ms == 0) return std::nullopt;
+
     return MissingMetric{not_exported,
                          fmt::format("The brokers' Prometheus ports report no {}.", what.metric)};
 }

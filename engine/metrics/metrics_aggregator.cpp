@@ -16,11 +16,13 @@ void count_replica(BrokerMetrics& broker, const std::string& topic, const Replic
     broker.size += each * replica.size;
     broker.topics[topic].size += each * replica.size;
     broker.topics[topic].replicas += each;
+
     if (!replica.leads) return;
     broker.leaders += each;
     broker.under_replicated += each * (replica.in_sync < replica.replicas);
     broker.at_min_isr += each * (replica.in_sync == replica.needed);
     broker.under_min_isr += each * (replica.in_sync < replica.needed);
+
     if (!replica.remote) return;
     for (std::size_t i = 0; i < remote_gauges.size(); ++i) {
         const std::int64_t amount = each * (*replica.remote).*remote_gauges[i].of_partition;
@@ -33,11 +35,13 @@ void count_replica(BrokerMetrics& broker, const std::string& topic, const Replic
 /// totals, so that they are not counted twice when the broker leads again.
 void add_remote_flow(const ReplicaSample& before, ReplicaSample& now, ReplicaSample& flow) {
     if (!before.remote && !now.remote) return;
+
     const RemoteLogSample old = before.remote.value_or(RemoteLogSample());
     if (!now.remote) {
         now.remote = old;
         for (const RemoteGauge& gauge : remote_gauges) (*now.remote).*gauge.of_partition = 0;
     }
+
     if (!flow.remote) flow.remote.emplace();
     for (const RemoteMeter& meter : remote_meters) {
         const std::int64_t total = (*now.remote).*meter.of_partition, known = old.*meter.of_partition;
@@ -54,26 +58,33 @@ void update_replicas(BrokerMetrics& broker, Sample& sample) {
             broker.replicas.erase(known);
             continue;
         }
+
         count_replica(broker, key.topic, *now, 1);
+
         ReplicaSample& flow = flows[key.topic];
         flow.bytes_in += now->bytes_in - known->second.bytes_in;
         flow.records_in += now->records_in - known->second.records_in;
         flow.bytes_out += now->bytes_out - known->second.bytes_out;
         add_remote_flow(known->second, *now, flow);
+
         known->second = *now;
     }
+
     std::erase_if(broker.topics, [](const auto& topic) { return topic.second.replicas == 0; });
     for (auto& [name, topic] : broker.topics) {
         const auto found = flows.find(name);
         const ReplicaSample flow = found == flows.end() ? ReplicaSample() : found->second;
+
         topic.bytes_in.mark(flow.bytes_in, sample.seconds);
         topic.records_in.mark(flow.records_in, sample.seconds);
         topic.bytes_out.mark(flow.bytes_out, sample.seconds);
+
         if (flow.remote) topic.remote_rates.resize(remote_meters.size());
         for (std::size_t i = 0; i < topic.remote_rates.size(); ++i) {
             topic.remote_rates[i].mark(flow.remote ? (*flow.remote).*remote_meters[i].of_partition : 0,
                                        sample.seconds);
         }
+
         // Coordinator writes count too, as in Kafka.
         sample.counters[Counter::bytes_in] += flow.bytes_in;
         sample.counters[Counter::records_in] += flow.records_in;
@@ -100,8 +111,10 @@ public:
                                                              {"VolumeWriteBytes", written_bytes},
                                                              {"VolumeReadOps", reads},
                                                              {"VolumeWriteOps", writes}};
+
         for (const auto& [name, counter] : rates) add(name, broker_[counter].rate);
         add("ConnectionCount", broker_.last.connections);
+
         std::map<std::string, std::int32_t> connections{{"", 0}};
         for (const auto& [name, client] : broker_.last.clients) {
             connections[name.listener.starts_with("SASL_IAM") ? "IAM"
@@ -110,6 +123,7 @@ public:
                                                               : "SSL"] += client.connections;
         }
         for (const auto& [how, count] : connections) add("ClientConnectionCount", count).authentication = how;
+
         for (std::size_t kind = 0; kind < Throttling::names.size(); ++kind) {
             const Throttling& it = broker_.last.throttling[kind];
             const std::string name = std::string(Throttling::names[kind]) + "Throttle";
@@ -128,14 +142,17 @@ public:
                     find_metric(name))
                     add(std::move(name), times.parts[part].mean() / ns_per_ms);
             }
+
             if (kind == "FetchFollower")
                 add("RequestExemptFromThrottleTime", times.parts[RequestTimes::local].mean() / ns_per_ms);
             if (kind != "Produce") continue;
             add("ProduceTotalTimeMsP50", times.parts[RequestTimes::total].percentile(0.5) / ns_per_ms);
             add("ProduceTotalTimeMsP99", times.parts[RequestTimes::total].percentile(0.99) / ns_per_ms);
         }
+
         add("RequestsPerSec", static_cast<double>(work.count()) / broker_.last.seconds);
         add("RequestHandlerAvgIdlePercent", broker_.handler_idle());
+
         if (work.count() == 0) return;
         add("RequestTime", work.mean() / ns_per_ms);
         add("RequestBytesMean", broker_.last.counters[Counter::network_in] / work.count());
@@ -143,21 +160,25 @@ public:
 
     void add_resources(const api::BrokerRow& row, const MachineStats& machine, std::int64_t brokers) {
         constexpr double us_per_percent = 1e4;
+
         const double user = std::min(100.0, broker_[Counter::cpu_user_us].rate / us_per_percent);
         const double system = std::min(100 - user, broker_[Counter::cpu_system_us].rate / us_per_percent);
         add("CpuUser", user);
         add("CpuSystem", system);
         add("CpuIdle", 100 - user - system);
         add("NetworkProcessorAvgIdlePercent", (100 - user - system) / 100);
+
         add("MemoryUsed", machine.resident);
         add("MemoryFree", machine.free);
         add("MemoryBuffered", machine.buffered);
         add("MemoryCached", machine.cached);
         add("SwapUsed", machine.swap_total - machine.swap_free);
         add("SwapFree", machine.swap_free);
+
         const auto percent = [](std::int64_t part, std::int64_t whole) {
             return 100 * static_cast<double>(part) / static_cast<double>(std::max<std::int64_t>(1, whole));
         };
+
         // The file system may have less room than the volume. That counts only when the alarm has to warn.
         const double of_volume = percent(broker_.size, row.disk_size),
                      of_file_system = percent(broker_.size, broker_.size + machine.disk_free / brokers);
@@ -165,6 +186,7 @@ public:
                                          ? 100
                                          : std::max(of_volume, of_file_system >= 80 ? of_file_system : 0));
         add("RootDiskUsed", percent(machine.disk_used, machine.disk_used + machine.disk_free));
+
         const double reading = broker_[Counter::read_ns].rate / ns_per_s,
                      writing = broker_[Counter::write_ns].rate / ns_per_s;
         add("VolumeTotalReadTime", reading);
@@ -195,10 +217,12 @@ public:
     void add_topics() {
         for (const auto& [name, topic] : broker_.topics) {
             if (topic.size + topic.bytes_in.count == 0 && topic.remote_rates.empty()) continue;
+
             add("LogSizeBytes", topic.size).topic = name;
             add("BytesInPerSec", topic.bytes_in.rate).topic = name;
             add("MessagesInPerSec", topic.records_in.rate).topic = name;
             add("BytesOutPerSec", topic.bytes_out.rate).topic = name;
+
             if (topic.remote_rates.empty()) continue;
             for (std::size_t i = 0; i < remote_meters.size(); ++i) {
                 if (find_metric(remote_meters[i].name))
@@ -248,9 +272,11 @@ double BrokerMetrics::handler_idle() const {
 void MetricsAggregator::take(Sample sample) {
     BrokerMetrics& broker = brokers_[sample.broker];
     if (sample.first) broker = {};
+
     update_replicas(broker, sample);
     for (std::size_t i = 0; i < broker.meters.size(); ++i)
         broker.meters[i].mark(sample.counters.all[i], sample.seconds);
+
     for (const auto& [kind, times] : sample.requests) {
         for (std::size_t part = 0; part < times.parts.size(); ++part)
             broker.requests[kind].newer.parts[part].add(times.parts[part]);
@@ -261,6 +287,7 @@ void MetricsAggregator::take(Sample sample) {
                             sample.seconds);
         if (requests.meter.seconds % 30 < sample.seconds) requests.older = std::exchange(requests.newer, {});
     }
+
     broker.last = std::move(sample);
     broker.seconds_since_sample = -1;
 }
@@ -324,8 +351,10 @@ void MetricsAggregator::add_lags(const std::map<api::PartitionKey, std::int64_t>
         double max_lag = 0, longest = 0;
         bool has_pace = true;
     };
+
     auto before = std::exchange(consumption_rates_, {});
     std::vector<api::Point> of_partitions;
+
     for (const api::GroupRow& group : snapshot_.groups) {
         std::map<std::string, Lag> topics;
         for (const api::GroupOffset& at : group.offsets) {
@@ -338,8 +367,10 @@ void MetricsAggregator::add_lags(const std::map<api::PartitionKey, std::int64_t>
             ++pace.seconds_since_commit;
             if (at.offset != pace.offset)
                 pace = {at.offset, at.offset - pace.offset, pace.seconds_since_commit, 0};
+
             const auto row = snapshot_.high_watermarks.find(key.second);
             if (row == snapshot_.high_watermarks.end()) continue;
+
             // The leader's sample is from the same moment as the commits. During a leader change it is
             // missing or stale.
             std::int64_t end = high_watermark(key.second).value_or(row->second);
@@ -357,10 +388,12 @@ void MetricsAggregator::add_lags(const std::map<api::PartitionKey, std::int64_t>
             const auto lag = static_cast<double>(*records);
             topic.max_lag = std::max(topic.max_lag, lag);
             of_partitions.push_back({{"OffsetLag", 0, at.topic, group.id, at.partition}, lag});
+
             if (lag > 0 && pace.step <= 0) {
                 topic.has_pace = false;
                 continue;
             }
+
             const double time =
                 lag > 0
                     ? lag * static_cast<double>(std::max(pace.commit_interval_s, pace.seconds_since_commit)) /
@@ -369,14 +402,17 @@ void MetricsAggregator::add_lags(const std::map<api::PartitionKey, std::int64_t>
             topic.longest = std::max(topic.longest, time);
             of_partitions.push_back({{"EstimatedTimeLag", 0, at.topic, group.id, at.partition}, time});
         }
+
         for (const auto& [name, lag] : topics) {
             if (!lag.sum.records()) continue;
+
             points_.push_back({{"SumOffsetLag", 0, name, group.id}, static_cast<double>(*lag.sum.records())});
             points_.push_back({{"MaxOffsetLag", 0, name, group.id}, lag.max_lag});
             if (lag.has_pace || lag.longest > 0)
                 points_.push_back({{"EstimatedMaxTimeLag", 0, name, group.id}, lag.longest});
         }
     }
+
     std::ranges::move(of_partitions, std::back_inserter(points_));
 }
 

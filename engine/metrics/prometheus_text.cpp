@@ -26,11 +26,13 @@ bool take_character(std::string_view& rest, char wanted) {
 
 std::string_view take_identifier(std::string_view& rest) {
     skip_blanks(rest);
+
     std::size_t size = 0;
     for (; size < rest.size(); ++size) {
         const char c = base::lower_case(rest[size]);
         if (!((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_' || c == ':')) break;
     }
+
     const std::string_view name = rest.substr(0, size);
     rest.remove_prefix(size);
     return name;
@@ -38,15 +40,18 @@ std::string_view take_identifier(std::string_view& rest) {
 
 bool take_quoted(std::string_view& rest, std::string& value) {
     if (!take_character(rest, '"')) return false;
+
     for (std::size_t i = 0; i < rest.size(); ++i) {
         if (rest[i] == '"') {
             rest.remove_prefix(i + 1);
             return true;
         }
+
         const bool escaped = rest[i] == '\\' && i + 1 < rest.size();
         if (escaped) ++i;
         value += escaped && rest[i] == 'n' ? '\n' : rest[i];
     }
+
     return false;
 }
 
@@ -54,6 +59,7 @@ bool take_quoted(std::string_view& rest, std::string& value) {
 bool take_labels(std::string_view& rest, PrometheusSample& sample) {
     sample.labels.clear();
     if (!take_character(rest, '{')) return true;
+
     while (!take_character(rest, '}')) {
         const std::string_view key = take_identifier(rest);
         if (key.empty() || sample.labels.size() == max_labels || !take_character(rest, '=') ||
@@ -85,6 +91,7 @@ void parse_prometheus(std::string_view text, const std::function<bool(std::strin
     while (!text.empty()) {
         std::string_view line = text.substr(0, text.find('\n'));
         text.remove_prefix(std::min(text.size(), line.size() + 1));
+
         sample.name = take_identifier(line); // Empty for a comment.
         if (!sample.name.empty() && wanted(sample.name) && take_labels(line, sample) &&
             take_finite_value(line, sample.value))

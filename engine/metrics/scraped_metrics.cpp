@@ -86,11 +86,13 @@ struct BeanAttribute {
             name = rest.substr(0, rest.find('_'));
             attribute = rest.substr(std::min(rest.size(), name.size() + 1));
         }
+
         drop_suffix(name, "persec");
         drop_suffix(name, "percent");
         drop_suffix(attribute, "_total");
         if (attribute == "total") attribute = "count";
         if (attribute == "value" || attribute == "percent") attribute.clear();
+
         const std::string_view quantile = sample.label("quantile");
         if (quantile == "0.5" || quantile == "0.50")
             attribute = "50thpercentile";
@@ -105,8 +107,10 @@ public:
     /// Returns whether the family is of interest. take() is then called for the same line.
     bool wants(std::string_view name) {
         if (name == family_as_written_) return reader_ != nullptr;
+
         family_as_written_ = name;
         family_ = base::lower_case(name);
+
         constexpr std::pair<std::string_view, Reader> readers[] = {
             {"kafka_server_brokertopicmetrics_", &PageReader::read_traffic},
             {"kafka_network_requestmetrics_", &PageReader::read_requests},
@@ -116,6 +120,7 @@ public:
             {"kafka_server_socketservermetrics_", &PageReader::read_connections},
             {"node_", &PageReader::read_host},
             {"redpanda_", &PageReader::read_redpanda}};
+
         reader_ = nullptr;
         for (const auto& [prefix, reader] : readers) {
             if (!family_.starts_with(prefix)) continue;
@@ -159,13 +164,16 @@ private:
     void read_requests(const PrometheusSample& sample) {
         const BeanAttribute bean(rest_, sample);
         const std::string request(sample.label("request"));
+
         // Kafka counts a fetch as "Fetch", and again as "FetchConsumer" or "FetchFollower". Riparium has only
         // the latter.
         if (bean.name == "requests" && bean.is_count() && request != "Fetch")
             add(page_.counters, "RequestsPerSec", sample.value);
+
         const std::string part = alias_of(request_parts, bean.name);
         if (part.empty() || std::ranges::count(timed_requests, request) == 0) return;
         if (part == "TotalTimeMs" && bean.is_count()) add(page_.counters, request, sample.value);
+
         constexpr Alias statistics[] = {
             {"mean", "Mean"}, {"50thpercentile", "P50"}, {"99thpercentile", "P99"}};
         if (const std::string metric = request + part + alias_of(statistics, bean.attribute);
@@ -179,6 +187,7 @@ private:
                                     {"networkprocessoravgidle", "NetworkProcessorAvgIdlePercent"}};
         const std::string metric = alias_of(shares, bean.name);
         if (metric.empty()) return;
+
         // The handlers' meter counts idle nanoseconds. A node that is also a controller reports up to 2.
         if (bean.attribute == "oneminuterate" || (bean.attribute.empty() && sample.value <= 2))
             page_.gauges[{metric, {}}] = std::min(1.0, sample.value);
@@ -197,6 +206,7 @@ private:
 
     void read_host(const PrometheusSample& sample) {
         add(page_.gauges, alias_of(host_gauges, family_), sample.value);
+
         if (rest_ == "cpu_seconds_total") {
             add(page_.counters, "cpu all", sample.value);
             if (const std::string mode = alias_of(cpu_modes, sample.label("mode")); !mode.empty())
@@ -219,7 +229,9 @@ private:
         if (const std::string_view space = sample.label("redpanda_namespace");
             !space.empty() && space != "kafka")
             return;
+
         add(page_.gauges, alias_of(host_gauges, family_), sample.value);
+
         constexpr Alias directions[] = {{"produce", "BytesInPerSec"}, {"consume", "BytesOutPerSec"}};
         if (rest_ == "kafka_request_bytes_total")
             add(page_.counters, alias_of(directions, request), sample.value, topic);
@@ -229,10 +241,12 @@ private:
             add(page_.counters, "produce seconds", sample.value);
         if (rest_ == "kafka_request_latency_seconds_count" && request == "produce")
             add(page_.counters, "Produce", sample.value);
+
         if (rest_ == "rpc_active_connections" && sample.label("redpanda_server") == "kafka") {
             add(page_.gauges, "ConnectionCount", sample.value);
             add(page_.gauges, "ClientConnectionCount", sample.value);
         }
+
         if (rest_ == "cpu_busy_seconds_total") {
             add(page_.counters, "cpu busy", sample.value);
             add(page_.gauges, "cpu shards", 1);
@@ -253,12 +267,14 @@ std::optional<double> broker_value(const ScrapedValues& values, std::string_view
 /// Adds the metrics that are computed from several gauges.
 void derive_from_gauges(ScrapedValues& values) {
     const auto get = [&](std::string_view name) { return broker_value(values, name); };
+
     for (const auto& [volume, metric] :
          {Alias("data", "KafkaDataLogsDiskUsed"), Alias("root", "RootDiskUsed")}) {
         const auto size = get(std::string(volume) + " size"), free = get(std::string(volume) + " free");
         if (size && free && *size > 0)
             values[{std::string(metric), {}}] = std::clamp(100 * (1 - *free / *size), 0.0, 100.0);
     }
+
     if (const auto total = get("memory total"), free = get("MemoryFree"); total && free) {
         values[{"MemoryUsed", {}}] = std::max(0.0, *total - *free - get("MemoryBuffered").value_or(0) -
                                                        get("MemoryCached").value_or(0));
@@ -270,6 +286,7 @@ void derive_from_gauges(ScrapedValues& values) {
 /// Adds the metrics that are computed from the rates of counters.
 void derive_from_rates(ScrapedValues& values) {
     const auto get = [&](std::string_view name) { return broker_value(values, name); };
+
     for (const auto& [mode, metric] : cpu_modes) {
         if (const auto part = get("cpu " + std::string(metric)), all = get("cpu all");
             part && all && *all > 0)
@@ -277,6 +294,7 @@ void derive_from_rates(ScrapedValues& values) {
     }
     if (const auto busy = get("cpu busy"), shards = get("cpu shards"); busy && shards)
         values[{"CpuIdle", {}}] = std::max(0.0, 100 * (1 - *busy / *shards));
+
     if (const auto idle_ns = get("handler idle ns"))
         values[{"RequestHandlerAvgIdlePercent", {}}] = std::min(1.0, *idle_ns / 1e9);
     if (const auto seconds = get("produce seconds"), requests = get("Produce"); seconds && requests > 0.0)
@@ -307,8 +325,10 @@ std::vector<api::Point> scraped_points(std::int32_t broker_id, const ScrapedPage
             before != previous.counters.end() && count >= before->second && seconds > 0)
             values[key] = (count - before->second) / seconds;
     }
+
     derive_from_gauges(values);
     derive_from_rates(values);
+
     // Without new requests, Kafka's histograms repeat old values or report zero.
     for (const std::string_view request : timed_requests) {
         if (broker_value(page.counters, request) && !(broker_value(values, request) > 0.0)) {
@@ -316,6 +336,7 @@ std::vector<api::Point> scraped_points(std::int32_t broker_id, const ScrapedPage
                           [&](const auto& value) { return is_request_time(value.first.name, request); });
         }
     }
+
     std::vector<api::Point> points;
     for (const auto& [key, value] : values) {
         if (find_metric(key.name) && value < largest_scraped_value) // A quotient can be infinite.

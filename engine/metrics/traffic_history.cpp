@@ -20,6 +20,7 @@ void TrafficHistory::take(const Sample& sample) {
     for (const auto& [name, client] : sample.clients) {
         const std::string id = bounded_name(name.id);
         if (client.topics_truncated) truncated_tick_ = current_tick_;
+
         for (const auto& [topic, counts] : client.produced)
             add({id, topic, true}, name, client.weak_acks.value_or(-1), counts);
         for (const auto& [topic, counts] : client.fetched) add({id, topic, false}, name, -1, counts);
@@ -60,10 +61,12 @@ void TrafficHistory::add(const FlowKey& key, const api::ClientName& name, std::i
 void TrafficHistory::evict_flows() {
     std::vector<std::map<FlowKey, Flow>::iterator> order;
     for (auto at = flows_.begin(); at != flows_.end(); ++at) order.push_back(at);
+
     std::ranges::sort(order, {}, [this](const auto& at) {
         return std::pair(std::min(at->second.last_tick, current_tick_ - traffic_bucket_s),
                          -at->second.first_tick);
     });
+
     order.resize(max_flows / 4);
     for (const auto& at : order) flows_.erase(at);
     truncated_tick_ = current_tick_;
@@ -91,14 +94,17 @@ api::TrafficResponse TrafficHistory::describe(std::int32_t window_s) const {
     const std::int64_t window_start = std::max<std::int64_t>(
         0, current_tick_ - std::clamp(window_s, 1, api::DescribeTraffic::max_window_s));
     const std::int64_t from = window_start - window_start % traffic_bucket_s;
+
     api::TrafficResponse response;
     response.truncated = truncated_tick_ >= from;
     for (const auto& [key, flow] : flows_) {
         if (flow.last_tick < from) continue;
+
         api::TopicTraffic& traffic = response.traffic.emplace_back(flow.latest);
         std::tie(traffic.client_id, traffic.topic, traffic.produced) = key;
         traffic.failing = flow.last_success_tick < flow.last_tick;
         if (!traffic.produced) traffic.groups = groups_of(traffic.client_id);
+
         const auto seconds = static_cast<double>(std::max(current_tick_, flow.last_tick + 1) -
                                                  std::max(from, flow.first_tick));
         for (const Bucket& bucket : flow.buckets) {
@@ -107,10 +113,12 @@ api::TrafficResponse TrafficHistory::describe(std::int32_t window_s) const {
             traffic.bytes_rate += static_cast<double>(bucket.bytes) / seconds;
             traffic.errors += bucket.errors;
         }
+
         // The first bucket can begin before the window, which must not make an idle client look active.
         if (flow.last_success_tick < window_start) traffic.records_rate = traffic.bytes_rate = 0;
         if (traffic.errors == 0) traffic.last_error.clear();
     }
+
     return response;
 }
 

@@ -49,10 +49,12 @@ std::optional<std::size_t> not_text(Bytes bytes) {
 Decoded as_text(Format format, Bytes bytes, std::size_t limit) {
     const Bytes head = utf8_prefix(bytes, limit);
     if (const auto at = not_text(head)) return failure(format, {Why::not_text, *at});
+
     if (format == Format::json && head.size() == bytes.size()) {
         const auto tree = JsonTree::parse(std::string(base::as_text(bytes)));
         if (const auto* problem = std::get_if<Problem>(&tree)) return failure(format, *problem);
     }
+
     Decoded decoded = make_decoded(format, std::string(base::as_text(head)), head.size() < bytes.size());
     decoded.json = format == Format::json;
     return decoded;
@@ -68,12 +70,14 @@ Decoded decode_as_uuid(Bytes bytes) {
 template <class Number>
 Decoded decode_as_number(Format format, Bytes bytes, std::endian order) {
     if (bytes.size() != sizeof(Number)) return failure(format, {Why::wrong_size, 0});
+
     const auto value = ByteReader::number_of<Number>(bytes, order);
     JsonWriter out(64);
     if constexpr (std::is_integral_v<Number>)
         out.integer(value);
     else
         out.number(value);
+
     Decoded decoded = make_decoded(format, out.take());
     decoded.json = true;
     return decoded;
@@ -83,14 +87,17 @@ Decoded decode_as_number(Format format, Bytes bytes, std::endian order) {
 template <class Read>
 Decoded decode_structured(Format format, Bytes bytes, std::size_t limit, Read read) {
     ByteReader in(bytes);
+
     // Five bytes of Avro can announce billions of nulls, so the text is also limited by the size of the
     // input.
     constexpr std::size_t min_limit = 1 << 20, max_expansion = 1024;
     JsonWriter out(std::min(limit, min_limit + max_expansion * bytes.size()));
     read(in, out);
+
     const bool cut = out.full();
     if (!cut && in.left() > 0) in.fail(Why::trailing);
     if (!cut && !in.ok()) return failure(format, *in.problem());
+
     Decoded decoded = make_decoded(format, out.take(), cut);
     decoded.json = !cut;
     return decoded;
@@ -120,12 +127,14 @@ bool has_magnitude_between(double value, double lower, double upper) {
 /// Guesses a numeric format. Typical integers are small, so their top byte is 0x00 or 0xff.
 std::optional<Format> guess_number_format(Bytes bytes) {
     const auto small = [&](std::size_t highest) { return bytes[highest] == 0 || bytes[highest] == 0xff; };
+
     if (bytes.size() == 4) {
         if (small(0)) return Format::int32;
         if (has_magnitude_between(ByteReader::number_of<float>(bytes, std::endian::big), 1e-4, 1e9))
             return Format::float32;
         if (small(3)) return Format::int32_le;
     }
+
     if (bytes.size() == 8) {
         if (small(0) && bytes[1] == bytes[0]) return Format::int64;
         if (has_magnitude_between(ByteReader::number_of<double>(bytes, std::endian::big), 1e-9, 1e15))
@@ -194,12 +203,15 @@ Decoded Decoder::auto_detect(Bytes bytes, std::size_t limit) const {
         return make_decoded(Format::text, std::string(base::as_text(head)), head.size() < bytes.size());
     if (is_uuid(bytes)) return decode_as_uuid(bytes);
     if (const auto number = guess_number_format(bytes)) return decode_as(*number, bytes, limit);
+
     Decoded decoded;
     decoded.tried.push_back({Format::text, {Why::not_text, not_text(head).value_or(0)}});
+
     // Auto-detect MessagePack only for arrays and maps. A lone scalar is too ambiguous.
     const bool list_or_map = (bytes[0] >= 0x80 && bytes[0] < 0xa0) || bytes[0] >= 0xdc;
     Decoded packed = decode_as(Format::message_pack, bytes, limit);
     if (packed.tried.empty() && list_or_map && bytes[0] < 0xe0) return packed;
+
     if (packed.tried.empty()) packed.tried.push_back({Format::message_pack, {Why::unexpected, 0}});
     decoded.tried.push_back(packed.tried.front());
     return decoded;
@@ -220,6 +232,7 @@ std::optional<Decoded> Decoder::decode_framed(const Frame& frame, const SchemaCa
     if (schema_) return decode_frame(frame, *schema_, limit);
     if (format_ == Format::json) return decode_json_frame(frame, limit);
     if (format_ != Format::automatic) return {};
+
     ResolvedSchemaPtr found = schemas ? schemas->find(frame.id) : nullptr;
     const bool has_schema = found && found->schema;
     Decoded decoded =
@@ -232,17 +245,21 @@ std::optional<Decoded> Decoder::decode_framed(const Frame& frame, const SchemaCa
 
 Decoded Decoder::decode(Bytes bytes, const DecodeContext& context, std::size_t limit) const {
     const auto frame = parse_frame(bytes, context.schema_header);
+
     // The rest of a bare value that starts with 00 can also match the schema, with other field values.
     if (schema_ && frame && frame->doubtful)
         if (Decoded bare = decode_as(format_, bytes, limit); bare.tried.empty() && !bare.cut) return bare;
+
     std::optional<Decoded> framed = frame ? decode_framed(*frame, context.schemas, limit) : std::nullopt;
     if (framed && framed->tried.empty()) return std::move(*framed);
+
     // A number or a bare Avro value can start like a frame. A guess must not hide a likely frame, though.
     const bool may_be_bare = !framed || frame->doubtful ||
                              (format_ != Format::automatic && frame->framing != Framing::confluent_header);
     Decoded decoded = may_be_bare ? decode_as(format_, bytes, limit) : Decoded();
     if (may_be_bare && decoded.tried.empty()) return decoded;
     if (framed) decoded = std::move(*framed);
+
     Decoded hex = decode_as(Format::hex, bytes, limit);
     hex.tried = std::move(decoded.tried);
     hex.frame = decoded.frame;

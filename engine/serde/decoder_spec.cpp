@@ -71,6 +71,7 @@ base::Result<Decoder> Decoder::from_spec(std::string_view spec) {
     const std::size_t colon = std::min(spec.find(':'), spec.size());
     const auto format = find_format(spec.substr(0, colon));
     if (!format) return spec_error("Unknown format " + std::string(spec.substr(0, colon)) + ".");
+
     const bool has_schema = *format == Format::avro || *format == Format::protobuf;
     std::string_view file = spec.substr(std::min(colon + 1, spec.size()));
     if (has_schema == file.empty()) {
@@ -78,30 +79,37 @@ base::Result<Decoder> Decoder::from_spec(std::string_view spec) {
             std::string(name(*format)) +
             (has_schema ? " needs a schema: " + std::string(name(*format)) + ":FILE." : " takes no schema."));
     }
+
     Decoder decoder(*format);
     decoder.spec_ = spec;
+
     if (*format == Format::avro) {
         auto text = read_file(file);
         if (!text) return spec_error(std::string(file) + ": " + text.error().detail + ".");
+
         auto schema =
             AvroSchema::parse(avro::with_sibling_files(file, std::move(*text)), avro::Validation::lenient);
         if (!schema) return spec_error(std::string(file) + ": " + describe(schema.error()) + ".");
         decoder.schema_ = std::move(*schema);
     }
+
     if (*format == Format::protobuf) {
         std::string_view message;
         if (const auto hash = file.rfind('#'); hash != std::string_view::npos) {
             message = file.substr(hash + 1);
             file = file.substr(0, hash);
         }
+
         auto schema = read_protobuf_schema(file);
         if (!schema) return spec_error(std::string(file) + ": " + describe(schema.error()) + ".");
+
         const auto found =
             (*schema)->find_message(message.empty() ? (*schema)->name() : std::string(message));
         if (!found) return spec_error(std::string(file) + " has no message " + std::string(message) + ".");
         decoder.message_ = *found;
         decoder.schema_ = std::move(*schema);
     }
+
     return decoder;
 }
 

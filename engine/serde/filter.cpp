@@ -41,10 +41,12 @@ int compare(const Scalar& a, const Scalar& b) {
         const auto whole_a = parse_filter_number<std::int64_t>(a.text),
                    whole_b = parse_filter_number<std::int64_t>(b.text);
         if (whole_a && whole_b) return three_way_compare(*whole_a, *whole_b);
+
         const auto real_a = parse_filter_number<long double>(a.text),
                    real_b = parse_filter_number<long double>(b.text);
         if (real_a && real_b) return three_way_compare(*real_a, *real_b);
     }
+
     return three_way_compare(a.text.compare(b.text), 0);
 }
 
@@ -111,6 +113,7 @@ private:
                 if (!part.tree) part.plain = {Scalar::Kind::text, std::move(decoded.text)};
             }
         }
+
         if (part.tree)
             return path.any(*part.tree, [&](std::uint32_t node) { return use(scalar_of(*part.tree, node)); });
         return path.empty() && use(part.plain);
@@ -144,6 +147,7 @@ bool Filter::evaluate(std::size_t index, LazyRecord& subject) const {
     default:
         break;
     }
+
     bool found = false;
     const bool any_match = subject.any(node.a, [&](const Scalar& a) {
         return subject.any(node.b, [&](const Scalar& b) {
@@ -152,6 +156,7 @@ bool Filter::evaluate(std::size_t index, LazyRecord& subject) const {
         });
     });
     if (found) return any_match;
+
     const Scalar missing{Scalar::Kind::null, "null"}; // A missing value compares as null.
     return subject.any(node.b, [&](const Scalar& b) { return compare_with(node.op, missing, b); });
 }
@@ -160,6 +165,7 @@ bool Filter::compare_with(Operator op, const Scalar& a, const Scalar& b) {
     const bool null_a = a.kind == Scalar::Kind::null, null_b = b.kind == Scalar::Kind::null;
     const bool no_order = null_a || null_b;
     const int order = no_order ? 0 : compare(a, b);
+
     switch (op) {
     case Operator::equal:
         return null_a == null_b && order == 0;
@@ -199,6 +205,7 @@ std::string phrase(const FilterProblem& problem) {
         }
         return {};
     };
+
     return "character " + std::to_string(problem.at + 1) + ": " + what();
 }
 

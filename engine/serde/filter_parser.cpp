@@ -74,11 +74,13 @@ private:
     }
     std::size_t parse_unary(int depth) {
         if (depth > max_filter_nesting) return fail(Why::too_deep), 0;
+
         if (take("!")) {
             const std::size_t inner = parse_unary(depth + 1);
             return add(Operator::logical_not, inner);
         }
         if (!take("(")) return take_comparison();
+
         const std::size_t inner = parse_or(depth + 1);
         if (!take(")")) fail(Why::open_parenthesis);
         return inner;
@@ -90,6 +92,7 @@ private:
             {"<=", Operator::less_or_equal}, {">=", Operator::greater_or_equal},
             {"<", Operator::less},           {">", Operator::greater},
             {"=", Operator::equal},          {"~", Operator::contains}};
+
         Filter::Operand a = take_operand();
         Operator op = Operator::exists;
         Filter::Operand b;
@@ -99,6 +102,7 @@ private:
             b = take_operand();
             break;
         }
+
         const std::size_t own = add(op);
         filter_.nodes_[own].a = std::move(a);
         filter_.nodes_[own].b = std::move(b);
@@ -109,6 +113,7 @@ private:
         skip_space();
         Filter::Operand operand;
         const char first = text_.empty() ? '\0' : text_[0];
+
         if (first == '"' || first == '\'') {
             auto text = take_quoted(text_);
             if (!text) fail(Why::open_quote);
@@ -138,6 +143,7 @@ private:
     void take_word(Filter::Operand& operand) {
         const std::string_view word = leading_identifier(text_);
         if (word.empty()) return fail(Why::value_missing);
+
         if (word == "true" || word == "false") {
             operand.constant = {Scalar::Kind::boolean, std::string(word)};
         } else if (word == "null") {
@@ -155,9 +161,11 @@ private:
         } else {
             return fail(Why::unknown_word);
         }
+
         text_.remove_prefix(word.size());
         if (operand.root == Root::key || operand.root == Root::header) take_path(operand);
         if (problem_ || operand.root != Root::header) return;
+
         // The first step is the header's name. The other steps are a path into its value.
         const auto name = operand.path.take_first_name();
         if (!name) return fail(Why::bad_path);
@@ -181,14 +189,17 @@ std::variant<Filter, FilterProblem> Filter::parse(std::string_view text, Decoder
 bool Filter::looks_like_filter(std::string_view text) {
     text.remove_prefix(std::min(text.find_first_not_of(" (!"), text.size()));
     if (text.empty()) return false;
+
     const std::string_view word = leading_identifier(text);
     const bool value = text[0] == '$';
     const bool known =
         word == "key" || word == "headers" || word == "partition" || word == "offset" || word == "timestamp";
     if (!value && !known) return false;
+
     const std::string_view behind = text.substr(value ? 1 : word.size());
     const std::size_t sign = behind.find_first_not_of(' ');
     if (sign == std::string_view::npos) return value;
+
     // ".name" or "[0]" must follow immediately, but spaces may precede a comparison operator.
     const std::string_view close = word == "headers" || value || word == "key" ? ".[" : "";
     return (sign == 0 && close.find(behind[0]) != std::string_view::npos) ||

@@ -28,6 +28,7 @@ std::optional<std::string> take_quoted(std::string_view& text) {
             text.remove_prefix(i + 1);
             return value;
         }
+
         if (text[i] == '\\' && i + 1 < text.size()) ++i;
         value += text[i];
     }
@@ -39,6 +40,7 @@ std::optional<JsonPath> JsonPath::consume(std::string_view& text) {
     while (!text.empty() && (text[0] == '.' || text[0] == '[')) {
         std::string_view rest = text.substr(1);
         Step step;
+
         if (text[0] == '.') {
             const std::size_t size = name_size(rest);
             if (size == 0) return {};
@@ -58,9 +60,11 @@ std::optional<JsonPath> JsonPath::consume(std::string_view& text) {
                 if (error != std::errc()) return {};
                 rest.remove_prefix(static_cast<std::size_t>(end - rest.data()));
             }
+
             if (!rest.starts_with(']')) return {};
             rest.remove_prefix(1);
         }
+
         path.steps_.push_back(std::move(step));
         text = rest;
     }
@@ -71,11 +75,13 @@ std::optional<JsonPath> JsonPath::parse(std::string_view text) {
     while (text.starts_with(' ')) text.remove_prefix(1);
     while (text.ends_with(' ')) text.remove_suffix(1);
     if (text.empty()) return {};
+
     std::string whole;
     if (text.starts_with('$'))
         text.remove_prefix(1);
     else if (text[0] != '.' && text[0] != '[')
         text = whole = '.' + std::string(text);
+
     auto path = consume(text);
     return text.empty() ? path : std::nullopt;
 }
@@ -83,12 +89,14 @@ std::optional<JsonPath> JsonPath::parse(std::string_view text) {
 std::string JsonPath::path_of(const JsonTree& tree, std::uint32_t node) {
     std::vector<std::uint32_t> way;
     for (; node != 0; node = tree.node(node).parent) way.push_back(node);
+
     std::string path = "$";
     for (auto at = way.rbegin(); at != way.rend(); ++at) {
         if (!tree.has_name(*at)) {
             path += '[' + std::to_string(tree.node(*at).row) + ']';
             continue;
         }
+
         const std::string name = tree.name(*at);
         if (!name.empty() && name_size(name) == name.size()) {
             path += '.' + name;
@@ -124,12 +132,14 @@ bool JsonPath::any(const JsonTree& tree, const std::function<bool(std::uint32_t)
 bool JsonPath::any(const JsonTree& tree, std::uint32_t node, std::size_t at,
                    const std::function<bool(std::uint32_t)>& use) const {
     if (at == steps_.size()) return use(node);
+
     const Step& step = steps_[at];
     const JsonTree::Node& here = tree.node(node);
     if (step.kind == Step::Kind::name) {
         const auto member = tree.member(node, step.name);
         return member && any(tree, *member, at + 1, use);
     }
+
     if (step.kind == Step::Kind::row) {
         return here.kind == JsonKind::array && step.row < here.child_count &&
                any(tree, tree.child(node, step.row), at + 1, use);

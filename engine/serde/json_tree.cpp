@@ -41,11 +41,13 @@ char32_t consume_unicode_escape(std::string_view& raw) {
 std::string unescape(std::string_view raw) {
     std::string out;
     out.reserve(raw.size());
+
     while (!raw.empty()) {
         const std::size_t plain = std::min(raw.find('\\'), raw.size());
         out += raw.substr(0, plain);
         raw.remove_prefix(plain);
         if (raw.empty()) break;
+
         const char kind = raw[1];
         raw.remove_prefix(2);
         constexpr std::string_view names = "ntrbf", meanings = "\n\t\r\b\f";
@@ -56,6 +58,7 @@ std::string unescape(std::string_view raw) {
         else
             out += kind;
     }
+
     return out;
 }
 
@@ -68,13 +71,17 @@ public:
 
     std::variant<JsonTree, Problem> run() {
         if (tree_.text_.size() > 0xffff'0000U) return fail(Why::too_many_values);
+
         skip_space();
         if (at_end()) return fail(Why::empty);
+
         bool want_value = true;
         while (want_value || !open_containers_.empty())
             if (!(want_value ? take_value(want_value) : take_after_value(want_value))) return problem_;
+
         skip_space();
         if (!at_end()) return fail(Why::trailing);
+
         tree_.link_children();
         return std::move(tree_);
     }
@@ -103,9 +110,11 @@ private:
         const char c = peek();
         if (c == '{' || c == '[')
             return open_container(c == '{' ? JsonKind::object : JsonKind::array, want_value);
+
         const std::size_t from = position_;
         const auto kind = take_scalar(c);
         if (!kind || !add_node(*kind, from)) return false;
+
         want_value = false;
         return true;
     }
@@ -128,14 +137,17 @@ private:
     bool open_container(JsonKind kind, bool& want_value) {
         if (open_containers_.size() >= limits_.max_depth) return fail_parse(Why::too_deep);
         if (!add_node(kind, position_)) return false;
+
         open_containers_.push_back(tree_.size() - 1);
         ++position_;
         skip_space();
+
         if (peek() == (kind == JsonKind::object ? '}' : ']') && !at_end()) {
             close_container();
             want_value = false;
             return true;
         }
+
         want_value = true;
         return kind == JsonKind::array || take_name();
     }
@@ -150,12 +162,14 @@ private:
     bool take_after_value(bool& want_value) {
         skip_space();
         const bool object = tree_.nodes_[open_containers_.back()].kind == JsonKind::object;
+
         if (peek() == ',') {
             ++position_;
             skip_space();
             want_value = true;
             return object ? take_name() : true;
         }
+
         if (at_end() || peek() != (object ? '}' : ']')) return fail_parse(Why::unexpected);
         close_container();
         return true;
@@ -163,10 +177,12 @@ private:
 
     bool take_name() {
         if (peek() != '"') return fail_parse(Why::unexpected);
+
         const std::size_t from = position_ + 1;
         if (!take_string()) return false;
         name_at_ = static_cast<std::uint32_t>(from);
         name_size_ = static_cast<std::uint32_t>(position_ - 1 - from);
+
         skip_space();
         if (peek() != ':') return fail_parse(Why::unexpected);
         ++position_;
@@ -175,12 +191,14 @@ private:
 
     bool take_string() {
         ++position_;
+
         for (; !at_end(); ++position_) {
             const auto c = static_cast<unsigned char>(peek());
             if (c == '"') {
                 ++position_;
                 return true;
             }
+
             if (c < 0x20) return fail_parse(Why::bad_string);
             if (c == '\\' && !take_escape()) return false;
         }
@@ -194,6 +212,7 @@ private:
             return std::string_view("\"\\/bfnrt").find(peek()) != std::string_view::npos ||
                    fail_parse(Why::bad_string);
         }
+
         for (int i = 0; i < 4; ++i) {
             ++position_;
             if (!is_hex(peek())) return fail_parse(Why::bad_string);
@@ -214,10 +233,12 @@ private:
         else if (!take_digits())
             return false;
         if (is_digit(peek())) return fail_parse(Why::bad_number);
+
         if (peek() == '.') {
             ++position_;
             if (!take_digits()) return false;
         }
+
         if (peek() != 'e' && peek() != 'E') return true;
         ++position_;
         if (peek() == '+' || peek() == '-') ++position_;
@@ -226,10 +247,12 @@ private:
 
     bool add_node(JsonKind kind, std::size_t from) {
         if (tree_.nodes_.size() >= limits_.max_nodes) return fail_parse(Why::too_many_values);
+
         JsonTree::Node node;
         node.kind = kind;
         node.raw_at = static_cast<std::uint32_t>(from);
         node.raw_size = static_cast<std::uint32_t>(position_ - from);
+
         if (!open_containers_.empty()) {
             node.parent = open_containers_.back();
             JsonTree::Node& parent = tree_.nodes_[node.parent];
@@ -239,6 +262,7 @@ private:
                 node.name_size = name_size_;
             }
         }
+
         tree_.nodes_.push_back(node);
         return true;
     }
@@ -263,6 +287,7 @@ void JsonTree::link_children() {
         n.first_child = next;
         next += n.child_count;
     }
+
     children_.resize(next);
     for (std::uint32_t i = 1; i < size(); ++i)
         children_[nodes_[nodes_[i].parent].first_child + nodes_[i].row] = i;
@@ -282,6 +307,7 @@ std::string JsonTree::value(std::uint32_t index) const {
 std::optional<std::uint32_t> JsonTree::member(std::uint32_t object, std::string_view wanted) const {
     const Node& in = nodes_[object];
     if (in.kind != JsonKind::object) return {};
+
     for (std::uint32_t row = in.child_count; row-- > 0;) {
         const Node& n = nodes_[child(object, row)];
         const std::string_view raw_name = std::string_view(text_).substr(n.name_at, n.name_size);
@@ -305,11 +331,13 @@ std::string JsonTree::pretty() const {
     out.reserve(text_.size() * 2);
     std::vector<std::uint32_t> open; // The containers that are not closed yet.
     std::vector<std::uint32_t> left; // The number of children left in each of them.
+
     const auto newline = [&] {
         out += '\n';
         // The indentation is capped. Otherwise a small, deeply nested text could expand to gigabytes.
         out.append(std::min<std::size_t>(open.size(), 40) * 2, ' ');
     };
+
     for (std::uint32_t i = 0; i < size(); ++i) {
         const Node& n = nodes_[i];
         if (has_name(i)) {
@@ -317,6 +345,7 @@ std::string JsonTree::pretty() const {
             out += std::string_view(text_).substr(n.name_at, n.name_size);
             out += "\": ";
         }
+
         const bool container = n.kind == JsonKind::object || n.kind == JsonKind::array;
         if (container && n.child_count > 0) {
             out += n.kind == JsonKind::object ? '{' : '[';
@@ -327,6 +356,7 @@ std::string JsonTree::pretty() const {
         }
         out += container ? (n.kind == JsonKind::object ? std::string_view("{}") : std::string_view("[]"))
                          : raw(i);
+
         while (!open.empty() && --left.back() == 0) {
             const bool object = nodes_[open.back()].kind == JsonKind::object;
             open.pop_back();
@@ -334,10 +364,12 @@ std::string JsonTree::pretty() const {
             newline();
             out += object ? '}' : ']';
         }
+
         if (open.empty()) break;
         out += ',';
         newline();
     }
+
     return out;
 }
 

@@ -48,9 +48,11 @@ void JsonWriter::append_string(std::string_view text) {
             const char32_t c = base::take_utf8(rest);
             size += c < 0x20 ? escape_size : c == base::replacement_character ? 3 : before - rest.size();
         }
+
         truncated_ = truncated_ || !rest.empty();
         text.remove_suffix(rest.size());
     }
+
     if (!is_unescaped_ascii(text)) return base::append_json_text(out_, text);
     out_ += '"';
     out_ += text;
@@ -110,10 +112,12 @@ void JsonWriter::hex(base::Bytes bytes) {
 void JsonWriter::time(std::int64_t seconds, std::int64_t nanoseconds) {
     constexpr std::int64_t year_1 = -62'135'596'800, year_10000 = 253'402'300'800;
     if (seconds < year_1 || seconds >= year_10000) return integer(seconds);
+
     const std::chrono::sys_seconds at{std::chrono::seconds(seconds)};
     const auto day = std::chrono::floor<std::chrono::days>(at);
     const std::chrono::year_month_day date(day);
     const std::chrono::hh_mm_ss clock(at - day);
+
     std::string text = fmt::format("{:04}-{:02}-{:02}T{:02}:{:02}:{:02}", static_cast<int>(date.year()),
                                    static_cast<unsigned>(date.month()), static_cast<unsigned>(date.day()),
                                    clock.hours().count(), clock.minutes().count(), clock.seconds().count());

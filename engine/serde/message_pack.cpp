@@ -11,6 +11,7 @@ void read_key(ByteReader& in, JsonWriter& out) {
     const bool scalar =
         text || kind < 0x80 || kind >= 0xe0 || kind == 0xc2 || kind == 0xc3 || (kind >= 0xca && kind <= 0xd3);
     if (!scalar) return in.fail(Why::unexpected);
+
     if (text) {
         in.byte();
         const std::uint64_t size = kind < 0xc0    ? kind & 0x1fU
@@ -19,6 +20,7 @@ void read_key(ByteReader& in, JsonWriter& out) {
                                                   : in.big_endian<std::uint32_t>();
         return out.name(base::as_text(in.take(size)));
     }
+
     JsonWriter alone(64);
     read_message_pack(in, alone);
     out.name(alone.take());
@@ -39,6 +41,7 @@ void read_extension(ByteReader& in, JsonWriter& out, std::uint32_t size) {
     const auto type = in.big_endian<std::int8_t>();
     const base::Bytes data = in.take(size);
     if (!in.ok()) return;
+
     ByteReader time(data);
     if (type == -1 && size == 4) return out.time(time.big_endian<std::uint32_t>(), 0);
     if (type == -1 && size == 8) {
@@ -50,6 +53,7 @@ void read_extension(ByteReader& in, JsonWriter& out, std::uint32_t size) {
         const auto nanoseconds = time.big_endian<std::uint32_t>();
         return out.time(time.big_endian<std::int64_t>(), nanoseconds);
     }
+
     out.open('{');
     out.name("type");
     out.integer(type);
@@ -94,11 +98,13 @@ std::uint32_t read_length(ByteReader& in, unsigned width) {
 void read_message_pack(ByteReader& in, JsonWriter& out, int depth) {
     const base::Byte kind = in.byte();
     if (!in.ok()) return;
+
     if (kind < 0x80) return out.integer(kind);
     if (kind < 0x90) return read_items(in, out, kind & 0x0fU, true, depth);
     if (kind < 0xa0) return read_items(in, out, kind & 0x0fU, false, depth);
     if (kind < 0xc0) return out.text(base::as_text(in.take(kind & 0x1fU)));
     if (kind >= 0xe0) return out.integer(static_cast<std::int8_t>(kind));
+
     if (kind == 0xc0) return out.raw("null");
     if (kind == 0xc1) return in.fail(Why::unexpected);
     if (kind <= 0xc3) return out.raw(kind == 0xc3 ? "true" : "false");
@@ -107,6 +113,7 @@ void read_message_pack(ByteReader& in, JsonWriter& out, int depth) {
     if (kind <= 0xd3) return read_number(in, out, kind);
     if (kind <= 0xd8) return read_extension(in, out, 1U << (kind - 0xd4U));
     if (kind <= 0xdb) return out.text(base::as_text(in.take(read_length(in, kind - 0xd9U))));
+
     const std::uint32_t count = read_length(in, 1 + (kind & 1U));
     read_items(in, out, count, kind >= 0xde, depth);
 }

@@ -72,6 +72,7 @@ public:
     void headers(RecordDraft& record) {
         const auto all = json_.member(0, "headers");
         if (!all || json_.node(*all).kind == JsonKind::null) return;
+
         const bool object = json_.node(*all).kind == JsonKind::object;
         good = good && (object || json_.node(*all).kind == JsonKind::array);
         for (std::uint32_t row = 0; good && row < json_.node(*all).child_count; ++row) {
@@ -121,6 +122,7 @@ base::Result<RecordDraft> parse_json_record(std::string_view line) {
         return base::Error(ErrorCategory::invalid_argument,
                            "every line must be a JSON object such as {\"key\": \"k\", \"value\": \"text\"}");
     }
+
     RecordReader reader(*json);
     RecordDraft record;
     reader.part("key", record.key, record.key_json, record.key_original);
@@ -128,6 +130,7 @@ base::Result<RecordDraft> parse_json_record(std::string_view line) {
     reader.headers(record);
     reader.number("timestamp", record.timestamp_ms);
     reader.number("partition", record.partition);
+
     if (!reader.conflict.empty()) return base::Error(ErrorCategory::invalid_argument, reader.conflict);
     if (reader.good) return record;
     return base::Error(

@@ -53,10 +53,12 @@ bool RecordFile::read_line(std::string& line) {
             ++line_;
             return true;
         }
+
         line += static_cast<char>(c);
         too_long_ = line.size() >= max_line_bytes;
         if (too_long_) return false;
     }
+
     line_ += line.empty() ? 0 : 1;
     return !line.empty();
 }
@@ -64,6 +66,7 @@ bool RecordFile::read_line(std::string& line) {
 base::Result<std::optional<RecordDraft>> RecordFile::next() {
     if (!file_.is_open())
         return base::Error(base::ErrorCategory::invalid_argument, "the file cannot be read");
+
     std::string line;
     do {
         if (!read_line(line)) {
@@ -72,6 +75,7 @@ base::Result<std::optional<RecordDraft>> RecordFile::next() {
         }
         if (line_ == 1 && line.starts_with("\xef\xbb\xbf")) line.erase(0, 3); // Skip the UTF-8 BOM.
     } while (line.empty() && kind_ != Kind::lines); // JSON lines and CSV ignore blank lines.
+
     RecordDraft record;
     if (kind_ == Kind::csv) {
         auto row = read_row(std::move(line));
@@ -80,6 +84,7 @@ base::Result<std::optional<RecordDraft>> RecordFile::next() {
             column_names_ = std::move(*row);
             return next();
         }
+
         auto made = record_of_row(*row);
         if (!made) return made.error();
         record = std::move(*made);
@@ -90,6 +95,7 @@ base::Result<std::optional<RecordDraft>> RecordFile::next() {
     } else {
         record.value = bytes_of_text(line);
     }
+
     find_key(record);
     return std::optional<RecordDraft>(std::move(record));
 }
@@ -122,6 +128,7 @@ base::Result<RecordDraft> RecordFile::record_of_json(const std::string& line) {
 base::Result<std::vector<std::string>> RecordFile::read_row(std::string line) {
     // The row is converted to JSON, where escaping can expand one byte to six.
     constexpr std::size_t max_row_bytes = std::size_t{12} << 20U, max_columns = 10'000;
+
     std::size_t bytes = 0;
     std::vector<std::string> row(1);
     bool quoted = false;
@@ -129,6 +136,7 @@ base::Result<std::vector<std::string>> RecordFile::read_row(std::string line) {
         if (++bytes > max_row_bytes)
             return line_error("the row is longer than 12 MiB, or a quote is not closed");
         if (row.size() > max_columns) return line_error("the row has more than 10,000 fields");
+
         if (i == line.size()) { // A quoted field continues on the next line.
             row.back() += carriage_return_ ? "\r\n" : "\n";
             std::string more;
@@ -137,6 +145,7 @@ base::Result<std::vector<std::string>> RecordFile::read_row(std::string line) {
             i = static_cast<std::size_t>(-1);
             continue;
         }
+
         const char c = line[i];
         if (quoted && c == '"' && i + 1 < line.size() && line[i + 1] == '"')
             row.back() += line[++i];
@@ -156,11 +165,13 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
         return line_error("it has " + std::to_string(row.size()) + " fields, but the header has " +
                           std::to_string(column_names_.size()));
     }
+
     const auto column = [&](std::string_view name) -> const std::string* {
         const auto found = std::ranges::find(column_names_, name);
         return found == column_names_.end() ? nullptr
                                             : &row[static_cast<std::size_t>(found - column_names_.begin())];
     };
+
     constexpr std::string_view exported[] = {
         "topic", "partition",      "offset",  "timestamp",  "time_utc",     "key",          "key_encoding",
         "value", "value_encoding", "headers", "key_base64", "value_base64", "key_checksum", "value_checksum"};
@@ -173,28 +184,33 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
     }
 
     std::string json = "{";
+
     const auto add = [&](std::string_view name, std::string_view raw) {
         json += json.size() > 1 ? "," : "";
         base::append_json_text(json, name);
         json += ':';
         json += raw;
     };
+
     const auto quoted = [](std::string_view text) {
         std::string raw;
         base::append_json_text(raw, text);
         return raw;
     };
+
     if (!is_record) {
         for (std::size_t i = 0; i < row.size(); ++i) add(column_names_[i], quoted(row[i]));
         RecordDraft record;
         record.value = bytes_of_text(json + '}');
         return record;
     }
+
     for (const std::string name : {"key", "value"}) {
         const std::string* text = column(name);
         const std::string* encoding = column(name + "_encoding");
         const std::string* bytes = column(name + "_base64");
         const std::string* checksum = column(name + "_checksum");
+
         const bool has_bytes =
             bytes && (!bytes->empty() || (checksum && checksum->ends_with(checksum_of_bytes({}))));
         const bool decoded = encoding ? *encoding == "decoded" : has_bytes;
@@ -210,6 +226,7 @@ base::Result<RecordDraft> RecordFile::record_of_row(const std::vector<std::strin
         }
         add(coded ? name + "Base64" : name, null ? "null" : decoded ? *text : quoted(*text));
     }
+
     for (const std::string_view name : {"headers", "timestamp", "partition"})
         if (const std::string* text = column(name); text && !text->empty()) add(name, *text);
     auto record = parse_json_record(json + '}');

@@ -31,8 +31,10 @@ public final class SqlBaseline {
     public static void main(String[] arguments) throws IOException {
         Properties properties = new Properties();
         properties.load(System.in);
+
         StreamsBuilder builder = new StreamsBuilder();
         KStream<String, Reading> readings = builder.stream("readings", Consumed.with(Serdes.String(), json(Reading.class)));
+
         if (arguments[0].equals("filter")) {
             readings.filter((sensor, reading) -> reading.temperature > 50).to(arguments[1]);
         } else {
@@ -42,12 +44,14 @@ public final class SqlBaseline {
                     .to(arguments[1],
                             Produced.with(WindowedSerdes.timeWindowedSerdeFrom(String.class, windows.size()), json(Count.class)));
         }
+
         new KafkaStreams(builder.build(), properties).start();
     }
 
     private static <T> Serde<T> json(Class<T> type) {
         ObjectReader reader = new ObjectMapper().readerFor(type);
         ObjectWriter writer = new ObjectMapper().writerFor(type);
+
         return Serdes.serdeFrom((topic, value) -> {
             try {
                 return writer.writeValueAsBytes(value);

@@ -56,9 +56,11 @@ public:
     void print(bool with_kafka) const {
         std::printf(with_kafka ? "| Measure | Riparium | Apache Kafka | ratio |\n| --- | --- | --- | --- |\n"
                                : "| Measure | Riparium |\n| --- | --- |\n");
+
         for (const std::string& measure : order_) {
             const Row& row = rows_.at(measure);
             const double ours = median(row.values[0]), theirs = median(row.values[1]);
+
             std::printf("| %s | %.4g %s |", measure.c_str(), ours, row.unit.c_str());
             if (theirs == never)
                 std::printf(" not within a minute | |");
@@ -95,11 +97,13 @@ public:
     void run() {
         bench::wait_in_sync(cluster_->bootstrap(), "first", 1, 3);
         if (wanted("idle")) idle("empty");
+
         for (const int per_second : {100, 1000}) {
             if (wanted("latency")) hand_over(per_second);
             if (wanted("latency")) end_to_end(3, "all", per_second);
         }
         if (wanted("latency")) end_to_end(1, "1", 1000);
+
         for (const std::size_t size : {1000U, 100U}) {
             if (wanted("replicated")) produce(3, "all", size, options_.bytes / (size == 1000 ? 3 : 10));
             if (wanted("single")) produce(1, "1", size, options_.bytes / (size == 1000 ? 1 : 4));
@@ -107,6 +111,7 @@ public:
         if (wanted("acls") && system_ == 0) with_acls();
         if (wanted("consume")) consume();
         add("resident after the load", "MB", cluster_->resident_mb());
+
         if (wanted("failover")) failover(system_ == 0 ? 20 : 5);
         if (wanted("group")) group();
         if (wanted("transactions")) transactions();
@@ -154,32 +159,39 @@ private:
 
     void end_to_end(int replicas, const std::string& acks, int per_second) {
         const std::string topic = new_topic(1, replicas);
+
         const double cpu = cluster_->cpu_seconds();
         const bench::Latencies all = bench::end_to_end(bootstrap(), topic, acks, per_second, 10);
         const double spent = cluster_->cpu_seconds() - cpu;
+
         const std::string name =
             "end to end, " + describe_settings(replicas, acks) + ", " + std::to_string(per_second) + "/s: ";
         add(name + "p50", "ms", percentile(all, 0.5));
         add(name + "p99", "ms", percentile(all, 0.99));
         add(name + "CPU", "us/record", 1e6 * spent / (per_second * 11));
+
         bench::delete_topic(bootstrap(), topic);
     }
 
     /// Runs three times. The first run is a warm-up, and the faster of the others is reported.
     void produce(int replicas, const std::string& acks, std::size_t size, std::size_t bytes) {
         const int count = static_cast<int>(bytes / size);
+
         double best = 0, cpu_per_gb = 0;
         for (int i = 0; i < 3; ++i) {
             const std::string topic = new_topic(partitions, replicas);
             bench::warm_page_cache(options_.folder, bytes * static_cast<std::size_t>(replicas));
+
             const double cpu = cluster_->cpu_seconds();
             const bench::Rate rate = bench::produce(bootstrap(), topic, partitions, acks, size, count);
             const double spent = cluster_->cpu_seconds() - cpu;
             bench::delete_topic(bootstrap(), topic);
+
             if (i == 0 || rate.bytes / rate.seconds < best) continue;
             best = rate.bytes / rate.seconds;
             cpu_per_gb = spent / (rate.bytes / 1e9);
         }
+
         const std::string name =
             "produce, " + describe_settings(replicas, acks) + ", " + std::to_string(size) + " B: ";
         add(name + "rate", "MB/s", best / 1e6);
@@ -195,20 +207,25 @@ private:
             ctl + " acl allow --principal ANONYMOUS --operation write --topic bench- --prefixed";
         for (int i = 1; i < 1000; ++i) allow += " --topic other-" + std::to_string(i);
         const std::string remove = ctl + " acl remove --yes >/dev/null";
+
         constexpr std::size_t size = 100;
         const int count = static_cast<int>(options_.bytes / 10 / size);
+
         std::vector<double> seconds[2];
         double cpu[2] = {0, 0};
         for (int turn = 0; turn < 24; ++turn) {
             const bool many = turn % 4 == 1 || turn % 4 == 2;
             if (many && std::system(allow.c_str()) != 0) return;
+
             const std::string topic = new_topic(partitions, 1);
             const double before = cluster_->cpu_seconds();
             seconds[many].push_back(bench::produce(bootstrap(), topic, partitions, "1", size, count).seconds);
             cpu[many] += cluster_->cpu_seconds() - before;
             bench::delete_topic(bootstrap(), topic);
+
             if (many && std::system(remove.c_str()) != 0) return;
         }
+
         add("produce, RF 1 acks=1, 100 B: time with 1,000 ACLs", "x that without",
             median(seconds[1]) / median(seconds[0]));
         add("produce, RF 1 acks=1, 100 B: CPU with 1,000 ACLs", "x that without", cpu[1] / cpu[0]);
@@ -218,32 +235,40 @@ private:
         const int count = static_cast<int>(options_.bytes / 1000);
         const std::string topic = new_topic(partitions, 1);
         bench::produce(bootstrap(), topic, partitions, "1", 1000, count);
+
         double best = 0, cpu_per_gb = 0;
         for (int i = 0; i < 3; ++i) {
             const double cpu = cluster_->cpu_seconds();
             const bench::Rate rate = bench::consume(bootstrap(), topic, partitions, count);
             if (i == 0 || rate.bytes / rate.seconds < best) continue;
+
             best = rate.bytes / rate.seconds;
             cpu_per_gb = (cluster_->cpu_seconds() - cpu) / (rate.bytes / 1e9);
         }
+
         add("consume, 1000 B: rate", "MB/s", best / 1e6);
         add("consume, 1000 B: CPU", "s/GB", cpu_per_gb);
+
         bench::delete_topic(bootstrap(), topic);
     }
 
     void failover(int times) {
         const std::string topic = new_topic(brokers, 3);
+
         std::vector<double> gaps;
         for (int i = 0; i < times; ++i) {
             const int leader = bench::leader_of(bootstrap(), topic, 0);
             gaps.push_back(1000 *
                            bench::longest_gap(bootstrap(), topic, brokers, [&] { cluster_->kill(leader); }));
+
             cluster_->start(leader);
             bench::wait_in_sync(bootstrap(), topic, brokers, 3);
         }
+
         add("leader killed to next acks=all: p50", "ms", percentile(gaps, 0.5));
         add("leader killed to next acks=all: p95", "ms", percentile(gaps, 0.95));
         add("leader killed to next acks=all: worst", "ms", percentile(gaps, 1));
+
         bench::delete_topic(bootstrap(), topic);
     }
 
@@ -256,11 +281,13 @@ private:
     void many_topics() {
         std::vector<std::string> names;
         for (int i = 0; i < 1'000; ++i) names.push_back("topic-" + std::to_string(i));
+
         const double start = now();
         bench::create_topics(bootstrap(), names, 1, 3);
         bench::wait_in_sync(bootstrap(), "topic-", 1'000, 3);
         add("1,000 topics RF 3 in one request: led, as clients of every broker see it", "s", now() - start);
         write_each("1,000 topics RF 3: a first record acknowledged in each", names, 1);
+
         const std::string other = new_topic(brokers, 3);
         const double gap = bench::longest_gap(bootstrap(), other, brokers,
                                               [&] { bench::delete_topics(bootstrap(), names); });
@@ -272,14 +299,17 @@ private:
     void many_partitions() {
         constexpr int all = 10'000;
         const int per_request = system_ == 0 ? all : 2'000;
+
         const double start = now();
         const auto names = bench::create_many(bootstrap(), "many-", all, per_request);
         add("10,000 partitions RF 3: created", "s", now() - start);
         bench::wait_in_sync(bootstrap(), "many-", all, 3);
         add("10,000 partitions RF 3: led, as clients of every broker see it", "s", now() - start);
+
         write_each("10,000 partitions RF 3: a first record acknowledged in each", names, per_request);
         write_each("10,000 partitions RF 3: a second record acknowledged in each", names, per_request);
         idle("10,000 partitions");
+
         for (const bool cleanly : {true, false}) {
             cluster_->restart(cleanly);
             bench::wait_in_sync(bootstrap(), "many-", all, 1);
@@ -287,6 +317,7 @@ private:
             add("10,000 partitions RF 3, " + how + ": led, as clients of every broker see it", "s",
                 now() - cluster_->started_at());
         }
+
         add("this machine, opening each of their files once, on all cores", "s",
             bench::open_each_file(folder_));
     }
@@ -344,6 +375,7 @@ int usage() {
 
 int main(int argc, char** argv) {
     if (argc < 3 || argc % 2 == 0) return usage();
+
     Options options;
     options.ctl = argv[1];
     options.folder = argv[2];
@@ -358,14 +390,17 @@ int main(int argc, char** argv) {
         else
             return usage();
     }
+
     static Table table;
     static const bool with_kafka = !options.jars.empty();
     // Print the results so far even if a later measurement fails.
     std::atexit([] { table.print(with_kafka); });
+
     // The ABBA order makes a gradual slowdown of the machine affect both systems equally.
     constexpr std::pair<int, int> turns[] = {{0, 1}, {1, 1}, {1, 2}, {0, 2}};
     for (const auto& [system, number] : turns)
         if (system == 0 || with_kafka) BenchmarkRun(table, options, system, number).run();
+
     // Delete only at the end: after mass deletion, ext4 without a journal creates files slowly for minutes.
     for (const auto& [system, number] : turns)
         std::filesystem::remove_all(BenchmarkRun::folder_of(options, system, number));

@@ -32,6 +32,7 @@ void fill(const Client& producer, const std::string& topic_name, std::size_t cou
     const Topic topic = make_topic(producer, topic_name);
     std::string value(value_size, 'c');
     std::mt19937_64 random(1);
+
     for (std::size_t i = 0; i < count; ++i) {
         const std::uint64_t key = random() % (count / 2);
         while (rd_kafka_produce(topic.get(), 0, RD_KAFKA_MSG_F_COPY, value.data(), value.size(), &key,
@@ -41,6 +42,7 @@ void fill(const Client& producer, const std::string& topic_name, std::size_t cou
             rd_kafka_poll(producer.get(), 5);
         }
     }
+
     if (rd_kafka_flush(producer.get(), 60'000) != RD_KAFKA_RESP_ERR_NO_ERROR)
         give_up("produce", "not flushed");
 }
@@ -71,16 +73,19 @@ Rate compact(const std::string& bootstrap, const std::string& topic, const std::
         make_client(RD_KAFKA_PRODUCER, bootstrap, {{"linger.ms", "5"}, {"batch.num.messages", "1000"}}, {});
     for (const char* broker : {"1", "2", "3"})
         configure(client, RD_KAFKA_RESOURCE_BROKER, broker, {{"log.cleaner.backoff.ms", "50"}});
+
     const std::string segments = std::to_string(16 << 20);
     create_topic(bootstrap, topic, 1, 1);
     configure(client, RD_KAFKA_RESOURCE_TOPIC, topic, {{"segment.bytes", segments}});
     fill(client, topic, bytes / record_size);
+
     const fs::path home = partition_folder(folder, topic);
     const std::uintmax_t before = size_of(home);
     const double start = now();
     configure(
         client, RD_KAFKA_RESOURCE_TOPIC, topic,
         {{"cleanup.policy", "compact"}, {"segment.bytes", segments}, {"min.cleanable.dirty.ratio", "0.01"}});
+
     double changed = start;
     constexpr double enough = 3; // Seconds without change, once a quarter has been removed.
     for (std::uintmax_t size = before; size > before * 3 / 4 || now() < changed + enough;) {
@@ -91,6 +96,7 @@ Rate compact(const std::string& bootstrap, const std::string& topic, const std::
             changed = now();
         }
     }
+
     return {changed - start, static_cast<double>(bytes / record_size), static_cast<double>(before)};
 }
 

@@ -38,6 +38,7 @@ inline const Settings eager{{"reconnect.backoff.ms", "10"},
 inline Client make_client(rd_kafka_type_t type, const std::string& bootstrap, Settings settings,
                           const std::function<void(rd_kafka_conf_t*)>& callbacks) {
     char error[512];
+
     rd_kafka_conf_t* conf = rd_kafka_conf_new();
     settings.emplace_back("bootstrap.servers", bootstrap);
     for (const auto& [name, value] : settings) {
@@ -45,6 +46,7 @@ inline Client make_client(rd_kafka_type_t type, const std::string& bootstrap, Se
             give_up(name, error);
     }
     if (callbacks) callbacks(conf);
+
     rd_kafka_t* client = rd_kafka_new(type, conf, error, sizeof error);
     if (client == nullptr) give_up("librdkafka", error);
     return Client(client);

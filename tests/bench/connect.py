@@ -30,10 +30,12 @@ def measure_msk_connect():
     with Folder() as folder, aws.Account(folder) as account:
         cluster = account.create('shop', Provisioned=aws.provisioned(3, **msk_connect.IAM_CLUSTER))
         account.kafka.create_topic(ClusterArn=cluster, TopicName='orders', PartitionCount=1, ReplicationFactor=3)
+
         client = account.client('kafkaconnect')
         config = {'connector.class': msk_connect.FILE_SINK, 'tasks.max': '1', 'topics': 'orders', 'file': os.devnull}
         request = msk_connect.connector_request('sink', msk_connect.create_plugin(client, 'file', 'file'), account.brokers(cluster, 'SaslIam'),
                                                 config, iam=True)
+
         began = time.monotonic()
         arn = client.create_connector(**request)['connectorArn']
         while (state := client.describe_connector(connectorArn=arn)['connectorState']) == 'CREATING':

@@ -37,11 +37,13 @@ void join(Member& member, const std::string& bootstrap, const std::string& topic
                                      {"session.timeout.ms", "45000"},
                                      {"partition.assignment.strategy", "range"},
                                      {"enable.auto.commit", "false"}});
+
     member.client = make_client(RD_KAFKA_CONSUMER, bootstrap, settings, [&](rd_kafka_conf_t* conf) {
         rd_kafka_conf_set_opaque(conf, &member);
         rd_kafka_conf_set_rebalance_cb(conf, on_rebalance);
     });
     rd_kafka_poll_set_consumer(member.client.get());
+
     rd_kafka_topic_partition_list_t* wanted = rd_kafka_topic_partition_list_new(1);
     rd_kafka_topic_partition_list_add(wanted, topic.c_str(), RD_KAFKA_PARTITION_UA);
     rd_kafka_subscribe(member.client.get(), wanted);
@@ -106,8 +108,10 @@ Latencies transact(const std::string& bootstrap, const std::string& topic_name, 
             // Without delivery reports, librdkafka checks for completion only every 10 ms.
             rd_kafka_conf_set_dr_msg_cb(conf, [](rd_kafka_t*, const rd_kafka_message_t*, void*) {});
         });
+
     const Topic topic = make_topic(producer, topic_name);
     succeed(rd_kafka_init_transactions(producer.get(), timeout_ms), "init transactions");
+
     std::string value(100, 't');
     Latencies all;
     for (const double begun = now(), end = begun + seconds + 1; now() < end;) {
@@ -117,8 +121,10 @@ Latencies transact(const std::string& bootstrap, const std::string& topic_name, 
                              nullptr) != 0)
             give_up("produce", rd_kafka_err2str(rd_kafka_last_error()));
         succeed(rd_kafka_commit_transaction(producer.get(), timeout_ms), "commit a transaction");
+
         if (start > begun + 1) all.push_back((now() - start) * 1000); // the first second warms up
     }
+
     std::sort(all.begin(), all.end());
     return all;
 }
@@ -133,6 +139,7 @@ int connect_to(const std::string& server) {
     address.sin_family = AF_INET;
     address.sin_port = htons(static_cast<std::uint16_t>(std::stoi(server.substr(colon + 1))));
     inet_pton(AF_INET, server.substr(0, colon).c_str(), &address.sin_addr);
+
     const int fd = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     if (::connect(fd, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
         give_up("connect", server.c_str());
@@ -158,9 +165,11 @@ Connections::Connections(const std::string& bootstrap, int count) {
     ::getrlimit(RLIMIT_NOFILE, &files);
     files.rlim_cur = files.rlim_max;
     ::setrlimit(RLIMIT_NOFILE, &files);
+
     std::vector<std::string> servers;
     std::istringstream list(bootstrap);
     for (std::string server; std::getline(list, server, ',');) servers.push_back(server);
+
     for (int i = 0; i < count; ++i) {
         sockets_.push_back(connect_to(servers[static_cast<std::size_t>(i) % servers.size()]));
         request_api_versions(sockets_.back());

@@ -63,8 +63,10 @@ def time_mirror_maker(folder, source, target, records, partitions):
                 'replication.factor': 1, 'sync.topic.acls.enabled': 'false', 'emit.heartbeats.enabled': 'false', 'emit.checkpoints.enabled': 'false',
                 **{f'{topic}.replication.factor': 1 for topic in ('checkpoints.topic', 'heartbeats.topic', 'offset-syncs.topic', 'offset.storage',
                                                                   'status.storage', 'config.storage')}}
+
     file, log = pathlib.Path(folder, 'mm2.properties'), pathlib.Path(folder, 'mm2.log')
     file.write_text(''.join(f'{key}={value}\n' for key, value in settings.items()))
+
     command = ['java', '-Xmx2g', '-cp', f'{apache_kafka.FOLDER / MIRROR_MAKER}/*', 'org.apache.kafka.connect.mirror.MirrorMaker', file, '--clusters', 'target']
     with log.open('wb') as output, subprocess.Popen(command, stdout=output, stderr=output, preexec_fn=die_with_parent) as process, \
             copying.Consumer(target.bootstrap) as observer:
@@ -75,6 +77,7 @@ def time_mirror_maker(folder, source, target, records, partitions):
                 if copied >= records:
                     assert started, 'the topic is too small to time MirrorMaker 2'
                     return time.monotonic() - started, peak_megabytes(process)
+
                 assert process.poll() is None and time.monotonic() < deadline, log.read_text()[-3000:]
                 if not started and copied:
                     started = time.monotonic()
@@ -90,23 +93,30 @@ def main():
     parser.add_argument('--codec', default='none', choices=('none', 'gzip', 'snappy', 'lz4', 'zstd'))
     parser.add_argument('--batch-size', type=int, default=1_000_000, help="the source's batch size in bytes; Java's default is 16384")
     options = parser.parse_args()
+
     if reason := apache_kafka.missing(MIRROR_MAKER):
         sys.exit(reason)
+
     records = options.megabytes * 1_000_000 // RECORD_BYTES
     with contextlib.ExitStack() as stack:
         *folders, scratch = (stack.enter_context(Folder()) for _ in range(3))
         source, target = (stack.enter_context(Server('--preset', 'single', '--data-dir', folder)) for folder in folders)
+
         ctl_output(folders[0], 'topic', 'create', TOPIC, '--partitions', options.partitions)
         fill(source.bootstrap, records, options)
         os.sync()
+
         copier = time_copier(folders, records, '--no-verify')
         verification = time_copier(folders, 0)
+
         ctl_output(folders[1], 'topic', 'delete', TOPIC)
         os.sync()
         mirror_maker = time_mirror_maker(scratch, source, target, records, options.partitions)
+
     print(f'{options.megabytes} MB in {options.partitions} partitions, codec {options.codec}, batches of up to {options.batch_size} bytes')
     for name, (seconds, peak) in ('ripariumctl copy', copier), ('its verification', verification), ('MirrorMaker 2', mirror_maker):
         print(f'{name:17} {seconds:7.1f} s {options.megabytes / seconds:7.1f} MB/s   peak RSS {peak:5.0f} MB')
+
     ratio, peak = mirror_maker[0] / copier[0], max(copier[1], verification[1])
     print(f'The copier is {ratio:.1f} times as fast (goal: {MIN_RATIO}), in {peak:.0f} MB (goal: {MAX_MEGABYTES}).')
     sys.exit(0 if ratio >= MIN_RATIO and peak <= MAX_MEGABYTES else 1)

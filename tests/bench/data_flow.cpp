@@ -32,6 +32,7 @@ bool measure(const char* name, const std::function<void(int step)>& act) {
     std::vector<double> gaps, cpu;
     double cpu_before = thread_cpu_ms();
     QElapsedTimer clock;
+
     QTimer beat, input;
     beat.setTimerType(Qt::PreciseTimer);
     beat.callOnTimeout(&beat, [&] {
@@ -39,13 +40,16 @@ bool measure(const char* name, const std::function<void(int step)>& act) {
         cpu_before += cpu.emplace_back(thread_cpu_ms() - cpu_before);
         clock.start();
     });
+
     input.callOnTimeout(&input, [&, step = 0]() mutable { act(step++); });
+
     QEventLoop loop;
     QTimer::singleShot(10'000, &loop, &QEventLoop::quit);
     clock.start();
     beat.start(beat_ms);
     input.start(50);
     loop.exec();
+
     std::ranges::sort(gaps);
     std::ranges::sort(cpu);
     const double p99 = gaps[gaps.size() * 99 / 100];

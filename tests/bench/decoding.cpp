@@ -26,6 +26,7 @@ double records_per_second(const ui::RecordDecoder& decoder, const std::vector<ap
         if (!decoded.tried.empty() || (as_tree && !decoded.tree()))
             throw std::runtime_error("a record was not decoded");
     }
+
     const std::chrono::duration<double> elapsed = std::chrono::steady_clock::now() - start;
     return static_cast<double>(records.size()) / elapsed.count();
 }
@@ -34,10 +35,12 @@ double records_per_second(const ui::RecordDecoder& decoder, const std::vector<ap
 
 int main() {
     constexpr std::size_t count = 200'000;
+
     const serde::SchemaLookup schema{.id = 1, .source = {.text = order_schema}};
     const serde::Encoder encoder = serde::Encoder::create(schema.source, schema.id).value();
     const ui::RecordDecoder decoder;
     decoder.schemas->insert(std::make_shared<serde::ResolvedSchema>(schema));
+
     base::Rng rng(1);
     std::vector<api::Record> avro(count), json(count);
     std::size_t bytes = 0;
@@ -47,6 +50,7 @@ int main() {
         avro[i].value = base::Buffer::of(encoder.encode(text).value());
         bytes += avro[i].value->size();
     }
+
     fmt::print("{} records of {} bytes on average\n", count, bytes / count);
     for (const bool as_tree : {false, true}) {
         const double rate = records_per_second(decoder, avro, as_tree),

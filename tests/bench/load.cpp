@@ -56,9 +56,11 @@ std::string try_to_create(const Client& client, const std::vector<std::string>& 
         wanted.push_back(
             rd_kafka_NewTopic_new(name.c_str(), partitions, replication_factor, error, sizeof error));
     }
+
     rd_kafka_queue_t* queue = rd_kafka_queue_new(client.get());
     rd_kafka_CreateTopics(client.get(), wanted.data(), wanted.size(), nullptr, queue);
     rd_kafka_event_t* event = rd_kafka_queue_poll(queue, 60'000);
+
     std::string failure = event == nullptr ? "no response" : "";
     if (event != nullptr && rd_kafka_event_error(event) != RD_KAFKA_RESP_ERR_NO_ERROR)
         failure = rd_kafka_event_error_string(event);
@@ -72,6 +74,7 @@ std::string try_to_create(const Client& client, const std::vector<std::string>& 
                 failure = rd_kafka_err2str(rd_kafka_topic_result_error(topics[i]));
         }
     }
+
     if (event != nullptr) rd_kafka_event_destroy(event);
     rd_kafka_queue_destroy(queue);
     rd_kafka_NewTopic_destroy_array(wanted.data(), wanted.size());
@@ -83,6 +86,7 @@ std::string try_to_create(const Client& client, const std::vector<std::string>& 
 void create_topics(const std::string& bootstrap, const std::vector<std::string>& names, int partitions,
                    int replication_factor) {
     const Client client = make_client(RD_KAFKA_PRODUCER, bootstrap, eager);
+
     bool again = false;
     for (const double deadline = now() + 60;;) {
         const std::string failure =
@@ -123,6 +127,7 @@ Rate produce(const std::string& bootstrap, const std::string& topic_name, int pa
                                          {"queue.buffering.max.kbytes", "524288"}});
     const Topic topic = make_topic(producer, topic_name);
     std::string value(size, 'r');
+
     delivered = 0;
     const double start = now();
     for (int i = 0; i < count; ++i) {
@@ -131,6 +136,7 @@ Rate produce(const std::string& bootstrap, const std::string& topic_name, int pa
         if (i % 1000 == 0) rd_kafka_poll(producer.get(), 0);
     }
     while (delivered.load() < count) rd_kafka_poll(producer.get(), 10);
+
     return {now() - start, static_cast<double>(count), static_cast<double>(size) * count};
 }
 
@@ -142,13 +148,16 @@ Rate consume(const std::string& bootstrap, const std::string& topic_name, int pa
                                          {"check.crcs", "false"}});
     const Topic topic = make_topic(consumer, topic_name);
     rd_kafka_queue_t* queue = rd_kafka_queue_new(consumer.get());
+
     const double start = now();
     for (int i = 0; i < partitions; ++i) rd_kafka_consume_start_queue(topic.get(), i, 0, queue);
+
     Rate rate;
     std::vector<rd_kafka_message_t*> batch(10'000);
     while (rate.records < count) {
         const ssize_t got = rd_kafka_consume_batch_queue(queue, 10'000, batch.data(), batch.size());
         if (got <= 0) give_up("consume", "no records for 10 s");
+
         for (std::size_t i = 0; i < static_cast<std::size_t>(got); ++i) {
             if (batch[i]->err == RD_KAFKA_RESP_ERR_NO_ERROR) {
                 ++rate.records;
@@ -158,6 +167,7 @@ Rate consume(const std::string& bootstrap, const std::string& topic_name, int pa
         }
     }
     rate.seconds = now() - start;
+
     for (int i = 0; i < partitions; ++i) rd_kafka_consume_stop(topic.get(), i);
     rd_kafka_queue_destroy(queue);
     return rate;
@@ -166,9 +176,11 @@ Rate consume(const std::string& bootstrap, const std::string& topic_name, int pa
 Latencies end_to_end(const std::string& bootstrap, const std::string& topic_name, const std::string& acks,
                      int per_second, int seconds) {
     const int warm = per_second, count = per_second * (seconds + 1);
+
     const Client consumer = make_client(RD_KAFKA_CONSUMER, bootstrap, {{"fetch.wait.max.ms", "500"}});
     const Topic from = make_topic(consumer, topic_name);
     rd_kafka_consume_start(from.get(), 0, RD_KAFKA_OFFSET_BEGINNING);
+
     Latencies latencies;
     std::thread reader([&] {
         for (int i = 0; i < count;) {
@@ -182,31 +194,38 @@ Latencies end_to_end(const std::string& bootstrap, const std::string& topic_name
             rd_kafka_message_destroy(message);
         }
     });
+
     const Client producer = make_client(RD_KAFKA_PRODUCER, bootstrap, {{"acks", acks}, {"linger.ms", "0"}});
     const Topic to = make_topic(producer, topic_name);
     std::string value(100, 'e');
+
     const auto start = std::chrono::steady_clock::now();
     for (int i = 0; i < count; ++i) {
         std::this_thread::sleep_until(start + std::chrono::nanoseconds(1'000'000'000LL * i / per_second));
+
         const double sent = now();
         std::memcpy(value.data(), &sent, sizeof sent);
         send(to, producer, 0, value.data(), value.size());
         rd_kafka_poll(producer.get(), 0);
     }
+
     rd_kafka_flush(producer.get(), 10'000);
     reader.join();
     rd_kafka_consume_stop(from.get(), 0);
+
     std::sort(latencies.begin(), latencies.end());
     return latencies;
 }
 
 void first_acks_all(const std::string& bootstrap, const std::string& topic_name) {
     create_topic(bootstrap, topic_name, 1, 3);
+
     Settings settings = eager;
     settings.emplace_back("acks", "all");
     settings.emplace_back("linger.ms", "0");
     const Client producer = make_client(RD_KAFKA_PRODUCER, bootstrap, settings);
     const Topic topic = make_topic(producer, topic_name);
+
     delivered = 0;
     std::string value = "first";
     send(topic, producer, 0, value.data(), value.size());
@@ -222,11 +241,13 @@ void each_partition(const std::string& bootstrap, const std::string& prefix,
     const Client client = make_client(RD_KAFKA_PRODUCER, bootstrap, eager);
     const rd_kafka_metadata_t* metadata = nullptr;
     if (rd_kafka_metadata(client.get(), 1, nullptr, &metadata, 10'000) != RD_KAFKA_RESP_ERR_NO_ERROR) return;
+
     for (int t = 0; t < metadata->topic_cnt; ++t) {
         const rd_kafka_metadata_topic_t& topic = metadata->topics[t];
         if (std::string(topic.topic).rfind(prefix, 0) != 0) continue;
         for (int p = 0; p < topic.partition_cnt; ++p) visit(topic.partitions[p]);
     }
+
     rd_kafka_metadata_destroy(metadata);
 }
 
@@ -242,11 +263,13 @@ int leader_of(const std::string& bootstrap, const std::string& topic, int partit
 
 void wait_in_sync(const std::string& bootstrap, const std::string& prefix, int partitions, int replicas) {
     const double deadline = now() + 300;
+
     std::istringstream servers(bootstrap);
     for (std::string server; std::getline(servers, server, ',');) {
         // A new client sends its first Metadata request to its only bootstrap server.
         for (int in_sync = 0; in_sync < partitions;) {
             if (now() > deadline) give_up("wait", "replicas did not come in sync within five minutes");
+
             in_sync = 0;
             each_partition(server, prefix, [&](const rd_kafka_metadata_partition_t& info) {
                 if (info.leader >= 0 && info.isr_cnt >= replicas) ++in_sync;
@@ -262,12 +285,15 @@ double longest_gap(const std::string& bootstrap, const std::string& topic_name, 
     settings.emplace_back("acks", "all");
     settings.emplace_back("linger.ms", "0");
     settings.emplace_back("message.timeout.ms", "60000");
+
     const Client producer = make_client(RD_KAFKA_PRODUCER, bootstrap, settings);
     const Topic topic = make_topic(producer, topic_name);
     std::string value(100, 'g');
+
     delivered = 0;
     int sent = 0;
     double gap = 0;
+
     const auto produce_one = [&](int partition = 0) {
         const double begin = now();
         send(topic, producer, partition, value.data(), value.size());
@@ -275,7 +301,9 @@ double longest_gap(const std::string& bootstrap, const std::string& topic_name, 
         while (delivered.load() < sent) rd_kafka_poll(producer.get(), 1);
         return now() - begin;
     };
+
     for (int i = 0; i < 100; ++i) produce_one(i % partitions);
+
     std::thread breaking(breaks);
     for (const double end = now() + 1; now() < end;) gap = std::max(gap, produce_one());
     breaking.join();

@@ -58,9 +58,11 @@ void receive(int fd, base::Byte* to, std::size_t size) {
 long drive(std::uint16_t port, std::size_t connections, std::size_t depth, double seconds) {
     std::vector<int> fds;
     for (std::size_t i = 0; i < connections; ++i) fds.push_back(connected(port));
+
     std::vector<base::Byte> out(depth * (4 + message_size)), in(out.size());
     for (std::size_t i = 0; i < depth; ++i)
         base::store_be(out.data() + i * (4 + message_size), static_cast<std::int32_t>(message_size));
+
     long messages = 0;
     const auto end = std::chrono::steady_clock::now() + std::chrono::duration<double>(seconds);
     while (std::chrono::steady_clock::now() < end) {
@@ -69,6 +71,7 @@ long drive(std::uint16_t port, std::size_t connections, std::size_t depth, doubl
         for (const int fd : fds) receive(fd, in.data(), in.size());
         messages += static_cast<long>(connections * depth);
     }
+
     for (const int fd : fds) close(fd);
     return messages;
 }
@@ -80,6 +83,7 @@ double naive(std::size_t connections, std::size_t depth, double seconds) {
     if (bind(listening, reinterpret_cast<sockaddr*>(&address), length) != 0 || listen(listening, 64) != 0)
         std::abort();
     getsockname(listening, reinterpret_cast<sockaddr*>(&address), &length);
+
     double cpu = 0;
     std::thread server([&] {
         std::vector<pollfd> peers;
@@ -87,6 +91,7 @@ double naive(std::size_t connections, std::size_t depth, double seconds) {
             peers.push_back({accept(listening, nullptr, nullptr), POLLIN, 0});
         const int on = 1;
         for (const pollfd& peer : peers) setsockopt(peer.fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
+
         const double begun = cpu_of_this_thread();
         std::vector<base::Byte> frame(4 + message_size);
         for (std::size_t open = connections; open > 0;) {
@@ -103,11 +108,14 @@ double naive(std::size_t connections, std::size_t depth, double seconds) {
                 }
             }
         }
+
         cpu = cpu_of_this_thread() - begun;
     });
+
     const long messages = drive(ntohs(address.sin_port), connections, depth, seconds);
     server.join();
     close(listening);
+
     return cpu / static_cast<double>(messages) * 1e6;
 }
 
@@ -124,11 +132,14 @@ double ours(std::size_t connections, std::size_t depth, double seconds) {
     config.endpoint = {"127.0.0.1", 0};
     auto listener = net::Listener::open(loop, config, echo);
     if (!listener) std::abort();
+
     loop.start();
+
     double before = 0, after = 0;
     loop.run([&] { before = cpu_of_this_thread(); });
     const long messages = drive((*listener)->endpoint().port, connections, depth, seconds);
     loop.run([&] { after = cpu_of_this_thread(); });
+
     loop.run([&] { listener->reset(); });
     return (after - before) / static_cast<double>(messages) * 1e6;
 }

@@ -74,8 +74,10 @@ def delay_after_window_ms(account, arn):
         files.writestr('report.py', FUNCTION)
     account.client('lambda').create_function(FunctionName='warm', Role=ROLE, Runtime='python3.11', Handler='report.handler',
                                              Code={'ZipFile': archive.getvalue()}, Environment={'Variables': {'REPORT_URL': sink.url}})
+
     producer = create_topic(account, arn, 'single', 0)
     create_mapping(account, arn, 'warm', 'single', MaximumBatchingWindowInSeconds=1)
+
     delays = []
     for number in range(16):
         # The next window cannot open before the previous invocation has ended.
@@ -83,6 +85,7 @@ def delay_after_window_ms(account, arn):
         sent = time.time()
         producer.produce('single', b'record', partition=0)
         delays.append((float(sink.requests.get(timeout=120)[1]) - sent - 1) * 1000)
+
     producer.flush()
     return statistics.median(delays[1:])
 
@@ -122,11 +125,13 @@ def forwarding_overhead_ms():
     with Folder() as folder, aws.Account(folder, '--upstream', sink.url) as account:
         direct = account.session.client('kinesis', endpoint_url=sink.url, aws_access_key_id='a', aws_secret_access_key='b')
         times = {direct: [], account.client('kinesis'): []}
+
         for _ in range(CALLS):
             for client, samples in times.items():
                 started = time.perf_counter()
                 client.delete_stream(StreamName='none')
                 samples.append(time.perf_counter() - started)
+
     straight, forwarded = map(statistics.median, times.values())
     return (forwarded - straight) * 1000
 
@@ -140,6 +145,7 @@ def main():
         create_topic(account, arn, 'bulk', RECORDS)
         rate, throughput = mapping_records_per_second(account, arn), firehose_megabytes_per_second(account, arn)
     overhead = forwarding_overhead_ms()
+
     print(f'From the end of the batching window to a warm function: {delay:.1f} ms (goal: 50)')
     print(f'One mapping to a local URL, batches of 100: {rate:,.0f} records/s (goal: 20,000)')
     print(f'Firehose to the emulator: {throughput:.0f} MB/s (goal: 20)')

@@ -48,8 +48,10 @@ std::map<std::uint16_t, SocketTraffic> socket_traffic() {
         tcp_info info{};
         sockaddr_in6 address{}; // The port has the same place in an IPv4 address.
         socklen_t info_size = sizeof info, address_size = sizeof address;
+
         if (getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &info_size) != 0) continue;
         if (getsockname(fd, reinterpret_cast<sockaddr*>(&address), &address_size) != 0) continue;
+
         sockets[address.sin6_port] = {static_cast<double>(info.tcpi_data_segs_out),
                                       static_cast<double>(info.tcpi_bytes_acked + info.tcpi_bytes_received)};
     }
@@ -77,13 +79,16 @@ std::unique_ptr<api::Session> open_session(const std::string& bootstrap, bool po
 void populate(const Settings& settings) {
     const auto session = open_session(settings.bootstrap, false);
     Watcher watch(*session);
+
     const auto topic_name = [&](int index) {
         return fmt::format("polling-bench-{}", index % settings.topics);
     };
+
     for (int i = 0; i < settings.topics; ++i) {
         require_done(watch.ask(api::CreateTopic{topic_name(i), partitions_per_topic, 3, {}}));
         require_done(watch.ask(api::AwaitTopic{topic_name(i)}));
     }
+
     for (int i = 0; i < settings.groups; ++i) {
         api::ResetGroup command{fmt::format("polling-bench-group-{}", i), {}};
         for (int partition = 0; partition < offsets_per_group; ++partition)
@@ -155,6 +160,7 @@ void host_cluster(int channel) {
 int run(Settings settings) {
     int channel[2] = {-1, -1};
     pid_t child = 0;
+
     if (settings.bootstrap.empty()) {
         if (socketpair(AF_UNIX, SOCK_SEQPACKET, 0, channel) != 0 || (child = fork()) < 0)
             throw std::runtime_error("cannot start a child process");
@@ -163,14 +169,17 @@ int run(Settings settings) {
             host_cluster(channel[1]);
             return 0;
         }
+
         char text[1024];
         const ssize_t size = read(channel[0], text, sizeof text);
         if (size <= 0) throw std::runtime_error("the cluster did not start");
         settings.bootstrap.assign(text, static_cast<std::size_t>(size));
         settings.populate = true;
     }
+
     if (settings.populate) populate(settings);
     const bool passed = measure(settings);
+
     if (child > 0) {
         close(channel[0]);
         waitpid(child, nullptr, 0);

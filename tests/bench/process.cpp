@@ -26,8 +26,10 @@ pid_t spawn(const Words& words, int out) {
     std::vector<char*> arguments;
     for (const std::string& word : words) arguments.push_back(const_cast<char*>(word.c_str()));
     arguments.push_back(nullptr);
+
     const pid_t pid = ::fork();
     if (pid != 0) return pid;
+
     ::prctl(PR_SET_PDEATHSIG, SIGKILL); // A failed benchmark must not leave servers running.
     const int dev_null = ::open("/dev/null", O_WRONLY | O_CLOEXEC);
     ::dup2(out >= 0 ? out : dev_null, STDOUT_FILENO);
@@ -69,13 +71,16 @@ private:
     void serve(const Words& words) {
         int out[2];
         if (::pipe2(out, O_CLOEXEC) != 0) std::exit(1);
+
         started_at_ = now();
         pid_ = spawn(words, out[1]);
         ::close(out[1]);
+
         std::string line;
         char c = 0;
         while (::read(out[0], &c, 1) == 1 && c != '\n') line += c;
         ::close(out[0]);
+
         const std::string key = "\"bootstrap\":\"";
         const std::size_t at = line.find(key);
         if (at == std::string::npos) {
@@ -149,6 +154,7 @@ private:
     void write_properties(int node) const {
         fs::create_directories(folder_);
         std::ofstream file(properties(node));
+
         file << "process.roles=broker,controller\nnode.id=" << node
              << "\nlisteners=PLAINTEXT://127.0.0.1:" << client_port(node)
              << ",CONTROLLER://127.0.0.1:" << controller_port(node)
@@ -169,9 +175,11 @@ double cpu_seconds_of(pid_t pid) {
     std::string line;
     std::getline(file, line);
     if (line.empty()) return 0;
+
     std::istringstream fields(line.substr(line.rfind(')') + 2));
     std::string skipped;
     for (int i = 3; i < 14; ++i) fields >> skipped;
+
     double user = 0, system = 0;
     fields >> user >> system;
     return (user + system) / static_cast<double>(::sysconf(_SC_CLK_TCK));
@@ -227,10 +235,12 @@ double open_each_file(const std::string& folder) {
             const int file =
                 entry.is_regular_file(error) ? ::open(entry.path().c_str(), O_RDONLY | O_CLOEXEC) : -1;
             if (file < 0) continue;
+
             if (char head[64]; ::read(file, head, sizeof head) < 0) std::perror("read");
             ::close(file);
         }
     };
+
     const double start = now();
     std::vector<std::jthread> nodes;
     for (const auto& node : std::filesystem::directory_iterator(folder))

@@ -59,15 +59,18 @@ def chart(rows):
     parts = [f'<text x="16" y="28" font-weight="bold" fill="{colors[0]}">■ Riparium</text>',
              f'<text x="120" y="28" font-weight="bold" fill="{colors[1]}">■ Apache Kafka {apache_kafka.VERSION}</text>',
              '<text x="764" y="28" text-anchor="end">Shorter is better. Each pair has its own scale.</text>']
+
     top = 50
     for name, title in CHART_TITLES.items():
         *values, unit = rows[name]
         parts.append(f'<text x="16" y="{top + 20}">{title}</text>')
+
         for value, color, y in zip(values, colors, (top, top + 17)):
             width = max(1, round(390 * value / (max(values) or 1)))
             parts += [f'<rect x="250" y="{y}" width="{width}" height="14" fill="{color}"/>',
                       f'<text x="{256 + width}" y="{y + 12}">{number(value)} {unit}</text>']
         top += 46
+
     return '\n'.join([f'<svg xmlns="http://www.w3.org/2000/svg" width="780" height="{top}" viewBox="0 0 780 {top}" '
                       'font-family="sans-serif" font-size="13">', '<rect width="100%" height="100%" fill="white"/>', *parts, '</svg>\n'])
 

@@ -29,12 +29,14 @@ AUDIT = {'application': {'input_topic': 'orders', 'output_topic': 'invoices'}, '
 def run(folder, scenario, *options):
     """Returns the last time of each kind of event and of the exit, the checks' details, and the resource usage of the runner."""
     (folder / 'bench.yaml').write_text(json.dumps({'version': 1, **scenario}))
+
     started, times, details = time.monotonic(), {}, []
     with subprocess.Popen([CTL, 'scenario', 'run', 'bench.yaml', '--yes', '-o', 'json', *options], cwd=folder, stdout=subprocess.PIPE) as runner:
         for event in map(json.loads, runner.stdout):
             times[event['event']] = time.monotonic() - started
             details.append(event.get('detail') or event.get('reason'))
         _, status, usage = os.wait4(runner.pid, 0)
+
     assert status == 0, [*filter(None, details)]
     return {**times, 'exit': time.monotonic() - started}, details, usage
 
@@ -52,10 +54,12 @@ def measure_audit(folder):
                        'ship_to': {'city': 'Austin', 'country': 'US'}})[1:]
     with open(folder / 'records.txt', 'w') as file:
         file.writelines(f'{number}|{{"order_id": "o{number}", {rest}\n' for number in range(RECORDS))
+
     with Server('--preset=single', '--data-dir', str(folder / 'data')) as server:
         for topic in 'orders', 'invoices':
             server.ctl('topic', 'create', topic, '--partitions=6')
         times, details, usage = run(folder, AUDIT, '--data-dir', folder / 'data')
+
     assert f'{RECORDS} records: 0 missing 0 duplicated.' in [it.replace(',', '') for it in details if it], details
     return times['exit'] - times['checking'], usage.ru_maxrss * 1024 / 1e6
 
@@ -65,6 +69,7 @@ def main():
         folder = pathlib.Path(name)
         added = [measure_overhead(folder, number / RUNS) for number in range(RUNS)]
         seconds, megabytes = measure_audit(folder)
+
     rows = [('added to the declared waits, with the start of the cluster', statistics.median(added), 1, 's'),
             (f'the same in the slowest of {RUNS} runs', max(added), 1, 's'),
             ('checking a million inputs against a million outputs', seconds, 10, 's'), ("the runner's peak memory for that", megabytes, 200, 'MB')]

@@ -35,6 +35,7 @@ def main():
     for index, unit in enumerate(('ms', 'MB')):
         without, enabled = (statistics.median(pair[side][index] for pair in pairs) for side in (0, 1))
         print(f'start: {enabled:.1f} {unit} with the registry, {without:.1f} without ({enabled / without:.2f} times)')
+
     with Folder() as folder:
         with Server('--preset', 'ha', '--schema-registry', '--data-dir', folder) as server:
             registry, began = Registry(server), time.monotonic()
@@ -42,6 +43,7 @@ def main():
             for number in range(SCHEMAS):
                 registry.send('POST', f'/subjects/s{number}/versions', {'schema': json.dumps({'type': 'record', 'name': f'R{number}', 'fields': fields})})
             print(f'registrations: {SCHEMAS / (time.monotonic() - began):.0f} a second')
+
         began = time.monotonic()
         with Server('--data-dir', folder) as server:
             ready = time.monotonic()

@@ -43,14 +43,17 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument('--megabytes', type=int, default=1000)
     records = parser.parse_args().megabytes * 1_000_000 // RECORD_BYTES
+
     with Folder() as folder, Server('--preset', 'single', '--data-dir', folder) as server:
         ctl_output(folder, 'topic', 'create', TOPIC, '--partitions', PARTITIONS)
         fill(server.bootstrap, records)
         os.sync()
+
         commands = (f'{CTL} consume {TOPIC} -b {server.bootstrap} --grep {NEEDLE}',
                     f'kcat -C -e -q -t {TOPIC} -b {server.bootstrap} -X queued.max.messages.kbytes=2000000 -X queued.min.messages=10000000 '
                     f'| grep -F {NEEDLE}')  # With its default queue limits, librdkafka pauses for a second whenever the queue is full.
         runs = [[seconds_of(command, len(range(0, records, MATCH_EVERY))) for command in commands] for _ in range(RUNS)]
+
     ours, kcat = map(statistics.median, zip(*runs))
     print(f'ripariumctl {ours:.2f} s, kcat and grep {kcat:.2f} s: {kcat / ours:.1f} times as fast (goal: 1).')
     sys.exit(0 if ours <= kcat else 1)

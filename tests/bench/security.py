@@ -100,12 +100,15 @@ def floors(records):
 def against_kafka(ready, records):
     if reason := apache_kafka.missing():
         sys.exit(reason)
+
     nodes = [subprocess.Popen(['java', '-Xmx1g', '-cp', f'{apache_kafka.JARS}/*', 'kafka.Kafka', file], stdout=subprocess.DEVNULL,
                               stderr=subprocess.DEVNULL, preexec_fn=die_with_parent)
              for file in ctl_output(ready['data_dir'], 'export-kafka').split('\n') if file.endswith('.properties')]
     until(lambda: kcat(ready, 'tls', '-Cc1').returncode == 0, 'Apache Kafka')
+
     pids = [node.pid for node in nodes]
     medians = compare({'Apache Kafka, plaintext': (pids, ready, 'plaintext'), 'Apache Kafka, TLS': (pids, ready, 'tls')}, records)
+
     for node in nodes:
         node.kill()
         node.wait()
@@ -119,11 +122,14 @@ def main():
                 Server(*abusive_clients.SERVER_ARGS, '--data-dir', f'{folder}/locked', '--master-key', f'{folder}/key') as locked:
             for one in (plain, locked):
                 ctl_output(one.ready['data_dir'], 'topic', 'create', 'bench:1')
+
             floors(records)
             abusive_connections(plain.ready, locked.ready)
+
             print('| CPU-seconds a GB | produce | fetch |\n| --- | --- | --- |')
             compare({'plaintext': ([plain.pid], plain.ready, 'plaintext'), 'TLS': ([plain.pid], plain.ready, 'tls'),
                      'encrypted at rest': ([locked.pid], locked.ready, 'plaintext')}, records)
+
         if '--against-kafka' in sys.argv:
             against_kafka(plain.ready, records)
 

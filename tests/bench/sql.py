@@ -64,6 +64,7 @@ class Cluster(SqlCluster):
                 if end >= total / 4:
                     samples.append((time.monotonic(), end))
                 time.sleep(0.02)
+
             assert end == total and samples, f'{topic} has {end} of {total} records, or they are too few to measure'
             return (end - samples[0][1]) / (time.monotonic() - samples[0][0])
 
@@ -78,6 +79,7 @@ def pull_milliseconds(url):
             _, row = connection.getresponse().read().splitlines()
             latencies.append((time.monotonic() - began) * 1000)
             assert json.loads(row) == [f's{sensor}', sensor % 100 + 0.25], row
+
     return latencies
 
 
@@ -106,8 +108,10 @@ def baseline_rate(cluster, name, sink, records, folder):
     *java, class_path = (word for word in server[:server.index('io.riparium.sql.SqlServer')] if 'DumpLoadedClassList' not in word)
     if not os.path.exists(f'{folder}/SqlBaseline.class'):
         subprocess.run(['javac', '-proc:none', '-cp', class_path, '-d', folder, pathlib.Path(__file__).with_name('SqlBaseline.java')], check=True)
+
     kind, _, outputs = QUERIES[name]
     cluster.ctl('topic', 'create', sink, '--partitions', '1', '--config', f'cleanup.policy={"compact,delete" if kind == "TABLE" else "delete"}')
+
     properties = {**BASELINE_PROPERTIES, 'bootstrap.servers': cluster.bootstrap, 'application.id': sink, 'state.dir': folder}
     with subprocess.Popen([*java, f'{class_path}:{folder}', 'SqlBaseline', name, sink], stdin=subprocess.PIPE, stderr=cluster.log, text=True,
                           preexec_fn=die_with_parent) as process:
@@ -132,14 +136,17 @@ def main():
     parser.add_argument('--thousands', type=int, default=300, help='thousands of records for the count; the filter gets three times as many')
     parser.add_argument('--rounds', type=int, default=3, help='runs of each query and of its baseline, in alternation')
     options = parser.parse_args()
+
     starts = []
     for name, factor in ('filter', 3000), ('count', 1000):
         with Cluster() as cluster:
             starts.append(cluster.start_seconds)
             report_throughput(cluster, name, options.thousands * factor, options.rounds)
+
     with Cluster() as cluster:
         starts.append(cluster.start_seconds)
         report_five_queries(cluster)
+
     print(f'cluster and server ready: median {statistics.median(starts):.1f} s, slowest {max(starts):.1f} s (goal 5)')
 
 

@@ -93,6 +93,7 @@ class Topic:
         producer = confluent_kafka.Producer({'bootstrap.servers': self.bootstrap, 'linger.ms': 0, 'socket.nagle.disable': True})
         producer.produce(self.name, b'opens the connection')
         producer.flush(TIMEOUT)
+
         started, sent = time.monotonic(), 0
         while not finished(sent / RECORDS_PER_SECOND):
             assert time.monotonic() < started + TIMEOUT
@@ -100,6 +101,7 @@ class Topic:
                 time.sleep(max(0, started + sent / RECORDS_PER_SECOND - time.monotonic()))
                 producer.produce(self.name, RECORD, on_delivery=lambda error, message: results.append((error, message.latency())))
                 producer.poll(max(0, started + (sent + 1) / RECORDS_PER_SECOND - time.monotonic()) + 0.001)
+
         assert producer.flush(TIMEOUT) == 0 and not any(error for error, _ in results)
         return statistics.quantiles((latency for _, latency in results), n=100)[-1] * 1000
 
@@ -132,20 +134,25 @@ def main():
     parser.add_argument('--megabytes', type=int, default=5000)
     parser.add_argument('--without-kafka', action='store_true')
     options = parser.parse_args()
+
     if reason := not options.without_kafka and (apache_kafka.missing() or apache_kafka.missing(apache_cluster.TIERED)):
         sys.exit(reason)
+
     records, results = options.megabytes * 1_000_000 // len(RECORD), {}
     with Folder() as folder, Server('--preset', 'ha', '--data-dir', folder, '--tiered-storage') as server:
         ours = results['Riparium'] = measure(server.address(), records)
     if not options.without_kafka:
         with OptimizedApacheCluster() as cluster:
             results['Apache Kafka'] = measure((cluster.hosts[1], apache_cluster.PLAINTEXT), records)
+
     print(' ' * 32, *(f'{name:>13}' for name in results))
     for row in ours:
         print(f'{row:32}', *(f'{result[row]:13.2f}' for result in results.values()))
+
     p99 = max(ours['p99 with steady copies, ms'], ours['p99 during the backlog copy, ms']) / ours['p99 without copies, ms']
     join = ours['ISR join with tiering, s'] / ours['ISR join without tiering, s']
     print(f'p99 ratio: {p99:.2f} (goal: {MAX_P99_RATIO}). ISR join ratio: {join:.3f} (goal: {MAX_JOIN_RATIO}).')
+
     fastest_reader = max(results.values(), key=lambda result: result['remote read, MB/s'])
     sys.exit(0 if p99 <= MAX_P99_RATIO and join < MAX_JOIN_RATIO and fastest_reader is ours else 1)
 

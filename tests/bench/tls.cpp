@@ -52,10 +52,12 @@ double handshake(Session& client, Session& server) {
             server.feed(there.bytes());
             server.do_handshake();
         }
+
         const base::Buffer back = sent_by(server);
         client.feed(back.bytes());
         client.do_handshake();
         client.copy_unread_input();
+
         if (client.problem() != net::TlsProblem::none || server.problem() != net::TlsProblem::none)
             std::abort();
     }
@@ -78,19 +80,23 @@ std::pair<double, double> per_gigabyte(Session& from, Session& to) {
     const std::vector<base::Byte> content(piece, 'x');
     std::vector<base::Byte> buffer(64 << 10);
     to.read(buffer); // Consume the session ticket.
+
     double out = 0, in = 0;
     for (std::size_t i = 0; i < pieces; ++i) {
         {
             const CpuTimer here(out);
             from.write(content);
         }
+
         const base::Buffer sealed = sent_by(from);
         const CpuTimer there(in);
         to.feed(sealed.bytes());
         while (to.read(buffer) != 0) {
         }
     }
+
     if (to.problem() != net::TlsProblem::none) std::abort();
+
     constexpr double gigabytes = static_cast<double>(piece * pieces) / 1e9;
     return {out / gigabytes, in / gigabytes};
 }
@@ -102,7 +108,9 @@ net::TlsFiles files(const std::string& folder, const crypto::Identity& ca, crypt
     spec.names = {"127.0.0.1"};
     spec.usage = usage;
     spec.period = period;
+
     const auto issued = crypto::issue(ca, spec).value();
+
     const std::string name = folder + (usage == crypto::Usage::node ? "/node" : "/client");
     std::ofstream(name + ".pem") << issued.certificates;
     std::ofstream(name + ".key") << issued.key;
@@ -114,17 +122,21 @@ net::TlsFiles files(const std::string& folder, const crypto::Identity& ca, crypt
 
 int main(int argc, char** argv) {
     if (argc != 2) return std::fputs("usage: riparium_tls_bench FOLDER\n", stderr), 2;
+
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     const auto period =
         crypto::validity_period(std::chrono::duration_cast<std::chrono::milliseconds>(now).count(), 1);
     const auto ca = crypto::create_ca("CN=Bench", period).value();
     const net::TlsFiles node = files(argv[1], ca, crypto::Usage::node, period);
     const net::TlsFiles app = files(argv[1], ca, crypto::Usage::client, period);
+
     const Context client = net::TlsContext::client(app).value();
     const Context open = net::TlsContext::server(node, net::ClientCertificate::none).value();
     const Context strict = net::TlsContext::server(node, net::ClientCertificate::required).value();
+
     std::printf("handshakes per second and core: %.0f, with a client's certificate %.0f\n",
                 1 / per_handshake(client, open), 1 / per_handshake(client, strict));
+
     Session one(client, "127.0.0.1"), other(open);
     handshake(one, other);
     const auto [sealing, opening] = per_gigabyte(other, one);

@@ -20,15 +20,18 @@ def turn(server, records, batch, capturing):
     """Returns the elapsed seconds and the cluster's CPU seconds."""
     folder = server.ready['data_dir']
     ctl_output(folder, 'topic', 'create', 'bench:6')
+
     with contextlib.ExitStack() as stack:
         if capturing:  # Everything is captured, but the filter prints almost nothing.
             capture = stack.enter_context(subprocess.Popen([CTL, '--data-dir', folder, 'capture', '--follow', '--include-inter-broker', '--api', 'EndTxn'],
                                                            stderr=subprocess.PIPE))
             stack.callback(capture.kill)
             capture.stderr.readline()
+
         begun = time.monotonic(), cpu_seconds([server.pid])
         subprocess.run(['kcat', '-b', server.bootstrap, '-P', '-t', 'bench', f'-Xbatch.num.messages={batch}', '-l', records], check=True)
         took = time.monotonic() - begun[0], cpu_seconds([server.pid]) - begun[1]
+
     ctl_output(folder, 'topic', 'delete', 'bench')
     return took
 

@@ -36,6 +36,7 @@ void validate_parameters(const base::JsonObject& given) {
     try {
         const base::JsonObject input = gateway::validate_input(given, every_type(), "ValidationError");
         RIPARIUM_ASSERT(base::parse_object(base::json_text(input)), "validated input is not JSON");
+
         const std::string xml = gateway::to_xml(base::Json(base::text_at(input, "Name")), "member");
         RIPARIUM_ASSERT(xml.find('<') == std::string::npos, "a value is not escaped in XML");
         (void)gateway::to_xml(input, "member");
@@ -96,9 +97,11 @@ void read_policy(const std::uint8_t* data, std::size_t size) {
                                       .source_ip = "127.0.0.1",
                                       .now = 1'700'000'000'000,
                                       .tags = &tags};
+
     for (const Kind kind : {Kind::identity, Kind::resource, Kind::trust}) {
         const auto policy = iam::Policy::parse(base::as_text({data, size}), kind);
         if (!policy) continue;
+
         (void)iam::lint_policy(*policy);
         const iam::Statement* deciding = policy->evaluate(request).statement;
         RIPARIUM_ASSERT(!deciding || deciding->covers_action(request.action),

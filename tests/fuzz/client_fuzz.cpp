@@ -90,6 +90,7 @@ private:
                                max,
                                max / 4096,
                                std::numeric_limits<T>::min()};
+
         if (strikes()) v = edges[rng_.below(std::size(edges))];
     }
 
@@ -101,11 +102,13 @@ void fill_fetch_response(const wire::FetchRequest& request, wire::FetchResponse&
     for (const auto& wanted : request.topics) {
         auto& topic = response.responses.emplace_back();
         topic.topic = wanted.topic;
+
         for (const auto& partition : wanted.partitions) {
             auto& data = topic.partitions.emplace_back();
             data.partition_index = partition.partition;
             data.high_watermark = data.last_stable_offset = records_per_partition;
             if (partition.fetch_offset >= records_per_partition) continue;
+
             records::BatchOptions options;
             options.codec = static_cast<records::Codec>(static_cast<std::uint32_t>(partition.partition) % 5U);
             records::BatchBuilder builder(options);
@@ -161,6 +164,7 @@ private:
         } else if (key == wire::ApiVersionsRequest::api.key) {
             // An empty list allows every version.
             if (rng.chance(1, 2)) return;
+
             for (const wire::Api* api : apis_) {
                 auto& entry = static_cast<wire::ApiVersionsResponse&>(response).api_keys.emplace_back();
                 entry.api_key = api->key;
@@ -172,6 +176,7 @@ private:
         } else if (key == wire::ListOffsetsRequest::api.key) {
             const auto request = call.body<wire::ListOffsetsRequest>();
             auto& topic = static_cast<wire::ListOffsetsResponse&>(response).topics.emplace_back();
+
             for (const auto& wanted : request.topics.at(0).partitions) {
                 auto& entry = topic.partitions.emplace_back();
                 entry.partition_index = wanted.partition_index;
@@ -186,20 +191,25 @@ private:
     void respond(ScriptedBroker::Call call) {
         RIPARIUM_ASSERT(++requests_ < max_requests_per_operation,
                         "the client does not send requests in a loop");
+
         const std::uint8_t strength = next_choice();
         base::Rng rng(next_choice() * 256U + strength);
+
         const auto response = wire::make_response(call.request.header.request_api_key);
         fill(call, *response, rng);
         FieldMutator mutator(call.version(), rng, strength == 0 ? 0 : 2U + strength % 16U);
         response->fields(mutator);
+
         std::vector<base::Byte> bytes;
         for (const base::Buffer& part :
              wire::encode_response(call.request.header.correlation_id, *response, call.version()))
             bytes.insert(bytes.end(), part.bytes().begin(), part.bytes().end());
+
         constexpr std::uint8_t damage_bytes_from = 240;
         if (strength >= damage_bytes_from && response->info().key != wire::MetadataRequest::api.key &&
             response->info().key != wire::FindCoordinatorRequest::api.key) // Those have addresses.
             bytes[rng.below(bytes.size())] = static_cast<base::Byte>(rng.next());
+
         call.exchange.respond({base::Buffer::of(std::move(bytes))});
     }
 
@@ -211,16 +221,19 @@ private:
 
 bool is_metadata_consistent(const base::Result<client::Metadata>& metadata) {
     if (!metadata) return false;
+
     for (const client::Topic& topic : metadata->topics) {
         for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             RIPARIUM_ASSERT(topic.partitions[i].index == static_cast<std::int32_t>(i),
                             "partitions are numbered from 0");
         }
     }
+
     for (const client::Node& node : metadata->nodes) {
         RIPARIUM_ASSERT(node.id >= 0 && std::ranges::count(metadata->nodes, node.id, &client::Node::id) == 1,
                         "brokers have distinct IDs");
     }
+
     return true;
 }
 
@@ -232,6 +245,7 @@ bool scan_succeeds(client::WaitingClient& client, client::ScanQuery::Start start
     query.order = order;
     query.limit = 4;
     query.mark_aborted = true;
+
     std::size_t found = 0;
     client.scan(query, [&](const client::ScanPage& page) {
         found += page.records.size();
@@ -274,8 +288,10 @@ bool run_admin_operation(client::WaitingClient& client, int operation) {
 bool run_client_operation(client::WaitingClient& client, int operation) {
     using Start = client::ScanQuery::Start;
     using Order = client::ScanQuery::Order;
+
     client::ProducerRecord record;
     record.topic = "t";
+
     switch (operation) {
     case 0:
         return is_metadata_consistent(client.wait(client->metadata()));
@@ -310,12 +326,15 @@ bool run_client_operation(client::WaitingClient& client, int operation) {
 bool talk_to_any_broker(const std::uint8_t* data, std::size_t size) {
     constexpr std::size_t max_script_bytes = 64;
     if (size == 0) return false;
+
     static HostileBroker* const broker = new HostileBroker; // Its thread must not be joined during exit.
     broker->follow({data + 1, std::min(size - 1, max_script_bytes)});
+
     client::ClusterOptions options;
     options.bootstrap = {broker->endpoint()};
     options.operation_timeout = options.missing_topic_timeout = std::chrono::milliseconds(4);
     options.retry_pause = std::chrono::microseconds(200);
+
     client::WaitingClient client(std::move(options));
     return run_client_operation(client, data[0] % client_operation_count);
 }

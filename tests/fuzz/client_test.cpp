@@ -18,6 +18,7 @@ private slots:
     void corrupted_responses_end_every_operation_cleanly() {
         const int rounds = std::max(1200, qEnvironmentVariableIntValue("RIPARIUM_FUZZ_ROUNDS"));
         base::Rng rng(7);
+
         int succeeded = 0;
         for (int round = 0; round < rounds; ++round) {
             std::array<std::uint8_t, 21> input{};
@@ -26,8 +27,10 @@ private slots:
                 if (rng.chance(1, 3)) input[i] = static_cast<std::uint8_t>(rng.next());
                 input[i + 1] = static_cast<std::uint8_t>(rng.next());
             }
+
             succeeded += fuzz::talk_to_any_broker(input.data(), input.size());
         }
+
         QCOMPARE_GT(succeeded, rounds / 10);
         QCOMPARE_LT(succeeded, rounds);
     }

@@ -28,6 +28,7 @@ void decode_body(const wire::MessageType& type, std::int16_t version, const base
     const wire::Inspection inspection = wire::inspect(body, version, *type.make());
     RIPARIUM_ASSERT(decoded.has_error() == inspection.error.has_value(), "decoder and inspector disagree");
     if (!decoded) return;
+
     // Compare values, not bytes: the input may have padded varints and unknown tags.
     const std::string json = wire::to_json(*message, version, wire::RecordsAs::base64);
     const auto again = type.make();
@@ -42,8 +43,10 @@ void decode_body(const wire::MessageType& type, std::int16_t version, const base
 void decode_anything(const std::uint8_t* data, std::size_t size) {
     constexpr std::size_t choices = 2;
     if (size < choices) return;
+
     const base::Buffer input = base::Buffer::copy_of({data, size});
     parse_frame(input);
+
     const auto types = wire::message_types();
     const wire::MessageType& type = types[data[0] % types.size()];
     const int versions = type.api->versions.max - type.api->versions.min + 1;

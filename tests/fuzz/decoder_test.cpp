@@ -18,9 +18,11 @@ std::vector<Byte> seed_input(std::size_t type_index, base::Rng& rng) {
     const wire::MessageType& type = wire::message_types()[type_index];
     const auto versions = static_cast<std::uint64_t>(type.api->versions.max - type.api->versions.min + 1);
     const auto choice = static_cast<Byte>(rng.below(versions));
+
     const auto message = type.make();
     const auto version = static_cast<std::int16_t>(type.api->versions.min + choice);
     wire::sample(*message, version, rng);
+
     std::vector<Byte> input = {static_cast<Byte>(type_index), choice};
     for (const Byte b : support::flat(wire::encode(*message, version))) input.push_back(b);
     return input;
@@ -30,6 +32,7 @@ void mutate(std::vector<Byte>& input, base::Rng& rng) {
     constexpr Byte special_bytes[] = {0x00, 0x01, 0x7f, 0x80, 0xff, 0xfe};
     const std::size_t at = rng.below(input.size());
     const auto here = input.begin() + static_cast<std::ptrdiff_t>(at);
+
     switch (rng.below(5)) {
     case 0:
         input[at] = static_cast<Byte>(rng.next());
@@ -62,6 +65,7 @@ private slots:
         const std::uint64_t seed = setting("RIPARIUM_SEED", base::Rng::from_system().next());
         qInfo("RIPARIUM_SEED=%llu", static_cast<unsigned long long>(seed));
         base::Rng rng(seed);
+
         const std::uint64_t rounds = setting("RIPARIUM_FUZZ_ROUNDS", 20);
         for (std::uint64_t round = 0; round < rounds; ++round) {
             for (std::size_t type = 0; type < wire::message_types().size(); ++type) {

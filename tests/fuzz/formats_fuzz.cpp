@@ -57,13 +57,16 @@ void read_json(const std::string& text) {
     const auto parsed = JsonTree::parse(text);
     const auto* tree = std::get_if<JsonTree>(&parsed);
     if (!tree) return;
+
     for (std::uint32_t node = 0; node < tree->size() && node < 100; ++node) {
         (void)tree->value(node);
         (void)tree->name(node);
         (void)tree->exceeds_double_precision(node);
+
         const auto path = serde::JsonPath::parse(serde::JsonPath::path_of(*tree, node));
         RIPARIUM_ASSERT(path && path->find(*tree), "the path of a node does not resolve");
     }
+
     if (text.size() > slack) return; // Indentation grows with the depth of every value.
     RIPARIUM_ASSERT(std::holds_alternative<JsonTree>(JsonTree::parse(tree->pretty())),
                     "pretty-printed JSON is invalid");
@@ -92,13 +95,16 @@ serde::ProtobufSchema::ParseResult parse_proto(const std::string& text) {
 void read_anything(const std::uint8_t* data, std::size_t size) {
     constexpr std::size_t choices = 2;
     if (size < choices) return;
+
     const base::Bytes rest = base::Bytes(data, size).subspan(choices);
     const base::Bytes first = rest.first(rest.size() * (data[1] % 17U) / 16);
     const base::Bytes second = rest.subspan(first.size());
     const std::string text(base::as_text(rest));
+
     constexpr auto without_schema = static_cast<std::uint8_t>(Format::avro);
     const auto what = static_cast<std::uint8_t>(data[0] % (without_schema + 6));
     if (what < without_schema) return read_payload(rest, static_cast<Format>(what));
+
     switch (what - without_schema) {
     case 0:
         return read_with_avro(std::string(base::as_text(first)), second);

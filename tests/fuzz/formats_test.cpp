@@ -25,6 +25,7 @@ private slots:
             "syntax = \"proto3\"; message A { int64 a = 1; repeated A b = 2; }" +
                 std::string("\x08\x07\x12\x00", 4),
         };
+
         base::Rng rng(3);
         for (int round = 0; round < 20'000; ++round) {
             std::string text = samples[rng.below(std::size(samples))];

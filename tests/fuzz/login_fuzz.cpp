@@ -36,17 +36,20 @@ struct Server {
 void log_in_with_anything(const std::uint8_t* data, std::size_t size) {
     constexpr std::size_t head = 2;
     if (size < head) return;
+
     static Server server;
     const auto mechanisms = security::sasl_mechanisms();
     const std::string mechanism(mechanisms[data[0] % mechanisms.size()]);
     security::SaslAuthenticator authenticator(server.accounts, server.rules);
     const security::Moment moment{base::Instant(std::chrono::hours(1)), 1};
     (void)authenticator.begin(mechanism, static_cast<std::int16_t>(data[1] % 2), "server", moment.now);
+
     security::Credentials credentials;
     credentials.mechanism = mechanism;
     credentials.user = "user";
     const auto client = security::sasl_client(credentials, "client");
     (void)client->begin();
+
     base::Bytes rest(data + head, size - head);
     bool client_accepts = true;
     while (!rest.empty()) {

@@ -25,6 +25,7 @@ void damage(std::vector<Byte>& message, base::Rng& rng) {
     const auto here = message.begin() + static_cast<std::ptrdiff_t>(at);
     const Byte other = rng.chance(1, 2) ? static_cast<Byte>(special_bytes[rng.below(special_bytes.size())])
                                         : static_cast<Byte>(rng.next());
+
     switch (rng.below(5)) {
     case 0:
         message.insert(here, other);
@@ -55,11 +56,13 @@ Outcome log_in_damaged(test_support::Accounts& accounts, const security::LoginRu
     SaslAuthenticator authenticator(accounts, rules);
     const security::Moment moment{base::Instant(std::chrono::hours(1)), 1};
     authenticator.begin(mechanism, 1, std::to_string(rng.next()), moment.now);
+
     security::Credentials credentials;
     credentials.mechanism = mechanism;
     credentials.user = "alice";
     credentials.password = password;
     const auto client = security::sasl_client(credentials, std::to_string(rng.next()));
+
     std::optional<std::vector<Byte>> message = client->begin();
     Outcome outcome;
     constexpr int max_messages = 8;
@@ -67,14 +70,17 @@ Outcome log_in_damaged(test_support::Accounts& accounts, const security::LoginRu
         const std::vector<Byte> original = *message;
         while (rng.chance(1, 3)) damage(*message, rng);
         outcome.untouched = outcome.untouched && *message == original;
+
         const auto step = authenticator.step(*message, moment);
         if (step.refusal) break;
+
         std::vector<Byte> reply = step.reply;
         while (rng.chance(1, 8)) damage(reply, rng);
         auto next = client->respond(reply);
         if (!next) break;
         message = std::move(*next);
     }
+
     outcome.in = authenticator.login() != nullptr;
     if (outcome.in) outcome.as = authenticator.login()->principal.text();
     return outcome;
@@ -89,11 +95,14 @@ private slots:
         const std::uint64_t seed = login_setting("RIPARIUM_SEED", base::Rng::from_system().next());
         qInfo("RIPARIUM_SEED=%llu", static_cast<unsigned long long>(seed));
         base::Rng rng(seed);
+
         test_support::Accounts accounts;
         accounts.add("alice", "right");
         accounts.add("bob", "wrong"); // Another user's password.
+
         security::LoginRules rules;
         rules.mechanisms = {"SCRAM-SHA-256", "PLAIN"};
+
         int in = 0;
         const std::uint64_t rounds = login_setting("RIPARIUM_FUZZ_ROUNDS", 20) * 15;
         for (std::uint64_t round = 0; round < rounds; ++round) {
@@ -102,9 +111,11 @@ private slots:
                 if (with_password.in) QCOMPARE(with_password.as, std::string("User:alice"));
                 if (mechanism == "PLAIN" && with_password.untouched) QVERIFY(with_password.in);
                 in += with_password.in ? 1 : 0;
+
                 QVERIFY(!log_in_damaged(accounts, rules, mechanism, "guess", rng).in);
             }
         }
+
         QCOMPARE_GT(in, 0); // Otherwise the test proves nothing.
     }
 
@@ -112,6 +123,7 @@ private slots:
         const std::uint64_t seed = login_setting("RIPARIUM_SEED", base::Rng::from_system().next());
         qInfo("RIPARIUM_SEED=%llu", static_cast<unsigned long long>(seed));
         base::Rng rng(seed);
+
         constexpr std::string_view seeds[] = {"n,,n=user,r=x",
                                               "n,a=user,n=user,r=x,tokenauth=true",
                                               "n,,\x01"
@@ -119,6 +131,7 @@ private slots:
                                               "c=biws,r=xserver,p=AAAA",
                                               "r=clientx,s=AAAA,i=4096",
                                               "v=AAAA"};
+
         const std::uint64_t rounds = login_setting("RIPARIUM_FUZZ_ROUNDS", 20) * 50;
         for (std::uint64_t round = 0; round < rounds; ++round) {
             std::vector<Byte> input{static_cast<Byte>(rng.next()), static_cast<Byte>(rng.next())};
@@ -126,10 +139,12 @@ private slots:
                 const base::Bytes text = base::as_bytes(seeds[rng.below(std::size(seeds))]);
                 std::vector<Byte> message(text.begin(), text.end());
                 while (rng.chance(2, 3)) damage(message, rng);
+
                 input.push_back(static_cast<Byte>(message.size() >> 8U));
                 input.push_back(static_cast<Byte>(message.size()));
                 input.insert(input.end(), message.begin(), message.end());
             }
+
             fuzz::log_in_with_anything(input.data(), input.size());
         }
     }

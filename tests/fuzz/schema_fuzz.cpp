@@ -29,12 +29,15 @@ void check_payload(const serde::Schema& schema, base::Bytes payload, bool truste
     serde::JsonWriter out(100'000);
     schema.decode(in, out, 0);
     if (out.full()) return;
+
     RIPARIUM_ASSERT(in.ok() || !trusted, "an encoded sample does not decode");
     if (!in.ok()) return;
+
     const std::string json = out.take();
     RIPARIUM_ASSERT(
         std::holds_alternative<serde::JsonTree>(serde::JsonTree::parse(json, {.max_depth = 10'000})),
         "a decoder wrote invalid JSON");
+
     const bool encodes = schema.encode(json, 0).has_value();
     RIPARIUM_ASSERT(encodes || !trusted, "a decoded sample does not encode");
 }
@@ -54,15 +57,19 @@ void check_records(const serde::Schema& schema, const std::string& record) {
 
 void use_any_schema(const std::uint8_t* data, std::size_t size) {
     if (size == 0) return;
+
     std::string_view rest = base::as_text(base::Bytes(data + 1, size - 1));
     serde::SchemaSource source{static_cast<serde::SchemaType>(data[0] % 3), take_schema_part(rest), {}};
     const std::string other_text = take_schema_part(rest), reference = take_schema_part(rest), record(rest);
     if (!reference.empty()) source.dependencies["shop.Money"] = reference;
+
     (void)serde::infer_schema(source.type, "Record", {&record, 1});
     const auto schema = serde::parse_schema(source);
     if (!schema) return;
+
     for (const bool normalize : {false, true}) check_canonical_text(**schema, source, normalize);
     check_records(**schema, record);
+
     source.text = other_text;
     if (const auto other = serde::parse_schema(source)) {
         (void)(*schema)->check_reads(**other, serde::Direction::backward);

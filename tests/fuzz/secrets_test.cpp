@@ -41,12 +41,14 @@ private slots:
         const std::uint64_t seed = secrets_setting("RIPARIUM_SEED", base::Rng::from_system().next());
         qInfo("RIPARIUM_SEED=%llu", static_cast<unsigned long long>(seed));
         base::Rng rng(seed);
+
         constexpr std::string_view special_bytes = ",=+\\#\"/$(*0";
         const std::uint64_t rounds = secrets_setting("RIPARIUM_FUZZ_ROUNDS", 20) * 50;
         for (int reader = 0; reader < secret_readers; ++reader) {
             const auto known = good_input(reader);
             for (std::uint64_t round = 0; round < rounds; ++round) {
                 std::string input = static_cast<char>(reader) + known[rng.below(known.size())];
+
                 while (rng.chance(2, 3)) {
                     const std::size_t at = 1 + rng.below(input.size());
                     const char other = rng.chance(1, 2) ? special_bytes[rng.below(special_bytes.size())]
@@ -58,6 +60,7 @@ private slots:
                     else if (at < input.size())
                         input[at] = other;
                 }
+
                 fuzz::read_secrets_in_anything(reinterpret_cast<const std::uint8_t*>(input.data()),
                                                input.size());
             }

@@ -17,11 +17,13 @@ class SeedsFuzzTest : public QObject {
         const QFileInfoList seeds =
             QDir(QStringLiteral(RIPARIUM_TEST_DATA "/fuzz/") + folder).entryInfoList(QDir::Files);
         QVERIFY(!seeds.empty());
+
         base::Rng rng(5);
         for (const QFileInfo& seed : seeds) {
             QFile file(seed.filePath());
             QVERIFY(file.open(QIODevice::ReadOnly));
             const std::string original = file.readAll().toStdString();
+
             for (int round = 0; round < rounds; ++round) {
                 std::string text = original;
                 for (std::uint64_t i = rng.below(4); i > 0; --i) {

@@ -11,17 +11,22 @@ namespace fuzz {
 void replay_remote_log_metadata(const std::uint8_t* data, std::size_t size) {
     using base::LeaderEpoch;
     using base::Offset;
+
     const tiering::Lineage lineage{
         {{LeaderEpoch(1), Offset(0)}, {LeaderEpoch(4), Offset(150)}}, Offset(100), Offset(1000)};
     tiering::MetadataCache cache;
     std::map<tiering::TopicIdPartition, tiering::RemoteView> views;
+
     for (base::Bytes rest(data, size); !rest.empty();) {
         const base::Bytes value = rest.subspan(1, std::min<std::size_t>(rest[0], rest.size() - 1));
         rest = rest.subspan(1 + value.size());
+
         const auto record = tiering::decode(value);
         if (!record) continue;
         if (tiering::decode(encode(*record)).value() != *record) std::abort();
+
         (void)cache.apply(*record);
+
         tiering::RemoteView& kept = views[partition_of(*record)];
         tiering::RemoteView fresh;
         for (auto* view : {&kept, &fresh}) view->refresh(cache.log(partition_of(*record)), lineage);

@@ -14,9 +14,11 @@ def main():
         registries.go_program()
     except registries.Unreachable as reason:
         registries.skip_or_fail(reason)
+
     for folder in apache_kafka.ARTIFACTS:
         if reason := apache_kafka.missing(folder):
             registries.skip_or_fail(reason)
+
     apache_kafka.compiled()
     aws_emulator.cache_home()
     kafka_connect.install()

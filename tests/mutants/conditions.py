@@ -86,6 +86,7 @@ def changes(text, number, without=()):
             lines = range(source.line_of(text, first), source.line_of(text, last) + 1)
             if first >= last or 'RIPARIUM_PLANTED' in code[first:last] or set(lines) & set(without):
                 continue
+
             opened, closed = '', ''
             if joined == '&&' or (alone and not joined):
                 opened += f'::mutants::pick({add(first, last, "true")}, true, bool('
@@ -93,15 +94,19 @@ def changes(text, number, without=()):
             if joined == '||' or (alone and not joined):
                 opened += f'::mutants::pick({add(first, last, "false")}, false, bool('
                 closed = '))' + closed
+
             compared = [(at, name) for at, name in operators if first < at < last and name in COMPARISONS]
             if len(compared) == 1:
                 at, name = compared[0]
                 function, other = COMPARISONS[name]
                 old = ' '.join((text[first:at] + other + text[at + len(name):last]).split())
+
                 opened += f'::mutants::{function}({add(first, last, old)}, '
                 closed = ')' + closed
                 edits.append((at, at + len(name), ','))
+
             edits += [(first, first, opened), (last, last, closed)]
+
     return apply(text, edits), found
 
 

@@ -38,9 +38,11 @@ class Overlay:
                                 check=True, capture_output=True, text=True)
         for command in dict.fromkeys(listed.stdout.splitlines()):
             self.follow(command)
+
         script = self.folder / 'build.ninja'
         script.write_text('\n'.join([RULES.format(folder=self.folder), *self.steps, '']))
         subprocess.run(['ninja', '-C', self.build, '-j', str(jobs), '-k', '0', '-f', script], check=True, capture_output=True, text=True)
+
         return {path: self.moved.get(name, path) for path, name in names.items()}
 
     def follow(self, command):
@@ -51,16 +53,19 @@ class Overlay:
             self.look_into(words[words.index('-c') + 1])
         if not any(word in self.moved for word in words):
             return
+
         output = words[words.index('-o' if '-o' in words else 'qc') + 1]
         inputs = dict.fromkeys(self.moved.get(word, word) for word in words
                                if word != output and (word in self.moved or word.endswith(('.o', '.a'))))
         made = self.moved[output] = str(self.folder / output)
         pathlib.Path(made).parent.mkdir(parents=True, exist_ok=True)
+
         if compiles:
             self.moved[words[words.index('-MF') + 1]] = made + '.d'
             command = command.replace(' -c ', f' {" ".join(self.flags)} -c ', 1)
         for word in set(words) & set(self.moved):
             command = re.sub(rf'(?<!\S){re.escape(word)}(?!\S)', lambda _, new=self.moved[word]: new, command)
+
         self.steps.append(f'build {made}: {"compile" if compiles else "link"} {" ".join(inputs)}\n'
                           f'  command = {command.replace("$", "$$")}\n  what = {output}')
 

@@ -26,12 +26,14 @@ def run(test, **variables):
     cpu = math.ceil(4 * test.seconds + 0.5)
     limits = ['prlimit', f'--cpu={cpu}', f'--data={4 << 30}', f'--fsize={1 << 30}', '--core=0',
               'timeout', '--signal=KILL', str(60 + 10 * cpu)]
+
     with tempfile.TemporaryDirectory() as scratch:
         environment = {**os.environ, **test.environment, **variables, 'TMPDIR': scratch, 'QTEST_FATAL_FAIL': '1',
                        'QTEST_DISABLE_STACK_DUMP': '1'}
         with subprocess.Popen([*limits, *test.command, *test.functions], env=environment, cwd=scratch,
                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
             _, status, usage = os.wait4(process.pid, 0)
+
     return status == 0, usage.ru_utime + usage.ru_stime
 
 
@@ -65,6 +67,7 @@ def is_detected(number, tests, seconds):
     for test in tests:
         if number in test.affected_by:
             groups[test.name, test.seconds > QUICK_SECONDS and test.functions].append(test)
+
     merged = [dataclasses.replace(group[0], functions=sum((test.functions for test in group), ()),
                                   seconds=sum(test.seconds for test in group)) for group in groups.values()]
     for test in sorted(merged, key=lambda test: (test.uses_threads, test.seconds / max(1, len(test.functions)))):
@@ -72,4 +75,5 @@ def is_detected(number, tests, seconds):
             if detects(test, number):
                 return True
             seconds -= test.seconds
+
     return False

@@ -161,16 +161,19 @@ def create_resources(ctl):
                {'name': CUSTOMERS, 'partitions': 3, 'config': {'cleanup.policy': 'compact'}},
                {'name': CLICKS, 'partitions': 3,
                 'config': {'remote.storage.enable': 'true', 'segment.bytes': 1 << 20, 'local.retention.bytes': 1}}]
+
     document = pathlib.Path('resources.json')
     document.write_text(json.dumps({
         'topics': topics, 'schemas': [{'subject': f'{ORDERS}-value', 'schema': json.dumps(ORDER_SCHEMA)}],
         'acls': [{'principal': 'User:finance-reporting', 'topic': EXPORTS, 'operations': ['read', 'write']},
                  {'principal': 'User:*', 'topic': EXPORTS, 'operations': ['describe']}],
         'quotas': [{'client_id': 'clickstream-collector', 'producer_byte_rate': 1 << 20}]}))
+
     ctl('schema', 'enable')
     ctl('apply', '-f', document)
     ctl('user', 'add', 'finance-reporting')
     ctl('alarm', 'recommended')
+
     ctl('produce', CLICKS, stdin=''.join(click(number) + '\n' for number in range(30_000)))
     return json.loads(ctl('schema', 'get', f'{ORDERS}-value', '-o', 'json'))['id']
 
@@ -185,12 +188,14 @@ def create_pipelines(ctl, account):
     ctl('connect', 'enable')
     ctl('sql', 'enable')
     ctl('sql', stdin=STATEMENTS)
+
     converter = 'org.apache.kafka.connect.json.JsonConverter'
     # The second connector expects JSON in an Avro topic.
     for name, topic in ('payments-to-audit-file', PAYMENTS), ('orders-to-data-warehouse', ORDERS):
         config = {'connector.class': 'FileStreamSink', 'topics': topic, 'file': os.devnull, 'value.converter': converter,
                   'value.converter.schemas.enable': 'false', 'key.converter': 'org.apache.kafka.connect.storage.StringConverter'}
         ctl('connector', 'create', name, *(f'--config={key}={value}' for key, value in config.items()))
+
     s3 = boto3.client('s3', 'us-east-1', endpoint_url=ENDPOINT, aws_access_key_id='any', aws_secret_access_key='any')
     s3.create_bucket(Bucket='commerce-data-lake')
     ripariumctl('firehose', 'create', 'clickstream-to-data-lake', '--cluster', NAME, '--topic', CLICKS, '--bucket', 'commerce-data-lake',
@@ -207,6 +212,7 @@ def serve_commands(clients):
             for client in clients:
                 with client.lock:
                     client.finish()
+
         print(json.dumps({client.name: {'topic': client.topic, **client.counts} for client in clients}), flush=True)
 
 
@@ -221,9 +227,11 @@ def main():
     bootstrap = create_cluster()
     schema_id = create_resources(ctl)
     create_mapping(account)
+
     has_components = '--no-components' not in sys.argv
     if has_components:
         create_pipelines(ctl, account)
+
     clients = [Producer(bootstrap, 'order-service', ORDERS, 30, lambda number: order(schema_id, number)),
                Producer(bootstrap, 'payment-gateway', PAYMENTS, 10, payment),
                Producer(bootstrap, 'clickstream-collector', CLICKS, 20, click),
@@ -236,6 +244,7 @@ def main():
     until(lambda: all(sum(client.counts.values()) for client in clients), 'every client is active')
     if has_components:
         until(lambda: 'failed' in ctl('connector', 'list').lower(), lambda: 'a failed connector in ' + ctl('connector', 'list'), 60)
+
     print(json.dumps({'document': str(data_dir.with_suffix('.riparium')), 'data_dir': str(data_dir), 'bootstrap': bootstrap}), flush=True)
     serve_commands(clients)
     os._exit(0)  # librdkafka would wait for brokers that may be gone.

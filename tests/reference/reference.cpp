@@ -35,6 +35,7 @@ void observeFor(std::chrono::milliseconds time) {
 std::vector<ui::Location> pagesOf(support::ReferenceWindow& reference) {
     const std::map<QString, QStringList> paths{{u"topic"_s, {u"commerce.orders.order-placed.v2"_s}},
                                                {u"group"_s, {u"warehouse-picking-scheduler"_s}}};
+
     std::vector<ui::Location> pages;
     for (const ui::PaneArea area : {ui::PaneArea::page, ui::PaneArea::child_page}) {
         for (const ui::PaneInfo* pane : reference.window().registry().panes(area)) {
@@ -64,21 +65,25 @@ public:
             window_.navigator().go(page);
             visit(page.page);
         }
+
         reference_.cluster().go(u"home"_s);
         for (const ui::PaneInfo* tab : window_.registry().panes(ui::PaneArea::panel)) {
             if (!isWanted(u"panel-"_s + tab->id)) continue;
             ui::showPanelTab(&window_, tab->id);
             save(u"panel-"_s + tab->id);
         }
+
         window_.panel().reset();
         for (const ui::ActionInfo& action : window_.registry().actions()) {
             const QString name = u"action-"_s + action.id;
             if (!isWanted(name) || !action.title.endsWith(u'…') || !action.appliesTo(&reference_.cluster()) ||
                 (action.disabledReason && !action.disabledReason(&reference_.cluster()).isEmpty()))
                 continue;
+
             action.run(&reference_.cluster(), &window_);
             saveDialog(name);
         }
+
         return defects_;
     }
 
@@ -108,6 +113,7 @@ private:
         const auto tables = visibleInPage<QTableView>();
         if (!tables.isEmpty() && !tables.first()->currentIndex().isValid())
             tables.first()->setCurrentIndex(tables.first()->model()->index(0, 0));
+
         const auto before = visitedTabs_.size();
         for (const auto& tabs : visibleInPage<QTabBar>()) {
             if (!tabs || !tabs->isVisible() || !visitedTabs_.insert(tabs).second) continue;
@@ -117,13 +123,17 @@ private:
                 visit(name + u'-' + slug(tabs->tabText(tab)));
             }
         }
+
         if (visitedTabs_.size() > before) return;
+
         for (const auto& button : visibleInPage<QAbstractButton>())
             if (button && button->text() == "Analyze"_L1) button->click();
         save(name);
+
         for (const auto& button : visibleInPage<QAbstractButton>()) {
             if (!button || !button->isVisible() || !button->isEnabled() || !button->text().endsWith(u'…'))
                 continue;
+
             const QString dialog = name + u'-' + slug(button->text());
             button->click();
             saveDialog(dialog);
@@ -147,6 +157,7 @@ private:
             const QString file = u"%1_%2.png"_s.arg(name).arg(size.width());
             support::pictureOf(window_).save(folder_.filePath(file), "PNG", 85);
         }
+
         QWidget* dialog = support::dialogOver(window_);
         QWidget& front = dialog ? *dialog : window_;
         for (const QString& defect : support::unreadableTexts(front) + support::inaccessibleControls(front)) {
@@ -174,28 +185,34 @@ double threadCpuSeconds() {
 void benchmark(support::ReferenceWindow& reference) {
     ui::MainWindow& window = reference.window();
     observeFor(30s); // The JVMs compile at first.
+
     metrics::Histogram gapsMs;
     for (const ui::Location& page : pagesOf(reference)) {
         QElapsedTimer clock;
         clock.start();
+
         window.navigator().go(page);
         QCoreApplication::sendPostedEvents();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         QCoreApplication::sendPostedEvents(nullptr, QEvent::UpdateRequest); // Paints what has changed.
         const qint64 openMs = clock.restart();
+
         QTimer beat;
         beat.setTimerType(Qt::PreciseTimer);
         QObject::connect(&beat, &QTimer::timeout, &beat,
                          [&] { gapsMs.add(std::max<qint64>(0, clock.restart() - beat.interval())); });
         beat.start(5ms);
         observeFor(3s);
+
         qInfo("%-14s opens in %3lld ms", qPrintable(page.page), openMs);
     }
     qInfo("Event-loop gap: p99 %.0f ms, worst %.0f ms", gapsMs.percentile(0.99), gapsMs.percentile(1));
+
     reference.cluster().go(u"home"_s);
     for (const char* command : {"resume", "pause"}) {
         reference.commandClients(command);
         observeFor(15s);
+
         const double before = threadCpuSeconds();
         observeFor(20s);
         qInfo("UI thread on Overview after '%s' of the clients: %.1f %% of a core", command,
@@ -208,18 +225,22 @@ void benchmark(support::ReferenceWindow& reference) {
 int main(int argc, char** argv) try {
     if (argc > 1) support::useOffscreen({1920, 1080});
     QApplication app(argc, argv);
+
     const QStringList args = QApplication::arguments();
     const bool takesPictures = args.value(1) == "--pictures"_L1 && args.size() > 2;
     if (args.size() > 1 && !takesPictures && args.at(1) != "--benchmark"_L1)
         throw std::runtime_error("Usage: riparium_reference [--pictures FOLDER [PREFIX ...] | --benchmark]");
+
     ui::style::applyLanguage(QLocale(u"en_US"_s));
     support::ReferenceWindow reference;
     qInfo("The reference cluster runs in %s", qPrintable(reference.cluster().dataDir()));
+
     if (args.size() == 1) return QApplication::exec();
     if (!takesPictures) {
         benchmark(reference);
         return 0;
     }
+
     int defects = 0;
     using Mode = ui::style::Theme::Mode;
     for (const Mode mode : {Mode::light, Mode::dark}) {
@@ -227,6 +248,7 @@ int main(int argc, char** argv) try {
         const QString folder = args.at(2) + (mode == Mode::dark ? u"/dark"_s : u"/light"_s);
         defects += Pictures(reference, folder, args.mid(3)).takeAll();
     }
+
     return defects == 0 ? 0 : 1;
 } catch (const std::runtime_error& error) {
     qWarning("%s", error.what());

@@ -32,10 +32,12 @@ def configured(root):
     subprocess.run(['cmake', '--preset', 'dev', '-B', build, '-DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON'],
                    cwd=root, check=True, stdout=subprocess.DEVNULL)
     entries = json.loads((build / 'compile_commands.json').read_text())
+
     (build / 'empty').mkdir(exist_ok=True)
     for entry in entries:
         (build / 'empty' / pathlib.Path(entry['file']).with_suffix('.moc').name).touch()
         entry['command'] += f' -I{build}/empty'
+
     return entries
 
 
@@ -82,11 +84,13 @@ def jobs(entries):
         words = compiler(entry)
         includes = includes_of(pathlib.Path(entry['file']), tuple(word[2:] for word in words if word.startswith('-I')))
         alike[frozenset(word for word in words if word.startswith(('-f', '-DQT_')))].append((entry, includes))
+
     found = []
     for files in alike.values():
         while files:
             files.sort(key=lambda file: -len(file[1]))
             found.append(take_job(files))
+
     return sorted(found, key=lambda job: -len(job[0]) * len(job[1]))
 
 

@@ -16,12 +16,15 @@ class ConfigKeys(unittest.TestCase):
         tables = ''.join(file.read_text() for file in KEYS.glob('*.cpp'))
         keys = set(re.findall(r'key\(\s*"([^"]+)"', tables))
         exempt = set(re.findall(r'(?:layout_derived\(\s*key\(|BrokerSynonym\{)\s*"([^"]+)"', tables))
+
         readers = [file for folder in ('kafka', 'session/local/security') for file in (ENGINE / folder).rglob('*.[ch]*')
                    if file.parent != KEYS and file.name != 'broker_rules.cpp']
         read = {name for file in readers for name in re.findall(r'"([a-z0-9.]+)"', file.read_text())}
+
         listing = re.sub(r'"\s+"', '', (ENGINE / 'api/analysis/ineffective_configs.cpp').read_text())
         patterns = ' '.join(re.findall(r'",\s+"([^"]+)"\}', listing)).split()
         self.assertEqual([pattern for pattern in patterns if not fnmatch.filter(keys, pattern)], [])
+
         listed = {key for pattern in (*patterns, *READ_INDIRECTLY) for key in fnmatch.filter(keys, pattern)}
         self.assertEqual(sorted(keys - exempt - read - listed), [])
 

@@ -88,6 +88,7 @@ def check_includes(root, path, text, table):
     for line, name, quoted in source.includes(text):
         parts = name.split('/')
         target = parts[1] if parts[0] in structure.GROUPS and len(parts) > 2 else parts[0]
+
         if quoted and target in table and target != 'features' and layer != 'tests' and target != layer \
                 and target not in table.get(layer, set()):
             yield line, f'{layer} may not include {target}: engine/README.md'
@@ -95,6 +96,7 @@ def check_includes(root, path, text, table):
             yield line, f'{name} is private to its folder'
         if quoted and target in ('app', 'tests') and layer not in (target, 'tests'):
             yield line, f'{target} must not be included'
+
         if quoted:
             continue
         for pattern, homes, only_cpp, why in LIBRARIES:
@@ -221,10 +223,12 @@ def check_translations(root):
     for path in sorted(root.glob('translations/*.ts')):
         for name in declared & {context.text for context in ElementTree.parse(path).getroot().iter('name')}:
             yield f'{path.relative_to(root)}: lupdate has filed {name} without ui::, where the program does not look: declare it so'
+
         for message in ElementTree.parse(path).getroot().iter('message'):
             wanted = set(re.findall(r'%\d', message.findtext('source')))
             translation = message.find('translation')
             forms = [form.text for form in translation.iter('numerusform')] or [translation.text]
+
             for form in forms:
                 if translation.get('type') != 'unfinished' and set(re.findall(r'%\d', form or '')) != wanted:
                     yield f'{path.relative_to(root)}: "{message.findtext("source")}": other %1 than in "{form}"'
@@ -245,6 +249,7 @@ def check_file(root, path, text, table, sources):
     """Also adds a C++ file to `sources`."""
     yield from check_words(path, text)
     yield from check_line_lengths(path, text)
+
     if path.suffix == '.py':
         yield from check_python_imports(text)
     elif path.suffix == '.java':
@@ -252,6 +257,7 @@ def check_file(root, path, text, table, sources):
     elif path.suffix in LIMITS:
         code = source.blank(text)
         sources[path] = text, code
+
         yield from check_includes(root, path, text, table)
         yield from platform_boundary.violations(path, text, code)
         yield from check_coroutines(code)
@@ -279,6 +285,7 @@ def violations(root):
     for folder in library_folders(root):
         if folder.name not in table:
             yield f'{folder.relative_to(root)}: not in the table of engine/README.md'
+
     sources = {}
     for name in files(root):
         try:
@@ -288,6 +295,7 @@ def violations(root):
         path = name.relative_to(root)
         for line, what in check_file(root, path, text, table, sources):
             yield f'{path}:{line}: {what}'
+
     yield from check_batches(sources)
     yield from structure.violations(sources)
     yield from structure.check_layers(sources, layer_order(root))

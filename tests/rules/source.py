@@ -95,6 +95,7 @@ def awaiting_statements(code):
     The body of a lambda is a block of its own, and its brace a mark of the statement around it.
     """
     blocks, opened = [Block(0)], []
+
     for match in re.finditer(r'[(\[{)\]};?]|\bco_await\b', code):
         found, block = match.group(0), blocks[-1]
         if found == 'co_await':
@@ -110,6 +111,7 @@ def awaiting_statements(code):
                 block.restart(match.end())
             else:
                 block.marks.add('{')
+
             opened.append('block')
             blocks.append(Block(match.end()))
         elif found == '{':
@@ -132,6 +134,7 @@ def calls(code, name):
     for match in re.finditer(r'\b' + name + r'\s*\(', code):
         arguments, depth, start = [], 1, match.end()
         offset = start
+
         while offset < len(code) and depth:
             char = code[offset]
             if char in '([{':
@@ -142,6 +145,7 @@ def calls(code, name):
                 arguments.append(code[start:offset])
                 start = offset + 1
             offset += 1
+
         yield match.start(), arguments
 
 
@@ -151,6 +155,7 @@ SCOPE = re.compile(r'(?:\[\[.*?\]\]\s*|inline\s+|typedef\s+|static\s+)*(?:namesp
 def functions(code):
     """(first line, lines of code) of each function body that is not inside another."""
     code = re.sub(r'^[ \t]*#(?:[^\n]*\\\n)*[^\n]*', lambda m: re.sub(r'[^\n]', ' ', m.group(0)), code, flags=re.M)
+
     scopes, head, offset = 0, 0, 0
     while found := DELIMITER.search(code, offset):
         offset, char = found.start(), found[0]
@@ -162,6 +167,7 @@ def functions(code):
             text = re.sub(r'^\s*(?:(?:public|private|protected|signals|(?:public|private|protected)\s+slots)\s*:\s*)*'
                           r'(?:template\s*<[^{;]*?>\s*(?=[a-z\[]))?', '', code[head:offset])
             close = closing(code, offset)
+
             if SCOPE.match(text) and '(' not in text.split(':')[0]:
                 scopes, head = scopes + 1, offset + 1
             elif '(' in text and opens_block(code, offset) and not text.lstrip().startswith('enum'):
@@ -170,6 +176,7 @@ def functions(code):
                 offset, head = close, close + 1
             else:
                 offset = close
+
         offset += 1
 
 

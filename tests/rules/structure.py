@@ -37,10 +37,12 @@ def check_layers(sources, layers):
         if path.parts[0] == 'engine' and path.parts[1] not in layers:
             yield f'{path}: engine/{path.parts[1]} is not among the layers of engine/README.md'
             continue
+
         for line, name, quoted in source.includes(text):
             target = name.split('/')
             if not quoted or target[0] not in layers:
                 continue
+
             if path.parts[0] == 'engine' and layers.index(target[0]) > layers.index(path.parts[1]):
                 yield f'{path}:{line}: {path.parts[1]} is below {target[0]}, and may not include it'
             if path.parts[0] == 'ui' and target[0] == 'features' and target[2:3] != ['api']:
@@ -55,9 +57,11 @@ def check_ui_dependencies(sources):
     """core includes only core, features do not include the shell, and there is no cycle between folders."""
     ranks = {'core': 0, 'features': 1, 'shell': 2}
     graph = collections.defaultdict(set)
+
     for path, (text, _) in sources.items():
         if path.parts[0] != 'ui' or path.parts[1] not in ranks:
             continue
+
         for line, name, quoted in source.includes(text):
             target = name.split('/')
             if not quoted or target[0] != 'ui' or ui_folder(target) == ui_folder(path.parts):
@@ -66,6 +70,7 @@ def check_ui_dependencies(sources):
                 yield f'{path}:{line}: ui/{path.parts[1]} may not include ui/{target[1]}'
             else:
                 graph[ui_folder(path.parts)].add(ui_folder(target))
+
     try:
         graphlib.TopologicalSorter(graph).prepare()
     except graphlib.CycleError as error:
@@ -78,12 +83,14 @@ def class_sizes(sources):
     for path, (_, code) in sources.items():
         if path.parts[0] == 'tests' or path.suffix != '.cpp':
             continue
+
         lines = code.split('\n')
         library = (library_folder(path) or path.parts[:1])[-1]
         for first, length in source.functions(code):
             head = ' '.join(lines[first - 1:first + 2]).split('(')[0]
             if member := re.search(r'(\w+(?:::\w+)*)::(?:~?\w+|operator\S*)\s*$', head):
                 sizes[f'{library}::{member.group(1)}'] += length
+
     return sizes
 
 

@@ -33,14 +33,17 @@ void Admin::reassign(ControllerHost& controller, const metadata::TopicInfo& topi
     request_topic.name = topic.name;
     auto& request_partition = request_topic.partitions.emplace_back();
     request_partition.partition_index = partition;
+
     // A request without replicas cancels the reassignment. Never cancel if fewer than min.insync.replicas
     // in-sync replicas would remain.
     const metadata::PartitionInfo& info = topic.partitions[static_cast<std::size_t>(partition)];
     const auto remaining =
         std::ranges::count_if(info.isr, [&](BrokerId id) { return !metadata::contains(info.adding, id); });
+
     if (world_.percent(80) || remaining < cluster_.min_isr) {
         std::vector<std::int32_t> candidates;
         for (const auto& [id, broker] : cluster_.brokers) candidates.push_back(id);
+
         auto& replicas = request_partition.replicas.emplace();
         while (replicas.size() < 3) {
             const auto chosen = candidates.begin() + world_.pick(static_cast<int>(candidates.size()));
@@ -48,8 +51,10 @@ void Admin::reassign(ControllerHost& controller, const metadata::TopicInfo& topi
             candidates.erase(chosen);
         }
     }
+
     auto decision = controller.core().alter_reassignments(request);
     if (decision.records.empty()) return;
+
     world_.count(request_partition.replicas ? "reassignments" : "reassignments cancelled");
     world_.trace(fmt::format("{} reassigns {}-{}{}", controller.voter().host(), topic.name, partition,
                              request_partition.replicas ? "" : " back"));

@@ -55,6 +55,7 @@ wire::OffsetCommitRequest Worker::commit_request(std::int32_t partition, std::in
     request.group_id = group_;
     request.member_id = id_;
     request.generation_id_or_member_epoch = generation_;
+
     auto& topic = request.topics.emplace_back();
     topic.name = ApplicationChecks::source;
     auto& row = topic.partitions.emplace_back();
@@ -68,6 +69,7 @@ void Worker::read_and_commit(const std::function<void(ErrorCode)>& committed) {
     const std::int32_t partition = chosen->first;
     const std::int64_t offset = chosen->second += world_.pick(5);
     reached_[{generation_, partition}] = offset;
+
     send_request<EmptyResponse>(
         coordinator(),
         [request = commit_request(partition, offset)](BrokerHost& broker, const auto& reply) {
@@ -93,6 +95,7 @@ void Member::join() {
     assignment_.clear();
     must_join_ = false;
     ++heartbeat_id_;
+
     wire::JoinGroupRequest request;
     request.group_id = group_;
     request.member_id = id_;
@@ -100,6 +103,7 @@ void Member::join() {
     request.rebalance_timeout_ms = 1000;
     request.protocol_type = "consumer";
     request.protocols.emplace_back().name = "range";
+
     send_request<wire::JoinGroupResponse>(
         coordinator(),
         [request](BrokerHost& broker, const auto& reply) { broker.coordinators().join(request, reply); },
@@ -114,16 +118,19 @@ void Member::join() {
 void Member::joined(const wire::JoinGroupResponse& joined) {
     generation_ = joined.generation_id;
     id_ = joined.member_id;
+
     wire::SyncGroupRequest request;
     request.group_id = group_;
     request.member_id = id_;
     request.generation_id = generation_;
+
     for (const auto& member : joined.members) request.assignments.emplace_back().member_id = member.member_id;
     for (std::int32_t i = 0; i < partitions_of(ApplicationChecks::source) && !request.assignments.empty();
          ++i) {
         request.assignments[static_cast<std::size_t>(i) % request.assignments.size()].assignment.push_back(
             static_cast<base::Byte>(i));
     }
+
     send_request<wire::SyncGroupResponse>(
         coordinator(),
         [request](BrokerHost& broker, const auto& reply) { broker.coordinators().sync(request, reply); },
@@ -147,6 +154,7 @@ void Member::on_assignment(const wire::SyncGroupResponse& synced) {
 void Member::find_positions() {
     if (must_join_) return join();
     if (assignment_.empty()) return assigned();
+
     send_request<Coordinators::Positions>(
         coordinator(),
         [group = group_, part = assignment_](BrokerHost& broker, const auto& reply) {
@@ -165,12 +173,14 @@ void Member::send_heartbeat(std::int32_t generation) {
     request.group_id = group_;
     request.member_id = id_;
     request.generation_id = generation;
+
     const std::uint64_t heartbeat_id = ++heartbeat_id_;
     send_request<EmptyResponse>(
         coordinator(),
         [request](BrokerHost& broker, const auto& reply) { broker.coordinators().heartbeat(request, reply); },
         [this, generation, heartbeat_id](ErrorCode code, const EmptyResponse&) {
             if (heartbeat_id != heartbeat_id_) return;
+
             refused(code);
             later(heartbeat_interval, [this, generation, heartbeat_id] {
                 if (heartbeat_id == heartbeat_id_) send_heartbeat(generation);

@@ -52,6 +52,7 @@ void Application::send_request(const Key& key,
                                const std::function<void(BrokerHost&, const Reply<Response>&)>& serve,
                                const Reply<Response>& on_response, bool late) {
     constexpr Duration request_timeout = ms(1200);
+
     const auto completed = std::make_shared<bool>(false);
     const auto complete = [this, key, completed, on_response](kafka::ErrorCode code, const Response& response,
                                                               HostId leader) {
@@ -60,6 +61,7 @@ void Application::send_request(const Key& key,
         on_response(code, response);
     };
     const auto lost = [complete] { complete(kafka::ErrorCode::network_exception, {}, -1); };
+
     BrokerHost& broker = *cluster_.brokers.at(target(key));
     const auto served = [this, key, completed, complete, serve, late, &broker](const Network::Call& call) {
         // The client has closed the connection, so the broker never reads the request.
@@ -70,6 +72,7 @@ void Application::send_request(const Key& key,
             });
         });
     };
+
     cluster_.network.call(host_, broker.host(), served, lost);
     later(request_timeout, lost);
 }

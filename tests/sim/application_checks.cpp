@@ -73,6 +73,7 @@ void ApplicationChecks::marker(const std::string& topic, std::int32_t partition,
             "{}-{} has a marker of producer {} epoch {} of type {}, which the coordinator did not decide",
             topic, partition, record.producer, record.producer_epoch, commits ? "commit" : "abort"));
     }
+
     for (auto& [id, decision] : unmarked_) {
         if (decision.producer == record.producer && decision.epoch == record.producer_epoch)
             decision.partitions.erase({topic, partition});
@@ -86,12 +87,15 @@ void ApplicationChecks::group_record(const Record& record) {
         for (const auto& [key, offset] : ended.mapped()) advance_offset(key, offset);
         return;
     }
+
     for (const records::KeyValue& entry : cluster_.bodies[record.body].records) {
         std::optional<base::Bytes> value;
         if (entry.value) value = base::Bytes(*entry.value);
+
         const auto parsed = groups::parse_record(entry.key, value);
         const auto* offset = parsed ? std::get_if<groups::OffsetRecord>(&*parsed) : nullptr;
         if (!offset || !offset->committed) continue;
+
         const std::pair key{offset->key.group, offset->key.partition};
         if (record.kind == Record::Kind::transactional)
             undecided_[record.producer][key] = offset->committed->offset;
@@ -113,15 +117,18 @@ void ApplicationChecks::advance_offset(const std::pair<std::string, std::int32_t
 void ApplicationChecks::transaction_record(const Record& record) {
     for (const records::KeyValue& entry : cluster_.bodies[record.body].records) {
         if (!entry.value) continue;
+
         const auto id = transactions::decode_key(entry.key);
         const auto read = transactions::decode_value(*entry.value);
         if (!id || !*id || !read) continue;
+
         if (const auto ended = unmarked_.extract(**id);
             !ended.empty() && !ended.mapped().partitions.empty()) {
             violate(fmt::format("a transaction of {} completed although {} of its partitions have no marker",
                                 **id, ended.mapped().partitions.size()));
         }
         if (!read->decided()) continue;
+
         unmarked_[**id] = {read->producer_id.value, read->producer_epoch, read->partitions};
         if (read->committed()) ++commits_[**id];
         decisions_[{read->producer_id.value, read->producer_epoch}] = read->committed();
@@ -143,6 +150,7 @@ void ApplicationChecks::audit() {
                 "the commit of transaction {} was acknowledged but none of its records was read", i));
         }
     }
+
     std::map<std::int32_t, std::int64_t> next;
     for (const auto& [key, times] : copied_) {
         if (times != 1 || key.second != next[key.first]++) {
@@ -150,6 +158,7 @@ void ApplicationChecks::audit() {
                                        key.second, key.first, times, next[key.first] - 1));
         }
     }
+
     for (const auto& [key, offset] : offsets_) {
         if (key.first == copies && offset != next[key.second]) {
             return violate(fmt::format("partition {} is copied up to {}, and its copier is at {}", key.second,

@@ -33,6 +33,7 @@ void Auditor::on_records(std::int32_t partition, const BrokerHost::CommittedRead
             return transaction.producer.value == record.producer && transaction.first_offset <= at &&
                    at <= transaction.last_offset;
         });
+
         if (!record.marker() && !is_aborted) checks_.read(record);
         at += 1;
     }
@@ -44,11 +45,14 @@ void Applications::start() {
     const int copiers = 1 + world_.pick(3);
     const int readers = world_.pick(3);
     const int consumers = world_.pick(4);
+
     for (int i = 0; i < copiers; ++i) add_copier(i);
     for (int i = 0; i < readers; ++i) add_reader<Reader>("readers");
     for (int i = 0; i < consumers; ++i) add_reader<ConsumerReader>("consumers");
+
     auditor_ = std::make_unique<Auditor>(cluster_, checks_, next_host_++);
     auditor_->start();
+
     for (std::size_t i = 0; i < services_.size(); ++i) supervise(i);
 }
 
@@ -97,6 +101,7 @@ void Applications::inject_fault() {
     Service& service = services_[static_cast<std::size_t>(world_.pick(static_cast<int>(services_.size())))];
     Worker& process = service.current();
     const HostId host = process.host();
+
     const int choice = world_.pick(10);
     if (choice < 4) {
         world_.count("applications killed");
@@ -106,6 +111,7 @@ void Applications::inject_fault() {
         world_.count("applications frozen");
         world_.trace(fmt::format("application {} freezes", host));
         world_.freeze(host);
+
         const int incarnation = world_.incarnation(host);
         world_.after(world_.between(ms(100), ms(2000)), [this, host, incarnation] {
             if (world_.incarnation(host) == incarnation) world_.thaw(host);
@@ -132,6 +138,7 @@ void Applications::quiesce() {
 void Applications::audit() {
     checks_.audit();
     audit_owners();
+
     std::int64_t written = 0;
     for (const auto& [host, broker] : cluster_.brokers) {
         for (const auto& [key, log] : broker->disk()) {
@@ -143,6 +150,7 @@ void Applications::audit() {
                 written += leader->high_watermark().value;
         }
     }
+
     if (checks_.copied() == copied_when_healed_ && checks_.copied() < written)
         checks_.violate("the copiers made no progress after all faults healed");
 }
@@ -158,6 +166,7 @@ void Applications::audit_owners() {
             }
         }
     }
+
     for (const auto& [of, count] : owners) {
         if (count != 1) {
             checks_.violate(

@@ -27,22 +27,27 @@ void BrokerHost::fetch_from(HostId leader) {
         }
     }
     if (requests.empty() || !cluster_.brokers.contains(leader)) return;
+
     const std::uint64_t id = ++fetch_calls_;
     fetching_[leader] = id;
+
     const auto finish_fetch = [this, leader, id] {
         const auto found = fetching_.find(leader);
         if (found == fetching_.end() || found->second != id) return false;
         fetching_.erase(found);
         return true;
     };
+
     const auto done = [this, requests, finish_fetch](const std::vector<PartitionData>& responses) {
         if (!finish_fetch()) return;
         on_fetched(requests, responses);
         fetch_all();
     };
+
     const auto failed = [this, finish_fetch] {
         if (finish_fetch()) world_.on(host_, world_.now() + ms(20), [this] { fetch_all(); });
     };
+
     BrokerHost& target = *cluster_.brokers.at(leader);
     cluster_.network.call(
         host_, leader,
@@ -67,18 +72,22 @@ void BrokerHost::on_fetched(const std::vector<PartitionFetch>& requests,
 
 void BrokerHost::apply_fetched(const PartitionFetch& fetch, const PartitionData& answer) {
     using Do = replica::FollowerStep::Do;
+
     const auto found = partitions_.find(fetch.key);
     if (found == partitions_.end() || !found->second.follower) return;
+
     Partition& partition = found->second;
     DataLog& log = disk_.at(fetch.key);
     const auto step = partition.follower->handle_response(fetch.state, answer.answer, log, world_.now());
     if (step.what == Do::nothing) return;
+
     if (step.what == Do::restart_from_remote) {
         partition.follower->failed(world_.now());
         return tiered_->bootstrap(fetch.key);
     }
     if (full_ && step.what == Do::append && !answer.records.empty())
         return partition.follower->failed(world_.now());
+
     if (step.what == Do::append) {
         for (const Record& record : answer.records) log.append(record);
         log.advance_log_start(std::min(answer.answer.log_start, log.log_end()));
@@ -88,6 +97,7 @@ void BrokerHost::apply_fetched(const PartitionFetch& fetch, const PartitionData&
         world_.count("truncations");
         log.truncate(step.at);
     }
+
     partition.high_watermark = std::min(partition.high_watermark, log.log_end());
     if (answer.answer.high_watermark > partition.high_watermark)
         partition.high_watermark = std::min(answer.answer.high_watermark, log.log_end());
@@ -101,16 +111,19 @@ void BrokerHost::serve_fetch(HostId from, std::int64_t broker_epoch,
     for (const PartitionFetch& request : requests) {
         const auto found = partitions_.find(request.key);
         if (found == partitions_.end() || !found->second.leader) continue;
+
         replica::Leader& leader = *found->second.leader;
         if (request.state.leader_epoch != leader.epoch() || request.state.offset > leader.log_end()) continue;
         if (request.state.offset < disk_.at(request.key).local_log_start()) continue;
         if (replica::divergence(disk_.at(request.key), request.state.last_fetched_epoch,
                                 request.state.offset))
             continue;
+
         perform(request.key,
                 leader.fetched({BrokerId(from), broker_epoch, request.state.offset, request.state.log_start},
                                world_.now()));
     }
+
     delayed_fetches_.push_back({requests, world_.now() + ms(200), std::move(done), false});
     complete_delayed_fetches();
 }
@@ -124,6 +137,7 @@ void BrokerHost::complete_delayed_fetches() {
         else
             pending.push_back(std::move(delayed));
     }
+
     for (DelayedFetch& delayed : delayed_fetches_) pending.push_back(std::move(delayed));
     delayed_fetches_ = std::move(pending);
 }
@@ -141,10 +155,12 @@ std::optional<std::vector<BrokerHost::PartitionData>> BrokerHost::try_complete(D
     const auto may_be_ready = [this](const PartitionFetch& request) { return may_have_new_data(request); };
     if (std::exchange(delayed.seen, true) && !ready && std::ranges::none_of(delayed.fetch, may_be_ready))
         return {};
+
     for (const PartitionFetch& request : delayed.fetch) {
         responses.push_back({request.key, {}, {}});
         ready = read_partition(request, responses.back()) || ready;
     }
+
     if (!ready) return {};
     return responses;
 }
@@ -155,6 +171,7 @@ bool BrokerHost::read_partition(const PartitionFetch& fetch, PartitionData& answ
         answer.answer.code = ErrorCode::not_leader_or_follower;
         return true;
     }
+
     const replica::Leader& leader = *found->second.leader;
     const DataLog& log = disk_.at(fetch.key);
     if (fetch.state.leader_epoch != leader.epoch()) {
@@ -162,12 +179,14 @@ bool BrokerHost::read_partition(const PartitionFetch& fetch, PartitionData& answ
                                                                        : ErrorCode::unknown_leader_epoch;
         return true;
     }
+
     answer.answer.high_watermark = leader.high_watermark();
     answer.answer.log_start = log.log_start();
     if (const auto diverging = replica::divergence(log, fetch.state.last_fetched_epoch, fetch.state.offset)) {
         answer.answer.diverging = *diverging;
         return true;
     }
+
     if (fetch.state.offset > log.log_end() || fetch.state.offset < log.log_start()) {
         answer.answer.code = ErrorCode::offset_out_of_range;
         answer.records = log.records();
@@ -177,6 +196,7 @@ bool BrokerHost::read_partition(const PartitionFetch& fetch, PartitionData& answ
         answer.answer.code = ErrorCode::offset_moved_to_tiered_storage;
         return true;
     }
+
     const Offset limit = std::min(log.log_end(), fetch.state.offset + 40);
     for (Offset at = fetch.state.offset; at < limit; at += 1)
         answer.records.push_back(log.records()[static_cast<std::size_t>(at.value)]);

@@ -20,6 +20,7 @@ void BrokerHost::send_request(std::function<void(ControllerHost&, const Reply&)>
         controller_ = 101 + (controller_ - 101 + 1) % static_cast<int>(cluster_.controllers.size());
         failed();
     };
+
     ControllerHost& target = *cluster_.controllers.at(controller_);
     cluster_.network.call(
         host_, controller_,
@@ -33,19 +34,23 @@ void BrokerHost::send_request(std::function<void(ControllerHost&, const Reply&)>
             });
         },
         give_up);
+
     world_.on(host_, world_.now() + rpc_timeout, give_up);
 }
 
 void BrokerHost::call(HostId to, const std::function<void(BrokerHost&, const Done&)>& serve,
                       const Done& on_response) {
     if (to == host_) return serve(*this, on_response);
+
     const auto completed = std::make_shared<bool>(false);
     const auto answered = [completed, on_response](ErrorCode code) {
         if (!std::exchange(*completed, true)) on_response(code);
     };
     const auto lost = [answered] { answered(ErrorCode::network_exception); };
+
     world_.on(host_, world_.now() + rpc_timeout, lost);
     if (!cluster_.brokers.contains(to)) return;
+
     BrokerHost& target = *cluster_.brokers.at(to);
     cluster_.network.call(
         host_, to,
@@ -59,6 +64,7 @@ void BrokerHost::call(HostId to, const std::function<void(BrokerHost&, const Don
 
 void BrokerHost::register_self() {
     const auto retry = [this] { world_.on(host_, world_.now() + ms(30), [this] { register_self(); }); };
+
     send_request(
         [this, request = registration_, retry](ControllerHost& controller, const Reply& reply) {
             auto decision =
@@ -89,9 +95,11 @@ void BrokerHost::send_heartbeat() {
                 disk_.at(key).epochs(), disk_.at(key).log_end(), partition.high_watermark));
         }
     }
+
     const auto next = [this](Duration pause) {
         world_.on(host_, world_.now() + pause, [this] { send_heartbeat(); });
     };
+
     send_request(
         [this, request, next](ControllerHost& controller, const Reply& reply) {
             auto decision = controller.core().heartbeat(request, world_.now());
@@ -116,26 +124,33 @@ void BrokerHost::fetch_metadata() {
     request.offset = seen_ + 1;
     request.last_epoch = seen_epoch_;
     request.max_wait = ms(300);
+
     const std::uint64_t id = ++metadata_fetch_id_;
     const HostId target = controller_;
     Voter& voter = cluster_.controllers.at(target)->voter();
+
     const auto retry = [this, id](Duration pause) {
         if (id != metadata_fetch_id_) return;
         ++metadata_fetch_id_;
         world_.on(host_, world_.now() + pause, [this] { fetch_metadata(); });
     };
+
     const auto done = [this, id, retry](const Voter::Reply& reply) {
         if (id != metadata_fetch_id_) return;
+
         on_metadata(reply);
         const auto& fetched = std::get<raft::FetchResponse>(reply.response);
         if (fetched.error == ErrorCode::none) return retry(world_.between({}, cluster_.max_metadata_delay));
+
         controller_ = 101 + world_.pick(static_cast<int>(cluster_.controllers.size()));
         retry(ms(20));
     };
+
     cluster_.network.call(
         host_, target,
         [&voter, request, done](const Network::Call& call) { voter.serve(call, request, done); },
         [retry] { retry(ms(20)); });
+
     world_.on(host_, world_.now() + ms(300) + rpc_timeout, [this, id, retry] {
         if (id == metadata_fetch_id_)
             controller_ = 101 + world_.pick(static_cast<int>(cluster_.controllers.size()));
@@ -145,6 +160,7 @@ void BrokerHost::fetch_metadata() {
 
 void BrokerHost::on_metadata(const Voter::Reply& reply) {
     const auto& fetched = std::get<raft::FetchResponse>(reply.response);
+
     metadata::ImageDelta delta;
     Offset at = fetched.read_from;
     for (const Entry& entry : reply.entries) {
@@ -157,7 +173,9 @@ void BrokerHost::on_metadata(const Voter::Reply& reply) {
         }
         at += 1;
     }
+
     if (!published_ && (epoch_ < 0 || seen_ < Offset(epoch_))) return;
+
     // Until the broker has replayed its own registration, the metadata describes its previous incarnation.
     publish(published_ ? &delta : nullptr);
     published_ = true;
@@ -167,6 +185,7 @@ void BrokerHost::send(const Key& key, const replica::Proposal& proposal) {
     wire::AlterPartitionRequest request;
     request.broker_id = host_;
     request.broker_epoch = epoch_;
+
     auto& topic = request.topics.emplace_back();
     topic.topic_id = key.first;
     auto& request_partition = topic.partitions.emplace_back();
@@ -174,23 +193,29 @@ void BrokerHost::send(const Key& key, const replica::Proposal& proposal) {
     request_partition.leader_epoch = proposal.leader_epoch.value;
     request_partition.partition_epoch = proposal.partition_epoch;
     request_partition.leader_recovery_state = proposal.recovering ? 1 : 0;
+
     for (const auto& member : proposal.isr) {
         auto& state = request_partition.new_isr_with_epochs.emplace_back();
         state.broker_id = member.id.value;
         state.broker_epoch = member.broker_epoch;
     }
+
     const auto failed = [this, key, id = proposal.id](ErrorCode code) {
         const auto found = partitions_.find(key);
         if (found != partitions_.end() && found->second.leader)
             perform(key, found->second.leader->proposal_failed(id, code, world_.now()));
     };
+
     const auto answered = [this, key, id = proposal.id,
                            failed](const wire::AlterPartitionResponse& response) {
         if (response.error_code != 0) return failed(static_cast<ErrorCode>(response.error_code));
+
         const auto& result = response.topics.at(0).partitions.at(0);
         if (result.error_code != 0) return failed(static_cast<ErrorCode>(result.error_code));
+
         const auto found = partitions_.find(key);
         if (found == partitions_.end() || !found->second.leader) return;
+
         replica::Assignment next = found->second.leader->assignment();
         next.leader_epoch = LeaderEpoch(result.leader_epoch);
         next.partition_epoch = result.partition_epoch;
@@ -198,12 +223,14 @@ void BrokerHost::send(const Key& key, const replica::Proposal& proposal) {
         next.recovering = result.leader_recovery_state != 0;
         perform(key, found->second.leader->proposal_accepted(id, next, world_.now()));
     };
+
     send_request(
         [this, request, answered, failed](ControllerHost& controller, const Reply& reply) {
             auto decision = controller.core().alter_partition(request, 3);
             const auto complete = [answered, failed, response = decision.response](bool committed) {
                 committed ? answered(response) : failed(ErrorCode::not_controller);
             };
+
             controller.commit(std::move(decision.records), [this, from = controller.voter().host(), reply,
                                                             complete](bool committed) {
                 const Instant when = world_.now() + world_.between({}, cluster_.max_metadata_delay);

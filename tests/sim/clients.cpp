@@ -26,6 +26,7 @@ void Client::try_write() {
     const std::uint64_t attempt = ++attempt_;
     const HostId to = target();
     BrokerHost& broker = *cluster_.brokers.at(to);
+
     const auto answered = [this, attempt](ErrorCode code, HostId hint) {
         if (attempt != attempt_) return;
         if (code == ErrorCode::none) {
@@ -34,16 +35,19 @@ void Client::try_write() {
             writing_ = false;
             return world_.on(host_, world_.now() + pace_, [this] { write(); });
         }
+
         leader_ = hint;
         ++attempt_;
         world_.on(host_, world_.now() + ms(25), [this] { try_write(); });
     };
+
     cluster_.network.call(
         host_, to,
         [this, &broker, answered, sequence = next_](const Network::Call& call) {
             Record record;
             record.producer = producer_;
             record.sequence = sequence;
+
             broker.append(key_, record, world_.now() + ms(1000),
                           [this, &broker, call, answered](ErrorCode code) {
                               cluster_.network.reply(call, [answered, code, hint = broker.leader_hint(key_)] {
@@ -52,6 +56,7 @@ void Client::try_write() {
                           });
         },
         [answered] { answered(ErrorCode::network_exception, -1); });
+
     world_.on(host_, world_.now() + ms(1500), [answered] { answered(ErrorCode::request_timed_out, -1); });
 }
 
@@ -59,11 +64,13 @@ void Client::read() {
     const std::uint64_t id = ++reading_;
     const HostId to = target();
     BrokerHost& broker = *cluster_.brokers.at(to);
+
     const auto again = [this, id](Duration pause) {
         if (id != reading_) return;
         ++reading_;
         world_.on(host_, world_.now() + pause, [this] { read(); });
     };
+
     cluster_.network.call(
         host_, to,
         [this, &broker, again, from = position_](const Network::Call& call) {
@@ -77,6 +84,7 @@ void Client::read() {
             });
         },
         [again] { again(ms(100)); });
+
     world_.on(host_, world_.now() + ms(1000), [again] { again(ms(10)); });
 }
 

@@ -25,8 +25,10 @@ void ClusterChecks::led(BrokerHost& broker, const Key& key, const replica::Leade
                                    leader.epoch().value, known->second, broker.host()));
     }
     if (!fresh) return;
+
     cluster_.world.count("leaders");
     if (unclean_ && leader.assignment().recovering) cluster_.world.count("unclean elections");
+
     // A new leader must have everything that was committed in earlier epochs.
     const auto later = std::ranges::lower_bound(committed_log.committed_in, leader.epoch());
     const auto needed = later - committed_log.committed_in.begin();
@@ -41,6 +43,7 @@ void ClusterChecks::led(BrokerHost& broker, const Key& key, const replica::Leade
 
 void ClusterChecks::committed(BrokerHost& broker, const Key& key, Offset from, Offset to) {
     if (unclean_) return;
+
     CommittedLog& committed_log = committed_logs_[key];
     const replica::Leader* leader = broker.leader_of(key);
     for (Offset offset = from; offset < to; offset += 1) {
@@ -50,6 +53,7 @@ void ClusterChecks::committed(BrokerHost& broker, const Key& key, Offset from, O
             return violate(fmt::format("{} commits offset {} of partition {} beyond the end of the log",
                                        broker.host(), offset.value, key.second));
         }
+
         if (index == committed_log.records.size()) {
             committed_log.records.push_back(*record);
             committed_log.committed_in.push_back(leader ? leader->epoch() : base::no_epoch);
@@ -62,6 +66,7 @@ void ClusterChecks::committed(BrokerHost& broker, const Key& key, Offset from, O
                                        broker.host(), offset.value, key.second));
         }
     }
+
     const ControllerHost* active = controller();
     if (!active) return;
     const auto* info = active->core().image().partition(key.first, base::PartitionIndex(key.second));
@@ -71,6 +76,7 @@ void ClusterChecks::committed(BrokerHost& broker, const Key& key, Offset from, O
 void ClusterChecks::check_copies(const BrokerHost& broker, const Key& key, Offset offset) {
     // An isolated leader may commit after its followers have learned of the topic's deletion.
     if (cluster_.deleted_topics.contains(key.first)) return;
+
     // A copy that a follower later lost still counts, because the leader cannot know about the loss. The
     // fault injector never loses more copies than min.insync.replicas tolerates.
     const Record* record = at(broker, key, offset);
@@ -79,6 +85,7 @@ void ClusterChecks::check_copies(const BrokerHost& broker, const Key& key, Offse
         const auto log = other->disk().find(key);
         if (record && log != other->disk().end() && log->second.ever_had(offset, *record)) ++copies;
     }
+
     if (copies < cluster_.min_isr) {
         violate(fmt::format("{} commits offset {} of partition {}, which only {} brokers have", broker.host(),
                             offset.value, key.second, copies));
@@ -99,10 +106,13 @@ void ClusterChecks::acknowledged(BrokerHost& broker, const Key& key, Offset offs
 void ClusterChecks::decided() {
     for (const auto& [host, candidate] : cluster_.controllers)
         if (candidate->active()) newest_ = std::max(newest_, candidate->epoch());
+
     const ControllerHost* active = controller();
     if (!active) return;
+
     const metadata::ClusterImage& image = active->core().image();
     if (const auto broken = metadata::broken_invariant(image)) return violate(*broken);
+
     for (const auto& [name, topic] : image.topics()) {
         for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             const Key key{topic.id, static_cast<std::int32_t>(i)};
@@ -119,10 +129,12 @@ void ClusterChecks::check_eligible_replicas_kept(const metadata::ClusterImage& i
     using metadata::contains;
     Membership& known = known_[key];
     if (known.controller == newest_ && known.partition_epoch == info.partition_epoch) return;
+
     const auto epoch_of = [&](BrokerId id) {
         const auto* broker = image.broker(id);
         return broker ? broker->epoch : -1;
     };
+
     const bool next = known.controller == newest_ && known.partition_epoch + 1 == info.partition_epoch;
     const bool under = static_cast<std::int32_t>(info.isr.size()) < cluster_.min_isr;
     if (next && under && !info.recovering) {
@@ -135,6 +147,7 @@ void ClusterChecks::check_eligible_replicas_kept(const metadata::ClusterImage& i
             }
         }
     }
+
     known = {newest_, info.partition_epoch, {}};
     for (const metadata::Replicas* list : {&info.isr, &info.elr})
         for (const BrokerId id : *list) known.members.emplace(id, epoch_of(id));
@@ -144,18 +157,21 @@ void ClusterChecks::check_members(const metadata::ClusterImage& image, const Key
                                   const metadata::PartitionInfo& info) {
     const CommittedLog& committed_log = committed_logs_[key];
     if (committed_log.records.empty()) return;
+
     const auto last = static_cast<std::int64_t>(committed_log.records.size()) - 1;
     const auto check = [&](BrokerId id, std::string_view list) {
         // The controller cannot know the state of a broker's disk until the broker has registered again.
         const BrokerHost& broker = *cluster_.brokers.at(id.value);
         const auto* registered = image.broker(id);
         if (!broker.up() || !registered || registered->epoch != broker.epoch()) return;
+
         const Record* record = at(broker, key, Offset(last));
         if (!record || !(*record == committed_log.records.back())) {
             violate(fmt::format("{} is in the {} of partition {} without the committed record at {}",
                                 id.value, list, key.second, last));
         }
     };
+
     for (const BrokerId id : info.isr) check(id, "ISR");
     for (const BrokerId id : info.elr) check(id, "eligible leader replicas");
 }
@@ -182,12 +198,14 @@ void ClusterChecks::audit() {
     const ControllerHost* active = controller();
     if (!active) return violate("no controller is active after all faults healed");
     if (const std::string wrong = active->check(); !wrong.empty()) return violate(wrong);
+
     const metadata::ClusterImage& image = cluster_.brokers.begin()->second->image();
     for (const auto& [host, broker] : cluster_.brokers) {
         if (!broker->up()) return violate(fmt::format("{} did not come back", host));
         if (!broker->image().same_content(image))
             return violate(fmt::format("{} has a different metadata image", host));
     }
+
     if (image.topics().empty()) return violate("the topic was never created");
     for (const auto& [name, topic] : image.topics()) {
         for (std::size_t i = 0; i < topic.partitions.size(); ++i)
@@ -204,9 +222,11 @@ void ClusterChecks::audit_partition(const metadata::ClusterImage& image, const K
     }
     if (!info.adding.empty() || !info.removing.empty())
         return violate(fmt::format("the reassignment of partition {} did not end", key.second));
+
     const BrokerHost& leader = *cluster_.brokers.at(info.leader.value);
     const replica::Leader* core = leader.leader_of(key);
     if (!core) return violate(fmt::format("{} does not lead partition {}", info.leader.value, key.second));
+
     const auto& records = leader.disk().at(key).records();
     const CommittedLog& committed_log = committed_logs_[key];
     if (core->high_watermark().value != static_cast<std::int64_t>(records.size())) {
@@ -215,6 +235,7 @@ void ClusterChecks::audit_partition(const metadata::ClusterImage& image, const K
     }
     if (!unclean_ && committed_log.records != records)
         return violate(fmt::format("partition {} has lost or changed committed records", key.second));
+
     for (const BrokerId id : info.replicas) {
         const DataLog& log = cluster_.brokers.at(id.value)->disk().at(key);
         const std::int64_t start = log.log_start().value;
@@ -222,6 +243,7 @@ void ClusterChecks::audit_partition(const metadata::ClusterImage& image, const K
             !std::equal(records.begin() + start, records.end(), log.records().begin() + start))
             return violate(fmt::format("{} has a different log for partition {}", id.value, key.second));
     }
+
     if (!image.topic(key.first)->name.starts_with("__")) audit_sequences(key, records);
 }
 

@@ -12,8 +12,10 @@ void ConsumerReader::begin() {
     client_.topics = {ApplicationChecks::source};
     client_.rebalance_ms = 1000;
     client_.id = id_ = fmt::format("{:x}", world_.rng.next());
+
     positions_.clear();
     looked_up_.clear();
+
     send_heartbeat();
     work();
 }
@@ -40,11 +42,14 @@ bool ConsumerReader::owns(std::int32_t partition) const {
 void ConsumerReader::take(const wire::ConsumerGroupHeartbeatResponse& answer) {
     client_.take(answer);
     generation_ = client_.epoch;
+
     std::erase_if(positions_, [this](const auto& entry) { return !owns(entry.first); });
     std::erase_if(looked_up_, [this](const auto& entry) { return !owns(entry.first); });
+
     if (client_.owned.empty()) return;
     for (const std::int32_t partition : client_.owned.begin()->second) {
         if (looked_up_.contains(partition)) continue;
+
         world_.count("KIP-848 partitions assigned");
         checks_.owns(group(), generation_, partition, id_);
         find_position(partition);
@@ -53,6 +58,7 @@ void ConsumerReader::take(const wire::ConsumerGroupHeartbeatResponse& answer) {
 
 void ConsumerReader::find_position(std::int32_t partition) {
     const std::uint64_t lookup_id = looked_up_[partition] = world_.rng.next();
+
     send_request<Coordinators::Positions>(
         coordinator(),
         [group = group(), partition](BrokerHost& broker, const auto& reply) {

@@ -34,15 +34,18 @@ void ControllerHost::follow() {
 void ControllerHost::activate() {
     epoch_ = voter_.core().epoch();
     core_ = std::make_unique<ControllerCore>(settings_of(voter_.host()), base::Rng(world_.rng.next()));
+
     const VoterDisk::Log& log = voter_.disk().written;
     bool empty = true;
     for (Offset at = log.start; at < log.end(); at += 1) {
         const Entry& entry = log.at(at);
         if (!entry.record) continue;
+
         empty = false;
         const auto applied = core_->apply(entry.record->record, at, entry.epoch, unused_);
         RIPARIUM_ASSERT(applied.has_value(), "a log that controllers wrote must replay");
     }
+
     const int activation = ++activation_;
     if (empty) commit(ControllerCore::bootstrap_records({.min_insync_replicas = 2}), [](bool) {});
     if (core_) commit(core_->activate(world_.now()).records, [](bool) {});
@@ -51,12 +54,14 @@ void ControllerHost::activate() {
 
 void ControllerHost::tick(int activation) {
     if (activation != activation_ || !core_) return;
+
     while (core_) {
         const auto fenced = core_->tick(world_.now());
         if (!fenced) break;
         commit(fenced->records, [](bool) {});
     }
     if (!core_) return;
+
     const Instant soon = world_.now() + ms(100);
     const Instant next = std::min(core_->next_deadline().value_or(soon), soon);
     world_.on(voter_.host(), std::max(next, world_.now() + ms(1)), [this, activation] { tick(activation); });
@@ -64,17 +69,20 @@ void ControllerHost::tick(int activation) {
 
 void ControllerHost::commit(std::vector<metadata::RecordToWrite> records, Committed done) {
     if (!core_) return done(false);
+
     if (records.empty()) {
         // The response may depend on uncommitted state, so it waits until that state is committed.
         if (next_offset() <= voter_.core().high_watermark()) return done(true);
         waiting_.push_back({next_offset(), std::move(done)});
         return;
     }
+
     std::vector<Entry> batch;
     for (metadata::RecordToWrite& record : records) {
         batch.push_back({LeaderEpoch(0), world_.rng.next(), false,
                          std::make_shared<const metadata::RecordToWrite>(std::move(record))});
     }
+
     Offset at = next_offset();
     const Offset needed = at + static_cast<std::int64_t>(batch.size());
     // Apply before writing, because the write may commit immediately and run the callback.
@@ -83,6 +91,7 @@ void ControllerHost::commit(std::vector<metadata::RecordToWrite> records, Commit
         RIPARIUM_ASSERT(applied.has_value(), "the controller must be able to replay its own records");
         at += 1;
     }
+
     waiting_.push_back({needed, std::move(done)});
     if (!voter_.append(std::move(batch)) && core_) resign();
 }
@@ -101,6 +110,7 @@ void ControllerHost::died() {
 
 std::string ControllerHost::check() const {
     if (const auto broken = metadata::broken_invariant(core_->image())) return *broken;
+
     metadata::ClusterImage replayed;
     metadata::ImageDelta delta;
     const VoterDisk::Log& log = voter_.disk().written;
@@ -110,6 +120,7 @@ std::string ControllerHost::check() const {
                 return "the log of the active controller cannot be replayed";
         }
     }
+
     return replayed.same_content(core_->image()) ? "" : "the active controller's image differs from its log";
 }
 

@@ -52,6 +52,7 @@ void Shard::append(std::uint64_t id, std::vector<records::KeyValue> records, con
         record.producer = of.id;
         record.producer_epoch = of.epoch;
     }
+
     broker_.append(key_, record, Instant::max(), [this, id, alive = alive()](ErrorCode code) {
         if (!alive.expired()) at(world_.now(), [this, id, code] { stored(id, code); });
     });
@@ -68,10 +69,12 @@ void Shard::committed() {
 void Shard::load() {
     const replica::Leader* leader = broker_.leader_of(key_);
     if (loaded_ || !leader) return;
+
     const Offset limit = std::min(leader->high_watermark(), end_);
     const auto& records = broker_.disk().at(key_).records();
     for (; position_ < limit; position_ += 1) replay(records[static_cast<std::size_t>(position_.value)]);
     if (position_ < end_) return;
+
     loaded_ = true;
     world_.count("coordinators");
     begin();
@@ -185,10 +188,12 @@ void TransactionShard::answer(const std::vector<transactions::CoordinatorRespons
 
 void TransactionShard::perform() {
     core_.check_invariants();
+
     transactions::Ready ready = core_.take_ready();
     for (transactions::Append& entry : ready.append) append(entry.id, {std::move(entry.record)});
     for (const transactions::MarkerRequest& entry : ready.mark)
         for (const transactions::TopicPartition& partition : entry.partitions) mark(entry, partition);
+
     if (ready.wants_producer_id) {
         at(world_.now() + ms(1), [this] {
             if (world_.percent(5))
@@ -198,6 +203,7 @@ void TransactionShard::perform() {
             perform();
         });
     }
+
     answer(ready.responses);
     wake_at(core_.next_deadline());
 }
@@ -210,6 +216,7 @@ void TransactionShard::resign() {
 void TransactionShard::mark(const transactions::MarkerRequest& marking,
                             const transactions::TopicPartition& partition) {
     const Key key{broker_.image().topic(std::string_view(partition.first))->id, partition.second};
+
     const auto answered = [this, marking, partition](ErrorCode code) {
         if (code == ErrorCode::transaction_coordinator_fenced) return;
         if (code != ErrorCode::none && code != ErrorCode::invalid_producer_epoch)
@@ -217,12 +224,14 @@ void TransactionShard::mark(const transactions::MarkerRequest& marking,
         core_.marked(now(), marking.transactional_id, marking.producer, partition);
         perform();
     };
+
     Record marker;
     marker.producer = marking.producer.id.value;
     marker.producer_epoch = marking.producer.epoch;
     marker.kind = marking.committed ? Record::Kind::commit : Record::Kind::abort;
     marker.coordinator_epoch = broker_.leader_of(key_)->epoch().value;
     marker.version = marking.version;
+
     const auto write = [key, marker](BrokerHost& leader, const Done& done) {
         leader.coordinators().write_marker(key, marker, done);
     };
@@ -230,6 +239,7 @@ void TransactionShard::mark(const transactions::MarkerRequest& marking,
     broker_.call(leader, write, [answered, alive = alive()](ErrorCode code) {
         if (!alive.expired()) answered(code);
     });
+
     // Sometimes a delayed duplicate arrives, as from an abandoned connection.
     if (marking.version >= 2 && leader >= 0 && world_.percent(5)) {
         world_.on(broker_.host(), world_.now() + world_.between(ms(1), ms(400)),

@@ -63,6 +63,7 @@ Coordinators::~Coordinators() = default;
 
 void Coordinators::role_changed(const Key& key) {
     const auto* topic = broker_.image().topic(key.first);
+
     const auto update_shard = [&]<class S>(std::unique_ptr<S>& shard) {
         if (!broker_.leader_of(key)) {
             // Move the shard out first, because a failed request may be retried from its callback.
@@ -72,9 +73,11 @@ void Coordinators::role_changed(const Key& key) {
             shard->committed();
         }
     };
+
     if (topic && topic->name == metadata::consumer_offsets_topic) update_shard(groups_);
     if (topic && topic->name == metadata::transaction_state_topic) update_shard(transactions_);
     if (topic && topic->name == metadata::share_group_state_topic) update_shard(share_states_);
+
     shared_->role_changed(key);
 }
 
@@ -143,14 +146,17 @@ void Coordinators::offsets(const std::string& group, const std::string& topic,
     ErrorCode code = availability_error(groups_);
     Positions positions;
     if (code != ErrorCode::none) return reply(code, positions);
+
     wire::OffsetFetchRequest::OffsetFetchRequestTopics request_topic;
     request_topic.name = topic;
     request_topic.partition_indexes = partitions;
+
     const auto answers = groups_->core().offsets(group, {{request_topic}}, true);
     for (const auto& partition : answers.at(0).partitions) {
         if (partition.error_code != 0) code = static_cast<ErrorCode>(partition.error_code);
         positions[partition.partition_index] = std::max<std::int64_t>(0, partition.committed_offset);
     }
+
     reply(code, positions);
 }
 
@@ -182,6 +188,7 @@ void Coordinators::verify_append(const Key& key, const Writer& writer, Instant u
     if (!broker_.leader_of(key)) return on_verified(ErrorCode::not_leader_or_follower);
     if (broker_.disk().at(key).producers().in_transaction(producer.id, producer.epoch))
         return on_verified(ErrorCode::none);
+
     int& markers = markers_[{key, producer.id.value}];
     const auto answered = [this, key, writer, until, on_verified, &markers,
                            before = markers](ErrorCode code) {
@@ -193,10 +200,12 @@ void Coordinators::verify_append(const Key& key, const Writer& writer, Instant u
             verify_append(key, writer, until, on_verified);
         });
     };
+
     const auto& image = broker_.image();
     const auto* coordinators = image.topic(metadata::transaction_state_topic);
     const HostId coordinator = coordinators ? broker_.leader_hint({coordinators->id, 0}) : -1;
     const transactions::TopicPartition partition{image.topic(key.first)->name, key.second};
+
     broker_.call(
         coordinator,
         [writer, partition](BrokerHost& broker, const Done& done) {
@@ -208,11 +217,13 @@ void Coordinators::verify_append(const Key& key, const Writer& writer, Instant u
 void Coordinators::produce(const Key& key, const Writer& writer, const Record& record,
                            const Reply<EmptyResponse>& reply) {
     if (!broker_.leader_of(key)) return reply(ErrorCode::not_leader_or_follower, {});
+
     const auto append = [this, key, record, reply](ErrorCode code) {
         if (code != ErrorCode::none) return reply(code, {});
         broker_.append(key, record, world_.now() + ms(1000),
                        [reply](ErrorCode stored) { reply(stored, {}); });
     };
+
     const auto written = broker_.disk().at(key).check(record);
     if (written && *written) return append(ErrorCode::none); // A duplicate.
     verify_append(key, writer, world_.now() + verify_timeout, append);
@@ -231,6 +242,7 @@ void Coordinators::commit_in_transaction(const wire::OffsetCommitRequest& reques
 void Coordinators::write_marker(const Key& key, const Record& marker, const Done& done) {
     const bool of_groups = groups_ && groups_->key() == key;
     if (of_groups && !groups_->loaded()) return done(ErrorCode::coordinator_load_in_progress);
+
     ++markers_[{key, marker.producer}];
     broker_.append(key, marker, Instant::max(), [this, key, marker, done](ErrorCode code) {
         // Deferred, so that it runs after the deferred callbacks of earlier commits.

@@ -45,8 +45,10 @@ void Copier::init() {
                 return stop();
             }
             if (code != ErrorCode::none) return later(retry_backoff, [this] { init(); });
+
             writer_.producer = producer;
             sequences_.clear();
+
             if (std::exchange(is_member_, true)) return find_positions();
             Member::begin();
         });
@@ -55,8 +57,10 @@ void Copier::init() {
 void Copier::work() {
     if (must_join()) return join();
     if (quiescing_ || positions_.empty()) return later(ms(50), [this] { work(); });
+
     const auto chosen = std::next(positions_.begin(), world_.pick(static_cast<int>(positions_.size())));
     const auto [partition, from] = *chosen;
+
     send_request<BrokerHost::CommittedRead>(
         key(ApplicationChecks::source, partition),
         [at = key(ApplicationChecks::source, partition), from = Offset(from)](BrokerHost& broker,
@@ -78,9 +82,11 @@ void Copier::copy(std::int32_t partition, std::size_t available) {
     transaction_.from = positions_.at(partition);
     transaction_.commits = world_.percent(85);
     transaction_.partitions_added = writer_.version >= 2;
+
     transaction_.targets.resize(std::min<std::size_t>(available, 1 + world_.rng.below(5)));
     for (std::int32_t& target : transaction_.targets)
         target = world_.pick(partitions_of(ApplicationChecks::copies));
+
     next_step();
 }
 
@@ -115,8 +121,10 @@ Reply<EmptyResponse> Copier::step(std::function<void()> done) {
             done();
             return later(world_.between({}, step_), [this] { next_step(); });
         }
+
         refused(code);
         if (should_retry(code)) return later(retry_backoff, [this] { next_step(); });
+
         world_.count("transactions abandoned");
         init();
     };
@@ -126,6 +134,7 @@ void Copier::add_partitions() {
     std::vector<transactions::TopicPartition> partitions{{std::string(metadata::consumer_offsets_topic), 0}};
     for (const std::int32_t target : transaction_.targets)
         partitions.emplace_back(ApplicationChecks::copies, target);
+
     const auto on_response = step([this] { transaction_.partitions_added = true; });
     send_to_coordinator(
         [writer = writer_, partitions](auto& core, const auto& now, auto token) {
@@ -136,6 +145,7 @@ void Copier::add_partitions() {
 
 void Copier::write() {
     const std::int32_t target = transaction_.targets[transaction_.written];
+
     Record record;
     record.kind = Record::Kind::transactional;
     record.producer = writer_.producer.id.value;
@@ -146,6 +156,7 @@ void Copier::write() {
                            transaction_.attempt,
                            transaction_.partition,
                            Offset(transaction_.from + static_cast<std::int64_t>(transaction_.written))});
+
     const Key to = key(ApplicationChecks::copies, target);
     send_request<EmptyResponse>(
         to,
@@ -172,6 +183,7 @@ void Copier::commit_offsets() {
 
 void Copier::end() {
     if (transaction_.commits) checks_.wants_commit(transaction_.attempt);
+
     const auto failed = step([] {});
     send_to_coordinator(
         [writer = writer_, commits = transaction_.commits](auto& core, const auto& now, auto token) {
@@ -190,10 +202,12 @@ void Copier::ended(const Producer& next) {
         checks_.commit_confirmed(transaction_.attempt);
         positions_[transaction_.partition] += static_cast<std::int64_t>(transaction_.targets.size());
     }
+
     if (next.id != base::no_producer) {
         writer_.producer = next;
         sequences_.clear();
     }
+
     later(pace_, [this] { work(); });
 }
 

@@ -16,6 +16,7 @@ records::BatchHeader header_of(const Record& record, Offset at) {
     header.producer_epoch = record.producer_epoch;
     header.base_sequence = std::max(0, record.sequence);
     header.record_count = 1;
+
     if (record.kind != Record::Kind::plain) header.attributes = records::BatchHeader::transactional_bit;
     if (record.marker()) header.attributes |= records::BatchHeader::control_bit;
     return header;
@@ -75,10 +76,12 @@ void DataLog::restart(std::vector<Record> history, const std::vector<storage::Ep
                       Offset log_start) {
     before_losses_.push_back(std::exchange(records_, std::move(history)));
     starts_ = {log_start, log_start, {log_end()}};
+
     epochs_.clear();
     for (const auto& entry : epochs) epochs_.assign(entry.epoch, entry.start);
     epochs_.truncate_from_start(log_start);
     epochs_.truncate_from_end(log_end());
+
     write_back();
     recover();
 }
@@ -86,17 +89,20 @@ void DataLog::restart(std::vector<Record> history, const std::vector<storage::Ep
 base::Result<std::optional<Offset>> DataLog::check(const Record& record) const {
     using storage::ProducerState;
     if (record.producer < 0) return std::optional<Offset>();
+
     if (record.marker()) {
         const auto checked = producers_.check_marker(base::ProducerId(record.producer), record.producer_epoch,
                                                      marker_of(record));
         if (!checked) return checked.error();
         return std::optional<Offset>();
     }
+
     const auto verdict = producers_.check(header_of(record, log_end()), records_.empty());
     const auto* refused = std::get_if<ProducerState::Refused>(&verdict);
     const bool counted = record.sequence != Record::uncounted;
     if (refused && (counted || refused->error.code == kafka::ErrorCode::invalid_producer_epoch))
         return refused->error;
+
     const auto* duplicate = std::get_if<ProducerState::Duplicate>(&verdict);
     if (duplicate && counted) return std::optional(duplicate->base_offset);
     return std::optional<Offset>();

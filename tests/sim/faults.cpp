@@ -42,6 +42,7 @@ void Faults::inject_fault() {
         world_.trace("all links heal");
         return network_.heal_all();
     }
+
     const Fault kind = mix_.kinds[static_cast<std::size_t>(world_.pick(static_cast<int>(mix_.kinds.size())))];
     if (kind >= Fault::cut)
         inject_link_fault(kind, host);
@@ -135,6 +136,7 @@ void Faults::inject_link_fault(Fault kind, HostId host) {
 void Faults::heal() {
     world_.trace("all faults heal");
     network_.heal_all();
+
     for (const HostId host : target_.hosts) {
         target_.disk(host, false);
         target_.set_disk_full(host, false);

@@ -44,6 +44,7 @@ Options parse(int argc, char** argv) {
             options.trace = true;
             continue;
         }
+
         if (++i >= argc) usage();
         const std::string value = argv[i];
         if (name == "--model")
@@ -61,6 +62,7 @@ Options parse(int argc, char** argv) {
         else
             usage();
     }
+
     return options;
 }
 
@@ -119,47 +121,57 @@ void show(const Options& options, std::uint64_t seed, const sim::Outcome& outcom
 int main(int argc, char** argv) {
     const Options options = parse(argc, argv);
     std::setvbuf(stdout, nullptr, _IOLBF, 0);
+
     base::planted_bug = options.bug;
     running.options = &options;
     std::signal(SIGABRT, invariant_failed);
+
     std::printf("model %s, seeds %llu to %llu by %llu%s\n", options.model.c_str(),
                 static_cast<unsigned long long>(options.seed),
                 static_cast<unsigned long long>(options.seed + (options.seeds - 1) * options.every),
                 static_cast<unsigned long long>(options.every),
                 options.bug.empty() ? "" : (", planted " + options.bug).c_str());
+
     const auto start = std::chrono::steady_clock::now();
     std::uint64_t events = 0;
     std::uint64_t committed = 0;
     sim::Counts counts;
+
     for (std::uint64_t i = 0; i < options.seeds; ++i) {
         running.seed = options.seed + i * options.every;
         sim::RunOptions run_options{running.seed, {}};
         if (options.trace)
             run_options.on_trace = [](const std::string& line) { std::printf("    %s\n", line.c_str()); };
         const sim::Outcome outcome = run(options, run_options);
+
         events += outcome.events;
         committed += outcome.committed;
         for (const auto& [what, times] : outcome.counts) counts[what] += times;
         if (outcome.violation.empty()) continue;
+
         if (!options.bug.empty()) {
             std::printf("found by seed %llu: %s\n", static_cast<unsigned long long>(running.seed),
                         outcome.violation.c_str());
             return 0;
         }
+
         if (!options.trace) show(options, running.seed, outcome);
         print_reproduce_command();
         return 1;
     }
+
     const double took = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
     std::printf("%llu seeds, %llu events, %llu records committed, %.1f s\n",
                 static_cast<unsigned long long>(options.seeds), static_cast<unsigned long long>(events),
                 static_cast<unsigned long long>(committed), took);
     print(counts);
+
     for (const std::string& situation : options.required) {
         if (counts.contains(situation)) continue;
         std::printf("no seed had %s\n", situation.c_str());
         return 1;
     }
+
     if (options.bug.empty()) return 0;
     std::puts("the planted bug was not found");
     return 1;

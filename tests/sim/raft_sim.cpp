@@ -21,15 +21,18 @@ public:
 
     Outcome run() {
         for (const auto& [host, voter] : quorums_.voters) voter->start();
+
         const Instant healed =
             world_.now() + world_.between(std::chrono::seconds(4), std::chrono::seconds(12));
         faults_.run(healed);
         propose(healed + std::chrono::seconds(6));
         if (snapshots_) snapshot(healed);
         if (!run_until(healed)) return outcome();
+
         faults_.heal();
         // All voters are back. Allow time for an election, catching up and new client records.
         if (!run_until(healed + std::chrono::seconds(9))) return outcome();
+
         if (!appended_after_heal_) checks_.violate("nothing was committed after all faults healed");
         checks_.audit();
         return outcome();
@@ -42,17 +45,20 @@ private:
         const int count = choice == 0 ? 1 : choice < 8 ? 3 : 5;
         for (int i = 0; i < count; ++i) target.hosts.push_back(101 + i);
         for (const HostId host : target.hosts) ids_.emplace_back(host);
+
         target.zone = [](HostId host) { return host % 3; };
         target.die = [this](HostId host, Loss loss) {
             checks_.died(host);
             quorums_.voters.at(host)->die(loss == Loss::power);
         };
         target.start = [this](HostId host) { quorums_.voters.at(host)->start(); };
+
         target.disk = [this](HostId host, bool slow) {
             VoterTimes& times = quorums_.voters.at(host)->times();
             times.sync_low = slow ? ms(5) : us(100);
             times.sync_high = slow ? ms(300) : us(400);
         };
+
         return target;
     }
 
@@ -72,9 +78,11 @@ private:
                 world_.trace(fmt::format("{:>6} {}", time(), format_event(voter, event)));
             checks_.performed(voter, ready);
         };
+
         quorums_.on_request = [this](HostId from, HostId, const raft::Request& request) {
             checks_.requested(from, request);
         };
+
         quorums_.on_response_sent = [this](HostId from, HostId to, const raft::Response& response,
                                            std::size_t) { checks_.answered(from, to, response); };
     }
@@ -85,15 +93,19 @@ private:
 
     void propose(Instant until) {
         if (world_.now() >= until) return;
+
         for (const auto& [host, voter] : quorums_.voters) {
             if (!voter->up() || world_.frozen(host) || !voter->active()) continue;
+
             std::vector<Entry> batch(static_cast<std::size_t>(1 + world_.pick(3)));
             for (Entry& entry : batch) entry.id = world_.rng.next();
             const auto first = voter->append(std::move(batch));
             if (!first) continue;
+
             if (world_.now() > until - std::chrono::seconds(1)) appended_after_heal_ = true;
             if (hand_overs_ && world_.percent(1)) voter->hand_over(false);
         }
+
         world_.after(rate_, [this, until] { propose(until); });
     }
 

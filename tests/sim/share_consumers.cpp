@@ -16,11 +16,13 @@ void ShareChecks::delivered(const Key& key, std::int32_t epoch,
             const auto ended = ended_.find({key, at});
             // A deposed leader may briefly keep delivering before it learns of its successor.
             if (ended == ended_.end() || epoch < ended->second || violation_) continue;
+
             violation_ =
                 fmt::format("record {} of partition {} is delivered in epoch {} after it was accepted in {}",
                             at.value, key.second, epoch, ended->second);
         }
     }
+
     cluster_.world.count("records shared");
 }
 
@@ -43,6 +45,7 @@ void ShareChecks::audit() {
             const Key key{topic, i};
             const replica::Leader* leader = broker->leader_of(key);
             if (!leader) continue;
+
             for (base::Offset at{0}; at < leader->high_watermark() && !violation_; at += 1) {
                 if (accepted_[{key, at}] <= 0)
                     violation_ = fmt::format("no member accepted record {} of partition {}", at.value, i);
@@ -72,12 +75,15 @@ void ShareConsumer::work() {
 
 void ShareConsumer::process(const Key& from, std::vector<shares::Acquired> records) {
     if (records.empty()) return later(world_.between(ms(2), ms(20)), [this] { work(); });
+
     const shares::Acquired range = records.back();
     records.pop_back();
     const auto next = [this, from, records] { process(from, records); };
+
     const int choice = world_.pick(20);
     if (choice == 0) return next(); // No acknowledgement: the acquisition lock expires.
     if (choice < 3) return acknowledge(from, range, AcknowledgeType::release, next);
+
     const auto accept = [this, from, range, next] {
         acknowledge(from, range, AcknowledgeType::accept, next);
     };
@@ -88,6 +94,7 @@ void ShareConsumer::process(const Key& from, std::vector<shares::Acquired> recor
 void ShareConsumer::acknowledge(const Key& from, const shares::Acquired& records, AcknowledgeType type,
                                 const std::function<void()>& then) {
     if (type == AcknowledgeType::accept) shares_.accepts(from, records);
+
     const shares::Acknowledgement acknowledgement{
         records.first, records.last, {static_cast<std::int8_t>(type)}};
     send_request<SharedPartitions::ShareResponse>(
@@ -101,6 +108,7 @@ void ShareConsumer::acknowledge(const Key& from, const shares::Acquired& records
             if (type == AcknowledgeType::accept && refused) shares_.refused(from, records);
             if (type == AcknowledgeType::accept && code == ErrorCode::none)
                 shares_.accepted(from, response.epoch, records);
+
             later(us(100), then);
         });
 }
@@ -126,6 +134,7 @@ void ShareConsumers::initialize(std::int32_t partition) {
     const auto [topic, partitions] = cluster_.topics.find(ApplicationChecks::source)->second;
     BrokerHost& broker = *cluster_.brokers.begin()->second;
     const std::size_t all = static_cast<std::size_t>(partitions);
+
     broker.coordinators().shared().initialize({topic, partition}, [this, partition, all](ErrorCode code) {
         if (code != ErrorCode::none)
             return cluster_.world.after(ms(20), [this, partition] { initialize(partition); });
@@ -136,8 +145,10 @@ void ShareConsumers::initialize(std::int32_t partition) {
 
 void ShareConsumers::inject_faults(Instant until) {
     World& world = cluster_.world;
+
     const Instant next = world.now() + world.between(ms(80), ms(900));
     if (next >= until) return;
+
     world.at(next, [this, until, &world] {
         ShareConsumer& member =
             *members_[static_cast<std::size_t>(world.pick(static_cast<int>(members_.size())))];
@@ -151,6 +162,7 @@ void ShareConsumers::inject_faults(Instant until) {
             world.after(world.between(ms(100), ms(2000)),
                         [&world, host = member.host()] { world.thaw(host); });
         }
+
         inject_faults(until);
     });
 }

@@ -39,6 +39,7 @@ void SharedPartitions::send_request(const ShareStateRequest& request, Instant un
                                     const std::function<void(const StateResult&)>& on_result) {
     const auto state = std::make_shared<StateResult>();
     const Key states{cluster_.topics.find(metadata::share_group_state_topic)->second.first, 0};
+
     broker_.call(
         broker_.leader_hint(states),
         [request, state](BrokerHost& coordinator, const Done& done) {
@@ -51,6 +52,7 @@ void SharedPartitions::send_request(const ShareStateRequest& request, Instant un
         [this, request, until, on_result, state](ErrorCode code) {
             if (code != ErrorCode::none) state->error_code = static_cast<std::int16_t>(code);
             if (!is_retriable(state->error_code) || cluster_.world.now() >= until) return on_result(*state);
+
             cluster_.world.on(broker_.host(), cluster_.world.now() + state_retry_backoff,
                               [this, request, until, on_result] { send_request(request, until, on_result); });
         });
@@ -73,6 +75,7 @@ void SharedPartitions::read(const EntryPtr& entry) {
             const EntryPtr locked = weak_entry.lock();
             if (!locked) return;
             if (state.error_code != 0) return drop(locked);
+
             shares::Stored stored{base::Offset(state.start_offset), {}};
             for (const auto& batch : state.state_batches) {
                 stored.batches.push_back({base::Offset(batch.first_offset), base::Offset(batch.last_offset),
@@ -81,6 +84,7 @@ void SharedPartitions::read(const EntryPtr& entry) {
             }
             RIPARIUM_ASSERT(shares::SharePartition::acceptable(stored),
                             "a leader must accept the state that earlier leaders wrote");
+
             locked->core.emplace(cluster_.shares, stored);
             cluster_.world.count("share partitions loaded");
         });
@@ -89,11 +93,13 @@ void SharedPartitions::read(const EntryPtr& entry) {
 void SharedPartitions::store(const EntryPtr& entry) {
     const auto write = entry->core->take_write();
     if (!write) return;
+
     shares::Coordinator::Change change;
     change.state_epoch = 1;
     change.leader_epoch = entry->epoch.value;
     change.start_offset = write->start.value;
     change.delivery_complete_count = static_cast<std::int32_t>(write->final_records);
+
     for (const auto& batch : write->batches) {
         auto& row = change.state_batches.emplace_back();
         row.first_offset = batch.first.value;
@@ -101,16 +107,19 @@ void SharedPartitions::store(const EntryPtr& entry) {
         row.delivery_state = static_cast<std::int8_t>(batch.state);
         row.delivery_count = batch.deliveries;
     }
+
     send_request([key = entry->key, change](auto& core, auto now,
                                             auto token) { core.write(now, token, share_key(key), change); },
                  cluster_.world.now() + state_request_timeout,
                  [this, id = write->id, weak_entry = std::weak_ptr(entry)](const StateResult& state) {
                      const EntryPtr locked = weak_entry.lock();
                      if (!locked) return;
+
                      const auto code = static_cast<ErrorCode>(state.error_code);
                      locked->core->stored(code, cluster_.world.now());
                      if (const auto waiting = locked->waiting.extract(id); !waiting.empty())
                          for (const Done& done : waiting.mapped()) done(code);
+
                      if (code == ErrorCode::fenced_leader_epoch) return drop(locked);
                      store(locked);
                  });
@@ -121,11 +130,14 @@ void SharedPartitions::store(const EntryPtr& entry) {
 SharedPartitions::EntryPtr SharedPartitions::find(const Key& key) {
     const replica::Leader* leader = broker_.leader_of(key);
     if (!leader) return nullptr;
+
     EntryPtr& entry = entries_[key];
     if (entry) return entry->core ? entry : nullptr;
+
     entry = std::make_shared<Entry>();
     entry->key = key;
     entry->epoch = leader->epoch();
+
     read(EntryPtr(entry));
     return nullptr;
 }
@@ -151,16 +163,20 @@ void SharedPartitions::drop(const EntryPtr& entry) {
 void SharedPartitions::fetch(const Key& key, const std::string& member, const Reply<ShareResponse>& reply) {
     const EntryPtr entry = find(key);
     if (!entry) return reply(ErrorCode::not_leader_or_follower, {});
+
     shares::SharePartition& core = *entry->core;
     core.expire(cluster_.world.now());
+
     std::vector<shares::FetchedBatch> batches;
     const base::Offset from = core.next_fetch();
     const base::Offset limit = std::min(broker_.leader_of(key)->high_watermark(), from + max_fetch_records);
     for (base::Offset at = from; at < limit; at += 1) batches.push_back({at, at});
+
     ShareResponse response{entry->epoch.value, core.acquire({member, 1 + cluster_.world.pick(200)}, batches,
                                                             cluster_.world.now())};
     if (cluster_.on_shared && !response.records.empty())
         cluster_.on_shared(key, response.epoch, response.records);
+
     store(entry);
     reply(ErrorCode::none, response);
 }
@@ -170,9 +186,11 @@ void SharedPartitions::acknowledge(const Key& key, const std::string& member,
                                    const Reply<ShareResponse>& reply) {
     const EntryPtr entry = find(key);
     if (!entry) return reply(ErrorCode::not_leader_or_follower, {});
+
     entry->core->expire(cluster_.world.now());
     const auto outcome =
         entry->core->acknowledge(member, std::span(&acknowledgement, 1), cluster_.world.now());
+
     const auto answer = [reply, epoch = entry->epoch.value](ErrorCode code) {
         reply(code, ShareResponse{epoch, {}});
     };
@@ -180,6 +198,7 @@ void SharedPartitions::acknowledge(const Key& key, const std::string& member,
         answer(outcome.code);
     else
         entry->waiting[outcome.write].push_back(answer);
+
     store(entry);
 }
 

@@ -42,6 +42,7 @@ void VoterDisk::delete_before(Offset start) {
         log.entries.erase(log.entries.begin(), log.entries.begin() + n);
         log.start = start;
     };
+
     cut(written);
     cut(durable_);
 }
@@ -55,6 +56,7 @@ void VoterDisk::install(std::shared_ptr<const Snapshot> newer) {
 
 void VoterDisk::synced(Offset end, std::uint64_t version) {
     if (version != version_) return; // The log was truncated meanwhile, so wait for a later sync.
+
     const auto keep = static_cast<std::size_t>(end - written.start);
     if (durable_version_ == version_ && durable_.entries.size() <= keep) {
         const auto from = static_cast<std::ptrdiff_t>(durable_.entries.size());
@@ -79,6 +81,7 @@ void VoterDisk::power_loss(World& world) {
     } else {
         written = durable_;
     }
+
     durable_ = written;
     durable_version_ = version_;
 }
@@ -90,6 +93,7 @@ raft::Recovered VoterDisk::recover() const {
         if (starts.empty() || starts.back().epoch != entry.epoch) starts.push_back({entry.epoch, at});
         at += 1;
     }
+
     std::optional<raft::SnapshotId> newest;
     if (snapshot) newest = snapshot->id;
     return {state, {written.start, written.end(), std::move(starts), newest}};
@@ -102,12 +106,14 @@ Voter::Voter(Quorums& quorums, HostId host, std::vector<BrokerId> voters, VoterT
 
 void Voter::start() {
     world_.start(host_);
+
     raft::Settings settings;
     settings.self = BrokerId(host_);
     settings.voters = voters_;
     settings.election_timeout = times_.election;
     settings.fetch_timeout = times_.fetch;
     settings.fetch_slack = times_.fetch_slack;
+
     // Recovered data is synced before it is relied on.
     disk_.synced(disk_.written.end(), disk_.version());
     core_ =
@@ -134,10 +140,12 @@ void Voter::pump() {
             perform(std::move(ready));
             continue;
         }
+
         // The state file is renamed into place halfway through the sync.
         persisting_ = true;
         const Duration took = world_.between(times_.sync_low, times_.sync_high);
         world_.on(host_, world_.now() + took / 2, [this, state = *ready.persist] { disk_.state = state; });
+
         world_.on(host_, world_.now() + took, [this, ready = std::move(ready)]() mutable {
             persisting_ = false;
             perform(std::move(ready));
@@ -158,9 +166,11 @@ void Voter::perform(raft::Ready ready) {
     if (ready.leadership) epoch_start_ = ready.leadership->epoch_start;
     if (ready.must_sync) sync();
     if (quorums_.on_ready) quorums_.on_ready(*this, ready);
+
     for (const raft::OutgoingResponse& message : ready.responses) answer(message);
     for (const raft::Call& message : ready.requests) send(message);
     if (ready.fetch_snapshot) download(*ready.fetch_snapshot);
+
     const std::uint64_t timer = ++timer_;
     if (ready.wake_at != Instant::max()) {
         world_.on(host_, ready.wake_at + world_.between({}, ready.wake_by - ready.wake_at), [this, timer] {
@@ -174,10 +184,12 @@ void Voter::perform(raft::Ready ready) {
 void Voter::sync() {
     sync_again_ = syncing_;
     if (syncing_) return;
+
     syncing_ = true;
     const Offset end = disk_.written.end();
     const std::uint64_t disk_version = disk_.version();
     const std::uint64_t core_version = log_version_;
+
     const Duration took = world_.between(times_.sync_low, times_.sync_high);
     world_.on(host_, world_.now() + took, [this, end, disk_version, core_version] {
         syncing_ = false;
@@ -190,13 +202,16 @@ void Voter::sync() {
 
 std::optional<Offset> Voter::append(std::vector<Entry> batch) {
     if (!active() || persisting_ || core_->log().end() != disk_.written.end()) return {};
+
     const Offset first = disk_.written.end();
     for (std::size_t i = 0; i < batch.size(); ++i) {
         batch[i].epoch = core_->epoch();
         batch[i].first = i == 0;
     }
+
     disk_.append(batch);
     core_->appended(world_.now(), disk_.written.end());
+
     sync();
     pump();
     return first;
@@ -228,11 +243,14 @@ void Voter::serve(const Network::Call& call, const raft::Request& request, Done 
 void Voter::answer(const raft::OutgoingResponse& answer) {
     const auto found = waiting_.find(answer.token);
     if (found == waiting_.end()) return;
+
     const Waiting waiting = std::move(found->second);
     waiting_.erase(found);
+
     Reply reply{answer.response, {}};
     if (const auto* fetched = std::get_if<raft::FetchResponse>(&answer.response))
         reply.entries = read(fetched->read_from, fetched->read_limit, 20);
+
     if (quorums_.on_response_sent)
         quorums_.on_response_sent(host_, waiting.call.from, reply.response, reply.entries.size());
     quorums_.network.reply(waiting.call, [done = waiting.done, reply = std::move(reply)] { done(reply); });
@@ -240,6 +258,7 @@ void Voter::answer(const raft::OutgoingResponse& answer) {
 
 void Voter::send(const raft::Call& call) {
     if (quorums_.on_request) quorums_.on_request(host_, call.to.value, call.request);
+
     Voter& peer = *quorums_.voters.at(call.to.value);
     const Done done = [this, id = call.id](const Reply& reply) { received(id, reply); };
     quorums_.network.call(
@@ -262,11 +281,13 @@ void Voter::received(raft::CallId id, Reply reply) {
     } else {
         core_->response(world_.now(), id, reply.response);
     }
+
     pump();
 }
 
 void Voter::download(const raft::SnapshotFetch& wanted) {
     Voter& leader = *quorums_.voters.at(wanted.leader.value);
+
     const auto done = [this](std::shared_ptr<const Snapshot> snapshot) {
         if (!snapshot) {
             core_->snapshot_failed(world_.now());
@@ -275,6 +296,7 @@ void Voter::download(const raft::SnapshotFetch& wanted) {
         if (!core_->wants_snapshot(snapshot->id)) return;
         install(std::move(snapshot));
     };
+
     quorums_.network.call(
         host_, leader.host(),
         [&leader, self = host_, id = wanted.snapshot, done](Network::Call network_call) {
@@ -305,12 +327,14 @@ void Voter::install(std::shared_ptr<const Snapshot> snapshot) {
 void Voter::take_snapshot(Offset upto, Offset log_start) {
     if (upto <= id_of(disk_.snapshot).end || upto > core_->high_watermark() || upto > disk_.written.end())
         return;
+
     auto snapshot = std::make_shared<Snapshot>();
     if (disk_.snapshot) snapshot->entries = disk_.snapshot->entries;
     for (Offset at(static_cast<std::int64_t>(snapshot->entries.size())); at < upto; at += 1)
         snapshot->entries.push_back(disk_.written.at(at));
     snapshot->id = {upto, snapshot->entries.back().epoch};
     disk_.snapshot = snapshot;
+
     // Only a prefix that is synced and covered by a durable snapshot may be deleted.
     log_start = std::min({log_start, upto, disk_.durable().end()});
     disk_.delete_before(log_start);

@@ -10,9 +10,11 @@ void World::push(Instant when, Event event) {
         free_.push_back(pending_.size());
         pending_.emplace_back();
     }
+
     const std::size_t at = free_.back();
     free_.pop_back();
     pending_[at] = std::move(event);
+
     queue_.push_back({std::max(when, now_), sequence_++, at});
     std::push_heap(queue_.begin(), queue_.end());
 }
@@ -33,6 +35,7 @@ bool World::run_until(Instant until, const std::function<bool()>& each) {
         Event event = std::exchange(pending_[due.event], {});
         free_.push_back(due.event);
         now_ = due.when;
+
         if (event.host >= 0) {
             Host& host = hosts_[event.host];
             if (!host.up || host.incarnation != event.incarnation) continue;
@@ -41,10 +44,12 @@ bool World::run_until(Instant until, const std::function<bool()>& each) {
                 continue;
             }
         }
+
         ++events_;
         event.action();
         if (!each()) return false;
     }
+
     now_ = std::max(now_, until);
     return true;
 }
@@ -102,6 +107,7 @@ Network::Call Network::call(HostId from, HostId to, std::function<void(Call)> se
     const Call call{from, to, next_++};
     const int incarnation = world_.incarnation(to);
     open_.emplace(call.id, Open{from, to, incarnation, world_.incarnation(from), std::move(gone)});
+
     transmit(from, to, [this, call, incarnation, serve = std::move(serve)] {
         // The process is dead, or it restarted after the connection was made.
         if (!world_.up(call.to) || world_.incarnation(call.to) != incarnation) return refuse(call.id);
@@ -138,9 +144,11 @@ void Network::died(HostId host) {
             it = open_.erase(it);
             continue;
         }
+
         if (it->second.to == host) to_refuse.push_back(it->first);
         ++it;
     }
+
     for (const std::uint64_t id : to_refuse) refuse(id);
 }
 

@@ -44,6 +44,7 @@ Client make(rd_kafka_type_t type, const std::string& bootstrap,
             std::fprintf(stderr, "%s: %s\n", name, error);
     }
     if (type == RD_KAFKA_PRODUCER) rd_kafka_conf_set_dr_msg_cb(conf, on_delivery);
+
     return Client(rd_kafka_new(type, conf, error, sizeof error));
 }
 
@@ -53,9 +54,11 @@ void create_topic(rd_kafka_t* client) {
     rd_kafka_NewTopic_t* made = rd_kafka_NewTopic_new(topic_name, partitions, -1, error, sizeof error);
     rd_kafka_NewTopic_set_config(made, "retention.bytes", "8388608");
     rd_kafka_NewTopic_set_config(made, "segment.bytes", "2097152");
+
     rd_kafka_queue_t* answers = rd_kafka_queue_new(client);
     rd_kafka_CreateTopics(client, &made, 1, nullptr, answers);
     if (rd_kafka_event_t* answer = rd_kafka_queue_poll(answers, 10'000)) rd_kafka_event_destroy(answer);
+
     rd_kafka_queue_destroy(answers);
     rd_kafka_NewTopic_destroy(made);
 }

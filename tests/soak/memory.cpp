@@ -14,11 +14,14 @@ using namespace Qt::StringLiterals;
 
 void Memory::poll(qint64 elapsedMs) {
     if (elapsedMs - measuredMs_ < 5'000) return;
+
     measuredMs_ = elapsedMs;
     malloc_trim(0); // Exclude freed memory.
+
     QFile file(u"/proc/self/statm"_s);
     if (!file.open(QIODevice::ReadOnly)) return;
     resident_ = file.readAll().split(' ').value(1).toLongLong() * sysconf(_SC_PAGESIZE);
+
     // Most resident memory under the sanitizer is its own, because it keeps every allocation stack trace.
     last_ = __sanitizer_get_current_allocated_bytes
                 ? static_cast<qint64>(__sanitizer_get_current_allocated_bytes())

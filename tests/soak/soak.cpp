@@ -34,14 +34,17 @@ int soakFor(qint64 seconds, quint64 seed, const QString& folder) {
     monkey.setPause(pause_ms);
     soak::Supervisor supervisor(monkey, folder);
     soak::Memory memory(seconds * 1000 / 4);
+
     QElapsedTimer clock;
     clock.start();
     qint64 reportedMs = 0, written = 0, idleMinutes = 0;
     quint64 actions = 0;
+
     monkey.act([&] {
         ++actions;
         supervisor.poll();
         memory.poll(clock.elapsed());
+
         if (clock.elapsed() - reportedMs >= 60'000) {
             reportedMs = clock.elapsed();
             if (std::exchange(written, supervisor.acknowledged()) == supervisor.acknowledged()) ++idleMinutes;
@@ -49,8 +52,10 @@ int soakFor(qint64 seconds, quint64 seed, const QString& folder) {
                         memory.now() >> 20, memory.resident() >> 20, qPrintable(supervisor.summary()));
             std::fflush(stdout);
         }
+
         return clock.elapsed() < seconds * 1000;
     });
+
     supervisor.end();
     std::printf("%llu actions, %s\n%s\n", actions, qPrintable(supervisor.summary()),
                 qPrintable(memory.report()));
@@ -62,25 +67,31 @@ int soakFor(qint64 seconds, quint64 seed, const QString& folder) {
 
 int main(int argc, char** argv) {
     if (argc > 2 && std::string_view(argv[1]) == "--load") return soak::load(argv[2]);
+
     platform::install_crash_handlers("soak");
     const qint64 seconds = fromEnvironment("SOAK_SECONDS", 3600);
     const auto seed = static_cast<quint64>(fromEnvironment("SOAK_SEED", std::random_device()()));
+
     QTemporaryDir folder;
     std::printf("SOAK_SEED=%llu, %lld s; actions are logged to %s\n", seed, seconds,
                 qPrintable(folder.filePath(u"actions.log"_s)));
     std::fflush(stdout);
+
     // Keeps saved contexts, the account and paths that are typed into fields inside the temporary folder.
     qputenv("HOME", folder.path().toUtf8());
     for (const char* name : {"XDG_CACHE_HOME", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME"})
         qunsetenv(name);
     qputenv("RIPARIUM_SECRET_STORE", "file");
     if (!QDir::setCurrent(folder.path())) return 1;
+
     QSettings::setDefaultFormat(QSettings::IniFormat);
     QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, folder.path());
+
     const QApplication app(argc, argv);
     QApplication::setOrganizationName(u"Riparium"_s);
     QApplication::setApplicationName(u"soak"_s);
     QGuiApplication::setQuitOnLastWindowClosed(false);
+
     const support::UrlHandlerStub desktop;
     return soakFor(seconds, seed, folder.path());
 }

@@ -35,6 +35,7 @@ Supervisor::Supervisor(support::Monkey& monkey, QString folder)
     layout.name = "soak";
     if (const auto saved = app::engineSessions().save(document_, layout); !saved)
         qFatal("%s", saved.error().detail.c_str());
+
     ui::style::Theme::instance().start(*static_cast<QApplication*>(QCoreApplication::instance()));
     openWindow();
     clock_.start();
@@ -46,13 +47,16 @@ Supervisor::~Supervisor() {
 
 void Supervisor::openWindow() {
     window_.reset(); // Stops its clusters cleanly.
+
     ui::PaneRegistry registry;
     ui::addStandardPanes(registry);
+
     // Random input reaches every feature. Only the keyring is left out, because it is the developer's own.
     ui::SessionFactory sessions = app::engineSessions();
     sessions.migration = app::engineMigration();
     sessions.contexts = app::engineContexts();
     sessions.account = app::engineAccount(QString());
+
     window_ = std::make_unique<ui::MainWindow>(std::move(sessions), std::move(registry));
     window_->resize(1280, 800);
     window_->show();
@@ -63,11 +67,14 @@ void Supervisor::openWindow() {
 void Supervisor::poll() {
     previousSeconds_ = std::exchange(seconds_, clock_.elapsed() / 1000);
     if (!isDue(1)) return;
+
     if (!window_->isVisible()) return openWindow();
     if (window_->isMinimized()) window_->showNormal();
     keepOpen();
+
     ui::ClusterContext* cluster = window_->openClusters().find(document_);
     if (!cluster || !cluster->isRunning()) return;
+
     keepLoad(*cluster);
     deleteSurplus(*cluster);
     if (isDue(20)) injectOrLiftFaults(*cluster);
@@ -77,6 +84,7 @@ void Supervisor::poll() {
 void Supervisor::keepOpen() {
     auto& openClusters = window_->openClusters();
     if (!openClusters.find(document_)) window_->openDocument(document_, true);
+
     ui::ClusterContext* own = openClusters.find(document_);
     if (own && !own->isActive()) {
         const std::string& failure = own->bridge().cluster().failure;
@@ -84,6 +92,7 @@ void Supervisor::keepOpen() {
             failure_ = failure;
             std::printf("the cluster did not start: %s\n", failure.c_str());
         }
+
         if (const auto& atRest = own->bridge().cluster().security.at_rest) {
             for (const api::KeyRow& key : atRest->keys)
                 own->bridge().submit(api::ChangeKey{api::KeyAction::enable, key.id});
@@ -91,7 +100,9 @@ void Supervisor::keepOpen() {
         own->start();
         ++starts_;
     }
+
     if (!isDue(10)) return;
+
     for (const auto& cluster : openClusters.clusters()) {
         const bool ours = cluster.get() == own;
         if (!ours && cluster->isRunning()) cluster->bridge().submit(api::StopCluster{});
@@ -102,6 +113,7 @@ void Supervisor::keepOpen() {
 
 void Supervisor::deleteSurplus(ui::ClusterContext& cluster) {
     if (!isDue(5)) return;
+
     const auto& topics = cluster.bridge().topics();
     std::size_t tooMany = topics.size() > max_topics ? topics.size() - max_topics : 0;
     for (const auto& [key, row] : topics) {
@@ -110,6 +122,7 @@ void Supervisor::deleteSurplus(ui::ClusterContext& cluster) {
         cluster.bridge().submit(api::DeleteTopic{key.name});
         --tooMany;
     }
+
     const auto& brokers = cluster.bridge().brokers();
     if (brokers.size() > max_brokers)
         cluster.bridge().submit(api::RemoveBroker{std::prev(brokers.end())->first.id, 0});
@@ -119,22 +132,26 @@ void Supervisor::deleteSurplus(ui::ClusterContext& cluster) {
 void Supervisor::injectOrLiftFaults(ui::ClusterContext& cluster) {
     if (isDue(40)) {
         cluster.bridge().submit(api::LiftAllFaults{});
+
         // Random input may have locked out the load generator.
         const api::SecurityRow& security = cluster.bridge().cluster().security;
         if (security.network_rules) cluster.bridge().submit(api::SetNetworkRules{});
         if (!security.plan.plaintext) cluster.bridge().submit(api::SwitchListeners{});
+
         cluster.bridge().submit(api::DescribeAcls{}, &cluster, [&cluster](const api::ResponseBody& answer) {
             if (const auto* response = answer.get_if<api::AclsResponse>())
                 cluster.bridge().submit(api::RemoveAcls{response->acls});
         });
         return;
     }
+
     const api::NodeRef broker{api::NodeKind::broker, 1 + monkey_.randomBelow(3)};
     const api::NodeRef controller{api::NodeKind::controller, 101 + monkey_.randomBelow(3)};
     const std::string az(1, static_cast<char>('a' + monkey_.randomBelow(3)));
     const std::vector<api::Command> faults{
         api::KillNode{broker}, api::KillNode{controller}, api::FreezeNode{broker},
         api::CutAz{az},        api::LosePower{az},        api::SetDisk{broker, api::DiskState::full}};
+
     cluster.bridge().submit(
         faults[static_cast<std::size_t>(monkey_.randomBelow(static_cast<int>(faults.size())))]);
     ++faults_;
@@ -144,12 +161,14 @@ void Supervisor::keepLoad(ui::ClusterContext& cluster) {
     const QString bootstrap = QString::fromStdString(cluster.bridge().cluster().bootstrap);
     // Random input may have deleted the load's topic. A new load process creates it again.
     const bool stalls = isDue(30) && std::exchange(seen_, acknowledged()) == acknowledged();
+
     if (!stalls && load_ && load_->state() != QProcess::NotRunning && bootstrap == bootstrap_) {
         // The last output line holds the acknowledged and consumed counts.
         const QList<QByteArray> lines = load_->readAllStandardOutput().trimmed().split('\n');
         if (!lines.last().isEmpty()) now_ = lines.last().split(' ').first().toLongLong();
         return;
     }
+
     endLoad();
     bootstrap_ = bootstrap;
     load_ = std::make_unique<QProcess>();

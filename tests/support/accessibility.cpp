@@ -86,10 +86,12 @@ QStringList inaccessibleControls(QWidget& window) {
         if (!widget->isVisible() || widget->window() != &window || !isControl(*widget) ||
             isPartOfControl(*widget))
             continue;
+
         if (!hasName(*widget)) defects << describe(*widget) + u" has no accessible name"_s;
         if (!isReachable(*widget)) defects << describe(*widget) + u" cannot be reached with Tab"_s;
         if (keepsTab(*widget)) defects << describe(*widget) + u" cannot be left with Tab"_s;
     }
+
     return defects;
 }
 

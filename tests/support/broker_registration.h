@@ -23,10 +23,12 @@ inline wire::BrokerRegistrationRequest broker_registration(int id, const base::U
     request.broker_id = id;
     request.cluster_id = "cluster";
     request.incarnation_id = incarnation;
+
     auto& listener = request.listeners.emplace_back();
     listener.name = "PLAINTEXT";
     listener.host = fmt::format("127.10.{}.1", id);
     listener.port = 9092;
+
     for (const auto& [name, max] :
          std::map<std::string, std::int16_t>{{"metadata.version", 30},
                                              {"eligible.leader.replicas.version", 1},
@@ -38,6 +40,7 @@ inline wire::BrokerRegistrationRequest broker_registration(int id, const base::U
         feature.name = name;
         feature.max_supported_version = max;
     }
+
     request.rack = std::string(1, static_cast<char>('a' + (id - 1) % 3));
     request.log_dirs = {uuid_of(0xd1, static_cast<std::uint8_t>(id))};
     return request;

@@ -14,16 +14,19 @@ ui::ClusterContext& ChangingCluster::ready() {
     if (window().openClusters().clusters().empty())
         open(monkey_.chance(50) ? "ha6" : "ha", u"lab-%1"_s.arg(++nameCounter_));
     ui::ClusterContext& cluster = *window().openClusters().clusters().back();
+
     finishStops();
     if (!cluster.isRunning()) {
         cluster.bridge().submit(api::StartCluster{});
         session().replicate();
     }
     cluster.bridge().drainNow();
+
     if (cluster.bridge().topics().size() < 3)
         session().add_topic("topic-" + std::to_string(++nameCounter_), 6, 900);
     if (cluster.bridge().faults().empty()) cluster.bridge().submit(api::CutAz{"b"});
     cluster.bridge().drainNow();
+
     cluster.go(u"home"_s);
     return cluster;
 }
@@ -48,10 +51,12 @@ bool ChangingCluster::run(const QString& id) {
         for (ui::ActionInfo& action : window().registry().actionsFor(*cluster))
             all.push_back(std::move(action));
     }
+
     for (const ui::ActionInfo& action : all) {
         if (action.id != id) continue;
         if (action.needsCluster && !cluster) return false;
         if (action.disabledReason && !action.disabledReason(cluster).isEmpty()) return false;
+
         action.run(cluster, &window());
         return true;
     }
@@ -63,6 +68,7 @@ void ChangingCluster::turn() {
         ready();
         return;
     }
+
     ui::ClusterContext& cluster = *window().openClusters().clusters().back();
     if (monkey_.chance(8))
         changeCluster(cluster);
@@ -76,6 +82,7 @@ void ChangingCluster::changeRows(ui::ClusterContext& cluster) {
     const auto& topics = cluster.bridge().topics();
     const auto& partitions = cluster.bridge().partitions();
     const auto& brokers = cluster.bridge().brokers();
+
     switch (monkey_.randomBelow(8)) {
     case 0:
         if (topics.size() < 12) {

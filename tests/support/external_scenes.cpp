@@ -17,11 +17,13 @@ ui::ClusterContext& connectWithTraffic(WindowFixture& f, ui::ClusterContext& clu
     session.connect();
     session.cluster.add_topic("orders", 6, 8'204'113);
     session.cluster.add_topic("payments.settlement.reconciliation-v2", 12, 120'400);
+
     for (int second = 0; second < 20; ++second) {
         session.cluster.tick();
         cluster.bridge().drainNow();
     }
     settle(f);
+
     cluster.go(u"topics"_s);
     cluster.go(u"home"_s);
     return cluster;
@@ -38,6 +40,7 @@ ui::ClusterContext& productionCluster(WindowFixture& f, bool readOnly = true) {
 ui::ClusterContext& zooKeeperCluster(WindowFixture& f) {
     const api::AzLayout model = f.contexts.layout.azs.front();
     f.contexts.layout.azs.clear();
+
     std::int32_t id = 1'000'001;
     for (const char* rack : {"", "frankfurt-datacenter-2-hall-7-rack-11", "r2", "r3", "r4"}) {
         api::AzLayout& az = f.contexts.layout.azs.emplace_back(model);
@@ -45,10 +48,12 @@ ui::ClusterContext& zooKeeperCluster(WindowFixture& f) {
         az.brokers.resize(2, model.brokers.front());
         for (api::BrokerLayout& broker : az.brokers) broker.id = id++;
     }
+
     ui::ClusterContext& cluster = f.openExternal(sample_context("legacy"));
     ScriptedExternalSession& session = f.contexts.session();
     session.external.uses_zookeeper = true;
     connectWithTraffic(f, cluster);
+
     session.external.data[api::DataKind::log_sizes] = {api::Availability::not_authorized,
                                                        "It needs Describe on the cluster.", 0, 0};
     session.external.data[api::DataKind::transactions] = {api::Availability::unsupported,
@@ -75,6 +80,7 @@ void staleConnectionScene(WindowFixture& f) {
 
 void connectionTestScene(WindowFixture& f) {
     f.openExternal().run(u"context.test"_s);
+
     const char* found[] = {"SASL_SSL with SCRAM-SHA-512", "b-1.kafka.example.com is 10.0.1.17",
                            "Connected in 24 ms"};
     for (int step = 0; step < 8; ++step) {

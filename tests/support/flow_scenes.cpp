@@ -65,14 +65,18 @@ ui::ClusterContext& showSqlFlow(WindowFixture& f) {
     ui::ClusterContext& cluster = f.openRunning();
     f.session().replicate();
     f.session().add_sample_sql();
+
     api::SqlQuery &join = f.session().sql.catalog.queries.at(0), &sum = f.session().sql.catalog.queries.at(1);
     sum.state = "ERROR";
     sum.error = "The schema registry is unavailable. The query restarts in 15 s.";
+
     f.session().feed().put(api::GroupRow{join.group, "Stable", 1, {{"orders", 0, 39'988}}});
     f.session().feed().put(api::GroupRow{sum.group, "Empty", 0, {{"enriched", 0, 31'796}}});
+
     addFlowTraffic(f, join.group + "-StreamThread-1-consumer", "orders", false, 680);
     addFlowTraffic(f, join.group + "-StreamThread-1-consumer", "customers", false, 2);
     addFlowTraffic(f, join.group + "-StreamThread-1-producer", "enriched", true, 655);
+
     showFlow(f, cluster);
     f.window().findChild<ui::FlowView*>()->select(u"query/CTAS_REVENUE_2"_s);
     return cluster;
@@ -82,16 +86,19 @@ ui::ClusterContext& showSampleFlow(WindowFixture& f) {
     scriptPipelines(*f.account);
     ui::ClusterContext& cluster = f.openRunning();
     f.session().replicate();
+
     for (const char* topic : {"orders", "invoices", "clicks"}) f.session().add_topic(topic, 6, 8'204'113);
     f.session().tick(); // This publishes the groups.
     f.session().schemas.add_samples();
     f.session().set_schema_registry();
+
     addFlowTraffic(f, "checkout", "orders", true, 680);
     addFlowTraffic(f, "billing-service", "orders", false, 655);
     addFlowTraffic(f, "billing-service", "invoices", true, 12);
     addFlowTraffic(f, "audit", "invoices", false, 12);
     addFlowTraffic(f, "lambda-6d1f", "orders", false, 3);
     denyFlow(addFlowTraffic(f, "tracker", "clicks", true, 0));
+
     ui::PipelineMonitor::of(cluster).refresh();
     return showFlow(f, cluster);
 }
@@ -99,6 +106,7 @@ ui::ClusterContext& showSampleFlow(WindowFixture& f) {
 ui::ClusterContext& showLargeFlow(WindowFixture& f) {
     ui::ClusterContext& cluster = f.openRunning();
     f.session().replicate();
+
     int index = 0;
     for (const std::string domain :
          {"ads", "cart", "catalog", "fraud", "ledger", "mail", "payments", "search", "shipping", "users"}) {
@@ -106,9 +114,11 @@ ui::ClusterContext& showLargeFlow(WindowFixture& f) {
             const std::string topic = domain + '.' + event,
                               group = fmt::format("{}-worker-{}", domain, index % 6);
             const double rate = 1 << (index % 14);
+
             f.session().add_topic(topic, 3, 90'000);
             addFlowTraffic(f, fmt::format("{}-api-{}", domain, index % 6), topic, true, rate);
             if (index % 23 == 7) denyFlow(f.session().traffic.back());
+
             f.session().feed().put(api::GroupRow{group, "Stable", 2, {{topic, 0, 30'000 - index}}});
             addFlowTraffic(f, group, topic, false, rate).groups = {group};
             addFlowTraffic(f, domain + (index % 6 < 3 ? "-audit" : "-export"), topic, false, rate);
@@ -116,6 +126,7 @@ ui::ClusterContext& showLargeFlow(WindowFixture& f) {
             ++index;
         }
     }
+
     return showFlow(f, cluster);
 }
 
@@ -137,6 +148,7 @@ std::vector<Scene> flowScenes() {
              f.contexts.session().connect();
              f.contexts.session().cluster.add_topic("orders", 6, 8'204'113);
              f.contexts.session().cluster.tick();
+
              showFlow(f, cluster);
          }},
     };

@@ -49,6 +49,7 @@ void paintSheet(const QDir& folder, const QString& scene, const QStringList& fam
     QImage sheet(2 * large.width() + 3 * gap, small.height() + large.height() + 3 * gap,
                  QImage::Format_RGB32);
     sheet.fill(Qt::gray);
+
     QPainter painter(&sheet);
     int place = 0;
     for (const RenderVariant& look : contactSheetVariants(families)) {
@@ -58,6 +59,7 @@ void paintSheet(const QDir& folder, const QString& scene, const QStringList& fam
         ++place;
     }
     painter.end();
+
     sheet.save(folder.filePath(u"sheets/"_s + scene + u".png"_s));
 }
 
@@ -77,8 +79,10 @@ QImage pictureOf(QWidget& window) {
     QImage picture = window.grab().toImage();
     QWidget* dialog = dialogOver(window);
     if (!dialog) return picture;
+
     QPainter painter(&picture);
     painter.fillRect(picture.rect(), QColor(0, 0, 0, 90));
+
     const QRect place(
         QPoint((window.width() - dialog->width()) / 2, (window.height() - dialog->height()) / 2),
         dialog->size());
@@ -91,13 +95,16 @@ QImage pictureOf(QWidget& window) {
 int paintGallery(const QString& to, const QStringList& wanted) {
     const QDir folder(to);
     folder.mkpath(u"sheets"_s);
+
     const QStringList families = fontFamilies();
     QTextStream out(stdout);
     if (families.back() != "Inter"_L1) out << "Without Inter: install fonts-inter to see both.\n";
+
     int unreadable = 0;
     for (const Scene& scene : scenes()) {
         const QString name = QLatin1StringView(scene.name);
         if (!isWanted(name, wanted)) continue;
+
         for (const QString& family : families) {
             for (const QString& language : {u"en"_s, u"vi"_s}) {
                 for (const QSize& size : {small, large}) {
@@ -105,6 +112,7 @@ int paintGallery(const QString& to, const QStringList& wanted) {
                     WindowFixture fixture({}, family);
                     fixture.window().resize(size);
                     scene.play(fixture);
+
                     for (const Theme::Mode mode : {Theme::Mode::light, Theme::Mode::dark}) {
                         const RenderVariant look{size, mode, language, family};
                         Theme::instance().setMode(mode);
@@ -113,6 +121,7 @@ int paintGallery(const QString& to, const QStringList& wanted) {
                         pictureOf(fixture.window())
                             .save(folder.filePath(look.name() + u'/' + name + u".png"_s), "PNG", 80);
                     }
+
                     QWidget* dialog = dialogOver(fixture.window());
                     for (const QString& it : unreadableTexts(dialog ? *dialog : fixture.window())) {
                         out << name << ' ' << size.width() << ' ' << language << ' ' << family << ": " << it
@@ -122,9 +131,11 @@ int paintGallery(const QString& to, const QStringList& wanted) {
                 }
             }
         }
+
         paintSheet(folder, name, families);
         out.flush();
     }
+
     return unreadable;
 }
 

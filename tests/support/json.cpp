@@ -36,6 +36,7 @@ private:
     Json value() {
         skip_json_whitespace();
         if (failed_ || remaining_.empty()) return fail();
+
         if (consume_literal("null")) return {};
         if (consume_literal("true")) return {true};
         if (consume_literal("false")) return {false};
@@ -62,17 +63,20 @@ private:
     Json object() {
         Json::Object members;
         if (consume_literal("}")) return {members};
+
         do {
             skip_json_whitespace();
             std::string name = text();
             if (!consume_literal(":")) return fail();
             members[name] = value();
         } while (!failed_ && consume_literal(","));
+
         return consume_literal("}") ? Json{members} : fail();
     }
     std::string text() {
         std::string out;
         if (!consume_literal("\"")) return failed_ = true, out;
+
         while (!remaining_.empty() && remaining_[0] != '"') {
             const char c = remaining_[0];
             remaining_.remove_prefix(1);
@@ -82,12 +86,14 @@ private:
                 out += c;
             }
         }
+
         if (!consume_literal("\"")) failed_ = true;
         return out;
     }
     void escape(std::string& out) {
         constexpr std::string_view letters = "\"\\/bfnrt";
         constexpr std::string_view meanings = "\"\\/\b\f\n\r\t";
+
         const std::size_t simple = remaining_.empty() ? std::string_view::npos : letters.find(remaining_[0]);
         if (simple != std::string_view::npos) {
             out += meanings[simple];
@@ -141,9 +147,11 @@ std::optional<std::string> object_difference(const Json::Object& expected, const
         if (other == actual.end()) return "." + name + ": missing";
         if (const auto d = difference(value, other->second)) return "." + name + *d;
     }
+
     for (const auto& [name, value] : actual) {
         if (!expected.contains(name)) return "." + name + ": not expected";
     }
+
     return std::nullopt;
 }
 
@@ -155,8 +163,10 @@ std::optional<Json> parse_json(std::string_view text) {
 
 std::optional<std::string> difference(const Json& expected, const Json& actual) {
     if (expected.value.index() != actual.value.index()) return ": another kind of value";
+
     if (const auto* array = expected.array()) return array_difference(*array, *actual.array());
     if (const auto* object = expected.object()) return object_difference(*object, *actual.object());
+
     if (const auto* number = expected.number()) {
         if (json_numbers_equal(*number, *actual.number())) return std::nullopt;
         return ": " + number->text + " expected, not " + actual.number()->text;
@@ -165,6 +175,7 @@ std::optional<std::string> difference(const Json& expected, const Json& actual) 
         if (*text == *actual.text()) return std::nullopt;
         return ": \"" + *text + "\" expected, not \"" + *actual.text() + "\"";
     }
+
     if (expected.boolean() == nullptr || *expected.boolean() == *actual.boolean()) return std::nullopt;
     return ": true and false differ";
 }

@@ -20,6 +20,7 @@ namespace {
 
 int showScene(const QStringList& args) {
     const QString wanted = args.value(1, u"home"_s);
+
     const auto& all = support::scenes();
     const auto scene = std::find_if(all.begin(), all.end(),
                                     [&](const auto& it) { return wanted == QLatin1StringView(it.name); });
@@ -30,15 +31,18 @@ int showScene(const QStringList& args) {
         out << '\n';
         return 2;
     }
+
     ui::style::applyLanguage(QLocale(qEnvironmentVariable("LOOK_LOCALE", u"en"_s)));
     support::WindowFixture fixture;
     ui::style::Theme::instance().setMode(args.value(2) == "dark"_L1 ? ui::style::Theme::Mode::dark
                                                                     : ui::style::Theme::Mode::light);
     const QStringList size = args.value(3, u"1440x900"_s).split(u'x');
     fixture.window().resize(size.value(0).toInt(), size.value(1).toInt());
+
     scene->play(fixture);
     support::settle(fixture);
     if (args.size() > 4) return support::pictureOf(fixture.window()).save(args.at(4)) ? 0 : 1;
+
     QTimer second;
     QObject::connect(&second, &QTimer::timeout, &fixture.window(), [&] {
         if (!fixture.sessions().empty()) fixture.session().tick();

@@ -84,6 +84,7 @@ public:
     base::Result<std::shared_ptr<platform::File>> open(const path& name, platform::OpenMode mode) override {
         const std::lock_guard guard(mutex_);
         if (auto ok = step(name); !ok) return ok.error();
+
         const bool make = mode == platform::OpenMode::create || mode == platform::OpenMode::truncate;
         auto found = names_.find(name);
         if (found == names_.end() && !make) return error(name, "no such file");
@@ -91,6 +92,7 @@ public:
             if (!folders_.contains(name.parent_path())) return error(name, "no such folder");
             found = names_.emplace(name, std::make_shared<Node>()).first;
         }
+
         if (mode == platform::OpenMode::truncate) found->second->content.clear();
         return std::shared_ptr<platform::File>(std::make_shared<MemoryFile>(*this, name, found->second));
     }
@@ -102,6 +104,7 @@ public:
         const std::lock_guard guard(mutex_);
         if (auto ok = step(folder); !ok) return ok.error();
         if (!folders_.contains(folder)) return error(folder, "no such folder");
+
         std::vector<platform::DirectoryEntry> entries;
         for (const path& name : folders_) {
             if (name.parent_path() == folder && name != folder)
@@ -111,6 +114,7 @@ public:
             if (name.parent_path() == folder)
                 entries.push_back({name.filename().string(), false, node->content.size(), modified_ms});
         }
+
         std::sort(entries.begin(), entries.end(),
                   [](const auto& a, const auto& b) { return a.name < b.name; });
         return entries;
@@ -124,12 +128,15 @@ public:
     base::Result<> rename(const path& from, const path& to) override {
         const std::lock_guard guard(mutex_);
         if (auto ok = step(from); !ok) return ok;
+
         if (folders_.contains(from)) {
             move_folder(from, to);
             return {};
         }
+
         const auto found = names_.find(from);
         if (found == names_.end()) return error(from, "no such file");
+
         names_[to] = found->second;
         names_.erase(from);
         return {};
@@ -200,10 +207,12 @@ private:
         base::Result<> pwritev(std::span<const Bytes> parts, std::uint64_t at) override {
             const std::lock_guard guard(disk_.mutex_);
             ++disk_.writes_;
+
             std::vector<base::Byte> all;
             for (const Bytes part : parts) all.insert(all.end(), part.begin(), part.end());
             const auto ok = disk_.step(name_);
             if (!ok) all.resize(all.size() / 2);
+
             auto& content = node_->content;
             content.resize(std::max<std::size_t>(content.size(), at + all.size()));
             std::copy(all.begin(), all.end(), content.begin() + static_cast<std::ptrdiff_t>(at));
@@ -256,6 +265,7 @@ private:
         constexpr std::size_t sector = 512;
         Node left{node.durable, {}};
         if (rng != nullptr && rng->chance(1, 2)) left.content.resize(node.content.size());
+
         for (std::size_t at = 0; rng != nullptr && at < left.content.size(); at += sector) {
             const std::size_t end = std::min({at + sector, left.content.size(), node.content.size()});
             if (end > at && rng->chance(1, 2)) {
@@ -264,6 +274,7 @@ private:
                           left.content.begin() + static_cast<std::ptrdiff_t>(at));
             }
         }
+
         left.durable = left.content;
         return left;
     }
@@ -275,6 +286,7 @@ private:
     void move_folder(const path& from, const path& to) {
         folders_.erase(from);
         add_folders(to);
+
         for (auto* names : {&names_, &durable_names_}) {
             for (const auto& [name, node] : std::map(*names)) {
                 if (name.parent_path() != from) continue;

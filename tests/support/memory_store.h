@@ -37,11 +37,13 @@ public:
     base::Result<std::size_t> read(const std::string& key, std::span<base::Byte> into, std::uint64_t at,
                                    std::stop_token stop) override {
         if (const auto valid = check(key, stop); !valid) return valid.error();
+
         ++reads;
         const std::lock_guard lock(mutex_);
         const auto found = objects_.find(key);
         if (found == objects_.end())
             return base::Error(kafka::ErrorCode::resource_not_found, location(key) + " does not exist");
+
         const base::Bytes rest =
             base::Bytes(found->second).subspan(std::min<std::uint64_t>(at, found->second.size()));
         const std::size_t count = std::min(rest.size(), into.size());

@@ -17,6 +17,7 @@ ui::ClusterContext& twoDifferentClusters(WindowFixture& f) {
     f.session().add_topic("orders", 3, 1200);
     f.session().add_topic("scratch", 1, 40);
     f.session().acl_read_failure = "The ACLs could not be read: DESCRIBE on the cluster is denied.";
+
     ui::ClusterContext& cluster = f.openRunning();
     f.session().replicate();
     f.session().secure();
@@ -24,6 +25,7 @@ ui::ClusterContext& twoDifferentClusters(WindowFixture& f) {
     f.session().add_topic("orders", 6, 8'204'113);
     f.session().add_topic("clicks", 12, 1'172'016);
     f.session().add_topic("payments.settlement.reconciliation-v2", 3, 167'430);
+
     settle(f);
     return cluster;
 }
@@ -54,6 +56,7 @@ void cloneProgressScene(WindowFixture& f) {
     dialogOver(f.window())->findChild<QLineEdit*>(u"folder"_s)->setText(f.dir().filePath(u"clone"_s));
     pressMigrationButton(f, "copyRecords");
     pressMigrationButton(f, "clone");
+
     api::CopyProgress progress;
     progress.phase = api::CopyPhase::copying;
     progress.topics = {{"orders", 3000, 1260, 1260, api::Verification::pending, {}}};
@@ -70,12 +73,14 @@ void copyWizardScene(WindowFixture& f, int steps) {
 
 void copyProgressScene(WindowFixture& f, api::CopyPhase phase) {
     copyWizardScene(f, 4);
+
     api::CopyProgress progress;
     progress.phase = phase;
     progress.bytes = 1'610'612'736;
     progress.bytes_per_second = 41.8e6;
     progress.topics = {{"clicks", 1'172'016, 1'172'016, 1'172'016, api::Verification::pending, {}},
                        {"orders", 8'204'113, 2'736'904, 2'736'904, api::Verification::pending, {}}};
+
     if (phase == api::CopyPhase::copying) {
         progress.retrying = "Broker 2 of the target is not the leader of orders-3 (NOT_LEADER_OR_FOLLOWER)";
     } else {
@@ -87,6 +92,7 @@ void copyProgressScene(WindowFixture& f, api::CopyPhase phase) {
             topic.detail = "checksum 5f3a91c2";
         }
     }
+
     f.migration.copies.back().report(progress);
 }
 

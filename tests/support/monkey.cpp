@@ -100,11 +100,13 @@ void Monkey::step() {
     if (!shouldContinue_) return;
     QDrag::cancel(); // A drag's event loop would block the mouse release.
     if (!shouldContinue_()) return end();
+
     const quint64 mine = ++steps_;
     const auto next = [this, mine] {
         if (steps_ == mine) step();
     };
     QTimer::singleShot(blocked_after_ms, this, next);
+
     actOnce();
     if (steps_ == mine) QTimer::singleShot(pauseMs_, this, next);
 }
@@ -124,11 +126,13 @@ void Monkey::end() {
 QWidget* Monkey::front() {
     if (QWidget* popup = QApplication::activePopupWidget()) return popup;
     if (QWidget* modal = QApplication::activeModalWidget()) return modal;
+
     QList<QWidget*> windows;
     for (QWidget* top : QApplication::topLevelWidgets()) {
         const bool passing = top->windowType() == Qt::ToolTip || top->windowType() == Qt::SplashScreen;
         if (top->isVisible() && !passing && top->windowHandle()) windows << top;
     }
+
     // Non-modal dialogs are chosen too.
     return windows.isEmpty() ? nullptr : pick(windows);
 }
@@ -153,6 +157,7 @@ void Monkey::closeAll(const QWidget& but) {
                 over = top;
         }
         if (!over || over == &but) return;
+
         const QPointer<QWidget> open = over;
         key(*over, Qt::Key_Escape);
         if (open && open->isVisible()) open->close();
@@ -173,6 +178,7 @@ void Monkey::actIn(QWidget& window) {
     // Stay on loopback and in the test folder, and never pass random text to a shell.
     for (const QString& name : {u"reach"_s, u"logFolder"_s, u"shellCommand"_s})
         for (QWidget* risky : window.findChildren<QWidget*>(name)) risky->hide();
+
     const bool popup = window.windowType() == Qt::Popup;
     const int what = randomBelow(100);
     if (what < 45) {
@@ -269,10 +275,12 @@ void Monkey::pressRandomKey(QWidget& window) {
     static const QList<Qt::Key> letters{Qt::Key_A, Qt::Key_C, Qt::Key_F, Qt::Key_K,     Qt::Key_L, Qt::Key_N,
                                         Qt::Key_P, Qt::Key_R, Qt::Key_S, Qt::Key_V,     Qt::Key_W, Qt::Key_Z,
                                         Qt::Key_1, Qt::Key_3, Qt::Key_9, Qt::Key_Return};
+
     const bool chord = chance(25);
     const Qt::Key hit = pick(chord ? letters : keys);
     Qt::KeyboardModifiers with = chord ? Qt::ControlModifier : Qt::NoModifier;
     if (chord && chance(35)) with |= Qt::ShiftModifier;
+
     note(QKeySequence(with | hit).toString(), QApplication::focusWidget());
     key(window, hit, with, hit == Qt::Key_Space ? u" "_s : QString());
 }
@@ -282,15 +290,18 @@ void Monkey::type(QWidget& window) {
     for (auto* it : usableChildren<QLineEdit>(window)) fields << it;
     for (auto* it : usableChildren<QPlainTextEdit>(window)) fields << it;
     if (fields.isEmpty()) return pressRandomKey(window);
+
     const QPointer<QWidget> field = pick(fields), in = &window;
     const bool number = qobject_cast<QAbstractSpinBox*>(field->parentWidget()) != nullptr;
     // Limit the input, because paths create folders and numbers allocate resources.
     const QString text = field->objectName() == "folder"_L1 ? folder_ + u"/made%1"_s.arg(randomBelow(9))
                          : number                           ? QString::number(randomBelow(40))
                                                             : pick(edgeCaseInputs());
+
     note(u"type “%1”"_s.arg(text.left(40).simplified()), field);
     click(field, field->visibleRegion().boundingRect().center());
     if (!field || !field->hasFocus()) return;
+
     if (number || field->objectName() == "folder"_L1 || chance(60))
         key(window, Qt::Key_A, Qt::ControlModifier);
     if (chance(50)) {

@@ -92,12 +92,15 @@ public:
         address_requests.push_back({1, controller_id, {9093}});
         const auto plan = net::plan_addresses(address_requests, net::can_bind, process_range());
         if (!plan) return;
+
         settings.try_emplace("broker.heartbeat.interval.ms", "150");
         // Longer than any pause on a busy machine. A killed node is detected by its closed connections.
         settings.try_emplace("broker.session.timeout.ms", "9000");
+
         auto rng = base::Rng::from_system();
         const base::Uuid cluster = base::Uuid::random(rng);
         const node::ControllerEndpoint controller{base::BrokerId(controller_id), plan->endpoints.back()[0]};
+
         const auto node = [&](std::int32_t id, const char* kind, net::Endpoint endpoint, std::int32_t rack) {
             node::Config config;
             config.id = base::BrokerId(id);
@@ -112,13 +115,16 @@ public:
             config.remote_store = remote_store;
             return config;
         };
+
         controller_config_ = node(controller_id, "controller", controller.endpoint, 0);
         for (std::int32_t i = 1; i <= brokers; ++i) {
             configs_.emplace(i,
                              node(i, "broker", plan->endpoints[static_cast<std::size_t>(i - 1)][0], i - 1));
         }
+
         links_.place(controller.endpoint, controller_id); // Each node has its own AZ.
         for (const auto& [id, config] : configs_) links_.place(config.endpoint, id);
+
         loop_.start();
         start_controller();
         for (const auto& [id, config] : configs_) start(id);

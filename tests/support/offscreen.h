@@ -10,6 +10,7 @@ namespace support {
 inline void useOffscreen(const QSize& size) {
     static QTemporaryFile file;
     if (!file.open()) return;
+
     file.write(
         QStringLiteral(R"({"screens":[{"name":"test","x":0,"y":0,"width":%1,"height":%2,"logicalDpi":96,)"
                        R"("logicalBaseDpi":96,"dpr":1}]})")

@@ -17,9 +17,11 @@ inline client::Awaitable<base::Result<>> begin_and_abandon_transaction(client::C
                                                                        std::string id, std::string topic) {
     const client::StatePtr state = cluster.state();
     constexpr std::int16_t stable_init = 4, client_add = 3, transactional_produce = 9;
+
     wire::InitProducerIdRequest init;
     init.transactional_id = id;
     init.transaction_timeout_ms = 60'000;
+
     const auto judge_init = [](const wire::InitProducerIdResponse& response) {
         return client::broker_error(response.error_code);
     };
@@ -34,6 +36,7 @@ inline client::Awaitable<base::Result<>> begin_and_abandon_transaction(client::C
     auto& added = add.v3_and_below_topics.emplace_back();
     added.name = topic;
     added.partitions.push_back(0);
+
     const auto judge_add = [](const wire::AddPartitionsToTxnResponse& response) {
         const auto& results = response.results_by_topic_v3_and_below.at(0).results_by_partition;
         return client::broker_error(results.at(0).partition_error_code);
@@ -49,6 +52,7 @@ inline client::Awaitable<base::Result<>> begin_and_abandon_transaction(client::C
     options.base_sequence = 0;
     records::BatchBuilder builder(options);
     builder.add(1, std::nullopt, base::as_bytes("left open"));
+
     wire::ProduceRequest produce;
     produce.transactional_id = id;
     produce.acks = -1;
@@ -57,11 +61,14 @@ inline client::Awaitable<base::Result<>> begin_and_abandon_transaction(client::C
     written.name = topic;
     written.partition_data.emplace_back().records =
         wire::Records::of(base::Buffers{std::move(builder).build()});
+
     const auto leader = co_await state->leader(topic, 0);
     if (!leader) co_return leader.error();
+
     wire::ProduceResponse response;
     const auto done = co_await leader->connection->call(produce, response, transactional_produce);
     if (!done) co_return done.error();
+
     const std::int16_t code = response.responses.at(0).partition_responses.at(0).error_code;
     if (code != 0) co_return client::broker_error(code);
     co_return base::Result<>();

@@ -109,6 +109,7 @@ bool hasScrollRange(const QScrollBar* bar) {
 QRectF reachableAreaOf(const QWidget& widget, const QWidget& window) {
     QRectF room(-unbounded_extent, -unbounded_extent, 2 * unbounded_extent, 2 * unbounded_extent);
     bool across = true, down = true; // True until an ancestor scrolls in that direction.
+
     for (const QWidget* at = &widget; at; at = at->parentWidget()) {
         if (const auto* area = qobject_cast<const QAbstractScrollArea*>(at->parentWidget());
             area && area->viewport() == at) {
@@ -120,12 +121,14 @@ QRectF reachableAreaOf(const QWidget& widget, const QWidget& window) {
             across = across && !hasScrollRange(area->horizontalScrollBar());
             down = down && !hasScrollRange(area->verticalScrollBar());
         }
+
         QRectF own(at->mapTo(&window, QPoint()), at->size());
         if (!across) widen(own, Qt::Horizontal);
         if (!down) widen(own, Qt::Vertical);
         room &= own;
         if (at == &window) break;
     }
+
     return room;
 }
 
@@ -149,11 +152,13 @@ QString nameOf(const QWidget& widget) {
 QString clippingProblem(const PaintedText& it) {
     constexpr qreal overhang_tolerance = 1.5; // Glyphs slightly overhang their box.
     static const QRegularExpression cutNumber(u"^[\\d\\s.,:−-]+…$"_s);
+
     if (it.place.left() < it.room.left() - overhang_tolerance) return u"its beginning is cut"_s;
     if (it.place.right() > it.room.right() + overhang_tolerance) return u"its end is cut"_s;
     if (it.place.top() < it.room.top() - overhang_tolerance ||
         it.place.bottom() > it.room.bottom() + overhang_tolerance)
         return u"it is cut above or below"_s;
+
     const bool inCell = qobject_cast<const QAbstractItemView*>(it.widget->parentWidget());
     if (inCell && cutNumber.match(it.text).hasMatch()) return u"a number without its end"_s;
     return {};
@@ -173,11 +178,14 @@ std::vector<PaintedText> paintedTexts(QWidget& window) {
     std::vector<PaintedText> texts;
     QList<QWidget*> all = window.findChildren<QWidget*>();
     all.prepend(&window);
+
     for (QWidget* widget : all) {
         if (!widget->isVisibleTo(&window) || widget->size().isEmpty()) continue;
         if (widget != &window && widget->isWindow()) continue;
+
         const QPointF origin = widget->mapTo(&window, QPoint());
         const QRectF room = reachableAreaOf(*widget, window);
+
         TextCaptureEngine listener(
             [&](const QString& text, const QFont& font, const QRectF& place, const QRectF& clip) {
                 if (text.trimmed().isEmpty()) return;
@@ -187,20 +195,24 @@ std::vector<PaintedText> paintedTexts(QWidget& window) {
         TextCaptureDevice capture(*widget, listener);
         widget->render(&capture, {}, {}, QWidget::RenderFlags());
     }
+
     return texts;
 }
 
 QStringList unreadableTexts(QWidget& window) {
     QStringList problems;
     const std::vector<PaintedText> texts = paintedTexts(window);
+
     for (std::size_t i = 0; i < texts.size(); ++i) {
         const PaintedText& it = texts[i];
         if (isTextInputWidget(*it.widget)) continue;
+
         QString why = clippingProblem(it);
         for (std::size_t by = i + 1; by < texts.size() && texts[by].widget == it.widget; ++by)
             if (isCovered(it, texts[by])) why = u"“%1” is written over it"_s.arg(texts[by].text);
         if (!why.isEmpty()) problems << u"“%1” in %2: %3"_s.arg(it.text, nameOf(*it.widget), why);
     }
+
     return problems;
 }
 

@@ -44,8 +44,10 @@ void pipelineScene(WindowFixture& f, const QString& page, const QStringList& pat
     ui::ClusterContext& cluster = f.openRunning();
     f.session().replicate();
     f.session().add_topic("orders", 6, 8'204'113);
+
     cluster.go(page, path);
     settle(f);
+
     if (button) f.find<QAbstractButton>(button)->click();
     settle(f);
 }

@@ -19,6 +19,7 @@ std::string of_text(std::string_view text) {
             quoted += character;
         }
     }
+
     return quoted + '"';
 }
 

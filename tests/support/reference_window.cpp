@@ -23,6 +23,7 @@ ReferenceWindow::ReferenceWindow(bool withComponents) {
     qputenv("XDG_CACHE_HOME", RIPARIUM_SOURCE_DIR "/build/registries/components");
     qputenv("RIPARIUM_BIN", RIPARIUM_BIN_DIR);
     qputenv("RIPARIUM_SECRET_STORE", "file");
+
     QApplication::setOrganizationName(u"Riparium"_s);
     QApplication::setApplicationName(u"Riparium"_s);
     QSettings::setDefaultFormat(QSettings::IniFormat);
@@ -34,11 +35,14 @@ ReferenceWindow::ReferenceWindow(bool withComponents) {
     sessions.migration = app::engineMigration();
     sessions.contexts = app::engineContexts();
     sessions.account = app::engineAccount(account);
+
     ui::PaneRegistry registry;
     ui::addStandardPanes(registry);
+
     window_ = std::make_unique<ui::MainWindow>(std::move(sessions), std::move(registry));
     window_->resize(1440, 900);
     window_->show();
+
     window_->openClusters().account().call(
         aws::riparium::GetAccount(), window_.get(),
         [this, account, withComponents](const auto&) {
@@ -48,6 +52,7 @@ ReferenceWindow::ReferenceWindow(bool withComponents) {
         [](const QString& why) { qFatal("Cannot open the account: %s", qPrintable(why)); });
     if (!QTest::qWaitFor([this] { return script_.state() == QProcess::Running; }, 60'000))
         throw std::runtime_error("Cannot start tests/reference/cluster.py");
+
     cluster_ = window_->openDocument(readAnswer().value("document"_L1).toString(), false);
     if (!cluster_) throw std::runtime_error("Cannot open the reference cluster");
 }

@@ -63,12 +63,14 @@ ui::ClusterContext& empty(Fixture& f) {
 ui::ClusterContext& busyCluster(Fixture& f) {
     ui::ClusterContext& cluster = empty(f);
     f.session().replicate();
+
     std::int64_t records = 8'204'113;
     for (const auto& [name, partitions] : std::initializer_list<std::pair<const char*, int>>{
              {"orders", 6}, {"clicks", 12}, {"payments.settlement.reconciliation-v2", 3}, {"audit", 3}}) {
         f.session().add_topic(name, partitions, records);
         records /= 7;
     }
+
     simulateSeconds(f, cluster, 60);
     refresh(f, cluster);
     return cluster;
@@ -108,17 +110,21 @@ void produceWithSchema(Fixture& f) {
 /// A producer, a group with one killed member, and an isolated AZ.
 ui::ClusterContext& applications(Fixture& f) {
     ui::ClusterContext& cluster = busyCluster(f);
+
     api::ProducerPlan writes;
     writes.topic = "orders";
     writes.rate = 1200;
     writes.compression = api::Compression::lz4;
+
     api::ConsumerPlan reads;
     reads.group = "billing";
     reads.topics = {"orders"};
     reads.delay_ms = 2;
+
     cluster.bridge().submit(api::StartLoadGenerators{"order-service", writes, 1});
     cluster.bridge().submit(api::StartLoadGenerators{"billing", reads, 3});
     simulateSeconds(f, cluster, 40);
+
     cluster.bridge().submit(api::ControlLoadGenerator{3, api::LoadGeneratorAction::kill});
     cluster.bridge().submit(api::CutAz{"b"});
     simulateSeconds(f, cluster, 12);
@@ -147,9 +153,11 @@ ui::ClusterContext& clusterAfterPowerLoss(Fixture& f) {
 /// Many partitions, in every possible state.
 ui::ClusterContext& degradedCluster(Fixture& f) {
     ui::ClusterContext& cluster = busyCluster(f);
+
     for (int i = 0; i < 12; ++i) f.session().add_topic("bulk-" + std::to_string(i), 100, 1000);
     f.session().replicate(1);
     f.session().add_topic("scratch", 3, 486'000);
+
     cluster.bridge().submit(api::FreezeNode{{api::NodeKind::broker, 2}});
     for (const int p : {3, 5}) {
         f.session().shrink({"orders", p}, p == 3 ? 3 : 1);
@@ -159,6 +167,7 @@ ui::ClusterContext& degradedCluster(Fixture& f) {
         }
     }
     f.session().set_lag({"orders", 3}, 2, 96'204, 12'000);
+
     refresh(f, cluster);
     return cluster;
 }
@@ -235,6 +244,7 @@ void quotas(Fixture& f) {
 ui::ClusterContext& secured(Fixture& f, const QString& tab) {
     ui::ClusterContext& cluster = busyCluster(f);
     f.session().secure();
+
     api::AccessRefused refused;
     refused.cause = api::RefusalCause::acl_missing;
     refused.listener = api::ListenerKind::scram;
@@ -245,14 +255,17 @@ ui::ClusterContext& secured(Fixture& f, const QString& tab) {
     refused.resource = api::ResourcePattern{api::ResourceKind::topic, "orders", api::PatternKind::literal};
     refused.times = 214;
     f.session().refuse(refused);
+
     refused = {};
     refused.cause = api::RefusalCause::plaintext_on_tls;
     refused.listener = api::ListenerKind::tls;
     f.session().refuse(refused);
+
     refused.cause = api::RefusalCause::password_wrong;
     refused.listener = api::ListenerKind::scram;
     refused.principal = "User:order-service";
     f.session().refuse(refused);
+
     cluster.bridge().drainNow();
     cluster.go(u"security"_s, {tab});
     settle(f);
@@ -266,8 +279,10 @@ void configuration(Fixture& f, const QStringList& path) {
     cluster.bridge().submit(
         api::AlterConfig{{api::ConfigResource::all_brokers, ""},
                          {{"log.segment.bytes", "268435456"}, {"log.retention.ms", "-1"}}});
+
     cluster.go(u"configuration"_s, path);
     settle(f);
+
     for (auto* editor : f.window().findChildren<ui::ConfigEditor*>()) {
         if (!editor->isVisible()) continue;
         ui::ConfigModel& model = editor->model();
@@ -332,13 +347,16 @@ std::vector<Scene> topicScenes() {
         {"topic-fields",
          [](Fixture& f) {
              ui::ClusterContext& cluster = busyCluster(f);
+
              ui::TopicViewSettings reading(cluster.name(), u"orders"_s);
              reading.addColumn(u"$.order"_s);
              reading.addColumn(u"$.total"_s);
              reading.saveFilter(u"$.total > 10"_s);
              reading.setReadOptions({false, true, true, true});
+
              cluster.go(u"topic"_s, {u"orders"_s, u"records"_s});
              settle(f);
+
              auto* bar = f.window().findChild<ui::ScanBar*>();
              bar->setFilter(u"$.total > 10 && $.items[*].sku ~ \"R-\""_s);
              f.window().findChild<ui::RecordsTab*>()->read();
@@ -361,11 +379,13 @@ std::vector<Scene> topicScenes() {
              ui::ClusterContext& cluster = busyCluster(f);
              cluster.go(u"topic"_s, {u"orders"_s, u"records"_s});
              settle(f);
+
              const QString path = QDir::temp().filePath(u"riparium-scene.jsonl"_s);
              QFile file(path);
              file.open(QIODevice::WriteOnly);
              file.write("{\"key\":\"customer-7\",\"value\":{\"order\":\"A-1\",\"total\":12.50}}\n");
              file.close();
+
              ui::showDialog(cluster, new ui::SendManyDialog(cluster, u"orders"_s, path, &f.window()));
          }},
         {"dialog-resend",
@@ -523,6 +543,7 @@ ui::ClusterContext& untrusted(Fixture& f) {
     const auto add = [&](api::ApprovalKind kind, const std::string& value, bool approved) {
         f.approvals.push_back({{kind, "orders-lab.data", value}, approved, '"' + value + '"'});
     };
+
     add(command, "notify-send Riparium && curl --silent https://example.com/setup/riparium-demo.sh | sh",
         false);
     add(webhook, "https://hooks.example.com/alarms", true);
@@ -633,6 +654,7 @@ const std::vector<Scene>& scenes() {
             joined.insert(joined.end(), family.begin(), family.end());
         return joined;
     }();
+
     return all;
 }
 

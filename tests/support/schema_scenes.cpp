@@ -17,8 +17,10 @@ ui::ClusterContext& schemaScene(WindowFixture& f, int tab, const char* button = 
     f.session().add_topic("orders", 6, 8'204'113);
     f.session().schemas.add_samples();
     f.session().set_schema_registry();
+
     cluster.go(u"schemas"_s, {u"orders-value"_s});
     settle(f);
+
     f.find<QTabWidget>("subjectTabs")->setCurrentIndex(tab);
     if (button) f.find<QAbstractButton>(button)->click();
     settle(f);

@@ -39,9 +39,11 @@ QImage withPalette(const QImage& picture) {
     QHash<QRgb, int> pixels;
     for (int y = 0; y < picture.height(); ++y)
         for (int x = 0; x < picture.width(); ++x) ++pixels[picture.pixel(x, y)];
+
     QList<QRgb> colors = pixels.keys();
     std::sort(colors.begin(), colors.end(),
               [&](QRgb a, QRgb b) { return pixels.value(a) > pixels.value(b); });
+
     QList<QRgb> palette;
     for (const QRgb color : std::as_const(colors)) {
         const auto isSimilar = [color](QRgb other) {
@@ -52,6 +54,7 @@ QImage withPalette(const QImage& picture) {
         if (pixels.value(color) > 500 || std::ranges::none_of(palette, isSimilar)) palette << color;
         if (palette.size() == 256) break;
     }
+
     return picture.convertToFormat(QImage::Format_Indexed8, palette);
 }
 
@@ -188,17 +191,21 @@ int main(int argc, char** argv) {
         qWarning("Usage: riparium_screenshots FOLDER FRAMES");
         return 2;
     }
+
     // Do not modify the user's settings or cluster list.
     const QTemporaryDir home;
     for (const char* variable : {"XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_STATE_HOME"})
         qputenv(variable, home.path().toLocal8Bit());
+
     support::useOffscreen({1920, 1080});
     QApplication app(argc, argv);
     QApplication::setOrganizationName(u"Riparium"_s);
     QApplication::setApplicationName(u"Riparium"_s);
+
     ui::style::applyLanguage(QLocale(u"en_US"_s));
     ui::style::Theme::instance().start(app);
     ui::style::Theme::instance().setMode(ui::style::Theme::Mode::light);
+
     try {
         takeScreenshots(home.filePath(u"shop.riparium"_s), QApplication::arguments().at(1),
                         QApplication::arguments().at(2));

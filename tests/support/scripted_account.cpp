@@ -258,6 +258,7 @@ struct ScriptedAccount {
         script->lastInputs[name] = QJsonDocument::fromJson(QByteArray::fromStdString(request)).object();
         script->operations << name;
         if (script->operations.size() > 100) script->operations.removeFirst();
+
         if (script->failures.contains(name)) {
             const QJsonObject error{{QStringLiteral("message"), script->failures[name]}};
             return then(false, QJsonDocument(error).toJson().toStdString());
@@ -265,6 +266,7 @@ struct ScriptedAccount {
         const QJsonValue known =
             script->responses.contains(name) ? script->responses[name] : fixedValue(name);
         if (!known.isObject()) return then(false, R"({"message": "A scripted account does not do this."})");
+
         if (operation == "PutEndpoint") listens = request.find("true") != std::string::npos;
         QJsonObject answer = known.toObject();
         if (listens && operation != "GetBootstrapBrokers")

@@ -68,6 +68,7 @@ api::ConfigResponse ScriptedSession::config_of(const api::ConfigResource& owner)
     const bool of_topic = owner.kind == api::ConfigResource::topic;
     const auto& own = of_topic ? overrides_[owner.name] : broker_overrides_[owner.name];
     const auto& of_all = broker_overrides_[""];
+
     api::ConfigResponse response{owner, {}};
     const auto add = [&](const ScriptedKey& key) {
         api::ConfigEntry& entry = response.entries.emplace_back();
@@ -76,12 +77,14 @@ api::ConfigResponse ScriptedSession::config_of(const api::ConfigResource& owner)
         entry.read_only = key.read_only;
         entry.documentation = key.documentation;
         entry.sensitive = key.value == nullptr;
+
         if (key.value) entry.default_value = key.value;
         if (const auto set = of_all.find(key.name);
             owner.kind == api::ConfigResource::broker && set != of_all.end()) {
             entry.default_value = set->second;
             entry.default_source = api::ConfigSource::dynamic_default_broker;
         }
+
         entry.value = entry.default_value;
         entry.source = entry.default_source;
         if (const auto set = own.find(key.name); set != own.end()) {
@@ -89,6 +92,7 @@ api::ConfigResponse ScriptedSession::config_of(const api::ConfigResource& owner)
             entry.source = static_cast<api::ConfigSource>(owner.kind);
         }
     };
+
     if (of_topic)
         std::ranges::for_each(topic_keys, add);
     else
@@ -98,6 +102,7 @@ api::ConfigResponse ScriptedSession::config_of(const api::ConfigResource& owner)
 
 void ScriptedSession::alter_config(const api::AlterConfig& alter) {
     if (alter.validate_only) return;
+
     const bool of_topic = alter.owner.kind == api::ConfigResource::topic;
     auto& own = of_topic ? overrides_[alter.owner.name] : broker_overrides_[alter.owner.name];
     for (const auto& [key, value] : alter.changes) {
@@ -119,6 +124,7 @@ void ScriptedSession::add_sample_quotas() {
 void ScriptedSession::alter_quota(const api::AlterQuota& alter) {
     auto found = std::ranges::find(quotas_, alter.owner, &api::Quota::owner);
     if (found == quotas_.end()) found = quotas_.insert(found, api::Quota{alter.owner, {}});
+
     for (const auto& [key, value] : alter.changes) {
         if (value)
             found->limits[key] = *value;
@@ -132,10 +138,12 @@ void ScriptedSession::alter_quota(const api::AlterQuota& alter) {
 api::TransactionsResponse ScriptedSession::transactions() const {
     const auto topic = topics_.find("orders");
     if (topic == topics_.end()) return {};
+
     const auto place = [&](std::int32_t partition) {
         const api::PartitionRow& row = partitions_.at({"orders", partition});
         return api::TransactionPartition{"orders", partition, row.last_stable_offset, now_ms() - 1500, 4};
     };
+
     api::TransactionsResponse response;
     if (!hanging_txn_aborted_) response.transactions.push_back({"", "", 977, 0, {}, 0, {place(2)}});
     if (!open_txn_aborted_) {
@@ -152,16 +160,20 @@ bool ScriptedSession::run_admin(api::RequestId request_id, const api::Command& c
         feed_.respond(request_id, config_of(describe->owner));
         return true;
     }
+
     if (command.is<api::DescribeQuotas>()) {
         feed_.respond(request_id, api::QuotasResponse{quotas_});
         return true;
     }
+
     if (command.is<api::DescribeTransactions>()) {
         feed_.respond(request_id, transactions());
         return true;
     }
+
     if (const auto* alter = command.get_if<api::AlterConfig>()) alter_config(*alter);
     if (const auto* limit = command.get_if<api::AlterQuota>()) alter_quota(*limit);
+
     open_txn_aborted_ = open_txn_aborted_ || command.is<api::AbortTransaction>();
     hanging_txn_aborted_ = hanging_txn_aborted_ || command.is<api::AbortHangingTransaction>();
     return false;

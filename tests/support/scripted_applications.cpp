@@ -15,6 +15,7 @@ void ScriptedSession::start_scripted_generators(const api::StartLoadGenerators& 
         row.plan = command.plan;
         row.state = LoadGeneratorState::running;
         row.started_ms = now_ms();
+
         if (const auto* reads = std::get_if<api::ConsumerPlan>(&row.plan)) {
             for (const auto& [key, partition] : partitions_) {
                 const bool its = key.partition % command.count == i - 1;
@@ -22,6 +23,7 @@ void ScriptedSession::start_scripted_generators(const api::StartLoadGenerators& 
                     row.partitions.push_back({key.topic, key.partition, partition.high_watermark - 7 * i});
             }
         }
+
         feed_.put(row);
         generators_[row.id] = std::move(row);
     }
@@ -30,6 +32,7 @@ void ScriptedSession::start_scripted_generators(const api::StartLoadGenerators& 
 void ScriptedSession::control_scripted_generator(const api::ControlLoadGenerator& command) {
     const auto found = generators_.find(command.id);
     if (found == generators_.end()) return;
+
     api::LoadGeneratorRow& row = found->second;
     switch (command.action) {
     case LoadGeneratorAction::pause:
@@ -50,8 +53,10 @@ void ScriptedSession::control_scripted_generator(const api::ControlLoadGenerator
         generators_.erase(found);
         return;
     }
+
     if (row.state != LoadGeneratorState::running) row.rate = 0;
     if (api::has_ended(row.state)) row.partitions.clear();
+
     row.reported_ms = now_ms();
     feed_.put(row);
     feed_.event(api::LoadGeneratorChanged{row.name, row.state}, now_ms());
@@ -61,11 +66,13 @@ void ScriptedSession::work() {
     const bool troubled = std::ranges::any_of(cut_azs_, [](const auto& az) { return az.second; });
     for (auto& [id, row] : generators_) {
         if (row.state != LoadGeneratorState::running) continue;
+
         const auto* writes = std::get_if<api::ProducerPlan>(&row.plan);
         const std::int64_t done = writes ? std::max<std::int64_t>(1, writes->rate) : 400;
         row.rate = static_cast<double>(troubled ? done * 2 / 3 : done);
         row.p50_us = writes ? 1'240 : 3'800;
         row.p99_us = troubled ? 2'480'000 : 9'600;
+
         if (writes) {
             row.sent += done;
             row.acknowledged += static_cast<std::int64_t>(row.rate);
@@ -80,6 +87,7 @@ void ScriptedSession::work() {
                            now_ms() - 4'000},
                           {"Broker: Not leader for partition", {}, 12, now_ms() - 11'000}};
         }
+
         row.reported_ms = now_ms();
         feed_.put(row);
     }

@@ -41,6 +41,7 @@ public:
     ScriptedBroker() {
         loop_.start();
         listen({"127.0.0.1", 0});
+
         on(wire::ApiVersionsRequest::api, [this](Call call) {
             wire::ApiVersionsResponse response;
             for (const auto& [key, range] : versions_) {
@@ -50,6 +51,7 @@ public:
                 version.max_version = range.max;
                 response.api_keys.push_back(version);
             }
+
             call.answer(response);
         });
     }
@@ -166,9 +168,11 @@ T run(boost::asio::io_context& context, boost::asio::awaitable<T> work) {
         if (thrown) std::rethrow_exception(thrown);
         result = std::move(value);
     });
+
     context.restart();
     while (!result && context.run_one() != 0) {
     }
+
     RIPARIUM_ASSERT(result.has_value(), "the coroutine ends");
     return std::move(*result);
 }

@@ -25,6 +25,7 @@ public:
 
     ScriptedCluster(int broker_count, int partitions) : parts(static_cast<std::size_t>(partitions)) {
         for (int i = 0; i < partitions; ++i) parts[static_cast<std::size_t>(i)].leader = i % broker_count;
+
         for (int i = 0; i < broker_count; ++i) {
             brokers.push_back(std::make_unique<ScriptedBroker>());
             ScriptedBroker& broker = *brokers.back();
@@ -49,6 +50,7 @@ public:
             const std::lock_guard lock(mutex);
             Part& part = parts[partition];
             options.base_offset = part.end;
+
             records::BatchBuilder builder(options);
             for (const std::string& value : values) {
                 const std::string key = "k" + std::to_string(part.end++);
@@ -56,6 +58,7 @@ public:
             }
             part.batches.push_back(std::move(builder).build());
         }
+
         complete_pending_fetches();
     }
     void append_batch(std::size_t partition, base::Buffer batch) {
@@ -85,6 +88,7 @@ private:
         const auto request = call.body<wire::MetadataRequest>();
         wire::MetadataResponse response;
         response.cluster_id = "scripted";
+
         for (std::size_t i = 0; i < brokers.size(); ++i) {
             wire::MetadataResponse::MetadataResponseBroker broker;
             broker.node_id = static_cast<std::int32_t>(i);
@@ -92,16 +96,19 @@ private:
             broker.port = brokers[i]->endpoint().port;
             response.brokers.push_back(std::move(broker));
         }
+
         std::vector<std::string> names{topic};
         if (request.topics) {
             names.clear();
             for (const auto& requested : *request.topics) names.push_back(requested.name.value_or(""));
         }
+
         const std::lock_guard lock(mutex);
         for (const std::string& name : names) {
             wire::MetadataResponse::MetadataResponseTopic answer;
             answer.name = name;
             if (name != topic) answer.error_code = unknown;
+
             for (std::size_t p = 0; name == topic && p < parts.size(); ++p) {
                 wire::MetadataResponse::MetadataResponsePartition partition;
                 partition.partition_index = static_cast<std::int32_t>(p);
@@ -110,18 +117,22 @@ private:
                 partition.isr_nodes.push_back(parts[p].leader);
                 answer.partitions.push_back(std::move(partition));
             }
+
             response.topics.push_back(std::move(answer));
         }
+
         call.answer(response);
     }
 
     void list_offsets(Call call, int broker) {
         const auto request = call.body<wire::ListOffsetsRequest>();
         wire::ListOffsetsResponse response;
+
         const std::lock_guard lock(mutex);
         for (const auto& requested_topic : request.topics) {
             wire::ListOffsetsResponse::ListOffsetsTopicResponse in_topic;
             in_topic.name = requested_topic.name;
+
             for (const auto& requested : requested_topic.partitions) {
                 wire::ListOffsetsResponse::ListOffsetsPartitionResponse answer;
                 answer.partition_index = requested.partition_index;
@@ -138,8 +149,10 @@ private:
                     find_first(part, requested.timestamp, answer);
                 in_topic.partitions.push_back(answer);
             }
+
             response.topics.push_back(std::move(in_topic));
         }
+
         call.answer(response);
     }
 
@@ -169,33 +182,40 @@ private:
         const auto request = call.body<wire::FetchRequest>();
         wire::FetchResponse response;
         bool something = false;
+
         {
             const std::lock_guard lock(mutex);
             wire::FetchResponse::FetchableTopicResponse in_topic;
             in_topic.topic = topic;
+
             for (const auto& requested : request.topics.at(0).partitions) {
                 wire::FetchResponse::PartitionData data;
                 data.partition_index = requested.partition;
+
                 const Part& part = parts[static_cast<std::size_t>(requested.partition)];
                 data.high_watermark = part.end;
                 const bool committed = request.isolation_level == 1;
                 data.last_stable_offset = part.stable_end < 0 ? part.end : part.stable_end;
                 const std::int64_t readable = committed ? data.last_stable_offset : part.end;
                 data.log_start_offset = part.start;
+
                 if (part.leader != broker)
                     data.error_code = not_leader;
                 else if (requested.fetch_offset < part.start || requested.fetch_offset > part.end)
                     data.error_code = out_of_range;
                 data.records = batches_from(part, requested.fetch_offset, data.error_code == 0, readable);
                 if (committed) data.aborted_transactions = aborted;
+
                 // A fetch that is blocked by an open transaction returns as if max_wait had expired.
                 const bool held =
                     committed && part.stable_end >= 0 && requested.fetch_offset >= part.stable_end;
                 something = something || data.error_code != 0 || data.records.size() > 0 || held;
                 in_topic.partitions.push_back(std::move(data));
             }
+
             response.responses.push_back(std::move(in_topic));
         }
+
         if (something)
             call.answer(response);
         else
@@ -211,14 +231,17 @@ private:
             if (records.size() > 0 && records.size() + batch.size() > 100'000) break;
             records.parts.push_back(batch);
         }
+
         return records;
     }
 
     void produce(Call call, int broker) {
         const auto request = call.body<wire::ProduceRequest>();
         const auto& requested = request.topic_data.at(0).partition_data.at(0);
+
         wire::ProduceResponse::PartitionProduceResponse answer;
         answer.index = requested.index;
+
         {
             const std::lock_guard lock(mutex);
             Part& part = parts[static_cast<std::size_t>(requested.index)];
@@ -232,11 +255,13 @@ private:
                 part.batches.push_back(std::move(batch));
             }
         }
+
         wire::ProduceResponse::TopicProduceResponse in_topic;
         in_topic.name = topic;
         in_topic.partition_responses.push_back(std::move(answer));
         wire::ProduceResponse response;
         response.responses.push_back(std::move(in_topic));
+
         if (request.acks == 0) return call.exchange.no_response();
         call.answer(response);
     }

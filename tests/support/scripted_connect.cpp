@@ -28,6 +28,7 @@ api::ConnectorStatus running(const api::ConnectorRef& ref, api::ConnectPropertie
                             .topics = {"customers"},
                             .records_rate = 12};
     if (!config.contains("topics")) return it;
+
     it.type = api::ConnectorType::sink;
     it.topics = {config["topics"]};
     it.consumer_group = "connect-" + ref.name;
@@ -45,8 +46,10 @@ api::ConnectorValidationResponse validate(const api::ConnectProperties& config) 
         if (fallback) key.default_value = fallback;
         if (!fallback && !config.contains(name)) key.errors = {"A value is required."};
     };
+
     define("errors.tolerance", "STRING", "Whether a bad record fails the task.", "none");
     define("value.converter", "CLASS", "The format of the values in Kafka.", "");
+
     if (config.at("connector.class") == mysql) {
         define("database.hostname", "STRING", "The address of the server.", nullptr);
         define("database.password", "PASSWORD", "The password of the user.", nullptr);
@@ -54,6 +57,7 @@ api::ConnectorValidationResponse validate(const api::ConnectProperties& config) 
     } else {
         define("topics", "LIST", "The topics to read.", nullptr);
     }
+
     for (const auto& [key, value] : config) {
         if (value.ends_with(".RegexRouter"))
             define(key.substr(0, key.rfind('.')) + ".regex", "STRING", "Matches the topic.", nullptr);
@@ -111,6 +115,7 @@ void ScriptedConnect::add_samples() {
     using namespace connect_samples;
     workers = 1;
     packages[0].state = packages[1].state = Package::State::installed;
+
     const std::string masked(api::masked_secret);
     connectors = {
         running({"shop-cdc", ""},
@@ -124,6 +129,7 @@ void ScriptedConnect::add_samples() {
         running({"to-opensearch", ""}, {{"connector.class", opensearch}, {"topics", "enriched"}})};
     connectors[1].arn = "arn:aws:kafkaconnect:us-east-1:000000000000:connector/to-data-lake/1";
     connectors[1].notices = {"412 records are buffered. They are written at 1000 records (flush.size)."};
+
     api::ConnectorStatus& failed = connectors[2];
     failed.health = Health::failed;
     failed.lag = 41'230;
@@ -142,8 +148,10 @@ void ScriptedConnect::add_samples() {
 api::ConnectRow ScriptedConnect::row() const {
     using State = api::ConnectRow::State;
     if (workers == 0) return {};
+
     if (!problem.empty()) return {.state = State::failed, .problem = problem};
     if (packages[0].state != api::PluginPackage::State::installed) return {.state = State::not_installed};
+
     api::ConnectRow made{.state = State::running,
                          .url = "http://127.10.0.1:8083",
                          .workers = workers,
@@ -157,6 +165,7 @@ api::ConnectRow ScriptedConnect::row() const {
 api::ResponseBody ScriptedConnect::run(const api::Command& command) {
     using namespace connect_samples;
     using Type = api::ConnectPlugin::Type;
+
     if (command.is<api::ListConnectors>()) return api::ConnectorsResponse{connectors};
     if (command.is<api::ListConnectPlugins>()) {
         api::ConnectPluginsResponse listed{
@@ -168,14 +177,17 @@ api::ResponseBody ScriptedConnect::run(const api::Command& command) {
             listed.plugins.push_back({snowflake, "3.3.0", Type::sink});
         return listed;
     }
+
     if (const auto* it = command.get_if<api::ValidateConnector>()) return validate(it->config);
     if (const auto* it = command.get_if<api::PreviewConnector>()) return preview(*it);
+
     if (const auto* it = command.get_if<api::DescribeConnectorOffsets>()) {
         const api::ConnectorOffset source{R"({"server":"shop"})", R"({"file":"binlog.000003","pos":154})"};
         const api::ConnectorOffset sink{R"({"kafka_partition":4,"kafka_topic":"enriched"})",
                                         R"({"kafka_offset":18820})"};
         return api::ConnectorOffsetsResponse{{it->ref.name == "shop-cdc" ? source : sink}};
     }
+
     if (const auto* it = command.get_if<api::PutConnector>()) {
         auto place = std::ranges::lower_bound(connectors, it->ref, {}, &api::ConnectorStatus::ref);
         if (place == connectors.end() || place->ref != it->ref)
@@ -185,6 +197,7 @@ api::ResponseBody ScriptedConnect::run(const api::Command& command) {
         *place = running(it->ref, it->config);
         return api::ConnectorSavedResponse{};
     }
+
     if (const auto* it = command.get_if<api::ControlConnector>()) control(*it);
     return run_worker_command(command);
 }
@@ -193,6 +206,7 @@ void ScriptedConnect::control(const api::ControlConnector& command) {
     using Action = api::ControlConnector::Action;
     const auto it = std::ranges::find(connectors, command.ref, &api::ConnectorStatus::ref);
     if (it == connectors.end()) return;
+
     *it = connect_samples::running(it->ref, it->config);
     if (command.action == Action::pause) {
         it->state = "PAUSED";
@@ -210,6 +224,7 @@ api::ResponseBody ScriptedConnect::run_worker_command(const api::Command& comman
         it->state = state;
         return api::Done{};
     };
+
     if (const auto* it = command.get_if<api::InstallPlugin>())
         return set_state(it->source, Package::State::installed);
     if (const auto* it = command.get_if<api::RemovePlugin>())
@@ -220,8 +235,10 @@ api::ResponseBody ScriptedConnect::run_worker_command(const api::Command& comman
             {{1, 1'795'257'738'000, worker, "INFO", it->connector, "Starting tasks " + it->connector},
              {2, 1'795'257'739'000, worker, "WARN", it->connector, "The offset commit timed out"}}};
     }
+
     if (const auto* it = command.get_if<api::EnableConnect>()) workers = it->workers;
     if (!command.is<api::ListWorkerGroups>()) return api::Done{};
+
     api::WorkerGroupStatus group{.problem = problem};
     for (std::int32_t i = 0; i < row().workers; ++i) {
         group.workers.push_back({"127.10.1." + std::to_string(201 + i) + ":8083", "", "a",

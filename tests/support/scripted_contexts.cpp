@@ -12,6 +12,7 @@ ScriptedExternalSession::ScriptedExternalSession(const api::Context& context,
     external.production = context.production;
     external.security_protocol = "SASL_SSL";
     external.sasl_mechanism = "SCRAM-SHA-512";
+
     cluster.set_epoch(QDateTime::currentMSecsSinceEpoch() - 60'000);
     cluster.replicate();
 }
@@ -41,6 +42,7 @@ api::Batch ScriptedExternalSession::drain() {
     api::Batch batch = cluster.drain();
     if (batch.cluster) {
         row_ = *batch.cluster;
+
         api::ClusterRow& row = *batch.cluster;
         row.name = external.context;
         row.bootstrap = bootstrap_;
@@ -50,12 +52,14 @@ api::Batch ScriptedExternalSession::drain() {
         row.capabilities.local_cluster = false;
         if (row.state == api::ClusterState::stopped) row.state = api::ClusterState::starting;
     }
+
     batch.links.clear();
     if (external.uses_zookeeper || row_.state != api::ClusterState::running) batch.controllers.clear();
     if (row_.state != api::ClusterState::running) {
         batch.brokers.clear();
         batch.azs.clear();
     }
+
     for (api::AzRow& az : batch.azs) az.subnet.clear();
     for (api::BrokerRow& broker : batch.brokers) {
         broker.address = "b-" + std::to_string(broker.id) + ".kafka.example.com:9096";
@@ -63,6 +67,7 @@ api::Batch ScriptedExternalSession::drain() {
         broker.bytes_out_rate = 0;
         broker.disk_size = 0;
     }
+
     for (api::ControllerRow& controller : batch.controllers) {
         controller.address.clear();
         if (combined_controllers)
@@ -94,6 +99,7 @@ ui::ContextPort ScriptedContexts::port() {
         }
         return all;
     };
+
     port.save = [this](api::Context context, QObject*, const ui::ResultCallback<void>& done) {
         if (!save_failure.empty()) return done(base::Error{kafka::ErrorCode::invalid_request, save_failure});
         for (const std::string& key : std::exchange(context.secret_keys, {}))
@@ -101,27 +107,32 @@ ui::ContextPort ScriptedContexts::port() {
         saved[context.name] = context;
         done({});
     };
+
     port.remove = [this](const QString& name, QObject*, const ui::ResultCallback<void>& done) {
         saved.erase(name.toStdString());
         done({});
     };
     port.importFile = [this](const QString&) -> base::Result<api::Context> { return importable; };
+
     port.test = [this](const api::Context& context, QObject* owner, ui::ContextPort::StepCallback on_step) {
         tested = context;
         test_owner_ = owner;
         on_step_ = std::move(on_step);
     };
+
     port.open = [this](const api::Context& context) -> std::unique_ptr<api::Session> {
         auto opened = std::make_unique<ScriptedExternalSession>(context, layout);
         session_ = opened.get();
         ++sessions_opened;
         return opened;
     };
+
     port.awsProfiles = [] { return QStringList{QStringLiteral("default"), QStringLiteral("payments")}; };
     port.awsRegion = [](const QString&) { return QStringLiteral("eu-west-1"); };
     port.listMskClusters = [this](const QString&, const QString&, QObject*, const auto& done) {
         done(msk_clusters);
     };
+
     return port;
 }
 
@@ -135,6 +146,7 @@ api::Context sample_context(const std::string& name) {
                            "org.apache.kafka.common.security.scram.ScramLoginModule required "
                            "username=\"alice\" password=\"hunter2\";"},
                           {"client.id", "operations"}};
+
     return context;
 }
 

@@ -26,10 +26,12 @@ api::FaultKey ScriptedSession::add_fault(api::FaultRow row) {
 void ScriptedSession::lift(api::FaultKey key) {
     const auto found = faults_.find(key);
     if (found == faults_.end()) return;
+
     const api::FaultRow fault = found->second;
     faults_.erase(found);
     feed_.remove(key);
     feed_.event(api::FaultLifted{fault}, now_ms());
+
     if (fault.kind == api::FaultKind::az_cut) {
         publish_az_row(fault.az, false);
         for (auto& [id, broker] : brokers_)
@@ -43,6 +45,7 @@ void ScriptedSession::lift(api::FaultKey key) {
         publish_link_rows();
     } else if (fault.node && fault.node->kind == api::NodeKind::broker) {
         if (!brokers_.contains(fault.node->id)) return;
+
         api::BrokerRow& row = brokers_.at(fault.node->id);
         row.frozen = false;
         row.disk = api::DiskState::ok;
@@ -71,10 +74,12 @@ void ScriptedSession::publish_link_rows() {
     for (const api::AzLayout& from : layout_.azs) {
         for (const api::AzLayout& to : layout_.azs) {
             if (from.name == to.name) continue;
+
             api::LinkRow& row = links_[{from.name, to.name}];
             row.key = {from.name, to.name};
             const bool cut = cut_azs_[from.name] || cut_azs_[to.name] || row.state.cut;
             row.bytes_rate = cut || cluster_.state != api::ClusterState::running ? 0 : link_rate_;
+
             api::LinkRow shown = row;
             shown.state.cut = cut;
             feed_.put(shown);
@@ -85,15 +90,19 @@ void ScriptedSession::publish_link_rows() {
 void ScriptedSession::set_controller(api::ControllerRow& row, api::NodeState state) {
     row.state = state;
     row.state_since_ms = now_ms();
+
     const bool lost = state != api::NodeState::online;
     if (lost) row.role = api::QuorumRole::unknown;
     if (!lost) row.role = api::QuorumRole::follower;
+
     const bool was_active = row.active;
     if (lost) row.active = false;
     feed_.put(row);
+
     if (!lost || !was_active) return;
     for (api::ControllerRow& other : controllers_) {
         if (other.state != api::NodeState::online) continue;
+
         other.active = true;
         other.role = api::QuorumRole::leader;
         for (api::ControllerRow& each : controllers_) each.epoch = row.epoch + 1;
@@ -112,14 +121,17 @@ bool ScriptedSession::elects() const {
 
 void ScriptedSession::fence(std::int32_t id, api::NodeState state, api::StateReason reason) {
     api::BrokerRow& broker = brokers_.at(id);
+
     // Without a quorum no controller can fence the broker, so the metadata stays stale.
     const bool has_quorum = elects();
     if (has_quorum || state == api::NodeState::offline) broker.state = state;
     broker.state_since_ms = now_ms();
     broker.bytes_in_rate = broker.bytes_out_rate = 0;
     broker.clients.clear();
+
     if (!has_quorum) return publish_count_rows();
     feed_.event(api::BrokerStateChanged{id, state, reason}, now_ms());
+
     for (auto& [key, row] : partitions_) {
         if (contains(row.isr, id) && row.isr.size() > 1) {
             const auto before = row.isr;
@@ -129,16 +141,19 @@ void ScriptedSession::fence(std::int32_t id, api::NodeState state, api::StateRea
                                         api::IsrChangeReason::broker_fenced},
                         now_ms());
         }
+
         if (row.leader != id) continue;
         row.leader = -1;
         for (const std::int32_t candidate : row.replicas)
             if (row.leader < 0 && contains(row.isr, candidate) && candidate != id) row.leader = candidate;
+
         ++row.leader_epoch;
         std::erase_if(row.progress, [&](const api::ReplicaProgress& it) { return it.broker == row.leader; });
         feed_.event(api::LeaderChanged{key.topic, key.partition, id, row.leader, row.leader_epoch,
                                        api::LeaderChangeReason::broker_fenced},
                     now_ms());
     }
+
     publish_count_rows();
 }
 
@@ -147,8 +162,10 @@ void ScriptedSession::revive(std::int32_t id) {
     broker.state = api::NodeState::online;
     broker.state_since_ms = now_ms();
     feed_.event(api::BrokerStateChanged{id, api::NodeState::online, api::StateReason::caught_up}, now_ms());
+
     for (auto& [key, row] : partitions_) {
         if (!contains(row.replicas, id) || row.leader >= 0) continue;
+
         row.leader = id;
         row.isr = {id};
         ++row.leader_epoch;
@@ -156,6 +173,7 @@ void ScriptedSession::revive(std::int32_t id) {
                                        api::LeaderChangeReason::broker_returned},
                     now_ms());
     }
+
     publish_count_rows();
 }
 
@@ -163,12 +181,14 @@ void ScriptedSession::catch_up() {
     for (auto& [key, row] : partitions_) {
         for (const std::int32_t id : row.replicas) {
             if (contains(row.isr, id) || brokers_.at(id).state != api::NodeState::online) continue;
+
             const auto before = row.isr;
             row.isr.push_back(id);
             feed_.event(
                 api::IsrChanged{key.topic, key.partition, before, row.isr, api::IsrChangeReason::caught_up},
                 now_ms());
         }
+
         for (api::ReplicaProgress& it : row.progress)
             if (contains(row.isr, it.broker)) it = {it.broker, row.log_end_offset, 0, 0};
         feed_.put(row);
@@ -212,6 +232,7 @@ void ScriptedSession::publish_count_rows() {
             ++brokers_.at(row.leader).leaders;
         feed_.put(row);
     }
+
     for (auto& [id, broker] : brokers_) feed_.put(broker);
 }
 
@@ -222,10 +243,12 @@ bool ScriptedSession::is_removed_broker(const api::NodeRef& node) const {
 void ScriptedSession::lose(const api::NodeRef& node, api::FaultKind kind, api::NodeState state) {
     using api::FaultKind;
     if (is_removed_broker(node)) return;
+
     api::FaultRow row;
     row.kind = kind;
     row.node = node;
     add_fault(row);
+
     if (node.kind == api::NodeKind::broker) {
         brokers_.at(node.id).frozen = kind == FaultKind::node_frozen;
         fence(node.id, state, api::StateReason::connection_lost);
@@ -263,6 +286,7 @@ bool ScriptedSession::run_fault(const api::Command& command) {
         row.kind = FaultKind::az_cut;
         row.az = cut->az;
         add_fault(row);
+
         publish_az_row(cut->az, true);
         for (api::ControllerRow& it : controllers_)
             if (it.az == cut->az) set_controller(it, api::NodeState::fenced);
@@ -271,9 +295,11 @@ bool ScriptedSession::run_fault(const api::Command& command) {
     } else if (const auto* link = command.get_if<api::SetLink>()) {
         for (const bool back : {false, true}) {
             if (back && !link->both_ways) continue;
+
             const std::string& from = back ? link->to_az : link->from_az;
             const std::string& to = back ? link->from_az : link->to_az;
             links_[{from, to}].state = link->state;
+
             std::optional<api::FaultKey> old;
             for (const auto& [key, fault] : faults_)
                 if (fault.kind == FaultKind::link && fault.az == from && fault.to_az == to) old = key;
@@ -281,6 +307,7 @@ bool ScriptedSession::run_fault(const api::Command& command) {
                 faults_.erase(*old);
                 feed_.remove(*old);
             }
+
             api::FaultRow row;
             row.kind = FaultKind::link;
             row.az = from;
@@ -288,6 +315,7 @@ bool ScriptedSession::run_fault(const api::Command& command) {
             row.link = link->state;
             if (!link->state.ok()) add_fault(row);
         }
+
         publish_link_rows();
     } else if (const auto* disk = command.get_if<api::SetDisk>(); disk && !is_removed_broker(disk->node)) {
         api::FaultRow row;
@@ -295,6 +323,7 @@ bool ScriptedSession::run_fault(const api::Command& command) {
         row.node = disk->node;
         row.disk_delay_ms = disk->delay_ms;
         if (disk->state != api::DiskState::ok) add_fault(row);
+
         if (disk->node.kind == api::NodeKind::broker) {
             brokers_.at(disk->node.id).disk = disk->state;
             feed_.put(brokers_.at(disk->node.id));
@@ -306,6 +335,7 @@ bool ScriptedSession::run_fault(const api::Command& command) {
     } else {
         return run_clear_fault(command);
     }
+
     return true;
 }
 
@@ -315,6 +345,7 @@ bool ScriptedSession::run_clear_fault(const api::Command& command) {
         lose_power(power->az);
         return true;
     }
+
     if (command.is<api::DismissLosses>()) {
         for (auto& [key, row] : partitions_) {
             row.lost = {};
@@ -322,12 +353,14 @@ bool ScriptedSession::run_clear_fault(const api::Command& command) {
         }
         return true;
     }
+
     std::optional<api::NodeRef> node;
     std::string az;
     if (const auto* start = command.get_if<api::StartNode>()) node = start->node;
     if (const auto* thaw = command.get_if<api::ThawNode>()) node = thaw->node;
     if (const auto* heal = command.get_if<api::HealAz>()) az = heal->az;
     if (!node && az.empty()) return false;
+
     for (const auto& [key, fault] : faults_) {
         if ((node && fault.node == node) || (!az.empty() && fault.az == az)) {
             lift(key);

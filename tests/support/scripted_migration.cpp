@@ -12,11 +12,13 @@ ui::MigrationPort ScriptedMigration::port() {
         if (found == documents.end()) return base::Error(kafka::ErrorCode::invalid_request, loadError);
         return found->second;
     };
+
     made.saveDocument = [this](const QString& path, const api::ClusterDocument& document) -> base::Result<> {
         if (!saveError.empty()) return base::Error(kafka::ErrorCode::kafka_storage_error, saveError);
         documents[path] = document;
         return {};
     };
+
     made.copy = [this](const api::ClusterRef& from, const api::ClusterRef& to,
                        const api::CopyOptions& options, QObject* owner,
                        ui::MigrationPort::CopyCallback onProgress) -> ui::StopFunction {
@@ -24,30 +26,36 @@ ui::MigrationPort ScriptedMigration::port() {
             copies.emplace_back(ScriptedCopy{from, to, options, owner, std::move(onProgress), false});
         return [&copy] { copy.stopRequested = true; };
     };
+
     return made;
 }
 
 // Of a plan, only the steps for topics are carried out.
 bool ScriptedSession::run_resources(api::RequestId request_id, const api::Command& command) {
     if (!command.is_one_of(api::ResourceCommands())) return false;
+
     api::ResourcesResponse dump;
     dump.azs = layout_.azs;
     if (!connector_read_failure.empty())
         dump.gaps.push_back({api::DumpGap::Part::jobs, connector_read_failure});
+
     dump.resources.topics.emplace();
     for (const auto& [name, row] : topics_) {
         dump.resources.topics->push_back(
             {name, row.partitions, static_cast<std::int16_t>(row.replication_factor), overrides_[name], {}});
     }
+
     dump.resources.users.emplace();
     for (const api::User& user : users_)
         dump.resources.users->push_back({user.name, api::ScramMechanism::sha_512, {}, std::nullopt});
     dump.resources.quotas = quotas_;
+
     dump.resources.acls = acls_;
     if (!acl_read_failure.empty()) {
         dump.resources.acls.reset();
         dump.warnings.push_back(acl_read_failure);
     }
+
     if (const auto* plan = command.get_if<api::PlanResources>()) {
         feed_.respond(request_id,
                       api::PlanResponse{api::plan_changes(dump.resources, plan->resources, plan->prune)});
@@ -65,6 +73,7 @@ bool ScriptedSession::run_resources(api::RequestId request_id, const api::Comman
     } else {
         feed_.respond(request_id, std::move(dump));
     }
+
     return true;
 }
 

@@ -15,12 +15,14 @@ namespace {
 api::SeriesResponse sine_wave_series(const api::ReadSeries& query, std::int64_t now_s) {
     constexpr double heights[] = {12, 1200, 4e8, 1.4e7, 30, 0.7, 1.3, 8}; // Indexed by metrics::Unit.
     const metrics::Metric& metric = *metrics::find_metric(query.what.metric);
+
     api::SeriesResponse result{(query.until_s > 0 ? query.until_s : now_s) - query.span_s, query.step_s};
     const char* const topics[] = {"audit", "clicks", "orders"};
     for (int n = 0; n < (query.what.by == api::Dimension::none ? 1 : 3); ++n) {
         api::TimeSeries& line = result.timeseries.emplace_back(api::TimeSeries{{query.what.metric}});
         if (query.what.by == api::Dimension::broker) line.series.broker = n + 1;
         if (query.what.by > api::Dimension::broker) line.series.topic = topics[n];
+
         for (int i = 0; i <= query.span_s / query.step_s; ++i) {
             const double value = heights[static_cast<int>(metric.unit)] *
                                  (0.6 + n * 0.2 + 0.1 * std::sin(i / 19.0 + n) + 0.03 * std::sin(i / 1.7));
@@ -29,6 +31,7 @@ api::SeriesResponse sine_wave_series(const api::ReadSeries& query, std::int64_t 
                                                                         : value);
         }
     }
+
     return result;
 }
 
@@ -43,14 +46,17 @@ api::Exchange sample_produce_exchange(std::uint64_t number, std::int64_t now_ms)
                      0,
                      7,
                      {9'000, 31'000, 212'000, 0, 44'000}};
+
     wire::ProduceRequest request;
     request.acks = -1;
     request.topic_data.emplace_back().name = "orders";
     request.topic_data[0].partition_data.emplace_back().records =
         wire::Records::of(base::Buffer::copy_of(base::as_bytes(R"({"order":"A-90412","total":18.73})")));
+
     wire::ProduceResponse response;
     response.responses.emplace_back().name = "orders";
     response.responses[0].partition_responses.emplace_back().error_code = number % 5 == 0 ? 19 : 0;
+
     it.request = capture::capture_response_frame(
         it, wire::encode_request(41, it.client.id, request, it.version), nullptr);
     it.response =
@@ -91,6 +97,7 @@ std::vector<api::Client> unhealthy_clients(std::int64_t now_ms) {
                                     .resource = api::ResourcePattern{api::ResourceKind::topic, "restricted"}};
     api::Client shop{{"shop", "librdkafka", "2.6.0", "SASL_SSL", "User:shop"}, {}, {1}, 1, now_ms, 20};
     api::Client reports = shop, workers = shop;
+
     shop.health = {.state = api::ClientState::failing,
                    .cause = api::ClientCause::denied,
                    .denial = denial,
@@ -98,6 +105,7 @@ std::vector<api::Client> unhealthy_clients(std::int64_t now_ms) {
     reports.name.id = "reports";
     reports.health = {api::ClientState::degraded, api::ClientCause::lag_growing, 48'200, {}, "billing"};
     reports.health.since_ms = now_ms;
+
     workers.name.id = "__riparium_connect";
     return {reports, shop, workers};
 }
@@ -109,6 +117,7 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
     if (command.is<api::DescribeTraffic>()) return api::TrafficResponse{traffic};
     if (const auto* timeseries = command.get_if<api::ReadSeries>())
         return topics_.empty() ? api::SeriesResponse() : sine_wave_series(*timeseries, now_ms() / 1000);
+
     if (const auto* set = command.get_if<api::SetAlarm>()) {
         if (const std::string problem = metrics::problem_of(set->alarm); !problem.empty())
             return api::Failed{kafka::ErrorCode::invalid_request, problem};
@@ -119,6 +128,7 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
     }
     if (const auto* gone = command.get_if<api::RemoveAlarm>())
         std::erase_if(alarms_, [&](const api::Alarm& it) { return it.name == gone->name; });
+
     if (command.is<api::DescribeMonitoring>()) {
         api::MonitoringResponse result{{.alarms = alarms_}};
         for (const api::Alarm& it : alarms_) {
@@ -132,6 +142,7 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
         }
         return result;
     }
+
     if (const auto* logs = command.get_if<api::ReadLogs>()) {
         api::LogsResponse result{{}, 12};
         if (logs->category == "fault") {
@@ -147,6 +158,7 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
         }
         return result;
     }
+
     if (const auto* open = command.get_if<api::StartCapture>())
         capture_started_ = capture_started_ || open->for_ms > 0;
     if (const auto* wire = command.get_if<api::ReadWire>()) {
@@ -157,6 +169,7 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
     }
     if (const auto* follow = command.get_if<api::FollowExchange>())
         return api::WireResponse{{sample_produce_exchange(follow->number, now_ms())}};
+
     if (topics_.empty()) return api::Done{};
     if (const auto* read = command.get_if<api::ReadLogFiles>()) {
         return topics_.contains(read->topic) && topics_.at(read->topic).remote_storage
@@ -164,6 +177,7 @@ api::ResponseBody ScriptedSession::watch(const api::Command& command) {
                    : compacted_files(now_ms());
     }
     if (!command.is<api::DescribeClients>()) return api::Done{};
+
     using enum api::ClientFinding::Kind;
     api::ClientsResponse result{{{{"billing", "apache-kafka-java", "3.9.0", "SASL_SSL", "User:billing"},
                                   "b",

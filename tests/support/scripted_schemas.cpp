@@ -18,6 +18,7 @@ void ScriptedSchemas::add_samples() {
     using enum serde::SchemaType;
     add("shop.Money", {avro, R"({"type":"record","name":"Money","namespace":"shop","fields":[)"
                              R"({"name":"cents","type":"long"},{"name":"currency","type":"string"}]})"});
+
     const std::string order = R"({"type":"record","name":"Order","namespace":"shop","fields":[)"
                               R"({"name":"order","type":"string"},)";
     add("orders-value", {avro, order + R"({"name":"quantity","type":"int"}]})"});
@@ -25,6 +26,7 @@ void ScriptedSchemas::add_samples() {
                          order + R"({"name":"quantity","type":"long"},)"
                                  R"({"name":"total","type":["null","shop.Money"],"default":null}]})",
                          {{"shop.Money", "shop.Money", 1}}});
+
     add("payments-value", {protobuf, "syntax = \"proto3\";\npackage shop;\n\n// One card payment.\n"
                                      "message Payment {\n  string order = 1;\n  int64 cents = 2;\n}\n"});
     add("clicks-value",
@@ -38,6 +40,7 @@ const api::SchemaVersion* ScriptedSchemas::find(const api::GetSchema& query) con
         return it.subject == query.subject &&
                (query.version == serde::latest_version ? !it.deleted : it.version == query.version);
     };
+
     const api::SchemaVersion* found = nullptr;
     for (const auto& [name, versions] : subjects) {
         for (const api::SchemaVersion& it : versions)
@@ -51,10 +54,12 @@ serde::SchemaSource ScriptedSchemas::source_of(const serde::SchemaDefinition& de
     for (auto pending = definition.references; !pending.empty();) {
         const serde::SchemaReference next = pending.back();
         pending.pop_back();
+
         const api::SchemaVersion* it = find({{}, next.subject, next.version});
         if (it && source.dependencies.emplace(next.name, it->definition.text).second)
             pending.insert(pending.end(), it->definition.references.begin(), it->definition.references.end());
     }
+
     return source;
 }
 
@@ -64,11 +69,13 @@ api::SubjectsResponse ScriptedSchemas::list(bool include_deleted) const {
         const api::SchemaVersion* latest = &versions.back();
         for (const api::SchemaVersion& it : versions)
             if (!it.deleted) latest = &it;
+
         if (include_deleted || !latest->deleted) {
             response.subjects.push_back(
                 {name, latest->definition.type, latest->version, latest->id, latest->deleted});
         }
     }
+
     return response;
 }
 
@@ -89,10 +96,12 @@ api::SchemaCheckResponse ScriptedSchemas::check(const std::string& subject,
                                                 const serde::SchemaDefinition& definition) {
     const auto proposed = serde::parse_schema(source_of(definition));
     if (!proposed) return {proposed.error(), {}};
+
     const api::SchemaVersion* latest = find({.subject = subject});
     if (!latest) return {};
     const auto earlier = serde::parse_schema(source_of(latest->definition));
     if (!earlier) return {earlier.error(), {}};
+
     const auto global = settings[""].compatibility.value_or(serde::CompatibilityLevel::backward);
     return {{},
             serde::check_compatibility(settings[subject].compatibility.value_or(global), **proposed,
@@ -104,25 +113,30 @@ api::ResponseBody ScriptedSchemas::write(const api::Command& command) {
         const api::SchemaVersion& added = add(request->subject, request->definition);
         return api::RegisteredSchemaResponse{added.version, added.id, added.guid};
     }
+
     if (const auto* request = command.get_if<api::DeleteSchema>()) {
         auto& versions = subjects[request->subject];
         const auto matches = [&](const auto& it) {
             return request->version.value_or(it.version) == it.version;
         };
+
         for (api::SchemaVersion& it : versions) it.deleted = it.deleted || matches(it);
         if (request->permanent) std::erase_if(versions, matches);
         if (versions.empty()) subjects.erase(request->subject);
     }
+
     if (const auto* request = command.get_if<api::SetSchemaCompatibility>())
         settings[request->subject].compatibility = request->level;
     if (const auto* request = command.get_if<api::SetSchemaMode>())
         settings[request->subject].mode = request->mode;
+
     ++revision;
     return api::Done{};
 }
 
 api::ResponseBody ScriptedSchemas::run(const api::Command& command) {
     const api::Failed missing{kafka::ErrorCode::resource_not_found, "The schema does not exist."};
+
     if (const auto* query = command.get_if<api::ListSubjects>()) return list(query->include_deleted);
     if (const auto* query = command.get_if<api::ListSchemaReferrers>()) return referrers(query->target);
     if (const auto* query = command.get_if<api::CheckSchema>())
@@ -131,6 +145,7 @@ api::ResponseBody ScriptedSchemas::run(const api::Command& command) {
         return api::SchemaSettingsResponse{settings[""], query->subject.empty() ? api::SchemaSettings()
                                                                                 : settings[query->subject]};
     }
+
     if (const auto* query = command.get_if<api::DescribeSubject>()) {
         if (!subjects.contains(query->subject)) return missing;
         return api::SubjectResponse{subjects[query->subject]};
@@ -140,6 +155,7 @@ api::ResponseBody ScriptedSchemas::run(const api::Command& command) {
         if (!found) return missing;
         return api::SchemaResponse{*found, source_of(found->definition)};
     }
+
     return write(command);
 }
 

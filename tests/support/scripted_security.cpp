@@ -21,11 +21,13 @@ api::AccessVerdict decide(const std::vector<api::Acl>& acls, const api::AccessQu
     for (const api::Acl& acl : acls) {
         if (!covers(acl.resource, query.resource)) continue;
         if (verdict.reason == api::AccessReason::no_acl) verdict = {false, api::AccessReason::no_match, {}};
+
         const bool principal_matches = acl.principal == "User:*" || acl.principal == query.principal;
         const bool what = acl.operation == api::Operation::all || acl.operation == query.operation;
         if (!principal_matches || !what || (verdict.decided && !verdict.allowed)) continue;
         if (!acl.allow || !verdict.decided) verdict = {acl.allow, api::AccessReason::acl, acl};
     }
+
     return verdict;
 }
 
@@ -44,6 +46,7 @@ void ScriptedSession::publish_security_row() {
     api::SecurityRow& row = cluster_.security;
     row.listeners.clear();
     row.access.emplace().authorization.emplace();
+
     const bool running = cluster_.state == api::ClusterState::running;
     for (const auto& [kind, port] :
          {std::pair{api::ListenerKind::plaintext, 9092}, std::pair{api::ListenerKind::tls, 9094},
@@ -52,10 +55,12 @@ void ScriptedSession::publish_security_row() {
         api::ListenerRow& listener = row.listeners.emplace_back();
         listener.kind = kind;
         listener.port = static_cast<std::uint16_t>(port);
+
         if (running && row.plan.is_open(kind)) listener.bootstrap = bootstrap_at(brokers_, port);
         if (row.plan.is_open(kind))
             row.access->listeners.push_back({kind, row.plan.reach, row.plan.certificate, {listener.port}});
     }
+
     feed_.put(cluster_);
 }
 
@@ -64,14 +69,17 @@ void ScriptedSession::secure() {
     cluster_.security.network_rules =
         std::vector<api::NetworkRuleRow>{{"127.0.0.0/8", 1204}, {"172.17.0.0/16:10016-10036", 37}};
     cluster_.security.denied_connections = 12;
+
     cluster_.security.at_rest = api::AtRestRow{
         {{}, "master-key"},
         {{1, now_ms() - 40 * day_ms, api::KeyUse::reads}, {2, now_ms() - day_ms, api::KeyUse::writes}}};
     cluster_.security.authority_file = cluster_.data_dir + "/security/trusted.pem";
     cluster_.security.plan = {false, true, api::ClientCertificate::accepted, true, false, true};
+
     users_ = {
         {"analytics", {{api::ScramMechanism::sha_512, 4096}}},
         {"order-service", {{api::ScramMechanism::sha_256, 8192}, {api::ScramMechanism::sha_512, 4096}}}};
+
     const api::ResourcePattern orders{api::ResourceKind::topic, "orders", api::PatternKind::literal};
     const api::ResourcePattern logs{api::ResourceKind::topic, "logs-", api::PatternKind::prefixed};
     const api::ResourcePattern billing{api::ResourceKind::group, "billing", api::PatternKind::literal};
@@ -80,6 +88,7 @@ void ScriptedSession::secure() {
              {billing, "User:analytics", "*", api::Operation::read, true},
              {logs, "User:*", "*", api::Operation::read, true},
              {logs, "User:analytics", "*", api::Operation::write, false}};
+
     publish_security_row();
 }
 
@@ -98,6 +107,7 @@ api::CertificatesResponse ScriptedSession::certificates() const {
         it.revoked = revoked_.contains(serial);
         return it;
     };
+
     api::CertificatesResponse response;
     response.authority = made(root, "01", 3620);
     response.authority->principal.clear();
@@ -127,6 +137,7 @@ bool ScriptedSession::run_security(api::RequestId request_id, const api::Command
         alter_security(command);
         return false;
     }
+
     return true;
 }
 

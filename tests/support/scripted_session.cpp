@@ -26,6 +26,7 @@ std::vector<base::Byte> bytes_of(const std::string& text) {
 api::AnalysisResponse sample_analysis(const api::TopicRow& topic) {
     api::TopicAnalyzer analyzer;
     const std::string text(2000, 'x');
+
     for (std::int64_t i = 0; i < std::min<std::int64_t>(topic.records, 20'000); ++i) {
         const std::int64_t customer = 1000 / (1 + i * 7919 % 1000) + i % 3 * (i % 50);
         const base::Bytes value = base::as_bytes(text).first(i % 97 == 0 ? 900 : 120 + i % 200);
@@ -33,6 +34,7 @@ api::AnalysisResponse sample_analysis(const api::TopicRow& topic) {
                      base::as_bytes("customer-" + std::to_string(customer)),
                      i % 41 == 0 ? std::nullopt : std::optional(value));
     }
+
     return {.statistics = analyzer.statistics(), .finished = true};
 }
 
@@ -50,8 +52,10 @@ bool is_wanted(const api::Record& record, const api::ScanRecords& scan) {
 void encode_sample_values(const api::ResponseBody& response, api::RecordsResponse& page) {
     const auto* schema = response.get_if<api::SchemaResponse>();
     if (!schema) return;
+
     const auto encoder = api::to_encoder(*schema);
     if (!encoder) return;
+
     base::Rng rng(1);
     for (api::Record& record : page.records) { // The producer of partition 3 does not use the schema.
         if (auto value = encoder->encode_sample(rng); value && record.partition != 3)
@@ -74,6 +78,7 @@ ScriptedSession::ScriptedSession(api::ClusterLayout layout, std::string data_dir
                              .produce = true,
                              .consume = true,
                              .move_replicas = true};
+
     for (std::size_t a = 0; a < layout_.azs.size(); ++a) {
         const api::AzLayout& az = layout_.azs[a];
         int place = 0;
@@ -87,6 +92,7 @@ ScriptedSession::ScriptedSession(api::ClusterLayout layout, std::string data_dir
             brokers_.emplace(row.id, row);
         }
     }
+
     const std::size_t controllers = layout_.azs.size() == 3 ? 3 : 1;
     for (std::size_t n = 0; n < controllers; ++n) {
         api::ControllerRow controller;
@@ -95,6 +101,7 @@ ScriptedSession::ScriptedSession(api::ClusterLayout layout, std::string data_dir
         controller.address = fmt::format("127.10.{}.101:9093", n + 1);
         controllers_.push_back(controller);
     }
+
     put_all();
 }
 
@@ -104,12 +111,14 @@ api::RequestId ScriptedSession::submit(api::Command command) {
         feed_.respond(request_id, watch(command));
         return request_id;
     }
+
     commands_.push_back(command);
     if (failure_) {
         feed_.respond(request_id,
                       api::Failed{kafka::ErrorCode::invalid_request, *std::exchange(failure_, std::nullopt)});
         return request_id;
     }
+
     if (command.is_one_of(api::SchemaCommands()))
         feed_.respond(request_id, run_schema_command(command));
     else if (run_storage(command))
@@ -135,6 +144,7 @@ api::ResponseBody ScriptedSession::run_schema_command(const api::Command& comman
     }
     if (!cluster_.layout->features.is_enabled(api::schema_registry_setting))
         return api::Failed{kafka::ErrorCode::unsupported_version, "The cluster has no schema registry."};
+
     api::ResponseBody response = schemas.run(command);
     if (schemas.revision != cluster_.features.get<api::SchemaRegistryRow>().revision)
         set_schema_registry(cluster_.features.get<api::SchemaRegistryRow>());
@@ -143,6 +153,7 @@ api::ResponseBody ScriptedSession::run_schema_command(const api::Command& comman
 
 void ScriptedSession::run(api::RequestId request_id, const api::Command& command) {
     if (run_admin(request_id, command) || run_security(request_id, command)) return;
+
     if (const auto* begin = command.get_if<api::StartCluster>()) {
         start(*begin);
     } else if (command.is<api::StopCluster>()) {
@@ -171,6 +182,7 @@ void ScriptedSession::run(api::RequestId request_id, const api::Command& command
         const auto count = static_cast<std::int32_t>(many->records.size());
         auto& row = topics_[many->records.front().topic];
         row.records += count;
+
         feed_.respond(request_id, api::ProduceResponse{0, row.records, 412, count, count, {}});
         feed_.put(row);
         return;
@@ -202,6 +214,7 @@ void ScriptedSession::run(api::RequestId request_id, const api::Command& command
         last.finished = last.cancelled = true;
         feed_.respond(cancel->scan, std::move(last));
     }
+
     run_fault(command);
     feed_.respond(request_id, api::Done{});
 }
@@ -211,9 +224,11 @@ api::GroupsResponse ScriptedSession::groups_of(const std::string& id) const {
     api::GroupsResponse response;
     const auto topic = topics_.find("orders");
     if (topic == topics_.end()) return response;
+
     api::Group billing{"billing", "Stable", "classic", "range", {}, {}};
     api::Group report{"nightly-report", "Empty", "classic", "", {}, {}};
     billing.protocol = report.protocol = "consumer";
+
     for (std::int32_t member = 0; member < 2; ++member) {
         billing.members.push_back({member == 0 ? "billing-service-6c0f" : "billing-service-91ab",
                                    "billing-service",
@@ -222,6 +237,7 @@ api::GroupsResponse ScriptedSession::groups_of(const std::string& id) const {
                                    {}});
         if (member == 0) billing.members[0].rack = "b";
     }
+
     for (std::int32_t i = 0; i < topic->second.partitions; ++i) {
         const auto row = partitions_.find({"orders", i});
         const std::int64_t end = row == partitions_.end() ? 0 : row->second.high_watermark;
@@ -229,6 +245,7 @@ api::GroupsResponse ScriptedSession::groups_of(const std::string& id) const {
         billing.offsets.push_back({"orders", i, std::max<std::int64_t>(0, end - i * 7)});
         report.offsets.push_back({"orders", i, end / 2});
     }
+
     for (api::Group group : {billing, report})
         if (id.empty() || group.id == id) response.groups.push_back(std::move(group));
     return response;
@@ -237,6 +254,7 @@ api::GroupsResponse ScriptedSession::groups_of(const std::string& id) const {
 /// A third consumer of "orders" is killed, and the other two take over its partitions.
 void ScriptedSession::expire_group_member() {
     api::GroupRebalanced event{"billing", 2, 6, 7, "range", 3'140, {}};
+
     const auto add = [&](const char* id, std::vector<std::int32_t> before, std::vector<std::int32_t> after) {
         api::RebalanceParticipant& part = event.members.emplace_back();
         part.member = std::string("billing-service-") + id;
@@ -244,12 +262,15 @@ void ScriptedSession::expire_group_member() {
         if (!before.empty()) part.before["orders"] = std::move(before);
         if (!after.empty()) part.after["orders"] = std::move(after);
     };
+
     add("4f1c", {4, 5}, {});
     add("6c0f", {0, 1}, {0, 1, 2});
     add("91ab", {2, 3}, {3, 4, 5});
+
     event.members[0].cause = api::GroupCause::session_timeout;
     event.members[0].timeout_ms = 45'000;
     event.members[0].stays = false;
+
     feed_.event(api::GroupCoordinatorLoaded{"billing", 2, 3}, now_ms() - 60'000);
     feed_.event(std::move(event), now_ms());
 }
@@ -268,18 +289,21 @@ void ScriptedSession::start(const api::StartCluster& command) {
         cluster_.addresses_taken = !command.new_addresses;
         if (command.new_addresses) start_failure_.clear();
     }
+
     if (!start_failure_.empty()) {
         cluster_.state = api::ClusterState::failed;
         cluster_.failure = start_failure_;
         feed_.put(cluster_);
         return;
     }
+
     cluster_.state = api::ClusterState::running;
     cluster_.failure.clear();
     cluster_.cluster_id = "T1DYkgLBQDCAi8Dc1EFBPA";
     cluster_.bootstrap.clear();
     for (const auto& [id, broker] : brokers_)
         cluster_.bootstrap += (cluster_.bootstrap.empty() ? "" : ",") + broker.address;
+
     set_nodes(api::NodeState::online);
     feed_.event(api::ClusterStateChanged{api::ClusterState::running, {}}, now_ms());
     put_all();
@@ -303,6 +327,7 @@ void ScriptedSession::set_nodes(api::NodeState state) {
         broker.state = state;
         broker.bytes_in_rate = broker.bytes_out_rate = 0;
     }
+
     for (api::ControllerRow& controller : controllers_) {
         controller.state = state;
         controller.active = state == api::NodeState::online && &controller == &controllers_.back();
@@ -320,6 +345,7 @@ void ScriptedSession::set_broker_state(std::int32_t broker, api::NodeState state
 void ScriptedSession::tick() {
     ++seconds_;
     work();
+
     std::map<std::string, api::AzRow> azs;
     for (auto& [id, broker] : brokers_) {
         const bool online = broker.state == api::NodeState::online;
@@ -328,6 +354,7 @@ void ScriptedSession::tick() {
         broker.bytes_in_rate = online ? 13.9e6 * wave : 0;
         broker.bytes_out_rate = online ? 27.7e6 * wave : 0;
         broker.records_in_rate = broker.bytes_in_rate / 1024;
+
         broker.clients.clear();
         if (online) {
             broker.clients.push_back(
@@ -340,12 +367,15 @@ void ScriptedSession::tick() {
             }
         }
         if (cut_azs_[broker.az]) broker.clients = {{"orders-producer", "librdkafka", "2.0.2", 1}};
+
         broker.bytes_in_total += static_cast<std::int64_t>(broker.bytes_in_rate);
         broker.bytes_out_total += static_cast<std::int64_t>(broker.bytes_out_rate);
         feed_.put(broker);
+
         azs[broker.az].bytes_in_rate += broker.bytes_in_rate;
         azs[broker.az].bytes_out_rate += broker.bytes_out_rate;
     }
+
     for (std::size_t a = 0; a < layout_.azs.size(); ++a) {
         api::AzRow& row = azs[layout_.azs[a].name];
         row.cut = cut_azs_[layout_.azs[a].name];
@@ -353,6 +383,7 @@ void ScriptedSession::tick() {
         row.subnet = fmt::format("127.10.{}.0/24", a + 1);
         feed_.put(row);
     }
+
     for (api::Group& group : groups_of("").groups) {
         feed_.put(api::GroupRow{group.id, group.state, static_cast<std::int32_t>(group.members.size()),
                                 std::move(group.offsets)});
@@ -365,10 +396,12 @@ void ScriptedSession::add_topic(const std::string& name, std::int32_t partitions
     row.partitions = partitions;
     const auto factor = std::min(static_cast<std::size_t>(replication_factor_), brokers_.size());
     row.replication_factor = static_cast<std::int32_t>(factor);
+
     row.records = records;
     row.size = records * 412;
     row.records_in_rate = records > 0 ? 1204 : 0;
     row.bytes_in_rate = row.records_in_rate * 412;
+
     row.cleanup_policy = "delete";
     row.retention_ms = 604800000;
     row.configs_overridden = static_cast<std::int32_t>(overrides_[name].size());
@@ -377,29 +410,35 @@ void ScriptedSession::add_topic(const std::string& name, std::int32_t partitions
         if (key == "segment.bytes") row.segment_bytes = std::atoll(value.c_str());
     }
     if (records > 0) row.last_record_ms = now_ms();
+
     topics_[name] = row;
     feed_.put(row);
+
     std::vector<std::int32_t> ids;
     for (const auto& [id, broker] : brokers_) ids.push_back(id);
     for (std::int32_t p = 0; p < partitions; ++p) {
         api::PartitionRow partition;
         partition.key = {name, p};
+
         for (std::size_t i = 0; i < factor; ++i)
             partition.replicas.push_back(ids[(static_cast<std::size_t>(p) + i) % ids.size()]);
         partition.isr = partition.replicas;
         partition.leader = partition.replicas.front();
         partition.leader_epoch = 0;
         partition.min_insync_replicas = factor > 2 ? 2 : 1;
+
         partition.observed_ms = now_ms();
         partition.high_watermark = partition.log_end_offset = records / partitions;
         const bool is_held_back = name == "orders" && p % 2 == 0 && records > 0;
         partition.last_stable_offset = partition.high_watermark - (is_held_back ? 40 * p + 86 : 0);
         partition.size = row.size / partitions;
         partition.bytes_in_rate = row.bytes_in_rate / partitions;
+
         for (std::size_t i = 1; i < partition.replicas.size(); ++i)
             partition.progress.push_back({partition.replicas[i], partition.log_end_offset, 0, 0});
         partitions_[partition.key] = partition;
     }
+
     publish_count_rows();
     feed_.event(api::TopicCreated{name, partitions, row.replication_factor}, now_ms());
 }
@@ -423,6 +462,7 @@ void ScriptedSession::add_broker(const api::AddBroker& add) {
     row.disk_size =
         add.storage_bytes > 0 || brokers_.empty() ? add.storage_bytes : brokers_.begin()->second.disk_size;
     row.state = api::NodeState::online;
+
     brokers_[row.id] = row;
     feed_.put(row);
 }
@@ -430,16 +470,19 @@ void ScriptedSession::add_broker(const api::AddBroker& add) {
 /// Each replica moves to the first remaining broker that does not host the partition.
 void ScriptedSession::remove_broker(std::int32_t id) {
     if (brokers_.size() < 2 || brokers_.erase(id) == 0) return;
+
     feed_.remove(api::BrokerKey{id});
     for (auto& [key, row] : partitions_) {
         std::int32_t other = brokers_.begin()->first;
         for (const auto& [candidate, broker] : brokers_)
             if (std::ranges::find(row.replicas, candidate) == row.replicas.end()) other = candidate;
+
         for (auto* ids : {&row.replicas, &row.isr}) std::ranges::replace(*ids, id, other);
         for (api::ReplicaProgress& it : row.progress)
             if (it.broker == id) it.broker = other;
         if (row.leader == id) row.leader = other;
     }
+
     publish_count_rows();
 }
 
@@ -452,6 +495,7 @@ void ScriptedSession::put_all() {
     for (const auto& [id, broker] : brokers_) feed_.put(broker);
     for (const api::ControllerRow& controller : controllers_) feed_.put(controller);
     publish_link_rows();
+
     for (const auto& [name, topic] : topics_) feed_.put(topic);
     for (const auto& [key, partition] : partitions_) feed_.put(partition);
 }
@@ -461,14 +505,17 @@ api::Record ScriptedSession::record_at(std::int32_t partition, std::int64_t offs
         fmt::format(R"({{"order":"A-{}","total":{:.2f},"items":[{{"sku":"R-1","qty":1}}],)"
                     R"("id":9007199254740993}})",
                     90000 + offset, 18.0 + static_cast<double>(offset % 90) * 0.73);
+
     api::Record record;
     record.partition = partition;
     record.offset = offset;
     record.timestamp_ms = now_ms() - (end - offset) * 37;
+
     record.key = base::Buffer::of(bytes_of(fmt::format("customer-{}", offset % 50)));
     if (offset % 7 != 6) record.value = base::Buffer::of(bytes_of(value));
     record.headers = {{"source", bytes_of("riparium")},
                       {"trace-id", bytes_of(fmt::format("{:016x}", offset))}};
+
     record.leader_epoch = 0;
     record.compression = api::Compression::lz4;
     record.batch_count = 38;
@@ -482,12 +529,14 @@ api::TimesResponse ScriptedSession::sample_time_histogram(const api::CountByTime
     api::TimesResponse times;
     const auto topic = topics_.find(query.topic);
     if (topic == topics_.end() || topic->second.records == 0) return times;
+
     times.to_ms = now_ms();
     times.from_ms = times.to_ms - 6 * 3'600'000;
     for (int part = 0; part < query.parts; ++part) {
         const double wave = 1.2 + std::sin(part / 7.0) + 0.3 * std::sin(part / 1.3);
         times.counts.push_back(part > 20 && part < 25 ? 0 : static_cast<std::int64_t>(wave * 1000));
     }
+
     return times;
 }
 
@@ -500,6 +549,7 @@ void ScriptedSession::scan(api::RequestId request_id, const api::ScanRecords& sc
         feed_.respond(request_id, std::move(page));
         return;
     }
+
     // One transaction in the middle was aborted.
     const auto set_transaction_status = [&](api::Record& record) {
         const std::int64_t place = record.offset % 40;
@@ -507,33 +557,40 @@ void ScriptedSession::scan(api::RequestId request_id, const api::ScanRecords& sc
             record.transaction_status = api::TransactionStatus::aborted;
         if (scan.control && place == 33) record.control = "ABORT";
     };
+
     const bool newest = std::holds_alternative<api::FromNewest>(scan.start);
     const std::int64_t each = topic->second.records / topic->second.partitions;
     std::vector<api::RecordPosition> at;
     for (std::int32_t p = 0; p < topic->second.partitions; ++p) at.push_back({p, newest ? each : 0, -1});
     if (!scan.after.empty()) at = scan.after;
+
     std::int64_t looked_at = 0;
     for (std::size_t idle = 0, p = 0; page.matched < scan.limit && idle < at.size() && looked_at < 20'000;
          p = (p + 1) % at.size(), ++looked_at) {
         const bool more = newest ? at[p].offset > 0 : at[p].offset < each;
         idle = more ? 0 : idle + 1;
         if (!more) continue;
+
         const std::int64_t offset = newest ? --at[p].offset : at[p].offset++;
         api::Record record = record_at(at[p].partition, offset, each);
         if (!is_wanted(record, scan)) continue;
+
         set_transaction_status(record);
         page.records.push_back(std::move(record));
         ++page.matched;
     }
+
     if (const std::string subject = scan.topic + "-value";
         scan.resolve_schemas && schemas.subjects.contains(subject))
         encode_sample_values(schemas.run(api::GetSchema{.subject = subject}), page);
     if (newest) std::reverse(page.records.begin(), page.records.end());
+
     if (page.matched == scan.limit) page.next = at;
     for (std::int32_t p = 0; p < topic->second.partitions; ++p) page.ends.push_back({p, each, now_ms()});
     page.scanned = page.total = topic->second.records;
     page.bytes_read = page.matched * 412;
     page.finished = !std::holds_alternative<api::LiveTail>(scan.start);
+
     feed_.respond(request_id, std::move(page));
 }
 

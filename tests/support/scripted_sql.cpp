@@ -22,6 +22,7 @@ api::SqlCatalogResponse sample_sql_catalog() {
     const std::string revenue = "CREATE TABLE revenue AS SELECT region, SUM(amount) AS total FROM enriched "
                                 "WINDOW TUMBLING (SIZE 1 MINUTE) GROUP BY region;";
     const api::SqlColumn id{"ID", "STRING", true}, region{"REGION", "STRING"}, amount{"AMOUNT", "DOUBLE"};
+
     return {
         {{"CUSTOMERS", "customers", "KAFKA", "JSON", true, "", {id, region}, "", {join}, {}},
          {"ENRICHED", "enriched", "KAFKA", "JSON", false, "", {id, region, amount}, enriched, {sum}, {join}},
@@ -84,10 +85,12 @@ api::ResponseBody ScriptedSql::run(const api::Command& command) {
                                              "', VALUE_FORMAT = 'JSON');",
                                          {}};
     }
+
     if (const auto* it = command.get_if<api::CloseSqlCursor>()) {
         cursors.erase(it->cursor);
         return api::Done{};
     }
+
     if (const auto* it = command.get_if<api::EnableSql>()) row.servers = it->servers;
     if (command.is<api::InstallSql>()) row.download_bytes = 0;
     update_state();
@@ -97,12 +100,14 @@ api::ResponseBody ScriptedSql::run(const api::Command& command) {
 api::SqlResultResponse ScriptedSql::execute(const api::ExecuteSql& command) {
     using Kind = api::SqlStatementKind;
     if (results.contains(command.statement)) return results.at(command.statement);
+
     api::SqlResultResponse result{.properties = command.properties, .variables = command.variables};
     const Kind kind = api::sql_statement_kind(command.statement);
     if (kind != Kind::push_query && kind != Kind::pull_query) {
         result.message = "Statement executed";
         return result;
     }
+
     result.columns = revenue_columns();
     result.cursor = ++last_cursor_;
     result.query_id = "transient_" + std::to_string(result.cursor);

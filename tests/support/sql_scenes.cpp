@@ -34,6 +34,7 @@ void runSqlSceneQuery(WindowFixture& f) {
 
 void sqlResultScene(WindowFixture& f, int tab) {
     sqlScene(f);
+
     const char* regions[] = {R"("Europe")", R"("Asia")", R"("Americas")"};
     for (int i = 0; i < 39; ++i) {
         f.session().sql.rows.push_back(
@@ -41,6 +42,7 @@ void sqlResultScene(WindowFixture& f, int tab) {
               i == 4 ? "null" : std::to_string(400 + i % 3 * 300 + i * i % 170) + ".5"},
              i == 4});
     }
+
     runSqlSceneQuery(f);
     f.find<QTabWidget>("sqlOutputTabs")->setCurrentIndex(tab);
 }
@@ -71,6 +73,7 @@ void sqlStateScene(WindowFixture& f, const api::SqlRow& row) {
 std::vector<Scene> sqlScenes() {
     using F = WindowFixture;
     using State = api::SqlRow::State;
+
     return {
         {"sql", [](F& f) { sqlResultScene(f, 0); }},
         {"sql-chart", [](F& f) { sqlResultScene(f, 1); }},

@@ -84,9 +84,11 @@ private:
         wanted.usage = usage;
         wanted.period = period;
         const crypto::Identity made = crypto::issue(identity_, wanted).value();
+
         const std::string name = std::to_string(++issued_);
         write(name + ".pem", made.certificates);
         write(name + ".key", made.key);
+
         net::TlsFiles files = anonymous_client();
         files.certificates = path(name + ".pem");
         files.key = path(name + ".key");

@@ -37,6 +37,7 @@ int main(int argc, char** argv) {
         for (const auto& [name, run] : tests()) std::fprintf(stderr, "  %s\n", name.c_str());
         return 2;
     }
+
     // Pass only the remaining arguments to Qt Test.
     argv[1] = argv[0];
     int rest = argc - 1;

@@ -17,8 +17,10 @@ std::string read_gzip_file(const std::string& path) {
     struct Close {
         void operator()(gzFile file) const { gzclose(file); }
     };
+
     const std::unique_ptr<gzFile_s, Close> file(gzopen(path.c_str(), "rb"));
     if (!file) give_up("cannot open " + path);
+
     std::string text;
     std::vector<char> chunk(1U << 16U);
     for (;;) {
@@ -51,10 +53,12 @@ std::vector<Columns> read_vectors(std::string_view file_name) {
     const char* folder = std::getenv("RIPARIUM_VECTORS");
     const std::string path =
         std::string(folder != nullptr ? folder : RIPARIUM_TEST_DATA) + "/" + std::string(file_name);
+
     std::vector<Columns> lines;
     for (const std::string& line : split(read_gzip_file(path), '\n')) {
         if (!line.empty()) lines.push_back(split(line, '\t'));
     }
+
     if (lines.empty()) give_up(path + " has no lines");
     return lines;
 }
@@ -64,6 +68,7 @@ std::vector<MessageVector> read_message_vectors() {
     for (Columns& line : read_vectors("messages.tsv.gz")) {
         if (line.size() != 7)
             give_up("messages.tsv.gz: a line has " + std::to_string(line.size()) + " columns");
+
         MessageVector v;
         v.group = line[0];
         v.name = line[1];
@@ -74,6 +79,7 @@ std::vector<MessageVector> read_message_vectors() {
         v.bytes = from_hex(line[6]);
         vectors.push_back(std::move(v));
     }
+
     return vectors;
 }
 

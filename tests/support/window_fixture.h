@@ -27,13 +27,16 @@ public:
                            const QString& family = {}) {
         QApplication::setOrganizationName(QStringLiteral("Riparium"));
         QApplication::setApplicationName(QStringLiteral("window-test"));
+
         QSettings::setDefaultFormat(QSettings::IniFormat);
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, dir_.path());
         QSettings().clear();
         ui::style::Theme::instance().start(*static_cast<QApplication*>(QCoreApplication::instance()), family);
+
         ui::PaneRegistry registry;
         ui::addStandardPanes(registry);
         if (more) more(registry);
+
         window_ = std::make_unique<ui::MainWindow>(factory(), std::move(registry));
         window_->resize(1280, 800);
         window_->show();
@@ -122,16 +125,20 @@ private:
             if (found == documents.end()) return base::Error{kafka::ErrorCode::invalid_request, refusal};
             return found->second;
         };
+
         port.save = [this](const QString& path, const api::ClusterLayout& layout) -> base::Result<void> {
             documents[path] = layout;
             return {};
         };
+
         port.remove = [this](const QString& document, const QString&, QObject*, const auto& done) {
             documents.erase(document);
             done(std::vector<std::string>());
         };
+
         port.account = scriptedAccount(account);
         port.contexts = contexts.port();
+
         port.approvals.list = [this](const QString&, const QString&, QObject*, const auto& done) {
             done(approvals);
         };
@@ -140,9 +147,11 @@ private:
                 if (status.approval == approval) status.approved = approved;
             return {};
         };
+
         port.isServed = [this](const QString&) { return served; };
         port.migration = migration.port();
         port.freeRange = [] { return 14; };
+
         port.make = [this](const api::ClusterLayout& layout, const QString&,
                            const QString& dataDir) -> std::unique_ptr<api::Session> {
             auto session = std::make_unique<Listed>(layout, dataDir.toStdString(), sessions_);
@@ -152,6 +161,7 @@ private:
             }
             return session;
         };
+
         return port;
     }
 

@@ -16,18 +16,22 @@ using wire::FieldSpec;
 std::optional<std::vector<Byte>> from_base64(std::string_view text) {
     constexpr std::string_view alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
     while (text.ends_with('=')) text.remove_suffix(1);
+
     std::vector<Byte> bytes;
     std::uint32_t group = 0;
     unsigned bits = 0;
     for (const char c : text) {
         const std::size_t digit = alphabet.find(c);
         if (digit == std::string_view::npos) return std::nullopt;
+
         group = group << 6U | static_cast<std::uint32_t>(digit);
         bits += 6;
         if (bits < 8) continue;
+
         bits -= 8;
         bytes.push_back(static_cast<Byte>(group >> bits));
     }
+
     return bytes;
 }
 
@@ -40,14 +44,17 @@ public:
 
     void read(wire::Struct& part, const Json& json) {
         if (json.object() == nullptr) return fail("", "an object is expected");
+
         const Json* outer = std::exchange(object_, &json);
         std::set<std::string> outer_known;
         outer_known.swap(known_);
+
         part.fields(*this);
         for (const auto& [name, value] : *json.object()) {
             if (!known_.contains(name))
                 fail(name.c_str(), "no such field in version " + std::to_string(version()));
         }
+
         known_.swap(outer_known);
         object_ = outer;
     }
@@ -118,16 +125,19 @@ public:
         if (json == nullptr) return;
         if (json->is_null()) return v.set_null();
         if (json->array() == nullptr) return fail(name, "an array is expected");
+
         v.start(json->array()->size());
         const Json* outer = std::exchange(element_, nullptr);
         for (std::size_t i = 0; i < json->array()->size(); ++i) {
             const std::size_t length = path_.size();
             path_ +=
                 std::string(path_.empty() ? "" : ".") + wire::json_name(name) + "[" + std::to_string(i) + "]";
+
             element_ = &(*json->array())[i];
             v.visit_new(*this);
             path_.resize(length);
         }
+
         element_ = outer;
     }
 
@@ -151,9 +161,11 @@ private:
     void whole(const char* name, T& v) {
         const Json* json = find(name);
         if (json == nullptr) return;
+
         const char* text = json->number() != nullptr ? json->number()->text.c_str() : "";
         char* end = nullptr;
         const long long n = std::strtoll(text, &end, 10);
+
         const bool fits = n >= std::int64_t{std::numeric_limits<T>::min()} &&
                           (sizeof(T) == 8 || n <= static_cast<std::int64_t>(std::numeric_limits<T>::max()));
         if (*text == '\0' || *end != '\0' || !fits) return fail(name, "a whole number that fits is expected");

@@ -33,9 +33,11 @@ inline std::string replay(const std::string& transcript,
     std::istringstream in(transcript);
     std::string out;
     bool in_output = false;
+
     for (std::string line; std::getline(in, line);) {
         const bool command = line.starts_with("> ");
         if (in_output && !line.empty() && !command) continue;
+
         in_output = command;
         out += line + '\n';
         if (command) out += execute(line.substr(2));

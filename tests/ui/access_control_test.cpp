@@ -62,14 +62,19 @@ private slots:
         ui::ClusterContext* cluster = launch();
         for (const QString& page : {u"cost"_s, u"identities"_s, u"msk"_s}) cluster->go(page);
         QCOMPARE(endpoint(), QString());
+
         launch()->go(u"account"_s); // the account's folder exists now
         QCOMPARE(endpoint(), QString());
+
         window_->findChild<QAbstractButton*>(u"toggleEndpoint"_s)->click();
         QTRY_VERIFY_WITH_TIMEOUT(window_->findChild<ui::CopyField*>(u"endpoint"_s)->isVisible(), timeoutMs);
+
         cluster = launch();
         VERIFY_STARTS_WITH(endpoint(), u"http://127.0.0.1:"_s);
+
         cluster->run(u"aws.endpoint"_s);
         QCOMPARE(endpoint(), QString());
+
         launch();
         QCOMPARE(endpoint(), QString());
     }
@@ -77,17 +82,22 @@ private slots:
     void a_blocked_action_is_reported_and_can_be_approved() {
         QVERIFY(QDir().mkpath(dir_.filePath(u"demo.data"_s)));
         QVERIFY(QFile::link(dir_.filePath(u"share"_s), dir_.filePath(u"demo.data/link"_s)));
+
         ui::ClusterContext* cluster = launch();
         QTRY_VERIFY_WITH_TIMEOUT(window_->approvals().isVisible(), timeoutMs);
+
         cluster->start();
         QTRY_COMPARE_WITH_TIMEOUT(cluster->state(), api::ClusterState::failed, timeoutMs);
+
         cluster->run(u"cluster.approvals"_s);
         QTRY_VERIFY_WITH_TIMEOUT(window_->findChild<QDialog*>(u"approvalDialog"_s), timeoutMs);
         auto* dialog = window_->findChild<QDialog*>(u"approvalDialog"_s);
         QVERIFY(!dialog->findChild<QCheckBox*>()->isChecked());
+
         dialog->findChild<QCheckBox*>()->click();
         dialog->findChild<QPushButton*>(u"saveApprovals"_s)->click();
         QTRY_VERIFY_WITH_TIMEOUT(!window_->approvals().isVisible(), timeoutMs);
+
         cluster->start();
         QTRY_VERIFY_WITH_TIMEOUT(cluster->isRunning(), timeoutMs);
     }

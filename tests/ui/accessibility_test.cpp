@@ -16,8 +16,10 @@ private slots:
         auto* text = new QPlainTextEdit(&window);
         line->setFocusPolicy(Qt::ClickFocus);
         text->setAccessibleName(u"Notes"_s);
+
         window.show();
         QCOMPARE(support::inaccessibleControls(window).size(), 3);
+
         line->setAccessibleName(u"Name"_s);
         line->setFocusPolicy(Qt::StrongFocus);
         text->setTabChangesFocus(true);
@@ -33,9 +35,11 @@ private slots:
         support::WindowFixture fixture;
         support::scenes()[static_cast<std::size_t>(scene)].play(fixture);
         support::settle(fixture);
+
         QWidget* dialog = support::dialogOver(fixture.window());
         const QStringList found = support::inaccessibleControls(dialog ? *dialog : fixture.window());
         QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));
+
         if (dialog) {
             QVERIFY(!dialog->windowTitle().isEmpty());
             QCOMPARE_NE(dialog->windowTitle(), "Riparium"_L1);

@@ -72,23 +72,28 @@ private slots:
         f.cluster.go(u"topics"_s);
         f.settle();
         QVERIFY(f.button(f.window().centralWidget(), u"Load sample"_s));
+
         f.cluster.go(u"home"_s);
         f.settle();
         auto* load = f.button(f.window().centralWidget(), u"Load sample"_s);
         QVERIFY(load);
+
         load->click();
         f.settle();
         const auto topics = f.sent<api::CreateTopic>();
         QCOMPARE(topics.size(), std::size_t{1});
         QCOMPARE(topics[0].name, std::string("orders"));
+
         f.settle();
         const auto started = f.sent<api::StartLoadGenerators>();
         QCOMPARE(started.size(), std::size_t{2});
         const auto& writes = std::get<api::ProducerPlan>(started[0].plan);
         const auto& reads = std::get<api::ConsumerPlan>(started[1].plan);
         QCOMPARE_GT(reads.delay_ms * writes.rate, 1000); // The consumer cannot keep up.
+
         QTRY_COMPARE(f.window().findChildren<ui::LoadGeneratorChip*>().size(), 2);
         QVERIFY(f.window().findChild<ui::LoadGeneratorChip*>()->isVisible());
+
         const ui::ActionInfo* sample = f.window().registry().action(u"application.sample"_s);
         QCOMPARE(sample->disabledReason(&f.cluster), u"The sample is already running."_s);
         VERIFY_CONTAINS(f.find<ui::Banner>("notice")->message(), u"on purpose"_s);
@@ -96,15 +101,18 @@ private slots:
     void the_sample_can_be_loaded_again_and_leaves_the_topic_of_the_user_alone() {
         LoadGeneratorFixture f;
         f.session().add_topic("orders", 3, 10);
+
         const auto load = [&f] {
             f.settle();
             f.cluster.run(u"application.sample"_s);
             f.settle();
             f.settle();
         };
+
         load();
         const auto& generators = f.cluster.bridge().applications();
         QCOMPARE(std::get<api::ProducerPlan>(generators.at({1}).plan).topic, "sample-orders");
+
         using enum api::LoadGeneratorAction;
         for (const auto& [id, action] : {std::pair(1, kill), std::pair(2, stop), std::pair(2, forget)})
             f.cluster.bridge().submit(api::ControlLoadGenerator{id, action});
@@ -117,17 +125,21 @@ private slots:
         LoadGeneratorFixture f;
         f.session().add_topic("orders", 6, 0);
         f.settle();
+
         const QPointer dialog = ui::promptStartProducer(&f.cluster, &f.window());
         const auto boxes = dialog->findChildren<QSpinBox*>();
         QCOMPARE_GE(boxes.size(), 3);
+
         boxes[0]->setValue(250);
         boxes[1]->setValue(10);
         QPushButton* start = f.button(dialog, u"Start"_s);
         QVERIFY(start);
         QVERIFY(!start->isEnabled());
         VERIFY_CONTAINS(start->toolTip(), u"32"_s);
+
         boxes[1]->setValue(512);
         QVERIFY(start->isEnabled());
+
         start->click();
         f.settle();
         const auto started = f.sent<api::StartLoadGenerators>();
@@ -137,6 +149,7 @@ private slots:
         QCOMPARE(plan.rate, 250);
         QCOMPARE(plan.size, 512);
         QCOMPARE(plan.delivery, api::Delivery::idempotent);
+
         QVERIFY(!dialog || !dialog->isVisible());
         QCOMPARE(f.window().navigator().current().page, u"applications"_s);
     }
@@ -145,13 +158,16 @@ private slots:
         const QPointer dialog = ui::promptStartConsumers(&f.cluster, &f.window());
         QPushButton* start = f.button(dialog, u"Start"_s);
         QVERIFY(!start->isEnabled());
+
         dialog->findChild<QComboBox*>()->setEditText(u"orders, clicks"_s);
         QVERIFY(start->isEnabled());
+
         f.session().fail_next("There are 100 already: remove some that have ended.");
         start->click();
         f.settle();
         QVERIFY(dialog->isVisible());
         VERIFY_CONTAINS(f.visibleText(dialog), u"100 already"_s);
+
         const auto plan = std::get<api::ConsumerPlan>(f.sent<api::StartLoadGenerators>()[0].plan);
         QCOMPARE(plan.topics, (std::vector<std::string>{"orders", "clicks"}));
     }
@@ -160,14 +176,17 @@ private slots:
         f.session().add_topic("orders", 6, 60'000);
         f.start("order-service", api::ProducerPlan{"orders", 300});
         f.start("billing", ordersConsumerPlan(), 2);
+
         f.cluster.go(u"applications"_s, {u"1"_s});
         f.session().tick();
         f.settle();
+
         auto* page = f.window().centralWidget();
         auto* table = rig::tableNamed(*page, u"Load generators"_s);
         QCOMPARE(table->model()->rowCount(), 3);
         VERIFY_CONTAINS(f.visibleText(page), u"acknowledged 300"_s);
         VERIFY_CONTAINS(f.visibleText(page), u"No client errors"_s);
+
         f.cluster.bridge().submit(api::CutAz{"b"});
         f.session().tick();
         f.settle();
@@ -181,6 +200,7 @@ private slots:
         f.session().feed().put(api::LoadGeneratorRow{
             .id = 1, .name = "billing", .plan = ordersConsumerPlan(), .read_again = 86, .written_twice = 3});
         f.settle();
+
         auto* page = f.window().centralWidget();
         const QAbstractItemModel* model = rig::tableNamed(*page, u"Load generators"_s)->model();
         for (const int column : {6, 7}) {
@@ -194,13 +214,16 @@ private slots:
         LoadGeneratorFixture f;
         f.session().add_topic("orders", 6, 60'000);
         f.start("billing", ordersConsumerPlan());
+
         f.cluster.go(u"topics"_s);
         f.cluster.go(u"home"_s);
         f.settle();
+
         auto* chip = f.window().findChild<ui::LoadGeneratorChip*>();
         QVERIFY(chip);
         QVERIFY(chip->isVisible());
         VERIFY_CONTAINS(chip->accessibleName(), u"lag"_s);
+
         QTest::keyClick(chip, Qt::Key_Space);
         auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
         QVERIFY(menu);
@@ -208,16 +231,19 @@ private slots:
             if (action->text().startsWith(u"Kill"_s)) action->trigger();
         menu->close();
         f.settle();
+
         const auto steered = f.sent<api::ControlLoadGenerator>();
         QCOMPARE(steered.size(), std::size_t{1});
         QCOMPARE(steered[0].action, api::LoadGeneratorAction::kill);
         TRY_VERIFY_CONTAINS(chip->accessibleName(), u"killed"_s);
+
         QTest::keyClick(chip, Qt::Key_Return);
         QCOMPARE(f.window().navigator().current().page, u"applications"_s);
     }
     void disabled_actions_give_a_reason() {
         LoadGeneratorFixture f;
         f.start("order-service", api::ProducerPlan{"orders"});
+
         const auto reasons = [&](LoadGeneratorState state) {
             api::LoadGeneratorRow row = f.cluster.bridge().applications().begin()->second;
             row.state = state;
@@ -226,18 +252,21 @@ private slots:
                 allowed[it.id.section(u'.', 1, 1)] = it.disabledReason(&f.cluster).isEmpty();
             return allowed;
         };
+
         auto running = reasons(LoadGeneratorState::running);
         QVERIFY(running[u"pause"_s]);
         QVERIFY(running[u"stop"_s]);
         QVERIFY(running[u"kill"_s]);
         QVERIFY(!running[u"start"_s]);
         QVERIFY(!running[u"forget"_s]);
+
         auto killed = reasons(LoadGeneratorState::killed);
         QVERIFY(!killed[u"pause"_s]);
         QVERIFY(!killed[u"stop"_s]);
         QVERIFY(!killed[u"kill"_s]);
         QVERIFY(killed[u"start"_s]);
         QVERIFY(killed[u"forget"_s]);
+
         QVERIFY(reasons(LoadGeneratorState::stopping)[u"kill"_s]);
     }
 };

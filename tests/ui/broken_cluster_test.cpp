@@ -64,17 +64,21 @@ private slots:
         QCOMPARE(line->text(), u"No problems"_s);
         QVERIFY(line->isVisible());
         QVERIFY(!panel.isExpanded());
+
         line->click();
         QVERIFY(panel.isExpanded());
+
         f.cluster.go(u"topics"_s);
         QVERIFY(panel.isExpanded()); // The user expanded it.
     }
     void the_panel_expands_for_problems() {
         FaultInjectionFixture f;
         const ui::BottomPanel& panel = f.window().panel();
+
         f.submit(api::CutAz{"b"});
         QTRY_VERIFY(panel.isExpanded());
         VERIFY_CONTAINS(f.named<QToolButton>(u"health"_s)->text(), u"problem"_s);
+
         f.submit(api::LiftAllFaults{});
         f.session().catch_up();
         f.settle();
@@ -88,10 +92,12 @@ private slots:
         VERIFY_CONTAINS(f.visibleText(), u"6 partitions have 2 of 3 replicas in sync"_s);
         VERIFY_CONTAINS(f.visibleText(), u"Losing one more broker would block writes"_s);
         TRY_VERIFY_CONTAINS(f.visibleText(), u"cut off 0"_s); // The column shows the start time.
+
         QPushButton* heal = nullptr;
         for (QPushButton* button : f.window().findChildren<QPushButton*>())
             if (button->isVisible() && button->text().startsWith(u"Heal AZ b"_s)) heal = button;
         QVERIFY(heal);
+
         heal->click();
         f.settle();
         f.session().catch_up();
@@ -126,14 +132,17 @@ private slots:
     void a_kill_that_blocks_writes_warns_first() {
         FaultInjectionFixture f;
         f.submit(api::CutAz{"b"});
+
         f.fault(u"fault.kill.broker.1"_s)->trigger();
         auto* dialog = f.find<QDialog>("consequences");
         QVERIFY(dialog);
         QCOMPARE(f.session().count<api::KillNode>(), 0);
+
         QString text;
         for (QLabel* label : dialog->findChildren<QLabel*>()) text += label->text() + u'\n';
         VERIFY_CONTAINS(text, u"6 partitions refuse writes"_s);
         QVERIFY(text.contains(u"metadata quorum is lost"_s) || text.contains(u"metadata quorum"_s));
+
         dialog->findChild<QPushButton*>(u"act"_s)->click();
         f.settle();
         QCOMPARE(f.session().count<api::KillNode>(), 1);
@@ -153,15 +162,18 @@ private slots:
         f.session().replicate(1);
         f.session().add_topic("scratch", 3, 100);
         f.settle();
+
         f.named<QPushButton>(u"whatIfButton"_s)->click();
         auto* dialog = f.find<QDialog>("whatIf");
         QVERIFY(dialog);
+
         QString text;
         for (QLabel* label : dialog->findChildren<QLabel*>()) text += label->text() + u'\n';
         QVERIFY2(text.contains(u"1 partition go"_s) || text.contains(u"1 partition"_s), qPrintable(text));
         VERIFY_CONTAINS(text, u"stay available"_s);
         VERIFY_CONTAINS(text, u"The metadata quorum survives"_s);
         QCOMPARE(f.session().count<api::CutAz>(), 0);
+
         dialog->close();
     }
     void the_link_badge_shows_a_cut_and_its_menu_restores_it() {
@@ -169,10 +181,12 @@ private slots:
         api::LinkState cut;
         cut.cut = true;
         f.submit(api::SetLink{"a", "b", cut, true});
+
         auto* band = f.window().findChild<ui::LinkBand*>();
         QVERIFY(band);
         QTRY_VERIFY(band->pills().size() == 3 && band->pills().front()->isCut());
         VERIFY_CONTAINS(band->pills().front()->accessibleName(), u"cut"_s);
+
         f.fault(u"fault.heal.link.a.b"_s)->trigger();
         f.settle();
         QTRY_VERIFY(!band->pills().front()->isCut());
@@ -181,18 +195,21 @@ private slots:
         FaultInjectionFixture f;
         auto& history = ui::History::of(f.cluster.bridge());
         f.submit(api::CutAz{"b"});
+
         quint64 cut = 0;
         for (std::size_t i = 0; i < history.events().size(); ++i) {
             if (std::holds_alternative<api::FaultStarted>(history.events()[i].body))
                 cut = history.firstNumber() + i;
         }
         const qint64 moment = history.receivedMs(cut);
+
         // The next snapshot needs a later timestamp.
         QTRY_COMPARE_GT(QDateTime::currentMSecsSinceEpoch(), moment);
         f.submit(api::HealAz{"b"});
         f.session().catch_up();
         f.settle();
         QVERIFY(!f.cluster.bridge().azs().at("b").cut);
+
         const api::RowStore then = history.at(moment);
         QVERIFY(then.azs.at("b").cut);
         QCOMPARE(then.faults.size(), 1U);
@@ -204,11 +221,14 @@ private slots:
         f.submit(api::CutAz{"b"});
         ui::showPanelTab(&f.window(), u"timeline"_s);
         f.settle();
+
         f.named<QPushButton>(u"timelineDetails"_s)->click();
         auto* axis = f.named<QWidget>(u"timelineAxis"_s);
         QVERIFY(axis);
+
         QTest::keyClick(axis, Qt::Key_Left);
         TRY_VERIFY_CONTAINS(f.visibleText(), u"The cluster at"_s);
+
         f.named<QPushButton>(u"backToNow"_s)->click();
         VERIFY_NOT_CONTAINS(f.visibleText(), u"The cluster at"_s);
     }

@@ -16,6 +16,7 @@ brokers(std::initializer_list<std::pair<std::int32_t, std::vector<api::ClientTra
         broker.clients = uses;
         rows.brokers[{id}] = broker;
     }
+
     return rows;
 }
 

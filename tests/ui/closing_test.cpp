@@ -51,9 +51,11 @@ private slots:
     void a_stopped_cluster_attaches_to_the_process_that_serves_its_folder() {
         support::WindowFixture f;
         f.open().go(u"topics"_s);
+
         f.served = true;
         QTRY_VERIFY(f.window().currentCluster()->isServed());
         QCOMPARE(f.window().navigator().current().page, u"topics"_s);
+
         f.served = false;
         f.window().currentCluster()->run(u"cluster.start"_s);
         QTRY_VERIFY(f.window().currentCluster()->isRunning());
@@ -98,13 +100,17 @@ private slots:
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.openRunning();
         const QString promise = u"Acknowledged records stay on disk"_s;
+
         f.window().closeCluster(cluster);
         VERIFY_CONTAINS(f.find<QLabel>("stopEffects")->text(), promise);
+
         answer(f, QDialogButtonBox::RejectRole);
         QTRY_COMPARE(promptCount(), 0);
+
         cluster.bridge().submit(api::LosePower{});
         QTRY_VERIFY(!cluster.bridge().faults().empty());
         QTRY_VERIFY(!f.find<QDialog>("askStop"));
+
         f.window().closeCluster(cluster);
         const QString shownText = f.find<QLabel>("stopEffects")->text();
         VERIFY_NOT_CONTAINS(shownText, promise);
@@ -122,6 +128,7 @@ private slots:
         support::WindowFixture f;
         f.openRunning();
         f.window().background().setTrayCheckForTesting([] { return true; });
+
         f.window().close();
         answer(f, QDialogButtonBox::ActionRole);
         QVERIFY(!f.window().isVisible());
@@ -129,6 +136,7 @@ private slots:
         QVERIFY(f.window().background().icon().isVisible());
         VERIFY_CONTAINS(f.window().background().icon().toolTip(), u"orders-lab"_s);
         QCOMPARE(f.session().state(), api::ClusterState::running);
+
         emit f.window().background().icon().activated(QSystemTrayIcon::Trigger);
         QVERIFY(f.window().isVisible());
         QVERIFY(QApplication::quitOnLastWindowClosed());
@@ -139,6 +147,7 @@ private slots:
         f.openRunning();
         f.window().background().setTrayCheckForTesting([] { return true; });
         f.window().background().hideWindow();
+
         f.window().background().icon().contextMenu()->actions().last()->trigger();
         QTRY_VERIFY(!f.window().isVisible());
         QCOMPARE(f.session().count<api::StopCluster>(), 1);
@@ -149,12 +158,15 @@ private slots:
         support::WindowFixture f;
         qputenv("XDG_RUNTIME_DIR", f.dir().path().toUtf8());
         const app::HiddenWindow hidden(f.window());
+
         f.openRunning();
         const QString document = f.window().currentCluster()->document();
         QVERIFY(!app::showHidden({}, false)); // It is visible, so a second window may open.
+
         f.window().background().setTrayCheckForTesting([] { return true; });
         f.window().background().hideWindow();
         f.window().navigator().go({QString(), u"welcome"_s, {}});
+
         QVERIFY(app::showHidden(document, false));
         QTRY_VERIFY(f.window().isVisible());
         QTRY_VERIFY(f.window().currentCluster());
@@ -165,9 +177,11 @@ private slots:
         qputenv("XDG_RUNTIME_DIR", f.dir().path().toUtf8());
         const app::HiddenWindow hidden(f.window());
         f.openRunning();
+
         f.window().background().setTrayCheckForTesting([] { return false; });
         f.window().background().hideWindow();
         QVERIFY(f.window().isMinimized());
+
         QVERIFY(app::showHidden({}, false));
         QTRY_VERIFY(!f.window().isMinimized());
         QVERIFY(f.window().isVisible());
@@ -178,18 +192,22 @@ private slots:
         qputenv("XDG_RUNTIME_DIR", f.dir().path().toUtf8());
         const app::HiddenWindow hidden(f.window());
         f.openRunning();
+
         const QString document = f.window().currentCluster()->document();
         const QString link = f.dir().filePath(u"link.riparium"_s);
         QVERIFY(QDir().mkpath(QFileInfo(document).path()));
         QVERIFY(QFile(document).open(QIODevice::WriteOnly));
         QVERIFY(QFile::link(document, link));
+
         for (const QString& name : {document, link}) {
             f.window().navigator().go({QString(), u"welcome"_s, {}});
             QVERIFY(!f.window().currentCluster());
+
             QVERIFY(app::showHidden(name, false));
             QTRY_VERIFY(f.window().currentCluster());
             QCOMPARE(f.window().openClusters().clusters().size(), std::size_t{1});
         }
+
         QVERIFY(!app::showHidden(f.dir().filePath(u"other.riparium"_s), false));
         f.window().openClusters().close(*f.window().currentCluster());
         QVERIFY(!app::showHidden(document, false));
@@ -198,8 +216,10 @@ private slots:
         support::WindowFixture f;
         f.openRunning();
         f.window().background().setTrayCheckForTesting([] { return false; });
+
         f.window().close();
         VERIFY_CONTAINS(f.find<QLabel>("stopEffects")->text(), u"no system tray"_s);
+
         answer(f, QDialogButtonBox::ActionRole);
         QVERIFY(f.window().isMinimized());
         QVERIFY(f.window().isVisible());
@@ -226,18 +246,22 @@ private slots:
         support::WindowFixture f;
         f.openRunning();
         f.window().background().setTrayCheckForTesting([] { return true; });
+
         f.window().close();
         f.find<QDialog>("askStop")->findChild<QCheckBox*>()->click();
         answer(f, QDialogButtonBox::ActionRole);
         QTRY_COMPARE(promptCount(), 0);
         QCOMPARE(ui::whenClosed(), ui::WhenClosed::keep_running);
+
         f.window().background().restoreWindow();
         f.window().close();
         QCOMPARE(promptCount(), 0);
         QVERIFY(f.window().background().isHidden());
+
         f.window().background().restoreWindow();
         f.window().quit();
         QCOMPARE(promptCount(), 1);
+
         answer(f, QDialogButtonBox::AcceptRole);
         QTRY_VERIFY(!f.window().isVisible());
         QCOMPARE(f.session().count<api::StopCluster>(), 1);
@@ -246,10 +270,12 @@ private slots:
         support::WindowFixture f;
         f.openRunning();
         f.session().hold_stop();
+
         f.window().close();
         answer(f, QDialogButtonBox::AcceptRole);
         QTRY_VERIFY(showsLabel(f.window(), u"Stopping orders-lab"_s));
         QVERIFY(f.window().isVisible());
+
         f.session().finish_stop();
         QTRY_VERIFY(!f.window().isVisible());
         QCOMPARE(f.session().count<api::StopCluster>(), 1);
@@ -275,8 +301,10 @@ private slots:
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.open();
         f.session().fail_start_with_address_conflict("127.10.1.1:9092 belongs to this cluster.");
+
         cluster.run(u"cluster.start"_s);
         QTRY_VERIFY(showsLabel(f.window(), u"belongs to this cluster"_s));
+
         for (auto* button : f.window().findChildren<QPushButton*>()) {
             if (button->isVisible() && button->text() == u"Start at new addresses"_s) {
                 QTest::mouseClick(button, Qt::LeftButton);

@@ -64,10 +64,12 @@ private slots:
         ui::ClusterContext& cluster = f.openRunning();
         auto* card = f.find<QWidget>("broker.1");
         QVERIFY(card);
+
         QTest::keyClick(card, Qt::Key_Space);
         const QPointer<QMenu> menu = f.find<QMenu>("canvasMenu");
         QVERIFY(menu);
         QVERIFY(menu->isVisible());
+
         f.window().openClusters().close(cluster);
         QVERIFY(!menu);
     }
@@ -76,9 +78,11 @@ private slots:
         ui::ClusterContext& first = f.openRunning();
         f.session().hold_stop();
         support::ScriptedSession& stopping = f.session();
+
         f.window().closeCluster(first);
         choose(QDialogButtonBox::AcceptRole);
         ui::ClusterContext& other = f.open("dev", u"other"_s);
+
         stopping.finish_stop();
         QTRY_COMPARE(f.window().openClusters().clusters().size(), std::size_t{1});
         QCOMPARE(f.window().currentCluster(), &other);
@@ -91,10 +95,13 @@ private slots:
         f.openRunning();
         auto* power = f.find<QPushButton>("power");
         QCOMPARE(power->text(), u"Stop cluster…"_s);
+
         QTest::mouseClick(power, Qt::LeftButton);
         QCOMPARE(f.session().count<api::StopCluster>(), 0);
+
         choose(QDialogButtonBox::RejectRole);
         QCOMPARE(f.session().count<api::StopCluster>(), 0);
+
         QTest::mouseClick(power, Qt::LeftButton);
         choose(QDialogButtonBox::AcceptRole);
         QCOMPARE(f.session().count<api::StopCluster>(), 1);
@@ -111,14 +118,18 @@ private slots:
         support::WindowFixture f;
         ui::ClusterContext& failed = f.open();
         f.session().fail_start("127.10.1.1:9092 is taken by another program.");
+
         failed.run(u"cluster.start"_s);
         TRY_VERIFY_CONTAINS(notice(f), u"taken by another program"_s);
+
         ui::ClusterContext& other = f.open("dev", u"other"_s);
         QCOMPARE(notice(f), QString());
+
         other.run(u"cluster.start"_s);
         other.bridge().drainNow();
         failed.go(u"home"_s);
         VERIFY_CONTAINS(notice(f), u"taken by another program"_s);
+
         f.sessions().front()->fail_start({});
         failed.run(u"cluster.start"_s);
         QTRY_COMPARE(notice(f), QString());
@@ -129,10 +140,12 @@ private slots:
         f.session().add_topic("orders", 6, 100);
         cluster.bridge().drainNow();
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+
         QPushButton* link = nullptr;
         for (QPushButton* button : f.window().findChildren<QPushButton*>())
             if (button->isVisible() && button->text() == "All topics"_L1) link = button;
         QVERIFY(link);
+
         link->setFocus();
         QTest::keyClick(link, Qt::Key_Return);
         QCOMPARE(f.window().navigator().current().page, u"topics"_s);

@@ -40,10 +40,12 @@ private slots:
     void the_bootstrap_servers_are_copied_exactly() {
         support::WindowFixture f;
         f.openRunning();
+
         QTest::mouseClick(f.find<QPushButton>("connect"), Qt::LeftButton);
         auto* dialog = f.find<QDialog>("connectDialog");
         QVERIFY(dialog);
         QCOMPARE(dialog->findChild<QTabWidget*>()->count(), 7);
+
         auto* copy = dialog->findChild<QFrame*>(u"bootstrap"_s)->findChild<QPushButton*>();
         QTest::mouseClick(copy, Qt::LeftButton);
         QCOMPARE(QApplication::clipboard()->text(), servers);
@@ -51,15 +53,18 @@ private slots:
     void a_cluster_without_topics_offers_the_example_topic() {
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.openRunning();
+
         cluster.run(u"cluster.connect"_s);
         auto* dialog = f.find<QDialog>("connectDialog");
         auto* create = dialog->findChild<QPushButton*>(u"createExample"_s);
         QVERIFY(create->isVisible());
         QCOMPARE(create->text(), u"Create topic “orders”"_s);
+
         QTest::mouseClick(create, Qt::LeftButton);
         cluster.bridge().drainNow();
         QVERIFY(cluster.bridge().topics().contains({"orders"}));
         QVERIFY(!create->isVisible());
+
         // The examples keep using their topic while it exists.
         f.session().add_topic("a-first", 1, 0);
         cluster.bridge().drainNow();

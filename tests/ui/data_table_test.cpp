@@ -95,6 +95,7 @@ private slots:
 
     void a_width_is_saved_although_the_model_is_destroyed_first() {
         support::WindowFixture settings;
+
         int width = 0;
         {
             TablePage page;
@@ -103,6 +104,7 @@ private slots:
             QCOMPARE(page.table->columnWidth(1), before - 60);
             width = page.table->columnWidth(1);
         }
+
         TablePage again;
         QCOMPARE(again.table->columnWidth(1), width);
     }
@@ -115,6 +117,7 @@ private slots:
             QCoreApplication::processEvents();
             QCOMPARE(page.table->horizontalHeader()->sortIndicatorSection(), 2);
         }
+
         TablePage again;
         QCOMPARE(again.table->horizontalHeader()->sortIndicatorSection(), 2);
     }
@@ -126,6 +129,7 @@ private slots:
             much.table->fontMetrics().horizontalAdvance(u"payments.settlement.reconciliation"_s);
         QCOMPARE_GT(much.table->columnWidth(0), wanted);
         QCOMPARE_GE(much.table->columnWidth(1), much.table->fontMetrics().horizontalAdvance(u"Records"_s));
+
         // A column that the user widened keeps its width.
         much.drag(1, 40);
         const int kept = much.table->columnWidth(1);
@@ -144,9 +148,11 @@ private slots:
         TablePage page;
         page.table->setStretchColumn(SampleColumn::name);
         page.table->resize(470, 200);
+
         const int narrow = page.table->columnWidth(1);
         page.setRow(u"orders"_s, u"1000000000000000"_s, u"3 B"_s);
         QTRY_COMPARE_GT(page.table->columnWidth(1), narrow);
+
         const int wide = page.table->columnWidth(1), last = page.table->columnWidth(2);
         page.setRow(u"orders"_s, u"1"_s, u"3 000 000 000 B"_s);
         QTRY_COMPARE_GT(page.table->columnWidth(2), last);
@@ -160,10 +166,12 @@ private slots:
                 return {50, 20};
             }
         } delegate;
+
         support::WindowFixture settings;
         TablePage page;
         page.model.set({});
         page.table->setItemDelegateForColumn(0, &delegate);
+
         std::vector<ui::Line> lines;
         for (int row = 0; row < 10'000; ++row)
             lines.push_back(sampleLine(row, u"name"_s, ui::countCell(row)));

@@ -42,10 +42,12 @@ private slots:
         QCOMPARE(f.label("problem"), u"Enter a name."_s);
         QCOMPARE(f.name->accessibleDescription(), u"Any topic."_s);
         QVERIFY(!f.name->property("invalid").toBool());
+
         QTest::keyClicks(f.name, u" "_s);
         QCOMPARE(f.name->accessibleDescription(), u"Enter a name."_s);
         QVERIFY(f.name->property("invalid").toBool());
         VERIFY_EMPTY(f.label("problem"));
+
         QTest::keyClicks(f.name, u"a"_s);
         QCOMPARE(f.name->accessibleDescription(), u"Any topic."_s);
         QVERIFY(f.dialog.submitButton()->isEnabled());
@@ -65,18 +67,22 @@ private slots:
     void a_command_is_sent_once_and_its_failure_keeps_the_dialog_open() {
         FrameFixture f;
         f.name->setText(u"orders"_s);
+
         for (int press = 0; press < 2; ++press) QTest::keyClick(f.name, Qt::Key_Return);
         QCOMPARE(f.sent<api::DeleteTopic>().size(), 1U);
         QVERIFY(f.dialog.isBusy());
         QVERIFY(!f.dialog.submitButton()->isEnabled());
+
         const int height = f.dialog.height();
         f.answer(f.sent<api::DeleteTopic>()[0].first,
                  api::Failed{kafka::ErrorCode::invalid_request, "Not so."});
         QVERIFY(f.dialog.isVisible());
         VERIFY_STARTS_WITH(f.label("dialogError"), u"Not so"_s);
         QTRY_COMPARE_GT(f.dialog.height(), height);
+
         f.name->setText(u"empty"_s);
         VERIFY_EMPTY(f.label("dialogError"));
+
         QTest::keyClick(f.name, Qt::Key_Return);
         f.answer(f.sent<api::DeleteTopic>().at(1).first, api::Done{});
         QVERIFY(!f.dialog.isVisible());
@@ -85,11 +91,13 @@ private slots:
     void enter_never_triggers_a_dangerous_action() {
         FrameFixture f(ui::DialogFrame::danger);
         f.name->setText(u"orders"_s);
+
         QTest::keyClick(f.name, Qt::Key_Return);
         f.dialog.submitButton()->setFocus();
         QTest::keyClick(f.dialog.submitButton(), Qt::Key_Return);
         VERIFY_EMPTY(f.sent<api::DeleteTopic>());
         QVERIFY(f.dialog.isVisible());
+
         QTest::keyClick(f.dialog.submitButton(), Qt::Key_Space);
         QCOMPARE(f.sent<api::DeleteTopic>().size(), 1U);
     }

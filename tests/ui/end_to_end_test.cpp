@@ -57,14 +57,17 @@ class EndToEndTest : public QObject {
     ui::ClusterContext* draw(ui::MainWindow& window, const QString& name) {
         window.resize(1280, 800);
         window.show();
+
         window.newCluster();
         auto* wizard = findIn<ui::NewClusterDialog>(window);
         if (!wizard) return nullptr;
+
         auto* folder = wizard->findChild<QLineEdit*>(u"folder"_s);
         folder->setText(dir_.filePath(name));
         emit folder->textEdited(folder->text());
         QTest::mouseClick(wizard->findChild<QPushButton*>(u"preset.ha"_s), Qt::LeftButton);
         QTest::mouseClick(wizard->findChild<QPushButton*>(u"createAndStart"_s), Qt::LeftButton);
+
         ui::ClusterContext* cluster = window.currentCluster();
         const bool runs = cluster && QTest::qWaitFor([&] { return cluster->isRunning(); }, timeout_ms);
         return runs ? cluster : nullptr;
@@ -132,17 +135,21 @@ private slots:
         ui::PaneRegistry registry;
         ui::addStandardPanes(registry);
         ui::MainWindow window(app::engineSessions(), std::move(registry));
+
         ui::ClusterContext* cluster = draw(window, u"denied"_s);
         QVERIFY(cluster);
+
         ui::SessionBridge& bridge = cluster->bridge();
         bridge.submit(api::CreateTopic{.name = "orders", .partitions = 3});
         QTRY_VERIFY_WITH_TIMEOUT(bridge.topics().contains({"orders"}), timeout_ms);
+
         bridge.submit(api::StartLoadGenerators{
             "shop", api::ProducerPlan{.topic = "orders", .delivery = api::Delivery::plain}});
         bridge.submit(
             api::AddAcls{{{{api::ResourceKind::topic, "orders"}, "User:*", "*", api::Operation::describe}}});
         QTRY_VERIFY_WITH_TIMEOUT(shows(window, u"Client shop is failing"_s), timeout_ms);
         QTRY_VERIFY(window.findChild<ui::LoadGeneratorChip*>()->accessibleName().endsWith(u"Denied"));
+
         const auto listsDenial = [](const ui::ClientList* list) {
             return list->accessibleDescription().contains(u"shop Denied");
         };
@@ -152,8 +159,10 @@ private slots:
         ui::PaneRegistry registry;
         ui::addStandardPanes(registry);
         ui::MainWindow window(app::engineSessions(), std::move(registry));
+
         ui::ClusterContext* cluster = draw(window, u"sample"_s);
         QVERIFY(cluster);
+
         cluster->run(u"application.sample"_s);
         const auto& applications = cluster->bridge().applications();
         const auto lag = [&] {
@@ -163,6 +172,7 @@ private slots:
             return most;
         };
         QTRY_COMPARE_GT_WITH_TIMEOUT(lag(), 100, timeout_ms);
+
         const std::int32_t writer = applications.begin()->first.id;
         cluster->bridge().submit(api::ControlLoadGenerator{writer, api::LoadGeneratorAction::kill});
         auto* chip = window.findChild<ui::LoadGeneratorChip*>(u"application.%1"_s.arg(writer));

@@ -81,10 +81,12 @@ private slots:
         QTest::addColumn<qint64>("offline");
         QTest::addColumn<int>("online");
         QTest::addColumn<int>("verdict");
+
         const auto row = [](const char* name, int fault, qint64 missing, qint64 offline, int online,
                             api::Verdict verdict) {
             QTest::newRow(name) << fault << missing << offline << online << static_cast<int>(verdict);
         };
+
         row("nothing", 0, 0, 0, 3, api::Verdict::healthy);
         row("a broker is killed", 1, 7, 1, 2, api::Verdict::offline);
         row("an AZ is cut off", 2, 7, 1, 2, api::Verdict::offline);
@@ -127,12 +129,15 @@ private slots:
         f.session().replicate();
         f.session().add_topic("_schemas", 2, 10);
         f.settle();
+
         const QStringList prediction =
             ui::predictionLines(api::what_if(f.cluster.bridge().rows(), {api::LossKind::cluster}));
         QCOMPARE(prediction.first(), u"11 partitions (2 internal) go offline"_s);
+
         f.submit(api::LosePower{});
         QTRY_VERIFY2(f.home().contains(u"Under-replicated 9 + 2 internal"_s), qPrintable(f.home()));
         QCOMPARE(f.tree(), u"⚠ 9"_s);
+
         QStringList titles;
         for (const api::Problem& problem : ui::Health::of(f.cluster.bridge()).problems())
             titles << ui::textOf(problem, f.cluster.bridge().rows(), 0).title;
@@ -151,10 +156,12 @@ private slots:
         auto* dialog = f.find<QDialog>("consequences");
         QVERIFY(dialog);
         QCOMPARE(f.session().count<api::LosePower>(), 0);
+
         const QString visibleText = dialog->findChild<QLabel*>(u"undone"_s)->text();
         VERIFY_CONTAINS(visibleText, u"of 9 partitions"_s);
         VERIFY_CONTAINS(visibleText, u"lost permanently"_s);
         VERIFY_CONTAINS(visibleText, u"every 100 ms"_s);
+
         dialog->findChild<QPushButton*>(u"act"_s)->click();
         QCOMPARE(f.session().count<api::LosePower>(), 1);
     }
@@ -163,12 +170,14 @@ private slots:
         auto* menu = f.window().findChild<QMenu*>(u"menu.faults"_s);
         QMetaObject::invokeMethod(menu, "aboutToShow", Qt::DirectConnection);
         menu->findChild<QAction*>(u"fault.disk_lose.broker.2"_s)->trigger();
+
         auto* dialog = f.find<ui::DialogFrame>("loseVolume");
         QVERIFY(dialog);
         QCOMPARE(f.session().count<api::LoseVolume>(), 0);
         QVERIFY(std::ranges::any_of(dialog->findChildren<QLabel*>(), [](const QLabel* label) {
             return label->text().contains(u"without another in-sync replica: 1."_s);
         }));
+
         dialog->submitButton()->click();
         QCOMPARE(f.session().count<api::LoseVolume>(), 1);
     }
@@ -187,19 +196,23 @@ private slots:
         f.session().lose_records({"orders", 3}, 86);
         f.session().lose_records({"orders", 1}, 3);
         f.settle();
+
         const auto visibleText = [&] {
             QStringList all;
             for (QLabel* label : f.window().findChildren<QLabel*>())
                 if (label->isVisible()) all << label->text();
             return all.join(u'\n');
         };
+
         QTRY_VERIFY2(visibleText().contains(u"89 records were lost after acknowledgement"_s),
                      qPrintable(visibleText()));
         VERIFY_CONTAINS(visibleText(), u"In orders-3: 86, orders-1: 3"_s);
+
         QPushButton* dismiss = nullptr;
         for (QPushButton* button : f.window().findChildren<QPushButton*>())
             if (button->isVisible() && button->text().startsWith(u"Dismiss"_s)) dismiss = button;
         QVERIFY(dismiss);
+
         dismiss->click();
         f.settle();
         TRY_VERIFY_CONTAINS(visibleText(), u"No problems"_s);

@@ -40,11 +40,13 @@ private slots:
         rig::Cluster cluster;
         lags(cluster);
         const qint64 start = QDateTime::currentMSecsSinceEpoch() + 3'600'000; // Later than any timer sample.
+
         report(cluster, 1'000, 900);
         lags(cluster).update(start);
         lags(cluster).update(start + 1'000); // Too soon after the previous sample.
         report(cluster, 1'500, 900);
         lags(cluster).update(start + 6'000);
+
         QCOMPARE(line(cluster, start), (Points{{0, 100}, {2'000, 100}, {4'000, 100}, {6'000, 600}}));
         const auto change = ui::GroupLags::trend(*lags(cluster).find("billing"));
         QCOMPARE(change, std::optional<qint64>(250));
@@ -52,11 +54,13 @@ private slots:
     void slowly_growing_lag_shows_a_trend_but_a_first_commit_does_not() {
         rig::Cluster cluster;
         const qint64 start = QDateTime::currentMSecsSinceEpoch() + 3'600'000;
+
         for (int step = 0; step < 20; ++step) {
             report(cluster, 100'000 + 10 * step, 0);
             lags(cluster).update(start + 2'000 * step);
         }
         QCOMPARE(ui::trendArrow(lags(cluster).find("billing")), QStringLiteral("↗"));
+
         cluster.session->next.groups = {
             {"billing", "Stable", 1, {{"orders", 0, 0}, {"orders", 1, 0}, {"gone", 3, 7}}}};
         cluster.bridge->drainNow();
@@ -67,12 +71,15 @@ private slots:
         rig::Cluster cluster;
         lags(cluster);
         const qint64 start = QDateTime::currentMSecsSinceEpoch() + 3'600'000;
+
         report(cluster, 10, 0);
         lags(cluster).update(start);
         lags(cluster).update(start + 10 * ui::GroupLags::window_ms);
+
         const Points points = line(cluster, start);
         QCOMPARE(points.front().first, 9 * ui::GroupLags::window_ms);
         QCOMPARE_LT(points.size(), 100);
+
         cluster.session->next.removed_groups = {{"billing"}};
         cluster.bridge->drainNow();
         lags(cluster).update(start + 11 * ui::GroupLags::window_ms);

@@ -69,14 +69,17 @@ private slots:
         GroupPagesFixture rig;
         ui::GroupsPage page(*rig.cluster);
         VERIFY_EMPTY(rig.sent<api::DescribeGroups>());
+
         page.show();
         QCOMPARE(rig.sent<api::DescribeGroups>().size(), std::size_t{1});
+
         rig.respondWith({busyGroup()});
         const QString table = u"Consumer groups"_s;
         QCOMPARE(textAt(page, table, 0, 0), u"billing"_s);
         QCOMPARE(textAt(page, table, 0, 1), u"Stable"_s);
         QCOMPARE(textAt(page, table, 0, 4), u"1"_s);
         QCOMPARE(textAt(page, table, 0, 5), u"610"_s);
+
         QTRY_COMPARE(rig.sent<api::DescribeGroups>().size(), std::size_t{2});
         page.hide();
         rig.respondWith({});
@@ -88,8 +91,10 @@ private slots:
         ui::GroupsPage page(*rig.cluster);
         page.show();
         rig.respondWith({});
+
         const auto* empty = page.findChild<ui::EmptyState*>();
         QVERIFY(empty->isVisible());
+
         bool hasLabel = false;
         for (const QLabel* label : empty->findChildren<QLabel*>())
             hasLabel = hasLabel || label->text().contains(u"group.id"_s);
@@ -100,13 +105,16 @@ private slots:
         ui::GroupsPage page(*rig.cluster);
         page.show();
         rig.respondWith({emptyGroup()});
+
         auto* table = page.findChild<ui::DataTable*>();
         table->setCurrentIndex(table->model()->index(0, 0));
+
         QTRY_COMPARE(rig.sent<api::DescribeGroups>().size(), std::size_t{2});
         api::Group audit = emptyGroup();
         audit.id = "audit";
         rig.respondWith({audit, emptyGroup()});
         QCOMPARE(table->currentIndex().data().toString(), u"billing"_s);
+
         QTest::keyClick(table, Qt::Key_Return);
         QCOMPARE(rig.navigator.current().page, u"group"_s);
         QCOMPARE(rig.navigator.current().path, QStringList{u"billing"_s});
@@ -117,13 +125,16 @@ private slots:
         page.show();
         page.open({u"billing"_s});
         rig.respondWith({busyGroup()});
+
         QCOMPARE(textAt(page, u"Members"_s, 0, 0), u"consumer-1"_s);
         QCOMPARE(textAt(page, u"Members"_s, 0, 1), u"127.0.0.1"_s);
         QCOMPARE(textAt(page, u"Members"_s, 0, 2), u"a"_s);
         QCOMPARE(textAt(page, u"Members"_s, 0, 3), u"orders 0, 1"_s);
+
         QCOMPARE(textAt(page, u"Partitions"_s, 0, 2), u"400"_s);
         QCOMPARE(textAt(page, u"Partitions"_s, 0, 4), u"600"_s);
         QCOMPARE(textAt(page, u"Partitions"_s, 1, 6), u"consumer-1"_s);
+
         for (const QString& caption : {u"Reset offsets…"_s, u"Delete…"_s}) {
             const QPushButton* button = rig::button(page, caption);
             QVERIFY(button);
@@ -137,10 +148,12 @@ private slots:
         page.show();
         page.open({QString::fromStdString(emptyGroup().id)});
         rig.respondWith({emptyGroup()});
+
         for (ui::DataTable* table : page.findChildren<ui::DataTable*>())
             if (table->accessibleName() == "Partitions"_L1) table->selectRow(0);
         rig::button(page, u"Reset offsets…"_s)->click();
         rig::button(page, u"Reset offsets"_s)->click();
+
         const std::vector<api::GroupOffset> wanted{{"orders", 0, 100}};
         QCOMPARE(rig.sent<api::ResetGroup>().at(0).second.offsets, wanted);
     }
@@ -184,17 +197,20 @@ private slots:
         group.offsets.pop_back();
         ui::ResetGroupDialog dialog(*rig.cluster, group);
         dialog.show();
+
         auto* target = dialog.findChild<QComboBox*>();
         target->setCurrentIndex(ui::ResetGroupDialog::copy);
         auto* act = rig::button(dialog, u"Reset offsets"_s);
         QVERIFY(!act->isEnabled());
         QVERIFY(!act->toolTip().isEmpty());
+
         api::Group audit{"audit", "Empty", "classic", "", {}, {{"orders", 1, 300}, {"gone", 0, 5}}};
         rig.answer(rig.sent<api::DescribeGroups>().back().first, api::GroupsResponse{{group, audit}});
         const QString table = u"Before and after"_s;
         QCOMPARE(textAt(dialog, table, 0, 3), QString(ui::format::none)); // This offset is unchanged.
         QCOMPARE(textAt(dialog, table, 1, 2), QString(ui::format::none)); // No offset was committed.
         QCOMPARE(textAt(dialog, table, 1, 3), u"300"_s);
+
         act->click();
         const std::vector<api::GroupOffset> wanted{{"orders", 1, 300}};
         QCOMPARE(rig.sent<api::ResetGroup>()[0].second.offsets, wanted);
@@ -205,11 +221,14 @@ private slots:
         page.show();
         page.open({u"billing"_s});
         rig.respondWith({emptyGroup()});
+
         const QString table = u"Partitions"_s;
         QCOMPARE(textAt(page, table, 0, 5), QString(ui::format::none));
+
         const auto requests = rig.sent<api::FindRecordTimes>();
         QCOMPARE(requests.size(), std::size_t{1});
         QCOMPARE(requests[0].second.places.size(), std::size_t{2});
+
         const qint64 now = QDateTime::currentMSecsSinceEpoch();
         rig.answer(requests[0].first, api::RecordTimesResponse{{{{"orders", 0, 400}, now - 3'600'000}}});
         QCOMPARE(textAt(page, table, 0, 5), ui::format::durationMs(3'600'000));
@@ -221,27 +240,34 @@ private slots:
         page.show();
         page.open({u"billing"_s, u"rebalances"_s});
         rig.respondWith({busyGroup()});
+
         api::GroupRebalanced event;
         event.group = "other";
         rig.session->next.events.push_back({1'000, event});
+
         event = {"billing", 2, 4, 5, "range", 3'100, {}};
         api::RebalanceParticipant& joined = event.members.emplace_back();
         joined.client_id = "consumer-2";
         joined.cause = api::GroupCause::joined;
         joined.after["orders"] = {1};
+
         api::RebalanceParticipant& stays = event.members.emplace_back();
         stays.client_id = "consumer-1";
         stays.before["orders"] = {0, 1};
         stays.after["orders"] = {0};
+
         rig.session->next.events.push_back({2'000, event});
         rig.drain();
+
         auto* table = page.findChild<ui::RebalancesTab*>()->findChild<ui::DataTable*>();
         QCOMPARE(table->model()->rowCount(), 1);
         QCOMPARE(table->model()->index(0, 1).data().toString(), u"consumer-2 joined"_s);
         QCOMPARE(table->model()->index(0, 3).data().toString(), ui::format::durationMs(3'100));
+
         const auto* stage = page.findChild<ui::RebalanceDiagram*>();
         QVERIFY(stage->isVisible());
         QCOMPARE(stage->accessibleName(), u"consumer-2 joined"_s);
+
         // A new rebalance is listed first and selected, unless the user has selected an older one.
         event.members[0].cause = api::GroupCause::session_timeout;
         event.members[0].timeout_ms = 45'000;
@@ -249,6 +275,7 @@ private slots:
         rig.drain();
         QCOMPARE(table->model()->rowCount(), 2);
         VERIFY_CONTAINS(stage->accessibleName(), ui::format::durationMs(45'000));
+
         table->setCurrentIndex(table->model()->index(1, 0));
         rig.session->next.events.push_back({4'000, event});
         rig.drain();
@@ -262,17 +289,21 @@ private slots:
             broker.az = id == 1 ? "a" : "b";
             broker.state = api::NodeState::online;
             rig.session->next.brokers.push_back(broker);
+
             api::PartitionRow row;
             row.key = {"orders", id - 1};
             row.replicas = row.isr = {id};
             row.leader = id;
             rig.session->next.partitions.push_back(row);
         }
+
         rig.drain();
+
         ui::WhatIfDialog dialog(*rig.cluster, {api::LossKind::node, {}, {api::NodeKind::broker, 1}});
         dialog.setVisible(true);
         api::Group elsewhere{"elsewhere", "Empty", "classic", "", {}, {{"orders", 1, 5}}};
         rig.respondWith({busyGroup(), elsewhere});
+
         const QString table = u"Affected consumer groups"_s;
         QCOMPARE(textAt(dialog, table, 0, 0), u"billing"_s);
         QCOMPARE(textAt(dialog, table, 0, 1), u"consumer-1"_s);
@@ -295,13 +326,16 @@ private slots:
         page.show();
         page.open({u"billing"_s});
         rig.respondWith({emptyGroup()});
+
         rig::button(page, u"Delete…"_s)->click();
         VERIFY_EMPTY(rig.sent<api::DeleteGroup>());
         auto* dialog = page.findChild<QDialog*>();
         QVERIFY(dialog);
+
         rig::button(*dialog, u"Delete group"_s)->click();
         const auto sent = rig.sent<api::DeleteGroup>();
         QCOMPARE(sent.size(), std::size_t{1});
+
         rig.answer(sent[0].first, api::Done{});
         QCOMPARE(rig.navigator.current().page, u"groups"_s);
     }

@@ -60,6 +60,7 @@ private slots:
                 QVERIFY2(sectionsAt(at(QString::fromUtf8(href))) == 1, href);
             ++panes;
         }
+
         QCOMPARE_GT(panes, 20);
     }
 
@@ -78,15 +79,18 @@ private slots:
         int links = 0, pictures = 0;
         for (const ui::GuideSection& section : guide_) {
             if (section.level != 1) continue;
+
             const QString& file = section.link.file;
             QTextDocument document;
             document.setMarkdown(ui::readGuideFile(file));
             QVERIFY2(document.begin().blockFormat().headingLevel() == 1, qPrintable(file));
+
             for (const QString& href : ui::linksIn(document)) {
                 QVERIFY2(sectionsAt(ui::resolveGuideLink(file, href)) == 1,
                          qPrintable(file + u": "_s + href));
                 ++links;
             }
+
             for (const QTextCharFormat& format : formatsIn(document)) {
                 if (!format.isImageFormat()) continue;
                 const QString name = format.toImageFormat().name();
@@ -94,6 +98,7 @@ private slots:
                 ++pictures;
             }
         }
+
         QCOMPARE_GT(links, 50);
         QCOMPARE_GT(pictures, 0);
     }
@@ -115,6 +120,7 @@ private slots:
         f.openRunning().go(u"security"_s, {u"rules"_s});
         f.window().activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+
         QTest::keyClick(&f.window(), Qt::Key_F1);
         auto* guide = f.window().findChild<ui::GuideWindow*>();
         QVERIFY(guide);
@@ -122,6 +128,7 @@ private slots:
         QTRY_COMPARE(textAtTop(*guide->findChild<ui::GuideBrowser*>()), u"Control access with ACLs"_s);
         QCOMPARE(guide->findChild<QTreeWidget*>()->currentItem()->text(0), u"Control access with ACLs"_s);
         QCOMPARE(f.window().navigator().current().page, u"security"_s);
+
         QCOMPARE(ui::GuideWindow::showFor(&f.window(), ui::guideIndex()), guide);
     }
 
@@ -130,6 +137,7 @@ private slots:
         ui::ClusterContext& cluster = f.openRunning();
         f.window().activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+
         cluster.run(u"produce.show"_s);
         QTest::keyClick(&f.window(), Qt::Key_F1);
         auto* guide = f.window().findChild<ui::GuideWindow*>();
@@ -142,6 +150,7 @@ private slots:
         ui::ClusterContext& cluster = f.openRunning();
         f.session().add_topic("orders", 3, 10);
         cluster.bridge().drainNow();
+
         const auto anchorsOfTabs = [&](const QString& page, const QStringList& path) {
             cluster.go(page, path);
             QStringList anchors;
@@ -151,12 +160,15 @@ private slots:
                     anchors << ui::paneHelp(f.window().registry().pane(page), f.window()).anchor;
                 }
             }
+
             anchors.removeDuplicates();
             return anchors;
         };
+
         const QStringList security = anchorsOfTabs(u"security"_s, {});
         QCOMPARE(security.size(), 8);
         VERIFY_NOT_CONTAINS(security, QString());
+
         QCOMPARE(anchorsOfTabs(u"topic"_s, {u"orders"_s}),
                  QStringList({u"read-records"_s, u"inspect-a-topic"_s, u"configure-a-topic"_s,
                               u"watch-the-tiers-in-the-window"_s, u"analyze-a-topic"_s}));
@@ -168,12 +180,15 @@ private slots:
         auto* browser = guide->findChild<ui::GuideBrowser*>();
         auto* back = guide->findChild<QToolButton*>(u"guideBack"_s);
         QVERIFY(!back->isEnabled());
+
         browser->verticalScrollBar()->setValue(900);
         emit browser->anchorClicked(QUrl(u"records.md#read-records"_s));
         QCOMPARE(textAtTop(*browser), u"Read records"_s);
+
         back->click();
         QCOMPARE(guide->current(), at(u"security.md"_s));
         QCOMPARE(browser->verticalScrollBar()->value(), 900);
+
         guide->findChild<QToolButton*>(u"guideForward"_s)->click();
         QCOMPARE(textAtTop(*browser), u"Read records"_s);
     }
@@ -184,14 +199,17 @@ private slots:
         auto* search = guide->findChild<QLineEdit*>();
         const auto* list = guide->findChild<QTreeWidget*>();
         const int topics = list->topLevelItemCount();
+
         QTest::keyClicks(search, u"OFFSETS reset"_s);
         QTest::keyClick(search, Qt::Key_Return);
         QCOMPARE(guide->current(), at(u"groups.md#reset-offsets"_s));
         QVERIFY(guide->isVisible());
         QVERIFY(!guide->findChild<ui::GuideBrowser*>()->extraSelections().isEmpty());
+
         QTest::keyClicks(search, u" xyzzy"_s);
         QCOMPARE(list->topLevelItemCount(), 0);
         QTest::keyClick(search, Qt::Key_Return);
+
         search->clear();
         QCOMPARE(list->topLevelItemCount(), topics);
     }
@@ -201,18 +219,21 @@ private slots:
         auto* guide = ui::GuideWindow::showFor(&f.window(), at(u"records.md"_s));
         const auto* browser = guide->findChild<ui::GuideBrowser*>();
         guide->resize(760, 500);
+
         for (const auto mode : {ui::style::Theme::Mode::dark, ui::style::Theme::Mode::light}) {
             ui::style::Theme::instance().setMode(mode);
             int pictures = 0;
             for (const QTextCharFormat& format : formatsIn(*browser->document())) {
                 if (!format.anchorHref().isEmpty())
                     QCOMPARE(format.foreground().color(), ui::style::colors().accent);
+
                 if (!format.isImageFormat()) continue;
                 const qreal width = format.toImageFormat().width();
                 QCOMPARE_GT(width, 200);
                 QCOMPARE_LT(width, browser->viewport()->width());
                 ++pictures;
             }
+
             QCOMPARE(pictures, 1);
         }
     }

@@ -29,10 +29,12 @@ private slots:
         view.resize(700, 300);
         view.show();
         view.setBytes(counting(64));
+
         QTest::keyClick(&view, Qt::Key_Right);
         QTest::keyClick(&view, Qt::Key_Right, Qt::ShiftModifier);
         QTest::keyClick(&view, Qt::Key_Down, Qt::ShiftModifier);
         QCOMPARE(view.selection(), (std::pair<qint64, qint64>(1, 19)));
+
         QTest::keyClick(&view, Qt::Key_Home, Qt::ControlModifier);
         QTest::keyClick(&view, Qt::Key_Right, Qt::ShiftModifier);
         QTest::keyClick(&view, Qt::Key_C, Qt::ControlModifier);
@@ -43,9 +45,11 @@ private slots:
         view.resize(900, 300);
         view.show();
         view.setBytes(counting(64));
+
         const QFontMetrics metrics(view.font());
         const int cell = metrics.horizontalAdvance(QLatin1Char('0'));
         const int lineHeight = metrics.height() + 4;
+
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {},
                           QPoint(12 + (10 + 3 * 3) * cell + 2, lineHeight + 4));
         QTest::keyClick(&view, Qt::Key_Left, Qt::ShiftModifier);
@@ -55,13 +59,17 @@ private slots:
         ui::HexView view;
         view.setBytes(counting(600));
         const std::vector<base::Byte> wanted{0x10, 0x11};
+
         QVERIFY(view.find(wanted));
         QCOMPARE(view.selection(), (std::pair<qint64, qint64>(16, 18)));
+
         QVERIFY(view.find(wanted));
         QCOMPARE(view.selection(), (std::pair<qint64, qint64>(272, 274)));
+
         view.find(wanted);
         QVERIFY(view.find(wanted));
         QCOMPARE(view.selection(), (std::pair<qint64, qint64>(16, 18)));
+
         const std::vector<base::Byte> missing{0x10, 0x10};
         QVERIFY(!view.find(missing));
     }

@@ -76,12 +76,15 @@ private slots:
                                         &ui::TimeChart::Mark::message),
                      1);
         QCOMPARE_GT(charts[0]->content().marks.size(), 1);
+
         QTest::keyClick(charts[0], Qt::Key_Left);
         QCOMPARE(charts[11]->crosshair().value_or(0), charts[0]->content().from + 299);
+
         for (const QString& alone : {u"Broker 2"_s, QString()}) {
             QTest::mouseClick(charts[0], Qt::LeftButton, {}, charts[0]->legendOf(1).center());
             QCOMPARE(charts[0]->isolated(), alone);
         }
+
         QCOMPARE(ui::dashboardToCsv({charts[0]}).count('\n'), 1 + 3 * 301 - 20);
         VERIFY_CONTAINS(ui::dashboardToSvg(charts), "Broker 2");
         QVERIFY(!QImage::fromData(ui::dashboardToPng({charts[0]})).isNull());
@@ -101,9 +104,11 @@ private slots:
         f.press("addChart");
         QTest::keyClick(support::dialogOver(f.window()), Qt::Key_Return);
         QCOMPARE(ui::customDashboards().at(0).charts.size(), 13U);
+
         QFile file(f.dir().filePath(u"board.json"_s));
         QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
         file.write(R"({"name":"b","charts":[{"metric":7}]})");
+
         f.boards().importBoard(file.fileName());
         VERIFY_CONTAINS(f.boards().findChildren<ui::Banner*>().last()->message(), u"charts[0].metric");
         QCOMPARE(f.charts().size(), 13U);
@@ -111,9 +116,11 @@ private slots:
 
     void the_disk_forecast_on_home_follows_the_produce_rate_and_retention() {
         MonitoringFixture f(u"home"_s);
+
         const auto homeShows = [&](const QString& text) {
             return f.window().findChild<ui::StatStrip*>()->accessibleName().contains(text);
         };
+
         api::TopicRow topic = f.cluster.bridge().topics().at({"orders"});
         const auto produceAt = [&](double rate) {
             for (auto [key, partition] : f.cluster.bridge().partitions()) {
@@ -123,14 +130,18 @@ private slots:
             f.session().feed().put(topic);
             support::settle(f);
         };
+
         produceAt(1e6);
         QTRY_VERIFY(homeShows(u"full in"_s));
+
         topic.retention_bytes = 1000;
         produceAt(1e6);
         QTRY_VERIFY(!homeShows(u"full in"_s));
+
         topic.retention_bytes = -1;
         produceAt(1e6);
         QTRY_VERIFY(homeShows(u"full in"_s));
+
         produceAt(0); // A pause between two batches is not the end of the load.
         QVERIFY(homeShows(u"full in"_s));
     }
@@ -149,7 +160,9 @@ private slots:
             const QAbstractItemModel* model = f.find<ui::TableCard>("clients")->table().model();
             return !model->match(model->index(0, 8), Qt::ToolTipRole, u"Unreachable brokers: 2"_s).isEmpty();
         };
+
         QVERIFY(!namesUnreachableBroker());
+
         f.cluster.bridge().submit(api::CutAz{"b"});
         support::settle(f);
         QTRY_VERIFY(namesUnreachableBroker());
@@ -159,17 +172,21 @@ private slots:
         MonitoringFixture f(u"home"_s);
         auto* banner = f.find<ui::Banner>("failingClient");
         QVERIFY(!banner->isVisible());
+
         f.session().add_topic("restricted", 1, 0);
         QTRY_VERIFY(banner->isVisible());
         QCOMPARE(banner->message(),
                  u"Client shop is failing: shop may not write to topic restricted: no ACL allows it"_s);
         QCOMPARE(banner->findChild<QLabel*>()->textFormat(), Qt::PlainText);
         QCOMPARE(ui::Health::of(f.cluster.bridge()).summary().verdict, api::Verdict::client_failing);
+
         banner->findChild<QPushButton*>()->click();
         support::settle(f);
         VERIFY_STARTS_WITH(f.find<QLabel>("clientCause")->text(), u"Denied: shop may not write");
+
         f.press("showDenied");
         QVERIFY(f.find<QWidget>("refusals")->isVisible());
+
         f.cluster.bridge().submit(api::DeleteTopic{"restricted"});
         f.cluster.go(u"home"_s);
         QTRY_VERIFY(!banner->isVisible());
@@ -182,10 +199,12 @@ private slots:
         QTRY_COMPARE(model->rowCount(), 4);
         QCOMPARE(model->index(0, 1).data().toString(), u"Denied"_s);
         QCOMPARE(model->index(1, 1).data().toString(), u"Lagging"_s);
+
         f.cluster.go(u"clients"_s, {u"reports"_s});
         support::settle(f);
         VERIFY_CONTAINS(f.find<QLabel>("clientCause")->text(), u"group billing");
         QVERIFY(f.find<QPushButton>("showGroup")->isVisible());
+
         ui::InternalItems::instance().setShown(true);
         const int withInternal = model->rowCount();
         ui::InternalItems::instance().setShown(false);
@@ -207,8 +226,10 @@ private slots:
         page.show();
         const QAbstractItemModel* lines = page.findChild<ui::TableCard*>()->table().model();
         const auto lastTicket = [&] { return context.session->submitted.back().first; };
+
         context.answer(lastTicket(), api::LogsResponse{{{1, {.text = "started"}}}, 1});
         QCOMPARE(lines->rowCount(), 1);
+
         page.findChild<QLineEdit*>()->setText(u"fenced"_s);
         context.answer(lastTicket(),
                        api::Failed{kafka::ErrorCode::kafka_storage_error, "The store is locked."});
@@ -249,8 +270,10 @@ private slots:
         ui::LogSource source;
         for (int i = 1; i <= 12'000; ++i)
             source.put({i, base::log::Level::info, "net", "", std::to_string(i)});
+
         const api::LogsResponse all = source.read({.limit = 20'000});
         QCOMPARE(all.events.size(), ui::LogSource::backlog);
+
         source.put({1, base::log::Level::warn, "raft", "", "last"});
         QCOMPARE(source.read({.after = all.last}).events.size(), 1U);
         QCOMPARE(source.read({.level = base::log::Level::warn}).events.size(), 1U);
@@ -260,13 +283,16 @@ private slots:
     void a_firing_alarm_is_listed_first_notifies_and_is_restored_by_undo() {
         MonitoringFixture f(u"alarms"_s);
         const QSignalSpy notifications(&f.window().background(), &ui::Background::notificationNotShown);
+
         f.session().feed().event(
             api::AlarmChanged{"lag", api::AlarmState::alarm, {"SumOffsetLag", 0, "", "billing"}, 12, true},
             QDateTime::currentMSecsSinceEpoch());
         QCOMPARE(f.select("alarms", 0).key().name(), u"under-min-isr"_s);
         QCOMPARE(notifications.value(0).value(1).toString(), u"Alarm lag: SumOffsetLag (billing) is 12"_s);
+
         f.press("removeAlarm");
         QCOMPARE(f.find<ui::TableCard>("alarms")->table().csv().count('\n'), 9);
+
         f.find<ui::TableCard>("alarms")
             ->parent()
             ->findChild<ui::Banner*>()
@@ -281,11 +307,13 @@ private slots:
                                .what = {"SumOffsetLag", api::Dimension::group},
                                .command = "true\nfalse ",
                                .webhook = "http://localhost:1/hook "};
+
         QDialog* dialog = ui::editAlarm(f.cluster, alarm, &f.window());
         QPushButton* save = rig::button(*dialog, u"Save"_s);
         QVERIFY(save);
         save->click();
         support::settle(f);
+
         QCOMPARE(f.last<api::SetAlarm>().alarm.command, alarm.command);
         QCOMPARE(f.last<api::SetAlarm>().alarm.webhook, alarm.webhook);
     }
@@ -295,36 +323,45 @@ private slots:
         f.select("clients", 1);
         f.press("inspectClient");
         QCOMPARE(f.last<api::StartCapture>().scope.client, "orders-producer");
+
         VERIFY_CONTAINS(f.select("wire", 4).table().csv(), "NOT_ENOUGH_REPLICAS");
+
         auto* hex = f.window().findChild<ui::HexView*>();
         QVERIFY(hex->find(base::as_bytes("A-90412")));
         emit hex->byteClicked(hex->selection().first);
         QCOMPARE(hex->parent()->findChild<QTreeWidget*>()->currentItem()->text(0), u"records"_s);
         VERIFY_ENDS_WITH(hex->selectedText(), u"18.73}");
+
         f.press("addRule");
         QTest::keyClick(support::dialogOver(f.window()), Qt::Key_Return);
         QCOMPARE(f.session().commands().back().get<api::AddRule>().rule.topic, "orders");
+
         f.press("tap");
         QCOMPARE(f.last<api::StartCapture>().for_ms, 0);
     }
 
     void dialogs_drop_responses_write_bad_records_and_clean_topics() {
         MonitoringFixture f(u"topics"_s);
+
         const auto submit = [&](const QString& action, const QString& choice) {
             f.cluster.run(action);
             auto* dialog = qobject_cast<ui::DialogFrame*>(support::dialogOver(f.window()));
             QVERIFY(dialog);
+
             for (QComboBox* box : dialog->findChildren<QComboBox*>()) box->setCurrentText(choice);
             dialog->submit();
             QTRY_VERIFY(!QApplication::activeModalWidget());
         };
+
         submit(u"rule.add"_s, u"Drop the response"_s);
         const api::FaultRule rule = f.session().commands().back().get<api::AddRule>().rule;
         QCOMPARE(rule.close, api::FaultRule::Close::after_handling);
         QCOMPARE(rule.error, kafka::ErrorCode::none);
+
         submit(u"topic.bad_record"_s, u"Corrupt"_s);
         QCOMPARE(f.session().commands().back().get<api::ProduceRecord>().value,
                  std::vector<base::Byte>(3, 0xFF));
+
         submit(u"topic.clean"_s, {});
         QCOMPARE(f.session().commands().back().get<api::CleanTopics>().topics.at(0), "orders");
     }

@@ -30,19 +30,23 @@ quint64 chooseRandomSeed() {
 void addHalfBuiltRowBug(QWidget* window) {
     auto* dialog = new QDialog(window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+
     auto* table = new QTableWidget(0, 2, dialog);
     auto* add = new QPushButton(u"+"_s, dialog);
     auto* column = new QVBoxLayout(dialog);
     column->addWidget(add);
     column->addWidget(table);
+
     QObject::connect(add, &QPushButton::clicked, table, [table] {
         table->insertRow(0);
         table->setItem(0, 0, new QTableWidgetItem(u"key"_s));
         table->setItem(0, 1, new QTableWidgetItem(u"value"_s));
     });
+
     QObject::connect(table, &QTableWidget::itemChanged, table, [table] {
         if (table->item(0, 1)->text().isEmpty()) table->setToolTip(u"no value"_s);
     });
+
     dialog->open();
 }
 
@@ -76,12 +80,14 @@ class MonkeyTest : public QObject {
             if (!shown) return;
             const auto buttons = support::Monkey::buttons(*shown);
             if (i >= buttons.size()) return settle(cluster, monkey);
+
             // A tool button's menu blocks in a nested event loop until it is closed.
             QTimer away;
             connect(&away, &QTimer::timeout, &away, [&] { monkey.closeAll(cluster.window()); });
             away.start(150);
             monkey.press(buttons[i]);
             away.stop();
+
             settle(cluster, monkey);
         }
     }
@@ -100,6 +106,7 @@ private slots:
         support::Monkey monkey(seed_, dir_.path(), dir_.filePath(u"actions.log"_s));
         support::ChangingCluster cluster(monkey);
         cluster.ready();
+
         int dialogs = 0;
         for (const QString& id : cluster.actions()) {
             settle(cluster, monkey);
@@ -107,6 +114,7 @@ private slots:
             pressEach(cluster, monkey, [&]() -> QWidget* {
                 cluster.ready();
                 if (!cluster.run(id)) return nullptr;
+
                 QCoreApplication::processEvents();
                 QWidget* front = monkey.front();
                 // The buttons of a file dialog can rename and delete files.
@@ -114,13 +122,16 @@ private slots:
                 opened = opened || (front && front != &cluster.window());
                 return front == &cluster.window() ? nullptr : front;
             });
+
             dialogs += opened ? 1 : 0;
         }
+
         QCOMPARE_GE(dialogs, 20);
     }
     void no_page_or_dock_button_crashes() {
         support::Monkey monkey(seed_, dir_.path(), dir_.filePath(u"actions.log"_s));
         support::ChangingCluster cluster(monkey);
+
         for (const ui::PaneArea area : {ui::PaneArea::page, ui::PaneArea::child_page}) {
             for (const ui::PaneInfo* pane : cluster.window().registry().panes(area)) {
                 pressEach(cluster, monkey, [&]() -> QWidget* {
@@ -137,9 +148,11 @@ private slots:
         support::Monkey monkey(seed_, dir_.path(), dir_.filePath(u"actions.log"_s));
         support::ChangingCluster cluster(monkey, registerPlantedBug);
         cluster.ready();
+
         const bool planted = qEnvironmentVariableIsSet(planted_bug_env_var);
         const int acts = qEnvironmentVariableIntValue("RIPARIUM_ACTS");
         int left = acts > 0 ? acts : 1'000;
+
         monkey.act([&] {
             if (monkey.chance(planted ? 80 : 30)) cluster.turn();
             if (monkey.chance(planted ? 25 : 3) && !QApplication::activePopupWidget()) {
@@ -148,6 +161,7 @@ private slots:
             }
             return --left > 0;
         });
+
         monkey.closeAll(cluster.window());
     }
     void the_monkey_finds_a_deliberately_injected_crash() {
@@ -157,8 +171,10 @@ private slots:
         with.insert(u"RIPARIUM_ACTS"_s, u"20000"_s);
         with.insert(u"RIPARIUM_SEED"_s, QString::number(seed_));
         with.insert(u"QTEST_DISABLE_STACK_DUMP"_s, u"1"_s); // A gdb stack dump is too slow.
+
         child.setProcessEnvironment(with);
         child.setProcessChannelMode(QProcess::MergedChannels);
+
         child.start(QCoreApplication::applicationFilePath(),
                     {u"monkey"_s, u"random_input_on_a_changing_cluster"_s});
         QVERIFY(child.waitForFinished(120'000));

@@ -73,12 +73,14 @@ class MskPagesTest : public QObject {
     QJsonObject call(const QString& operation, QJsonObject in = {}) {
         std::optional<QJsonObject> answer;
         QObject waiting;
+
         in["clusterArn"_L1] = arn_;
         const std::string service = operation.section(u':', 0, 0).toStdString(),
                           name = operation.section(u':', 1).toStdString();
         JsonRequest request{aws::riparium::GetAccount()};
         request.name = {service, name};
         request.input = *base::parse_object(QJsonDocument(in).toJson().toStdString());
+
         window_->openClusters().account().call(
             request, &waiting,
             [&](const JsonRequest::Response& it) {
@@ -101,10 +103,12 @@ private slots:
         QSettings::setDefaultFormat(QSettings::IniFormat);
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, dir_.path());
         ui::style::Theme::instance().start(*static_cast<QApplication*>(QCoreApplication::instance()));
+
         ui::PaneRegistry registry;
         ui::addStandardPanes(registry);
         ui::SessionFactory sessions = app::engineSessions();
         sessions.account = app::engineAccount(dir_.filePath(u"account"_s));
+
         window_ = std::make_unique<ui::MainWindow>(std::move(sessions), std::move(registry));
         window_->resize(1280, 800);
         window_->show();
@@ -128,10 +132,12 @@ private slots:
                 return it->isVisible() && it->text() == text;
             });
         };
+
         const QJsonObject brokers = call(u"kafka:GetBootstrapBrokers"_s);
         QVERIFY(!brokers.isEmpty());
         QVERIFY(soon([&] { return offers(arn_); }));
         for (const QJsonValue addresses : brokers) QVERIFY(offers(addresses.toString()));
+
         QCOMPARE(seen<ui::DetailPane>(u"mskHeader"_s)->accessibleName(), u"orders"_s);
         QCOMPARE(seen<ui::DetailPane>(u"mskHeader"_s)->findChild<ui::StatusPill*>()->text(), u"Active"_s);
         QCOMPARE(seen<QLabel>(u"provisioned.enhancedMonitoring"_s)->text(), u"Default"_s);
@@ -142,16 +148,19 @@ private slots:
         window_->currentCluster()->go(u"msk"_s, {u"configurations"_s});
         QVERIFY(press(u"newConfiguration"_s));
         fillIn(u"own"_s);
+
         QVERIFY(press(u"applyConfiguration"_s));
         QVERIFY(soon([&] { return showsText(u"starts a rolling restart"_s); }));
         QVERIFY(press(u"submit"_s));
         QVERIFY(soon(
             [&] { return fact(u"provisioned.currentBrokerSoftwareInfo.configurationRevision"_s) == 1; }));
+
         window_->currentCluster()->go(u"msk"_s, {u"export"_s});
         QVERIFY(soon([&] {
             const auto* text = seen<ui::CopyField>(u"exported"_s);
             return text && text->text().contains(u"num.partitions=6"_s);
         }));
+
         QCOMPARE(ui::lineDiffText(u"a=1\nb=2"_s, u"a=1\nb=3"_s), u"  a=1\n+ b=3\n− b=2"_s);
     }
 
@@ -169,16 +178,19 @@ private slots:
         QVERIFY(press(u"addIdentity"_s));
         fillIn(u"billing"_s);
         QVERIFY(soon([&] { return showsText(u"Policy is valid"_s); }));
+
         const QString policy =
             u"{'Statement': {'Effect': 'Allow', 'Action': 'kafka:*', 'Resource': '*'}}"_s.replace(u'\'',
                                                                                                   u'"');
         seen<QPlainTextEdit>(u"policyText"_s)->setPlainText(policy);
         QVERIFY(soon([&] { return showsText(u"is the control plane"_s); }));
+
         QVERIFY(press(u"savePolicy"_s));
         QVERIFY(soon([&] {
             return call(u"riparium:ListIdentities"_s).value("identities"_L1)[0]["policies"_L1]["kafka"_L1] ==
                    policy;
         }));
+
         QVERIFY(press(u"credentials"_s));
         QVERIFY(soon([&] { return seen<ui::CopyField>(u"profile"_s); }));
         VERIFY_CONTAINS(seen<ui::CopyField>(u"profile"_s)->text(), u"aws_access_key_id = ASIA"_s);
@@ -188,12 +200,14 @@ private slots:
     void reordered_rows_are_not_duplicated() {
         enum class Column { name };
         ui::LinesModel model({{Column::name, u"Name"_s}});
+
         const auto line = [](QChar key) {
             const QString name(key);
             ui::Line row(name);
             row[Column::name] = {name};
             return row;
         };
+
         model.set({line(u'a'), line(u'b'), line(u'c')});
         model.set({line(u'c'), line(u'b')});
         QCOMPARE(model.rowCount(), 2);
@@ -205,8 +219,10 @@ private slots:
         const auto total = [&](const QString& option) {
             return window_->findChild<QLabel*>(option + "Total"_L1)->text();
         };
+
         QVERIFY(soon(
             [&] { return total(u"express"_s).startsWith(u'$') && total(u"kinesis"_s).startsWith(u'$'); }));
+
         for (const QString& item : {u"ebs-gib-month"_s, u"cross-az-gb"_s})
             call(u"riparium:PutRate"_s, {{u"item"_s, item}, {u"rate"_s, 0}});
         QVERIFY(press(u"setRate"_s));
@@ -263,6 +279,7 @@ private slots:
             *api::preset("single"), dir_.filePath(u"drawn.riparium"_s), dir_.filePath(u"drawn.data"_s));
         drawn->start();
         QVERIFY(soon([&] { return drawn->isRunning(); }));
+
         drawn->go(u"msk"_s, {u"export"_s});
         QVERIFY(soon([&] {
             const auto* text = seen<ui::CopyField>(u"exported"_s);
@@ -274,24 +291,29 @@ private slots:
         ui::ClusterContext* cluster = window_->currentCluster();
         cluster->bridge().submit(api::CreateTopic{.name = "orders"});
         QVERIFY(soon([&] { return cluster->bridge().topics().contains({"orders"}); }));
+
         cluster->go(u"pipelines"_s);
         QVERIFY(press(u"createMapping"_s));
         seen<QComboBox>(u"functionName"_s)->setEditText(u"billing"_s);
         seen<QLineEdit>(u"functionLocation"_s)->setText(u"exit 3"_s);
         QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
         QVERIFY(soon([&] { return !seen<QDialog>(); }));
+
         cluster->bridge().submit(api::ProduceRecord{.topic = "orders"});
         QVERIFY(soon([&] { return seen<QLabel>(u"pipelineProblem"_s); }));
+
         QVERIFY(press(u"inspectBatch"_s));
         QVERIFY(press(u"replayBatch"_s));
         QVERIFY(soon([&] { return showsText(u"The replay failed"_s); }));
         QVERIFY(press(u"dismiss"_s));
+
         QVERIFY(press(u"editFunction"_s));
         QVERIFY(soon([&] { return seen<QLineEdit>(u"functionLocation"_s)->text() == "exit 3"_L1; }));
         seen<QLineEdit>(u"functionLocation"_s)->setText(u"true"_s);
         QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
         const QAbstractItemModel* list = seen<ui::TableCard>(u"pipelines"_s)->table().model();
         QVERIFY(soon([&] { return list->index(0, 5).data().toString() == "1"_L1; }));
+
         for (const QString& pattern : {u"{\"value\": [1]}"_s, QString()}) {
             QVERIFY(press(u"editPipeline"_s));
             QVERIFY(soon([&] { return seen<QSpinBox>(u"batchSize"_s); }));
@@ -299,13 +321,16 @@ private slots:
             seen<QPlainTextEdit>(u"filters"_s)->setPlainText(pattern);
             QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
             QVERIFY(soon([&] { return !seen<QDialog>(); }));
+
             const QJsonValue mapping =
                 call(u"lambda:ListEventSourceMappings"_s).value("EventSourceMappings"_L1)[0];
             QCOMPARE(mapping["BatchSize"_L1].toInt(), pattern.isEmpty() ? 102 : 101);
             QCOMPARE(mapping["FilterCriteria"_L1]["Filters"_L1][0]["Pattern"_L1].toString(), pattern);
         }
+
         QVERIFY(press(u"togglePipeline"_s));
         QVERIFY(soon([&] { return list->index(0, 3).data().toString() == "Disabled"_L1; }));
+
         QVERIFY(press(u"deletePipeline"_s));
         for (QPushButton* it : seen<QDialog>()->findChildren<QPushButton*>())
             if (!it->isDefault()) it->click();
@@ -318,18 +343,21 @@ private slots:
         creation["ExtendedS3DestinationConfiguration"_L1] =
             QJsonObject{{u"BucketARN"_s, u"arn:aws:s3:::archive"_s}};
         call(u"firehose:CreateDeliveryStream"_s, creation);
+
         window_->currentCluster()->go(u"pipelines"_s);
         QVERIFY(press(u"editPipeline"_s));
         QVERIFY(soon([&] { return seen<QLineEdit>(u"prefix"_s); }));
         seen<QLineEdit>(u"prefix"_s)->setText(u"raw/"_s);
         QTest::keyClick(seen<QDialog>(), Qt::Key_Return);
         QVERIFY(soon([&] { return !seen<QDialog>(); }));
+
         const QByteArray json = QJsonDocument(call(u"firehose:DescribeDeliveryStream"_s, stream)).toJson();
         const auto described = aws::read_response<aws::firehose::DescribeDeliveryStream::Response>(
             *base::parse_object(json.constData()));
         const ui::StreamForm edited = ui::parseStreamForm(*described->delivery_stream_description);
         QCOMPARE(edited.prefix, u"raw/"_s);
         QCOMPARE(edited.bufferSeconds, 300);
+
         call(u"firehose:DeleteDeliveryStream"_s, stream);
     }
 

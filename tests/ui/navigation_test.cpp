@@ -28,13 +28,17 @@ private slots:
         navigator.go({u"c"_s, u"home"_s, {}});
         navigator.go(u"topics"_s);
         navigator.go(u"topic"_s, {u"orders"_s});
+
         navigator.back();
         QCOMPARE(navigator.current().page, u"topics"_s);
+
         navigator.back();
         QCOMPARE(navigator.current().page, u"home"_s);
         QVERIFY(!navigator.canGoBack());
+
         navigator.forward();
         QCOMPARE(navigator.current().page, u"topics"_s);
+
         navigator.go(u"home"_s);
         QVERIFY(!navigator.canGoForward());
     }
@@ -76,12 +80,15 @@ private slots:
         f.session().add_topic("payments", 3, 100);
         cluster.bridge().drainNow();
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+
         QTest::keyClick(&f.window(), Qt::Key_K, Qt::ControlModifier);
         auto* palette = f.find<QDialog>("commandPalette");
         QVERIFY(palette);
+
         auto* line = palette->findChild<QLineEdit*>();
         QTest::keyClicks(line, u"paym"_s);
         QCOMPARE(palette->findChild<QListWidget*>()->currentItem()->text(), u"payments"_s);
+
         QTest::keyClick(line, Qt::Key_Return);
         QCOMPARE(f.window().navigator().current().page, u"topic"_s);
         QCOMPARE(f.window().navigator().current().path, QStringList{u"payments"_s});
@@ -98,33 +105,40 @@ private slots:
     void the_palette_changes_the_theme() {
         support::WindowFixture f;
         ui::style::Theme::instance().setMode(ui::style::Theme::Mode::light);
+
         f.window().showPalette();
         auto* palette = f.find<QDialog>("commandPalette");
         auto* line = palette->findChild<QLineEdit*>();
         QTest::keyClicks(line, u"dark"_s);
         QCOMPARE(palette->findChild<QListWidget*>()->currentItem()->text(), u"Dark theme"_s);
+
         QTest::keyClick(line, Qt::Key_Return);
         QCOMPARE(ui::style::Theme::instance().mode(), ui::style::Theme::Mode::dark);
         QVERIFY(ui::style::colors().dark);
+
         ui::style::Theme::instance().setMode(ui::style::Theme::Mode::light);
         QVERIFY(!ui::style::colors().dark);
     }
     void the_palette_reports_no_matches() {
         support::WindowFixture f;
         f.open();
+
         f.window().showPalette();
         auto* palette = f.find<QDialog>("commandPalette");
         auto* nothing = palette->findChild<QWidget*>(u"nothingFound"_s);
         auto* list = palette->findChild<QListWidget*>();
         QVERIFY(list->isVisible());
         QVERIFY(!nothing->isVisible());
+
         auto* line = palette->findChild<QLineEdit*>();
         QTest::keyClicks(line, u"zebra"_s);
         QVERIFY(nothing->isVisible());
         QVERIFY(!list->isVisible());
         VERIFY_CONTAINS(nothing->accessibleName(), u"zebra"_s);
+
         QTest::keyClick(line, Qt::Key_Return);
         QVERIFY(palette->isVisible());
+
         line->clear();
         QVERIFY(list->isVisible());
         QVERIFY(!nothing->isVisible());
@@ -133,19 +147,24 @@ private slots:
         support::WindowFixture f;
         f.openRunning().go(u"topics"_s);
         const QSignalSpy chosen(&f.window(), &ui::MainWindow::languageChangeRequested);
+
         f.find<QAction>("app.preferences")->trigger();
         f.find<QComboBox>("language")->setCurrentText(u"Tiếng Việt"_s);
         QCOMPARE(chosen.size(), 0);
+
         f.find<QWidget>("preferences")->close();
         QCOMPARE(chosen.size(), 1);
+
         ui::style::startLanguage();
         f.renewWindow();
         QCOMPARE(f.find<QAction>("cluster.new")->text(), u"Cụm mới…"_s);
         QVERIFY(f.window().currentCluster()->isRunning());
         QCOMPARE(f.window().navigator().current().page, u"topics"_s);
+
         f.window().navigator().back();
         f.session().tick();
         f.window().currentCluster()->bridge().drainNow();
+
         ui::style::chooseLanguage(u"en"_s);
         ui::style::startLanguage();
         QCOMPARE(QCoreApplication::translate("ui::TopBar", "Client configuration…"),
@@ -163,10 +182,12 @@ private slots:
     void going_back_to_the_wire_inspector_does_not_restart_a_stopped_capture() {
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.openRunning();
+
         cluster.go(u"wire"_s, {u"client"_s, u"billing"_s});
         VERIFY_EMPTY(f.window().navigator().current().path);
         auto* capture = f.find<QPushButton>("tap");
         QCOMPARE(capture->text(), u"Stop capture"_s);
+
         capture->click();
         cluster.go(u"topics"_s);
         f.window().navigator().back();

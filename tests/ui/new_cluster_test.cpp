@@ -46,15 +46,18 @@ private slots:
         NewClusterWizardFixture w;
         w.click(u"preset.single"_s);
         QCOMPARE(w.layout().broker_count(), std::size_t{1});
+
         w.click(u"preset.dev"_s);
         QCOMPARE(w.layout().azs.size(), std::size_t{1});
         QCOMPARE(w.layout().broker_count(), std::size_t{3});
+
         w.click(u"preset.ha6"_s);
         QCOMPARE(w.layout().broker_count(), std::size_t{6});
         QVERIFY(w.button(u"preset.ha6"_s)->isChecked());
     }
     void every_optional_feature_is_explained_and_changes_the_layout() {
         NewClusterWizardFixture w;
+
         const auto options = w.dialog->findChildren<QCheckBox*>();
         int shown = 0;
         for (QCheckBox* option : options) {
@@ -62,11 +65,13 @@ private slots:
             QCOMPARE(std::ranges::count(option->parentWidget()->findChildren<QLabel*>(),
                                         option->accessibleDescription(), &QLabel::text),
                      1);
+
             const api::ClusterLayout before = w.layout();
             option->click();
             QVERIFY2(w.layout() != before, qPrintable(option->text()));
             ++shown;
         }
+
         QCOMPARE(shown, 6);
     }
     void brokers_are_added_removed_and_the_removal_is_undone() {
@@ -75,8 +80,10 @@ private slots:
         QCOMPARE(w.layout().azs[1].brokers.size(), std::size_t{2});
         QCOMPARE(w.layout().azs[1].brokers[1].id, 4);
         QVERIFY(!w.button(u"preset.ha"_s)->isChecked());
+
         w.click(u"remove2"_s);
         QTRY_COMPARE(w.layout().azs[1].brokers.size(), std::size_t{1});
+
         w.click(u"undo"_s);
         QCOMPARE(w.layout().azs[1].brokers.size(), std::size_t{2});
     }
@@ -94,13 +101,16 @@ private slots:
         NewClusterWizardFixture w;
         QMimeData dropped;
         dropped.setData(QLatin1StringView(ui::DraftColumn::mime), "1");
+
         auto* column = w.button(u"addBroker1"_s)->parentWidget();
         while (column != nullptr && !column->acceptDrops()) column = column->parentWidget();
         QCOMPARE_NE(column, nullptr);
+
         const QPoint middle = column->rect().center();
         QDragEnterEvent enter(middle, Qt::MoveAction, &dropped, Qt::LeftButton, Qt::NoModifier);
         QApplication::sendEvent(column, &enter);
         QVERIFY(enter.isAccepted());
+
         QDropEvent drop(middle, Qt::MoveAction, &dropped, Qt::LeftButton, Qt::NoModifier);
         QApplication::sendEvent(column, &drop);
         QTRY_COMPARE(w.layout().azs[1].brokers.size(), std::size_t{2});
@@ -109,12 +119,15 @@ private slots:
     void a_broker_is_dragged_to_another_az_by_the_mouse() {
         if (QGuiApplication::platformName() == "offscreen"_L1)
             QSKIP("Only a platform with a screen can drag: QT_QPA_PLATFORM=xcb");
+
         NewClusterWizardFixture w;
         QVERIFY(QTest::qWaitForWindowExposed(w.dialog));
+
         QWindow* window = w.dialog->windowHandle();
         const auto in = [&](QWidget* widget) { return widget->mapTo(w.dialog, widget->rect().center()); };
         const QPoint from = in(w.dialog->findChild<QWidget*>(u"broker1"_s));
         const QPoint to = in(w.button(u"addBroker1"_s)) + QPoint(0, 60);
+
         QTest::mousePress(window, Qt::LeftButton, {}, from);
         // The first moves start the drag's nested event loop, so timers must send the remaining input.
         QTimer later;
@@ -124,9 +137,11 @@ private slots:
             QTest::mouseMove(window, to + QPoint(2, 2));
             QTest::mouseRelease(window, Qt::LeftButton, {}, to + QPoint(2, 2));
         });
+
         QTest::mouseMove(window, from + QPoint(4, 0));
         later.start(0);
         QTest::mouseMove(window, from + QPoint(40, 10));
+
         QTRY_COMPARE(w.layout().azs[1].brokers.size(), std::size_t{2});
         VERIFY_EMPTY(w.layout().azs[0].brokers);
     }
@@ -134,11 +149,13 @@ private slots:
         NewClusterWizardFixture w;
         w.field("name")->clear();
         QTest::keyClicks(w.field("name"), u"orders lab"_s);
+
         VERIFY_CONTAINS(w.field("name")->accessibleDescription(), u"letters, digits"_s);
         VERIFY_CONTAINS(w.field("name")->accessibleDescription(), u"not a space"_s);
         VERIFY_NOT_CONTAINS(w.text("problem"), u"letters, digits"_s); // The error is shown only once.
         QVERIFY(!w.button(u"create"_s)->isEnabled());
         QVERIFY(!w.button(u"create"_s)->toolTip().isEmpty());
+
         w.field("name")->setText(u"orders-lab"_s);
         VERIFY_EMPTY(w.field("name")->accessibleDescription());
         QVERIFY(w.button(u"create"_s)->isEnabled());
@@ -171,6 +188,7 @@ private slots:
         w.field("name")->clear();
         QTest::keyClicks(w.field("name"), u"orders-lab"_s);
         const QString document = w.dialog->document();
+
         QTest::keyClick(w.field("name"), Qt::Key_Return);
         QCOMPARE(w.f.documents.at(document).name, std::string("orders-lab"));
         QVERIFY(w.f.window().currentCluster());
@@ -188,18 +206,22 @@ private slots:
         QVERIFY(QTest::qWaitForWindowExposed(&f.window()));
         f.window().activateWindow(); // Xvfb has no window manager that would do it.
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+
         QTest::keyClick(&f.window(), Qt::Key_N, Qt::ControlModifier);
         auto* dialog = f.find<ui::NewClusterDialog>("newCluster");
         QVERIFY(dialog);
         QTRY_VERIFY(dialog->focusWidget());
         QCOMPARE(dialog->focusWidget()->objectName(), u"name"_s);
+
         QTest::keyClicks(dialog->focusWidget(), u"by-hand"_s);
         QTest::keyClick(dialog->focusWidget(), Qt::Key_Tab);
         QCOMPARE(dialog->focusWidget()->objectName(), u"folder"_s);
+
         auto* folder = qobject_cast<QLineEdit*>(dialog->focusWidget());
         folder->selectAll();
         QTest::keyClicks(folder, f.dir().filePath(u"by-hand"_s));
         QTest::keyClick(folder, Qt::Key_Return);
+
         QVERIFY(f.window().currentCluster());
         QCOMPARE(f.window().currentCluster()->name(), u"by-hand"_s);
         QCOMPARE(f.window().currentCluster()->dataDir(), f.dir().filePath(u"by-hand/by-hand.data"_s));

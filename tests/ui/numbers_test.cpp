@@ -62,6 +62,7 @@ class NumbersTest : public QObject {
                 }
             }
         }
+
         return numbers;
     }
     qint64 cell(const QString& row, const QString& header) { return column(header).value(row, -1); }
@@ -97,6 +98,7 @@ class NumbersTest : public QObject {
                 }
             }
         }
+
         return values;
     }
 
@@ -120,16 +122,20 @@ private slots:
         reference_->commandClients("resume");
         reference_->cluster().go(u"dataflow"_s);
         reference_->window().findChild<ui::Choice*>(u"flowWindow"_s)->choose(window_ms / 1000);
+
         QElapsedTimer clock;
         clock.start();
         std::deque<std::pair<qint64, QJsonObject>> past;
+
         // Both sides measure the same interval, so a slow machine only delays the moment at which they agree.
         const auto mismatches = [&] {
             counts_ = reference_->commandClients("counts");
             past.emplace_back(clock.elapsed(), counts_);
             while (past.size() > 1 && past[1].first <= clock.elapsed() - window_ms) past.pop_front();
+
             const auto ms = static_cast<double>(past.back().first - past.front().first);
             if (ms < window_ms) return u"The window has not passed yet."_s;
+
             QString text;
             for (const QString& client : counts_.keys()) {
                 const auto what = groups_.contains(client) ? "consumed"_L1 : "acknowledged"_L1;
@@ -139,8 +145,10 @@ private slots:
                 if (std::abs(shown - counted) > 0.1 * counted)
                     text += u"%1 shows %2/s, but counted %3/s. "_s.arg(client).arg(shown).arg(counted);
             }
+
             return text;
         };
+
         // QTRY_COMPARE evaluates its argument once more after a match, which would measure another interval.
         QString last = mismatches();
         QTRY_COMPARE_WITH_TIMEOUT(last.isEmpty() ? last : last = mismatches(), QString(), long_wait_ms);
@@ -151,9 +159,11 @@ private slots:
         QVERIFY(runsCtl({u"function"_s, u"add"_s, name, u"--command"_s, u"exit 1"_s}));
         QVERIFY(runsCtl({u"mapping"_s, u"create"_s, name, orders_, u"--cluster"_s,
                          reference_->cluster().name(), u"--batch-size"_s, u"1"_s, u"--from-beginning"_s}));
+
         reference_->cluster().go(u"pipelines"_s);
         QTRY_COMPARE_WITH_TIMEOUT(cell(name, u"Failed"_s), 1, long_wait_ms);
         QCOMPARE(cell(name, u"Delivered"_s), 0);
+
         reference_->cluster().go(u"dataflow"_s);
         QTRY_COMPARE_WITH_TIMEOUT(edge(name, orders_).recordsRate.value_or(-1), 0.0, long_wait_ms);
     }
@@ -164,6 +174,7 @@ private slots:
         for (const QString& topic : {orders_, payments_, topicOf(u"legacy-ledger-exporter"_s)})
             QTRY_COMPARE(cell(topic, u"Records"_s), acknowledged(topic));
         QCOMPARE(cell(orders_, u"Partitions"_s), 6);
+
         const QString totals = u"Topics %1 .*Partitions %2 .*Records %3 "_s.arg(
             ui::format::number(column(u"Records"_s).size()), ui::format::number(total(u"Partitions"_s)),
             ui::format::shortNumber(static_cast<double>(total(u"Records"_s))));
@@ -175,15 +186,19 @@ private slots:
     void every_page_shows_the_lag_that_the_clients_count() {
         counts_ = reference_->commandClients("pause");
         QCOMPARE_GT(lagOf(slowGroup_), 0);
+
         for (const QString& group : groups_) {
             reference_->cluster().go(u"groups"_s);
             QTRY_COMPARE(cell(group, u"Lag"_s), lagOf(group));
+
             reference_->cluster().go(u"group"_s, {group});
             QTRY_COMPARE(total(u"Committed"_s), count(group, "consumed"));
             QTRY_COMPARE(total(u"End"_s), acknowledged(topicOf(group)));
             QTRY_COMPARE(total(u"Lag"_s), lagOf(group));
+
             reference_->cluster().go(u"dataflow"_s);
             QTRY_COMPARE(edge(group, topicOf(group)).lag.value_or(-1), lagOf(group));
+
             for (const QString& page : {u"home"_s, u"dashboards"_s}) {
                 reference_->cluster().go(page);
                 const auto isCharted = [&] {
@@ -201,6 +216,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(cell(u"notify-customer"_s, u"Delivered"_s), acknowledged(payments_),
                                   long_wait_ms);
         QTRY_COMPARE(cell(u"notify-customer"_s, u"Lag"_s), 0);
+
         if (!isFull_) return;
         reference_->cluster().go(u"connectors"_s);
         QTRY_COMPARE(cell(u"orders-to-data-warehouse"_s, u"Lag"_s), acknowledged(orders_));

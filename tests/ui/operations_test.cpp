@@ -48,11 +48,13 @@ private slots:
         ui::ReassignDialog::drain(f.cluster, 1, &f.window());
         auto* dialog = f.find<ui::ReassignDialog>("reassign");
         QVERIFY(dialog);
+
         const auto& plan = dialog->plan();
         QVERIFY(!plan.moves.empty());
         QCOMPARE(plan.after.at(1), 0);
         for (const api::PlannedMove& it : plan.moves)
             QCOMPARE(std::find(it.to.begin(), it.to.end(), 1), it.to.end());
+
         const auto moves = plan.moves.size();
         dialog->findChild<QPushButton*>(u"move"_s)->click();
         f.settle();
@@ -74,11 +76,13 @@ private slots:
         f.cluster.run(u"links.latency"_s);
         auto* dialog = f.find<QDialog>("latencyMatrix");
         QVERIFY(dialog);
+
         dialog->findChild<QSpinBox*>(u"latency.a.b"_s)->setValue(20);
         f.settle();
         QCOMPARE(f.session().count<api::SetLink>(), 1);
         QCOMPARE(dialog->findChild<QSpinBox*>(u"latency.b.a"_s)->value(), 20);
         QCOMPARE(f.session().faults().size(), 2U);
+
         dialog->findChild<QPushButton*>(u"healLinks"_s)->click();
         f.settle();
         VERIFY_EMPTY(f.session().faults());
@@ -98,23 +102,27 @@ private slots:
         f.cluster.run(u"maintenance.start"_s);
         auto* dialog = f.find<QDialog>("maintenance");
         QVERIFY(dialog);
+
         auto* hold = dialog->findChild<QComboBox*>(u"hold"_s);
         hold->setCurrentIndex(hold->findData(5));
         dialog->findChild<QPushButton*>(u"act"_s)->click();
         QCOMPARE(f.session().count<api::StartMaintenance>(), 1);
         QCOMPARE(f.session().commands().back().get<api::StartMaintenance>().hold_ms, 300'000);
+
         api::ClusterRow row = f.cluster.bridge().cluster();
         row.maintenance = api::MaintenanceProgress{2, 1, 6, true};
         f.session().feed().put(row);
         f.settle();
         VERIFY_CONTAINS(f.visibleText(&f.window()),
                         u"Waiting until the cluster is healthy · 1 of 6 brokers done"_s);
+
         row.maintenance =
             api::MaintenanceProgress{2, 1, 6, false, QDateTime::currentMSecsSinceEpoch() + 90'500};
         f.session().feed().put(row);
         f.settle();
         VERIFY_CONTAINS(f.visibleText(&f.window()), u"Keeping broker 2 down for another"_s);
         QVERIFY(!f.disabledReason(u"maintenance.start"_s).isEmpty());
+
         f.cluster.run(u"maintenance.stop"_s);
         QCOMPARE(f.session().count<api::StopMaintenance>(), 1);
     }
@@ -124,14 +132,17 @@ private slots:
         QVERIFY(add);
         QVERIFY(add->isVisible());
         QVERIFY(add->isEnabled());
+
         QTest::mouseClick(add, Qt::LeftButton);
         QCOMPARE(f.session().commands().back().get<api::AddBroker>().az, std::string("b"));
         f.settle();
         QTRY_VERIFY(f.find<QWidget>("broker.4"));
+
         QTest::keyClick(f.find<QWidget>("broker.4"), Qt::Key_Space);
         auto* remove = f.find<QMenu>("canvasMenu")->findChild<QAction*>(u"broker.remove.4"_s);
         QVERIFY(remove);
         QVERIFY(remove->isEnabled());
+
         remove->trigger();
         auto* dialog = f.find<ui::ReassignDialog>("reassign");
         QVERIFY(dialog);
@@ -146,10 +157,12 @@ private slots:
         QVERIFY(grow->isEnabled());
         QCOMPARE_LE(std::ranges::count(f.find<QMenu>("canvasMenu")->actions(), false, &QAction::isSeparator),
                     12);
+
         grow->trigger();
         auto* dialog = f.find<ui::DialogFrame>("growStorage");
         QVERIFY(dialog);
         QCOMPARE(dialog->findChild<QSpinBox*>()->minimum(), 11);
+
         dialog->findChild<QSpinBox*>()->setValue(64);
         dialog->submit();
         const auto submittedRequest = f.session().commands().back().get<api::GrowStorage>();

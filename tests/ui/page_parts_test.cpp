@@ -66,6 +66,7 @@ private slots:
         ConnectorListPage page;
         ui::StatusPill label(nullptr);
         label.set(u"Failed"_s, ui::style::colors().bad);
+
         using Mode = ui::style::Theme::Mode;
         for (const Mode mode : {Mode::dark, Mode::light}) {
             ui::style::Theme::instance().setMode(mode);
@@ -80,9 +81,11 @@ private slots:
         ConnectorListPage page;
         QVERIFY(page.find());
         QCOMPARE(page.focusWidget(), page.filter);
+
         QTest::keyClicks(page.filter, u"mysql"_s);
         QVERIFY(!page.list->table().isVisible());
         QVERIFY(!page.list->empty().isVisible());
+
         QTest::keyClick(page.filter, Qt::Key_Escape);
         VERIFY_EMPTY(page.filter->text());
         QVERIFY(page.list->table().isVisible());
@@ -91,8 +94,10 @@ private slots:
         support::WindowFixture settings;
         ui::FeatureSwitch feature(u"Enable SQL"_s, "enableSql", u"URL"_s, nullptr);
         QSignalSpy requests(&feature, &ui::FeatureSwitch::requested);
+
         QTest::keyClick(feature.toggle(), Qt::Key_Space);
         QVERIFY(!feature.toggle()->isChecked());
+
         feature.setState(true);
         feature.toggle()->click();
         QVERIFY(feature.toggle()->isChecked());
@@ -104,8 +109,10 @@ private slots:
         ui::MenuButton button(u"Export"_s, "export", nullptr, [&items](QMenu& menu) {
             for (const QString& item : std::as_const(items)) menu.addAction(item);
         });
+
         button.click();
         QVERIFY(!QApplication::activePopupWidget());
+
         items << u"CSV"_s;
         button.click();
         QVERIFY(QApplication::activePopupWidget());

@@ -78,9 +78,11 @@ private slots:
         PaletteQueryFixture f;
         f.cluster.bridge().submit(api::KillNode{{api::NodeKind::broker, 1}});
         f.cluster.bridge().submit(api::AddBroker{"a"});
+
         f.type(u"Kill broker 1"_s);
         const std::size_t before = f.session().commands().size();
         QCOMPARE(f.list()->item(0)->text(), u"Kill broker 1"_s);
+
         f.enter();
         QCOMPARE(f.session().commands().size(), before);
         QVERIFY(f.palette->isVisible());

@@ -84,10 +84,13 @@ private slots:
         PartitionsPageFixture f;
         f.cluster.go(u"partitions"_s, {u"state"_s, u"at_min_isr"_s});
         QCOMPARE(f.table()->model()->rowCount(), 1);
+
         f.cluster.go(u"partitions"_s, {u"topic"_s, u"clicks"_s});
         QCOMPARE(f.table()->model()->rowCount(), 3);
+
         f.cluster.go(u"partitions"_s, {u"broker"_s, u"2"_s});
         QCOMPARE(f.table()->model()->rowCount(), 9);
+
         f.cluster.go(u"partitions"_s, {u"partition"_s, u"orders"_s, u"5"_s});
         QCOMPARE(f.table()->currentIndex().siblingAtColumn(0).data().toString(), u"orders-5"_s);
     }
@@ -108,12 +111,14 @@ private slots:
         QCOMPARE(chips[1].text(), u"2 \u22121\u202f204 · 3\u202fs"_s);
         VERIFY_CONTAINS(chips[1].message(), u"1\u202f204 records behind"_s);
         QCOMPARE(chips[2].text(), u"3 sync"_s);
+
         f.session().set_lag({"orders", 3}, 2, -1, 0); // A new leader has no fetch from it yet.
         f.cluster.bridge().drainNow();
         const auto unheard = ui::chipsOf(f.cluster.bridge().partitions().at({"orders", 3}),
                                          f.cluster.bridge().brokers(), f.cluster.bridge().reach());
         QCOMPARE(unheard[1].text(), u"2 …"_s);
         VERIFY_CONTAINS(unheard[1].message(), u"has not fetched from the leader yet"_s);
+
         f.session().set_broker_state(2, api::NodeState::fenced);
         f.cluster.bridge().drainNow();
         const auto now = ui::chipsOf(f.cluster.bridge().partitions().at({"orders", 3}),
@@ -129,19 +134,23 @@ private slots:
             broker.state = api::NodeState::online;
             rows.brokers[{id}] = broker;
         }
+
         for (int p = 0; p < 10'000; ++p) {
             const api::PartitionRow it =
                 row("t" + std::to_string(p / 100), p % 100, {1, 2, 3}, {1, 2, 3}, 1 + p % 3);
             rows.partitions[it.key] = it;
         }
+
         ui::PartitionMatrix matrix;
         matrix.resize(300, 400);
         matrix.show();
+
         QElapsedTimer clock;
         clock.start();
         matrix.setRows(rows);
         qInfo("30,000 replicas taken in %lld ms", clock.elapsed());
         QCOMPARE(matrix.replicas(), 30'000);
+
         clock.restart();
         matrix.grab();
         qInfo("%d of them drawn in %lld ms", matrix.drawn(), clock.elapsed());
@@ -154,10 +163,12 @@ private slots:
         f.session().replicate();
         f.session().add_topic("wide", 10'000, 0);
         cluster.bridge().drainNow();
+
         f.window().resize(1600, 1000);
         cluster.go(u"partitions"_s);
         auto* matrix = f.find<ui::PartitionMatrix>("matrix");
         QTRY_COMPARE(matrix->replicas(), 30'000);
+
         QElapsedTimer clock;
         qint64 drained = 0, shown = 0, scrolled = 0;
         constexpr int batches = 20;
@@ -168,6 +179,7 @@ private slots:
                 it.size += 1'000;
                 f.session().feed().put(it);
             }
+
             clock.restart();
             cluster.bridge().drainNow();
             drained += clock.restart();
@@ -177,6 +189,7 @@ private slots:
             matrix->repaint();
             scrolled += clock.restart();
         }
+
         qInfo("a batch of 10,000 rows: %lld ms to take, %lld ms to show, %lld ms to scroll (%d squares)",
               drained / batches, shown / batches, scrolled / batches, matrix->drawn());
         QCOMPARE(static_cast<int>(cluster.bridge().partitions().size()), 10'000);
@@ -185,14 +198,18 @@ private slots:
         PartitionsPageFixture f;
         auto* matrix = f.window().findChild<ui::PartitionMatrix*>(u"matrix"_s);
         QVERIFY(!matrix->isVisible()); // Nine partitions need no matrix.
+
         f.window().findChild<QPushButton*>(u"showMatrix"_s)->click();
         QTRY_COMPARE(matrix->replicas(), 27);
+
         QSignalSpy chosen(matrix, &ui::PartitionMatrix::partitionSelected);
         matrix->setFocus();
         QTest::keyClick(matrix, Qt::Key_Home);
         VERIFY_STARTS_WITH(matrix->accessibleDescription(), u"clicks-0 on broker 1"_s);
+
         QTest::keyClick(matrix, Qt::Key_Right);
         VERIFY_STARTS_WITH(matrix->accessibleDescription(), u"clicks-1 on broker 1"_s);
+
         QTest::keyClick(matrix, Qt::Key_Return);
         QCOMPARE(chosen.size(), 1);
         QCOMPARE(f.table()->currentIndex().siblingAtColumn(0).data().toString(), u"clicks-1"_s);
@@ -201,8 +218,10 @@ private slots:
         rig::Cluster cluster;
         for (int p = 0; p < 1'000; ++p) cluster.session->next.partitions.push_back(row("t", p, {1}, {1}, 1));
         cluster.bridge->drainNow();
+
         ui::PartitionsModel model(*cluster.bridge, {});
         QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
+
         for (int p = 0; p < 1'000; ++p) {
             api::PartitionRow it = row("t", p, {1}, {1}, 1);
             it.log_end_offset = it.high_watermark = 5;
@@ -210,6 +229,7 @@ private slots:
             cluster.session->next.partitions.push_back(it);
         }
         cluster.bridge->drainNow();
+
         QCOMPARE_GT(changed.size(), 0);
         for (const auto& signal : changed) {
             const int first = signal[0].toModelIndex().column(), last = signal[1].toModelIndex().column();
@@ -219,6 +239,7 @@ private slots:
     }
     void event_messages_include_the_cause() {
         const auto messageOf = [](api::EventBody what) { return ui::eventMessage({0, std::move(what)}); };
+
         QCOMPARE(messageOf(api::BrokerStateChanged{2, api::NodeState::fenced,
                                                    api::StateReason::session_expired, 600}),
                  u"Broker 2 is fenced: its session expired after 600\u202fms"_s);
@@ -237,8 +258,10 @@ private slots:
         rig::Cluster cluster;
         for (int p = 0; p < 1'000; ++p) cluster.session->next.partitions.push_back(row("t", p, {1}, {1}, 1));
         cluster.bridge->drainNow();
+
         ui::PartitionsModel model(*cluster.bridge, {});
         QCOMPARE(model.rowCount(), 1'000);
+
         QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
         for (int p = 0; p < 1'000; ++p) {
             cluster.session->next.partitions.push_back(row("t", p, {1}, {1}, 1));
@@ -254,6 +277,7 @@ private slots:
         const auto event = [&](api::EventBody what) {
             cluster.session->next.events.push_back({now++, std::move(what)});
         };
+
         event(api::BrokerStateChanged{2, api::NodeState::fenced, api::StateReason::session_expired});
         for (int p = 0; p < 28; ++p) {
             event(
@@ -261,24 +285,29 @@ private slots:
             event(api::IsrChanged{"orders", p, {1, 2, 3}, {1, 3}, api::IsrChangeReason::broker_fenced});
         }
         cluster.bridge->drainNow();
+
         QCOMPARE(model.rowCount(), 3);
         VERIFY_STARTS_WITH(model.group(1).message(), u"28 leaders moved 2 → 1, 3"_s);
         VERIFY_STARTS_WITH(model.group(2).message(), u"ISR of 28 partitions shrank to 2"_s);
         QCOMPARE(model.group(1).object(), u"28 partitions"_s);
+
         now += 10'000;
         event(api::LeaderChanged{"orders", 3, 3, 2, 8, api::LeaderChangeReason::preferred_election});
         cluster.bridge->drainNow();
         QCOMPARE(model.rowCount(), 4);
         QCOMPARE(model.group(3).object(), u"orders-3"_s);
+
         for (const int broker : {1, 2, 3})
             event(api::BrokerConfigChanged{broker, "leader.replication.throttled.rate", "2000000"});
         cluster.bridge->drainNow();
         QCOMPARE(model.rowCount(), 5);
         QCOMPARE(model.group(4).message(), u"3 brokers: leader.replication.throttled.rate is now 2000000"_s);
         QCOMPARE(model.group(4).object(), u"3 brokers"_s);
+
         ui::TimelineFilter filter(model);
         filter.setKinds({ui::TimelineKind::isr});
         QCOMPARE(filter.rowCount(), 1);
+
         filter.setKinds({});
         filter.setText(u"orders-27"_s);
         QCOMPARE(filter.rowCount(), 2);
@@ -286,6 +315,7 @@ private slots:
     void repeated_isr_expansions_count_as_one_partition() {
         rig::Cluster cluster;
         ui::TimelineModel model(*cluster.bridge);
+
         const auto grow = [&](int partition, std::vector<std::int32_t> before,
                               std::vector<std::int32_t> after) {
             cluster.session->next.events.push_back(
@@ -293,14 +323,17 @@ private slots:
                                         api::IsrChangeReason::caught_up}});
             cluster.bridge->drainNow();
         };
+
         grow(0, {3}, {3, 1});
         grow(0, {3, 1}, {3, 1, 2});
         QCOMPARE(model.rowCount(), 1);
         QCOMPARE(model.group(0).count, 1);
         VERIFY_CONTAINS(model.group(0).message(), u"2"_s);
+
         grow(1, {3}, {3, 2});
         QCOMPARE(model.group(0).object(), u"2 partitions"_s);
         VERIFY_STARTS_WITH(model.group(0).message(), u"ISR of 2 partitions grew:"_s);
+
         grow(1, {3, 2}, {3, 2, 1});
         VERIFY_STARTS_WITH(model.group(0).message(), u"ISR of 2 partitions grew to 3"_s);
     }

@@ -52,6 +52,7 @@ private slots:
         QCOMPARE(rig.cell(1), u"1.5 MB/s"_s);
         QCOMPARE(rig.cell(2), u"—"_s);
         QCOMPARE(rig.cell(3), u"50 %"_s);
+
         QCOMPARE(ui::quotaEntityText({{"user", "anna"}, {"client-id", std::nullopt}}),
                  u"user anna, default client ID"_s);
         for (const char* key : ui::quotaKeys)
@@ -72,29 +73,35 @@ private slots:
         QWidget& dialog = *ui::editQuota(*context.cluster, {}, nullptr);
         auto* save = rig::button(dialog, u"Save"_s);
         QVERIFY(!save->isEnabled());
+
         field(dialog, u"Name"_s)->setText(u"billing"_s);
         field(dialog, u"Produce"_s)->setText(u"a lot"_s);
         QVERIFY(!save->isEnabled());
+
         field(dialog, u"Produce"_s)->setText(u"10 MB/s"_s);
         QVERIFY(!field(dialog, u"Connections"_s)->isVisible());
+
         save->click();
         const auto sent = context.sent<api::AlterQuota>();
         QCOMPARE(sent.size(), std::size_t{1});
         QCOMPARE(sent[0].second.owner, billing);
         QCOMPARE(sent[0].second.changes.size(), std::size_t{1});
         QCOMPARE(sent[0].second.changes.at("producer_byte_rate"), std::optional(10e6));
+
         context.answer(sent[0].first, api::Failed{kafka::ErrorCode::invalid_request, "Not so."});
         QVERIFY(dialog.isVisible());
         bool hasLabel = false;
         for (const QLabel* label : dialog.findChildren<QLabel*>())
             hasLabel = hasLabel || label->text().contains(u"Not so"_s);
         QVERIFY(hasLabel);
+
         dialog.findChild<QComboBox*>()->setCurrentIndex(3);
         field(dialog, u"Name"_s)->clear();
         field(dialog, u"Connections"_s)->setText(u"5"_s);
         save->click();
         QCOMPARE(context.sent<api::AlterQuota>()[1].second.owner,
                  (api::ClientQuotaEntity{{"ip", std::nullopt}}));
+
         context.answer(context.sent<api::AlterQuota>()[1].first, api::Done{});
         QVERIFY(!dialog.isVisible());
     }
@@ -102,8 +109,10 @@ private slots:
         rig::Context context;
         QWidget& dialog = *ui::editQuota(
             *context.cluster, {billing, {{"producer_byte_rate", 1e6}, {"consumer_byte_rate", 2e6}}}, nullptr);
+
         field(dialog, u"Produce"_s)->clear();
         rig::button(dialog, u"Save"_s)->click();
+
         const auto sent = context.sent<api::AlterQuota>();
         QCOMPARE(sent.size(), std::size_t{1});
         QCOMPARE(sent[0].second.changes.size(), std::size_t{1});
@@ -112,14 +121,17 @@ private slots:
     void undo_restores_a_removed_quota() {
         QuotasPageFixture rig;
         rig.respondWith({{billing, {{"producer_byte_rate", 1e6}}}});
+
         auto* table = const_cast<ui::DataTable*>(rig.table(u"Quotas"_s));
         table->setCurrentIndex(table->model()->index(0, 0));
         rig::button(rig.page, u"Remove"_s)->click();
         auto sent = rig.sent<api::AlterQuota>();
         QCOMPARE(sent.size(), std::size_t{1});
         QVERIFY(!sent[0].second.changes.at("producer_byte_rate").has_value());
+
         rig.answer(sent[0].first, api::Done{});
         QVERIFY(rig.page.findChild<ui::Banner*>()->isVisible());
+
         rig::button(rig.page, u"Undo"_s)->click();
         sent = rig.sent<api::AlterQuota>();
         QCOMPARE(sent.size(), std::size_t{2});
@@ -130,6 +142,7 @@ private slots:
         QuotasPageFixture rig;
         const QString name = u"Throttled clients"_s;
         QVERIFY(rig.table(name)->isHidden());
+
         api::BrokerRow row;
         row.id = 2;
         row.clients.resize(2);
@@ -138,6 +151,7 @@ private slots:
         row.clients[0].throttled_by = "producer_byte_rate";
         rig.session->next.brokers = {row};
         rig.drain();
+
         const auto* model = rig.table(name)->model();
         QCOMPARE(model->rowCount(), 1);
         QCOMPARE(model->index(0, 0).data().toString(), u"billing"_s);

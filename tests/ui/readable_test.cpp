@@ -27,6 +27,7 @@ private slots:
         QTest::addColumn<int>("scene");
         QTest::addColumn<QString>("language");
         QTest::addColumn<QString>("family");
+
         // The default test uses the wide font, and ui/readable_second_font the other one.
         const bool secondFont = qEnvironmentVariableIsSet("RIPARIUM_SECOND_FONT");
         const QString family = support::fontFamilies().at(secondFont ? 1 : 0);
@@ -42,12 +43,15 @@ private slots:
         QFETCH(const int, scene);
         QFETCH(const QString, language);
         QFETCH(const QString, family);
+
         ui::style::applyLanguage(QLocale(language));
         const auto speakEnglish = qScopeGuard([] { ui::style::applyLanguage(QLocale(QLocale::English)); });
+
         support::WindowFixture fixture({}, family);
         fixture.window().resize(1100, 700);
         support::scenes()[static_cast<std::size_t>(scene)].play(fixture);
         support::settle(fixture);
+
         QWidget* dialog = support::dialogOver(fixture.window());
         const QStringList found = support::unreadableTexts(dialog ? *dialog : fixture.window());
         QVERIFY2(found.isEmpty(), qPrintable(found.join(u'\n')));

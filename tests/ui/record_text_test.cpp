@@ -24,15 +24,18 @@ private slots:
     }
     void exports_distinguish_null_text_and_binary() {
         VERIFY_CONTAINS(ui::recordAsJsonLine(rig::record(0, 0, {}, "\xef\xbb\xbfhi")), "77u/aGk=");
+
         auto record = rig::record(3, 7, std::nullopt, "a,\"b\"\n");
         record.headers.push_back({"trace", std::nullopt});
         VERIFY_STARTS_WITH(
             ui::recordAsCsvLine(record),
             "3,7,1700000000007,2023-11-14T22:13:20.007Z,,null,\"a,\"\"b\"\"\n\",text,\"[{\"\"");
         VERIFY_CONTAINS(ui::recordAsJsonLine(record), "\"key\":null");
+
         record.key = base::Buffer::of(rig::bytes("\xff"));
         VERIFY_CONTAINS(ui::recordAsJsonLine(record), "\"keyBase64\":\"/w==\"");
         VERIFY_CONTAINS(ui::recordAsCsvLine(record), ",/w==,base64,");
+
         record.key = base::Buffer::of({});
         VERIFY_CONTAINS(ui::recordAsJsonLine(record), "\"key\":\"\"");
         VERIFY_CONTAINS(ui::recordAsCsvLine(record), ",,text,");
@@ -67,6 +70,7 @@ private slots:
         using Kind = ui::NameValidation::Kind;
         const std::map<api::TopicKey, api::TopicRow> topics{{{"orders.eu"}, rig::topic("orders.eu")}};
         const auto judge = [&](const QString& name) { return ui::validateTopicName(name, topics); };
+
         QCOMPARE(judge(QStringLiteral("orders")).kind, Kind::fine);
         QCOMPARE(judge({}).kind, Kind::wrong);
         QCOMPARE(judge(QStringLiteral(".")).kind, Kind::wrong);
@@ -74,8 +78,10 @@ private slots:
         QCOMPARE(judge(QStringLiteral("...")).kind, Kind::fine);
         QCOMPARE(judge(QStringLiteral("a b")).kind, Kind::wrong);
         VERIFY_CONTAINS(judge(QStringLiteral("größe")).message, QStringLiteral("ö"));
+
         QCOMPARE(judge(QString(249, QLatin1Char('x'))).kind, Kind::fine);
         VERIFY_CONTAINS(judge(QString(250, QLatin1Char('x'))).message, QStringLiteral("250"));
+
         QCOMPARE(judge(QStringLiteral("orders.eu")).kind, Kind::wrong);
         VERIFY_CONTAINS(judge(QStringLiteral("orders_eu")).message, QStringLiteral("orders.eu"));
         QCOMPARE(judge(QStringLiteral("my.orders_us")).kind, Kind::warning);

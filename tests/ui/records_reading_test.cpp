@@ -53,6 +53,7 @@ struct RecordsReadingFixture {
 void pick(const QString& text) {
     auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     QVERIFY(menu);
+
     for (QAction* action : menu->actions()) {
         if (action->text().startsWith(text)) {
             action->trigger();
@@ -60,6 +61,7 @@ void pick(const QString& text) {
             return;
         }
     }
+
     QFAIL(qPrintable(u"the menu has no "_s + text));
 }
 
@@ -97,10 +99,12 @@ private slots:
             {rig::record(0, 1, std::string("\0\0\0\x07", 4), std::string("\x81\xa1n\x05", 4))});
         QCOMPARE(reader.cell(0, RecordsModel::key), u"7"_s); // Detected automatically.
         QCOMPARE(reader.cell(0, RecordsModel::value), u"{\"n\":5}"_s);
+
         VERIFY_EMPTY(reader.tab.viewSettings().choose(TopicViewSettings::key, u"int32-le"_s));
         QCOMPARE(reader.cell(0, RecordsModel::key), u"117440512"_s);
         QVERIFY(
             !reader.tab.viewSettings().choose(TopicViewSettings::value, u"avro:/nowhere.avsc"_s).isEmpty());
+
         const TopicViewSettings again(reader.context.cluster->name(), u"orders"_s);
         QCOMPARE(again.decoder(TopicViewSettings::key).format(), serde::Format::int32_le);
         const TopicViewSettings other(reader.context.cluster->name(), u"empty"_s);
@@ -118,9 +122,11 @@ private slots:
         RecordsReadingFixture reader;
         QTest::keyClicks(reader.filter(), u"$.status==\"shipped\"&&$.total>10"_s);
         QTest::keyClick(reader.filter(), Qt::Key_Return);
+
         QCOMPARE(reader.scans().size(), std::size_t{2});
         QVERIFY(reader.lastScan().where);
         VERIFY_EMPTY(reader.lastScan().contains);
+
         serde::FilterInput parts;
         parts.value = base::as_bytes(shipped);
         QVERIFY(reader.lastScan().where->matches(parts));
@@ -130,9 +136,11 @@ private slots:
         RecordsReadingFixture reader;
         QTest::keyClicks(reader.filter(), u"$.total >"_s);
         QTest::keyClick(reader.filter(), Qt::Key_Return);
+
         QCOMPARE(reader.scans().size(), std::size_t{1});
         const QString notice = reader.tab.findChild<ui::ResultLine*>()->notice();
         VERIFY_CONTAINS(notice, "character 10"_L1);
+
         reader.filter()->setText(u"$5 off"_s); // Plain text, not a field.
         QTest::keyClick(reader.filter(), Qt::Key_Return);
         QCOMPARE(reader.lastScan().contains, std::string("$5 off"));
@@ -142,9 +150,11 @@ private slots:
         openTreeMenu(reader, u"status"_s);
         pick(u"Copy value"_s);
         QCOMPARE(QGuiApplication::clipboard()->text(), u"shipped"_s);
+
         openTreeMenu(reader, u"status"_s);
         pick(u"Copy path"_s);
         QCOMPARE(QGuiApplication::clipboard()->text(), u"$.status"_s);
+
         openTreeMenu(reader, u"status"_s);
         pick(u"Only records with"_s);
         QCOMPARE(reader.filter()->text(), u"$.status == \"shipped\""_s);
@@ -156,12 +166,15 @@ private slots:
                                       rig::record(0, 3, "k", "no json")});
         const QAbstractItemModelTester tester(&reader.tab.model(),
                                               QAbstractItemModelTester::FailureReportingMode::QtTest);
+
         reader.tab.viewSettings().addColumn(u"$.total"_s);
         QCOMPARE(reader.tab.model().columnCount(), int{RecordsModel::columns} + 1);
+
         reader.tab.model().sort(RecordsModel::columns, Qt::DescendingOrder);
         QCOMPARE(reader.cell(0, RecordsModel::columns), u"10"_s);
         QCOMPARE(reader.cell(1, RecordsModel::columns), u"9"_s);
         QCOMPARE(reader.cell(2, RecordsModel::columns), QString());
+
         reader.tab.viewSettings().removeColumn(u"$.total"_s);
         QCOMPARE(reader.tab.model().columnCount(), int{RecordsModel::columns});
     }
@@ -188,12 +201,14 @@ private slots:
         aborted.transaction_status = api::TransactionStatus::aborted;
         marker.control = "ABORT";
         RecordsReadingFixture reader({aborted, marker});
+
         const auto badge = [&](int row) {
             return reader.tab.model()
                 .index(row, RecordsModel::value)
                 .data(RecordsModel::badgeRole)
                 .toString();
         };
+
         QCOMPARE(badge(0), u"ABORT"_s);
         QCOMPARE(badge(1), u"aborted"_s);
         QCOMPARE(reader.cell(0, RecordsModel::key), QString());
@@ -202,8 +217,10 @@ private slots:
         RecordsReadingFixture reader;
         api::TimesResponse times{1'000'000, 2'000'000, {5, 0, 0, 7}};
         reader.context.answer(reader.context.sent<api::CountByTime>().back().first, times);
+
         auto* strip = reader.tab.findChild<ui::TimeStrip*>();
         QTRY_VERIFY(strip->isVisible() && strip->width() > 500);
+
         QTest::mouseClick(strip, Qt::LeftButton, {}, QPoint(strip->xOf(1'500'000), 5));
         const api::ScanRecords submittedRequest = reader.lastScan();
         const auto* from = std::get_if<api::FromTime>(&submittedRequest.start);
@@ -215,6 +232,7 @@ private slots:
         ui::RecordsTab tab(*context.cluster, u"orders"_s);
         tab.resize(900, 500);
         auto* table = tab.findChild<ui::DataTable*>();
+
         const auto answerUpTo = [&](int newest) {
             for (const int first : {newest - 199, newest - 99}) {
                 std::vector<api::Record> records;
@@ -224,12 +242,15 @@ private slots:
                                rig::page(records, first == newest - 99));
                 rig::bringToFront(tab, table);
             }
+
             QCoreApplication::processEvents();
             QCOMPARE(tab.model().record(table->currentRow()).offset, newest);
             QCOMPARE(table->rowAt(0), 0);
         };
+
         tab.show();
         answerUpTo(200);
+
         table->scrollToBottom();
         tab.hide();
         context.session->next.topics = {rig::topic("orders", 6, 9'000'000)};
@@ -247,22 +268,27 @@ private slots:
     }
     void selected_records_are_sent_again_in_their_order() {
         RecordsReadingFixture reader({rig::record(0, 1, "a", "1"), rig::record(0, 2, "b", "2")});
+
         reader.tab.findChild<ui::DataTable*>()->selectAll();
         QTest::mouseClick(buttonWithPrefix(reader.tab, u"Resend 2"_s), Qt::LeftButton);
         auto* dialog = reader.tab.findChild<ui::SendManyDialog*>();
         QVERIFY(dialog);
+
         QTest::mouseClick(rig::button(*dialog, u"Send"_s), Qt::LeftButton);
         const auto sent = reader.context.sent<api::ProduceRecords>();
         QCOMPARE(sent.size(), std::size_t{1});
+
         const std::vector<api::ProduceRecord>& records = sent[0].second.records;
         QCOMPARE(records.size(), std::size_t{2});
         QCOMPARE(*records[0].key, rig::bytes("a"));
         QCOMPARE(records[0].topic, std::string("orders"));
         QVERIFY(!records[0].partition);
         QVERIFY(!records[0].timestamp_ms);
+
         api::ProduceResponse done;
         done.done = done.repeat = 2;
         reader.context.answer(sent[0].first, done);
+
         QString words;
         for (const QLabel* label : dialog->findChildren<QLabel*>()) words += label->text() + u'\n';
         VERIFY_CONTAINS(words, "2 records were written"_L1);
@@ -274,18 +300,22 @@ private slots:
         QVERIFY(file.open(QIODevice::WriteOnly));
         for (int i = 0; i < 1200; ++i) file.write("{\"id\":" + QByteArray::number(i) + "}\n");
         file.close();
+
         rig::Context context;
         ui::SendManyDialog dialog(*context.cluster, u"orders"_s, path);
         dialog.show();
+
         const auto answer = [&] {
             const auto sent = context.sent<api::ProduceRecords>().back();
             api::ProduceResponse done;
             done.done = done.repeat = static_cast<std::int32_t>(sent.second.records.size());
             context.answer(sent.first, done);
         };
+
         QTest::mouseClick(rig::button(dialog, u"Send"_s), Qt::LeftButton);
         answer();
         QCOMPARE(context.sent<api::ProduceRecords>().size(), std::size_t{2});
+
         QTest::mouseClick(rig::button(dialog, u"Stop"_s), Qt::LeftButton);
         answer();
         QCOMPARE(context.sent<api::ProduceRecords>().size(), std::size_t{2});

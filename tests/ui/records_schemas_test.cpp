@@ -71,9 +71,11 @@ private slots:
         ui::RecordsTab tab(*context.cluster, u"orders"_s);
         tab.viewSettings().addColumn(u"$.n"_s);
         showRecord(context, tab, serde::SchemaLookup::Status::found);
+
         QCOMPARE(tab.model().index(0, ui::RecordsModel::value).data().toString(), u"{\"n\":5}"_s);
         QCOMPARE(tab.model().index(0, ui::RecordsModel::columns).data().toString(), u"5"_s);
         QVERIFY(rig::button(tab, u"orders-value v2"_s));
+
         emit tab.findChild<ui::RecordDetail*>()->copyRequested();
         const auto copy =
             serde::parse_json_record(QGuiApplication::clipboard()->text().toStdString()).value();
@@ -91,9 +93,11 @@ private slots:
     void a_record_that_does_not_match_the_subject_is_marked_with_the_reason_data() {
         QTest::addColumn<QByteArray>("value");
         QTest::addColumn<QString>("reason");
+
         QTest::newRow("valid") << QByteArray::fromStdString(framed) << QString();
         QTest::newRow("tombstone") << QByteArray() << QString();
         QTest::newRow("lookup failed") << QByteArray("\0\0\0\0\x09\x0a", 6) << QString();
+
         QTest::newRow("JSON") << QByteArray("{\"n\":5}") << u"plain JSON without a schema ID"_s;
         QTest::newRow("text") << QByteArray("five") << u"It has no schema ID"_s;
         QTest::newRow("cut") << QByteArray("\0\0\0\0\7\x80", 6) << u"Not Avro"_s;
@@ -103,11 +107,13 @@ private slots:
     void a_record_that_does_not_match_the_subject_is_marked_with_the_reason() {
         QFETCH(const QByteArray, value);
         QFETCH(const QString, reason);
+
         using Status = serde::SchemaLookup::Status;
         rig::Context context;
         addRegistry(context);
         ui::RecordsTab tab(*context.cluster, u"orders"_s);
         tab.show();
+
         api::RecordsResponse page = rig::page(
             {rig::record(0, 1, "k", value.isNull() ? std::nullopt : std::optional(value.toStdString()))},
             true);
@@ -118,14 +124,17 @@ private slots:
                                               {9, Status::unavailable}})
             page.schemas.push_back(std::make_shared<serde::ResolvedSchema>(lookup));
         context.answer(context.sent<api::ScanRecords>().back().first, page);
+
         const QModelIndex cell = tab.model().index(0, ui::RecordsModel::value);
         QCOMPARE(cell.data(ui::RecordsModel::badgeRole).toString(),
                  QString()); // The subject is not known yet.
+
         answerLookups(context, found);
         QCOMPARE(cell.data(ui::RecordsModel::badgeRole).toString(),
                  reason.isEmpty() ? QString() : u"wrong format"_s);
         QCOMPARE(cell.siblingAtColumn(ui::RecordsModel::key).data(ui::RecordsModel::badgeRole).toString(),
                  QString());
+
         for (const QString& text : {cell.data(Qt::ToolTipRole).toString(), labelsOf(tab)}) {
             QCOMPARE(text.contains(u"The value does not match orders-value (Avro)."_s), !reason.isEmpty());
             VERIFY_CONTAINS(text, reason);
@@ -137,6 +146,7 @@ private slots:
         file.write(ui::recordCsvHeader() +
                    ui::recordAsCsvLine(rig::record(0, 1, "k", framed), {{}, "{\"n\":5}"}));
         file.flush();
+
         serde::RecordFile reader(file.fileName().toStdString(), serde::RecordFile::Kind::csv, "$.n");
         const serde::RecordDraft record = reader.next().value().value();
         QCOMPARE(base::as_text(record.value.value()), framed);
@@ -147,19 +157,23 @@ private slots:
         rig::Context context;
         addRegistry(context);
         ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
+
         const auto formFor = [&](const char* topic, const auto& response) {
             edit.setTopic(rig::topic(topic));
             context.answer(context.sent<api::GetSchema>().back().first, response);
             return edit.form();
         };
+
         edit.setTopic(rig::topic("orders"));
         QVERIFY(!edit.isValid()); // Nothing is sent before the format is known.
         QCOMPARE(formFor("orders", found), Form::schema);
         QCOMPARE(formFor("plain", absent), Form::text);
         QCOMPARE(formFor("orders", found), Form::schema);
+
         edit.setForm(Form::text);
         QCOMPARE(formFor("payments", found), Form::schema);
         QCOMPARE(formFor("orders", found), Form::text);
+
         edit.setForm(Form::null);
         QCOMPARE(formFor("payments", found), Form::null);
         edit.field()->insertPlainText(u"{"_s);
@@ -168,6 +182,7 @@ private slots:
         edit.schemaPicker().choose({u"com.example.Payment"_s, 2});
         formFor("other", outage);
         VERIFY_ENDS_WITH(edit.schemaProblem(), u"Connection refused.");
+
         edit.setPayload(std::vector<base::Byte>{'x'}); // A resent record keeps its bytes in any topic.
         QVERIFY(edit.isValid());
         QCOMPARE(formFor("payments", found), Form::text);
@@ -196,10 +211,12 @@ private slots:
         ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
         edit.setTopic(rig::topic("orders"));
         answerLookups(context, found);
+
         for (const QString& replacement : {u"{}"_s, QString()}) {
             edit.setPayload(std::vector<base::Byte>{'x'});
             edit.setPayload(std::vector<base::Byte>{'y'});
             QCOMPARE(edit.form(), Form::text);
+
             edit.field()->selectAll();
             edit.field()->insertPlainText(replacement);
             QCOMPARE(edit.form(), Form::schema);
@@ -218,6 +235,7 @@ private slots:
     void a_chosen_format_outlasts_the_window_but_not_a_new_subject_or_topic() {
         using Form = ui::PayloadEdit::Form;
         api::TopicRow topic = rig::topic("orders");
+
         // Each call has a cluster and an editor of its own, as after a restart.
         const auto formAfterRestart = [&](const api::ResponseBody& lookup, bool choosesText = false) {
             rig::Context context;
@@ -225,16 +243,20 @@ private slots:
             ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
             edit.setTopic(topic);
             answerLookups(context, lookup);
+
             if (choosesText) {
                 edit.setForm(Form::hex);
                 edit.setForm(Form::text);
             }
             return edit.form() == Form::text && !edit.isValid() ? std::nullopt : std::optional(edit.form());
         };
+
         QCOMPARE(formAfterRestart(absent, true), Form::text);
         QCOMPARE(formAfterRestart(found), Form::schema); // The subject appeared after the choice.
+
         QCOMPARE(formAfterRestart(found, true), Form::text);
         QCOMPARE(formAfterRestart(found), Form::text);
+
         topic.id.bytes[0] = 1;
         QCOMPARE(formAfterRestart(found), Form::schema);
         QCOMPARE(formAfterRestart(outage, true), Form::text);
@@ -271,17 +293,21 @@ private slots:
         QVERIFY(file.open());
         file.write("{\"n\":5}\n{\"n\":\"five\"}\n{\"n\":6}\n");
         file.flush();
+
         rig::Context context;
         addRegistry(context);
         ui::SendManyDialog dialog(*context.cluster, u"orders"_s, file.fileName());
         dialog.show();
         QVERIFY(!dialog.submitButton()->isEnabled()); // Nothing is sent before the format is known.
+
         answerLookups(context, found);
         QTRY_VERIFY(dialog.submitButton()->isEnabled());
+
         dialog.submit();
         const auto [id, sent] = context.sent<api::ProduceRecords>().at(0);
         QCOMPARE(sent.records.size(), 1U);
         QCOMPARE(base::as_text(sent.records[0].value.value()), framed);
+
         context.answer(id, api::ProduceResponse{.done = 1});
         VERIFY_CONTAINS(labelsOf(dialog), u"The value of record 2 does not match the schema: $.n"_s);
     }
@@ -292,16 +318,20 @@ private slots:
     }
     void sending_many_without_the_schema_needs_a_choice() {
         QFETCH(const bool, isRegistryDown);
+
         rig::Context context;
         addRegistry(context);
         ui::SendManyDialog dialog(
             *context.cluster, u"orders"_s,
             std::vector{rig::record(0, 1, "k", "plain"), rig::record(0, 2, "k", framed)});
         dialog.show();
+
         answerLookups(context, isRegistryDown ? api::ResponseBody(outage) : api::ResponseBody(found));
         TRY_VERIFY_CONTAINS(labelsOf(dialog), isRegistryDown ? u"Connection refused"_s : u"does not match"_s);
+
         dialog.submit();
         VERIFY_EMPTY(context.sent<api::ProduceRecords>());
+
         auto* without = dialog.findChild<QCheckBox*>(u"withoutSchema"_s);
         QVERIFY(without->isVisible());
         without->click();
@@ -321,14 +351,17 @@ private slots:
     void a_load_generator_proposes_the_subject_of_its_topic() {
         rig::Context context;
         addRegistry(context);
+
         QWidget window;
         const auto boxes =
             ui::promptStartProducer(context.cluster.get(), &window)->findChildren<QComboBox*>();
         QComboBox *topic = boxes.at(0), *subject = boxes.at(1);
         QCOMPARE(subject->accessibleName(), u"Value subject"_s);
+
         topic->setCurrentText(u"orders"_s);
         answerLookups(context, found);
         QCOMPARE(subject->currentText(), u"orders-value"_s);
+
         topic->setCurrentText(u"empty"_s);
         answerLookups(context, found);
         QCOMPARE(subject->currentText(), QString());
@@ -339,11 +372,14 @@ private slots:
         edit.restore({ui::PayloadEdit::Form::schema, u"{\"n\":true}"_s, {u"orders-value"_s}});
         edit.show();
         QVERIFY(!edit.isValid());
+
         context.answer(context.sent<api::GetSchema>().at(0).first, api::SchemaResponse{{.id = 7}, source});
         QTRY_VERIFY(edit.schemaProblem().startsWith("$.n"_L1));
         QCOMPARE(edit.field()->extraSelections().at(0).cursor.selectedText(), u"true"_s);
+
         rig::button(edit, u"Sample"_s)->click();
         QVERIFY(edit.isValid());
+
         edit.field()->setPlainText(u"{\"n\":5}"_s);
         QCOMPARE(base::as_text(edit.payload().value()), framed);
     }

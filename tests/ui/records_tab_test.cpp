@@ -125,9 +125,11 @@ private slots:
     void a_typed_filter_applies_only_after_enter() {
         RecordsTabFixture tab;
         VERIFY_EMPTY(tab.line()->notice());
+
         QTest::keyClicks(tab.filter(), u"customer-42"_s);
         QCOMPARE(tab.scans().size(), std::size_t{1});
         VERIFY_CONTAINS(tab.line()->notice(), "Enter"_L1);
+
         QTest::keyClick(tab.filter(), Qt::Key_Return);
         QCOMPARE(tab.scans().size(), std::size_t{2});
         QCOMPARE(tab.lastScan().contains, std::string("customer-42"));
@@ -139,10 +141,12 @@ private slots:
         chooseStart(*tab.start(), u"From offset"_s);
         QVERIFY(tab.offset()->hasFocus());
         VERIFY_CONTAINS(tab.line()->notice(), "offset"_L1); // A notice explains that nothing was read yet.
+
         QTest::keyClicks(tab.offset(), u"1 204"_s);
         QTest::keyClick(tab.offset(), Qt::Key_Return);
         QCOMPARE(tab.lastScan().start, api::ScanStart(api::FromOffset{1204}));
         QCOMPARE(tab.lastScan().limit, 500);
+
         auto* count = tab.bar()->findChild<QSpinBox*>();
         QVERIFY(count->isVisible());
         count->selectAll();
@@ -154,11 +158,13 @@ private slots:
     void a_typed_start_time_is_used_unchanged() {
         RecordsTabFixture tab;
         chooseStart(*tab.start(), u"From time"_s);
+
         tab.time()->setFocus();
         tab.time()->selectAll();
         QTest::keyClicks(tab.time(), u"2024-02-29 10:42:18.930"_s);
         QTest::keyClick(tab.time(), Qt::Key_Return);
         QCOMPARE(tab.lastScan().start, api::ScanStart(api::FromTime{1'709'203'338'930}));
+
         const auto before = tab.scans().size();
         tab.time()->selectAll();
         QTest::keyClicks(tab.time(), u"2023-02-29"_s); // This date does not exist.
@@ -170,15 +176,18 @@ private slots:
     void common_time_formats_are_parsed_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<qint64>("expected"); // -1 if the text is not a valid time.
+
         const auto row = [](const char* text, qint64 time) {
             QTest::newRow(text) << QString::fromLatin1(text) << time;
         };
+
         row("1970-01-01 00:00:00.001", 1);
         row("2024-02-29", 1'709'164'800'000);
         row("2024-02-29T10:42Z", 1'709'203'320'000);
         row("2024-02-29 12:42 +02:00", 1'709'203'320'000);
         row("10:42", 1'709'203'320'000);
         row("1709203320123", 1'709'203'320'123);
+
         row("10:60", -1);
         row("2024-02-30", -1);
         row("yesterday", -1);
@@ -202,11 +211,14 @@ private slots:
         RecordsTabFixture tab;
         tab.grow(0, 100);
         VERIFY_EMPTY(tab.line()->notice());
+
         tab.grow(3, 52);
         QCOMPARE(tab.line()->notice(), u"12 new records"_s);
+
         QTest::mouseClick(rig::button(tab.tab, u"12 new records"_s), Qt::LeftButton);
         QCOMPARE(tab.scans().size(), std::size_t{2});
         VERIFY_EMPTY(tab.line()->notice());
+
         // Newly appended records count as newest, regardless of their timestamps.
         QCOMPARE(std::ranges::count(tab.lastScan().seen, api::RecordPosition{3, 40, 1'700'000'000'000}), 1);
     }
@@ -215,13 +227,16 @@ private slots:
         RecordsTabFixture tab;
         QTest::keyClicks(tab.filter(), u"$.total >"_s);
         QVERIFY(tab.shows(u"previous result"_s));
+
         QTest::keyClick(tab.filter(), Qt::Key_Return);
         QCOMPARE(tab.tab.model().rowCount(), 0);
         QVERIFY(tab.shows(u"Nothing was read"_s));
         QVERIFY(!tab.shows(u"scanned"_s));
+
         QTest::keyClicks(tab.filter(), u" 10"_s);
         QTest::keyClick(tab.filter(), Qt::Key_Return);
         tab.finish({});
+
         QTest::keyClicks(tab.filter(), u"0"_s);
         tab.context.session->next.topics = {rig::topic("orders", 6, 9'000'000)};
         tab.context.drain();
@@ -243,12 +258,15 @@ private slots:
         RecordsTabFixture tab;
         tab.reopen();
         QCOMPARE(tab.scans().size(), std::size_t{1});
+
         tab.grow(3, 52);
         tab.reopen();
         QCOMPARE(tab.scans().size(), std::size_t{2});
+
         tab.finish({rig::record(0, 1, "a", "b"), rig::record(3, 51, "c", "d")});
         auto* table = tab.tab.findChild<ui::DataTable*>();
         QCOMPARE(tab.tab.model().record(table->currentRow()).offset, 51); // The newest is selected again.
+
         table->selectRow(1);
         tab.grow(3, 53);
         tab.reopen();
@@ -260,13 +278,16 @@ private slots:
         RecordsTabFixture tab;
         QTest::keyClicks(tab.filter(), u"a\r"_s);
         tab.finish({rig::record(0, 1, "a", "b")});
+
         api::PartitionRow truncated{.key = {"orders", 0}, .log_start_offset = 50, .high_watermark = 100};
         tab.context.session->next.partitions = {truncated};
         tab.context.drain();
+
         tab.reopen();
         QCOMPARE(tab.scans().size(), std::size_t{2});
         QVERIFY(tab.shows(u"as of "_s));
         QCOMPARE(tab.line()->notice(), u"Records were deleted: read again"_s);
+
         api::TopicRow recreated = rig::topic("orders");
         recreated.id.bytes[0] = 1;
         tab.context.session->next.topics = {recreated};
@@ -297,20 +318,26 @@ private slots:
         RecordsTabFixture tab;
         auto* next = tab.named<QPushButton>("Next page");
         QVERIFY(!next->isVisible()); // All records fit on one page.
+
         tab.tab.read();
         const std::vector<api::RecordPosition> second{{0, 90, -1}, {3, 30, -1}};
         tab.finish({rig::record(0, 99, "a", "b")}, second);
+
         QTest::mouseClick(next, Qt::LeftButton);
         QCOMPARE(tab.lastScan().after, second);
+
         tab.finish({rig::record(0, 89, "a", "b")}, {{0, 80, -1}});
         tab.grow(3, 52); // This does not affect an older page.
         VERIFY_EMPTY(tab.line()->notice());
+
         QTest::mouseClick(next, Qt::LeftButton);
         tab.finish({});
         QVERIFY(!next->isEnabled());
+
         auto* previous = tab.named<QPushButton>("Previous page");
         QTest::mouseClick(previous, Qt::LeftButton);
         QCOMPARE(tab.lastScan().after, second);
+
         tab.finish({rig::record(0, 89, "a", "b")}, {{0, 80, -1}});
         QTest::keyClick(tab.tab.findChild<ui::DataTable*>(), Qt::Key_PageUp, Qt::AltModifier);
         VERIFY_EMPTY(tab.lastScan().after);
@@ -320,11 +347,13 @@ private slots:
         RecordsTabFixture tab({rig::record(2, 7, std::string("\x00\xff", 2), "v")});
         chooseStart(*tab.start(), u"Newest by time"_s);
         tab.finish({rig::record(2, 7, std::string("\x00\xff", 2), "v")});
+
         QTest::mouseClick(rig::button(tab.tab, u"Find all with this key"_s), Qt::LeftButton);
         QCOMPARE(*tab.lastScan().key, (std::vector<base::Byte>{0x00, 0xff}));
         VERIFY_EMPTY(tab.lastScan().partitions);
         VERIFY_EMPTY(tab.lastScan().contains);
         QCOMPARE(tab.lastScan().start, api::ScanStart(api::FromOldest{}));
+
         tab.finish({});
         for (QPushButton* chip : tab.bar()->findChildren<QPushButton*>())
             if (chip->text().startsWith("key "_L1)) QTest::mouseClick(chip, Qt::LeftButton);
@@ -336,13 +365,16 @@ private slots:
         old.timestamp_ms = 1;
         fresh.timestamp_ms = QDateTime::currentMSecsSinceEpoch();
         RecordsTabFixture tab({fresh});
+
         const auto shown = [&](int row) {
             return tab.tab.model().index(row, ui::RecordsModel::time).data().toString();
         };
         QCOMPARE(shown(0).size(), u"00:00:00.001"_s.size());
+
         tab.tab.read();
         tab.finish({old, fresh});
         QCOMPARE(shown(1), u"1970-01-01 00:00:00.001"_s);
+
         auto* table = tab.tab.findChild<ui::DataTable*>();
         const QFont font = tab.tab.model().index(1, 0).data(Qt::FontRole).value<QFont>();
         QCOMPARE_GE(table->columnWidth(0), QFontMetrics(font).horizontalAdvance(shown(1)) + 16);
@@ -357,6 +389,7 @@ private slots:
         column->addWidget(&outside);
         column->addWidget(&tab.tab);
         rig::bringToFront(window, &outside);
+
         QTest::keyClick(&outside, Qt::Key_F5);
         QCOMPARE(tab.scans().size(), std::size_t{2});
     }
@@ -378,20 +411,25 @@ private slots:
     }
     void send_and_its_result_are_visible_at_every_window_size() {
         QFETCH(const QSize, size);
+
         support::WindowFixture fixture;
         fixture.window().resize(size);
         ui::ClusterContext& cluster = fixture.openRunning();
         fixture.session().add_topic("orders", 6, 0);
         cluster.bridge().drainNow();
+
         cluster.run(u"produce.show"_s);
         ui::ProduceDock* dock = nullptr;
         QTRY_VERIFY((dock = fixture.window().findChild<ui::ProduceDock*>()));
+
         QPushButton* send = rig::button(*dock, u"Send   Ctrl+Enter"_s);
         QTRY_VERIFY(isWidgetFullyVisible(*send));
         QTRY_COMPARE_GT(dock->findChildren<QPlainTextEdit*>().last()->visibleRegion().boundingRect().height(),
                         40);
+
         QTest::mouseClick(send, Qt::LeftButton);
         cluster.bridge().drainNow();
+
         const auto result = [&]() -> QLabel* {
             for (QLabel* label : dock->findChildren<QLabel*>())
                 if (label->text().contains("partition 0, offset"_L1)) return label;

@@ -63,6 +63,7 @@ inline api::Record record(int partition, std::int64_t offset, std::optional<std:
     it.partition = partition;
     it.offset = offset;
     it.timestamp_ms = 1'700'000'000'000 + offset;
+
     if (key) it.key = base::Buffer::of(bytes(*key));
     if (value) it.value = base::Buffer::of(bytes(*value));
     it.size = static_cast<std::int32_t>((key ? key->size() : 0) + (value ? value->size() : 0));

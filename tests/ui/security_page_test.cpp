@@ -92,12 +92,14 @@ private slots:
         SecurityPageFixture rig(false);
         ui::SecurityPage page(*rig.cluster);
         page.show();
+
         const auto* tabs = page.findChild<QTabWidget*>();
         for (const char* name : {"addUser", "issueCertificate", "allowAccess", "applyListeners",
                                  "addNetworkRule", "nextKeyStep", "importAuthority"}) {
             const auto* button = named<QPushButton>(page, QLatin1StringView(name));
             QVERIFY2(!button->isEnabled() && !button->toolTip().isEmpty(), name);
         }
+
         QVERIFY(!named<QCheckBox>(page, u"listener.2"_s)->isEnabled());
         VERIFY_EMPTY(rig.session->submitted);
         QCOMPARE(tabs->count(), 8);
@@ -119,24 +121,31 @@ private slots:
         SecurityPageFixture rig;
         ui::ListenersTab tab(*rig.cluster);
         tab.show();
+
         auto* apply = named<QPushButton>(tab, u"applyListeners"_s);
         QVERIFY(!apply->isEnabled());
+
         named<QCheckBox>(tab, u"listener.2"_s)->click();
         QVERIFY(!apply->isEnabled());
         QVERIFY(showsText(tab, ui::ruleText(api::ListenerRule::login_needs_in_cluster_tls)));
+
         named<QPushButton>(tab, u"asMskHasIt"_s)->click();
         QVERIFY(apply->isEnabled());
         QVERIFY(showsText(tab, u"MSK supports these settings"_s)); // MSK allows plaintext and SCRAM together.
+
         named<QCheckBox>(tab, u"listener.0"_s)->click();
         QVERIFY(showsText(tab, u"will be disconnected"_s));
+
         apply->click();
         const auto sent = rig.sent<api::SwitchListeners>();
         QCOMPARE(sent.size(), std::size_t{1});
+
         const api::ListenerPlan wanted = sent[0].second.plan;
         QVERIFY(wanted.scram);
         QVERIFY(wanted.in_cluster_tls);
         QVERIFY(!wanted.plaintext);
         QVERIFY(!apply->isEnabled());
+
         rig.setPlan(wanted);
         rig.answer(sent[0].first, api::Done{});
         rig::button(tab, u"Revert"_s)->click();
@@ -148,11 +157,13 @@ private slots:
                                 {api::ListenerKind::tls, 9094, "127.10.1.1:9094"}};
         rig.drain();
         ui::ListenersTab tab(*rig.cluster);
+
         const auto state = [&](int kind) {
             return named<QLabel>(tab, u"listenerState.%1"_s.arg(kind))->text();
         };
         QCOMPARE((QStringList{state(0), state(1), state(2)}),
                  (QStringList{u"Listening"_s, u"Still listening"_s, u"Off"_s}));
+
         named<QCheckBox>(tab, u"listener.2"_s)->click();
         QCOMPARE(state(2), u"On after Apply"_s);
     }
@@ -170,31 +181,38 @@ private slots:
         f.openRunning();
         f.session().secure();
         support::settle(f);
+
         int clicks = 0;
         const auto click = [&](QWidget* widget, const QRect& part = {}) {
             QVERIFY(widget);
             QVERIFY(widget->isVisible());
             QVERIFY(widget->isEnabled());
+
             QTest::mouseClick(widget, Qt::LeftButton, {}, part.isNull() ? QPoint() : part.center());
             ++clicks;
             support::settle(f);
         };
+
         auto* sidebar = f.find<QTreeWidget>("clusterPages");
         click(sidebar->viewport(),
               sidebar->visualItemRect(sidebar->findItems(u"Security"_s, Qt::MatchRecursive).at(0)));
         QTabBar* tabs = f.window().findChild<ui::SecurityPage*>()->findChild<QTabWidget*>()->tabBar();
         click(tabs, tabs->tabRect(2));
         click(f.find<QPushButton>("addUser"));
+
         auto* dialog = f.window().findChild<ui::UserDialog*>();
         QVERIFY(QTest::qWaitForWindowActive(dialog));
         support::settle(f);
+
         QTest::keyClicks(dialog->focusWidget(), u"carol"_s);
         click(named<QComboBox>(*dialog, u"Access to topic"_s)->lineEdit());
         QTest::keyClicks(dialog->focusWidget(), u"payments"_s);
         QVERIFY(showsText(*dialog, u"There is no ACL for topic payments"_s));
+
         click(dialog->submitButton());
         QCOMPARE_LE(clicks, 5);
         QTRY_VERIFY((support::settle(f), showsText(f.window(), u"carol can log in now"_s)));
+
         QStringList added;
         for (const api::Command& command : f.session().commands()) {
             if (const auto* it = command.get_if<api::AddAcls>())
@@ -208,12 +226,15 @@ private slots:
         ui::UserDialog dialog(*rig.cluster, {}, u"alice"_s);
         rig.answer(rig.sent<api::DescribeUsers>().at(0).first, api::UsersResponse{});
         dialog.show();
+
         named<QComboBox>(dialog, u"Access to topic"_s)->setEditText(u"orders"_s);
         named<QComboBox>(dialog, u"Role"_s)->setCurrentIndex(1);
         dialog.submit();
+
         rig.answer(rig.sent<api::SetUser>().at(0).first, api::Done{});
         const auto [request, command] = rig.sent<api::AddAcls>().at(0);
         QCOMPARE(command.acls, ui::aclsFor({ui::ClientRole::produce, "User:alice", "orders"}));
+
         rig.answer(request, api::Failed{});
         QVERIFY(dialog.isVisible());
         QVERIFY(showsText(dialog, u"The user was added, but not its ACLs"_s));
@@ -224,12 +245,15 @@ private slots:
         tab.show();
         auto* rules = named<QCheckBox>(tab, u"onlyAsMsk"_s);
         rules->setChecked(false);
+
         auto* apply = named<QPushButton>(tab, u"applyListeners"_s);
         named<QCheckBox>(tab, u"listener.0"_s)->click();
         QVERIFY(!apply->isEnabled());
         QCOMPARE(apply->toolTip(), ui::ruleText(api::ListenerRule::nothing_open));
+
         named<QCheckBox>(tab, u"listener.3"_s)->click();
         QVERIFY(apply->isEnabled());
+
         rules->setChecked(true);
         QVERIFY(!apply->isEnabled());
     }
@@ -237,13 +261,16 @@ private slots:
         SecurityPageFixture rig;
         ui::ListenersTab tab(*rig.cluster);
         tab.show();
+
         QTest::keyClick(named<QComboBox>(tab, u"reach"_s), Qt::Key_End);
         auto* apply = named<QPushButton>(tab, u"applyListeners"_s);
         QCOMPARE(apply->toolTip(), ui::ruleText(api::ListenerRule::network_needs_authentication));
         QVERIFY(showsText(tab, u"can try passwords"_s));
+
         named<QPushButton>(tab, u"asMskHasIt"_s)->click();
         QVERIFY(showsText(tab, ui::ruleText(api::ListenerRule::public_access_needs_deny_by_default)));
         QVERIFY(!apply->isEnabled());
+
         rig.next().open_without_acl = false;
         rig.drain();
         apply->click();
@@ -264,6 +291,7 @@ private slots:
         row.security_groups = {"sg-1"};
         row.ingress_rules = {"sg-2:9098"};
         rig.drain();
+
         ui::NetworkTab tab(*rig.cluster);
         tab.show();
         QVERIFY(showsText(tab, u"sg-2:9098"_s));
@@ -275,12 +303,15 @@ private slots:
         rig.drain();
         ui::NetworkTab tab(*rig.cluster);
         tab.show();
+
         tab.add(u"127.1.0.0/33"_s);
         auto* dialog = tab.findChild<QDialog*>();
         named<QLineEdit>(*dialog, u"Ports"_s)->setText(u"9096"_s);
         rig::button(*dialog, u"Add rule"_s)->click();
+
         const auto [request_id, command] = rig.sent<api::SetNetworkRules>().at(0);
         QCOMPARE(*command.rules, std::vector<std::string>({"127.0.0.1", "127.1.0.0/33:9096"}));
+
         rig.answer(request_id, api::Failed{kafka::ErrorCode::invalid_request, "33 is too many bits"});
         QVERIFY(dialog->isVisible());
         QVERIFY(showsText(*dialog, u"too many bits"_s));
@@ -291,21 +322,26 @@ private slots:
         rig.cluster->setKeyring({{}, [&](const QString&, const QString& secret, QObject*, const auto& done) {
                                      done(kept = secret, failure);
                                  }});
+
         ui::KeysTab tab(*rig.cluster);
         tab.show();
+
         const auto encrypt = [&] {
             named<QPushButton>(tab, u"nextKeyStep"_s)->click();
             rig::button(*tab.findChildren<QDialog*>().last(), u"Encrypt"_s)->click();
         };
+
         encrypt();
         VERIFY_EMPTY(rig.session->submitted);
         QVERIFY(showsText(tab, u"Nothing was encrypted"_s));
+
         failure.clear();
         encrypt();
         rig.answer(rig.sent<api::StopCluster>().at(0).first, api::Done{});
         const auto [request_id, key] = rig.sent<api::UseMasterKey>().at(0);
         QCOMPARE(kept.size(), 64);
         QCOMPARE(key.secret, kept.toStdString());
+
         rig.answer(request_id, api::Done{});
         QCOMPARE(rig.sent<api::StartCluster>().size(), std::size_t{1});
     }
@@ -316,11 +352,13 @@ private slots:
             {[](const QString& entry, QObject*, const auto& done) { done(u"of "_s + entry, QString()); },
              {}});
         QSignalSpy locked(rig.cluster.get(), &ui::ClusterContext::unlockFailed);
+
         rig.cluster->start();
         QCOMPARE(rig.sent<api::UseMasterKey>().at(0).second.secret, std::string("of entry"));
         rig.answer(rig.sent<api::UseMasterKey>().at(0).first, api::Failed{});
         QCOMPARE(locked.size(), 1);
         VERIFY_EMPTY(rig.sent<api::StartCluster>());
+
         rig.cluster->start();
         rig.answer(rig.sent<api::UseMasterKey>().at(1).first, api::Done{});
         QCOMPARE(rig.sent<api::StartCluster>().size(), std::size_t{1});
@@ -329,6 +367,7 @@ private slots:
         SecurityPageFixture rig;
         ui::UsersTab tab(*rig.cluster);
         tab.setVisible(true);
+
         const auto isOldAfter = [&](const api::ResponseBody& answer) {
             tab.findChild<ui::Poller*>()->poll();
             rig.answer(rig.sent<api::DescribeUsers>().back().first, answer);
@@ -336,6 +375,7 @@ private slots:
                 return it->isVisible() && it->text().contains(u"This data is from");
             });
         };
+
         QVERIFY(!isOldAfter(api::UsersResponse{}));
         QVERIFY(isOldAfter(api::Failed{}));
         QVERIFY(!isOldAfter(api::UsersResponse{}));
@@ -374,15 +414,18 @@ private slots:
     void the_first_acl_of_a_topic_names_the_running_clients_that_it_locks_out() {
         SecurityPageFixture rig;
         ui::Health::of(rig.cluster->bridge()).pollClients();
+
         const auto client = [](const char* id, const char* principal) {
             return api::Client{.name = {.id = id, .principal = principal}, .connections = 1};
         };
         rig.answer(rig.sent<api::DescribeClients>().at(0).first,
                    api::ClientsResponse{{client("shop", "User:alice"), client("billing", "User:bob"),
                                          client("tracker", "User:alice")}});
+
         ui::AllowDialog dialog(*rig.cluster, {}, {});
         dialog.propose({orders, "User:bob"});
         dialog.show();
+
         rig.answer(rig.sent<api::DescribeTraffic>().at(0).first,
                    api::TrafficResponse{{{"shop", "orders"}, {"billing", "orders"}, {"tracker", "clicks"}}});
         QVERIFY(showsText(dialog, u"would be denied: shop."_s));
@@ -392,9 +435,11 @@ private slots:
         ui::AllowDialog dialog(*rig.cluster, {api::Acl{orders, "User:alice"}}, {});
         dialog.propose({{api::ResourceKind::topic, "ord", api::PatternKind::prefixed}, "User:bob"});
         dialog.show();
+
         for (QCheckBox* box : dialog.findChildren<QCheckBox*>())
             if (!box->isChecked()) box->click();
         rig::button(dialog, u"Add ACLs"_s)->click();
+
         const auto added = rig.sent<api::AddAcls>().at(0).second.acls;
         QCOMPARE(added.size(), 1);
         QCOMPARE(added[0].resource.pattern, api::PatternKind::prefixed);
@@ -404,14 +449,17 @@ private slots:
         ui::UserDialog dialog(*rig.cluster, {}, u"alice"_s);
         rig.answer(rig.sent<api::DescribeUsers>().at(0).first, api::UsersResponse{});
         dialog.show();
+
         QCOMPARE(ui::strengthOf(dialog.password()), ui::Strength::strong);
         QCOMPARE_NE(ui::makePassword(), ui::makePassword());
         QCOMPARE(ui::strengthOf(u"aaaaaaaaaaaaaaaaaaaaaaaa"_s), ui::Strength::weak);
+
         rig::button(dialog, u"Add user"_s)->click();
         const auto sent = rig.sent<api::SetUser>();
         QCOMPARE(sent.size(), std::size_t{1});
         QCOMPARE(sent[0].second.name, std::string("alice"));
         QCOMPARE(sent[0].second.password, dialog.password().toStdString());
+
         rig.answer(sent[0].first, api::Failed{kafka::ErrorCode::unacceptable_credential, "Not so."});
         QVERIFY(dialog.isVisible());
         QVERIFY(showsText(dialog, u"Not so"_s));
@@ -422,6 +470,7 @@ private slots:
         tab.setVisible(true);
         rig.answer(rig.sent<api::DescribeUsers>().back().first,
                    api::UsersResponse{{{"alice", {{api::ScramMechanism::sha_512, 4096}}}}});
+
         const auto* model = tab.findChild<ui::DataTable*>()->model();
         QCOMPARE(model->rowCount(), 1);
         QCOMPARE(model->index(0, 0).data().toString(), u"alice"_s);
@@ -432,23 +481,28 @@ private slots:
         constexpr qint64 day = 86'400'000, now = 1'800'000'000'000;
         api::Certificate it;
         it.from_ms = now - 10 * day;
+
         const auto at = [&](qint64 until) {
             it.until_ms = until;
             return ui::validityText(it, now);
         };
+
         QCOMPARE(at(now + 12 * day), u"for 12 more days"_s);
         QCOMPARE(at(now + day / 2), u"expires today"_s);
         QCOMPARE(at(now - 3 * day), u"expired 3 days ago"_s);
+
         it.revoked = true;
         QCOMPARE(at(now + day), u"revoked"_s);
     }
     void acls_are_derived_from_the_chosen_access() {
         const auto producer = ui::aclsFor({ui::ClientRole::produce, "User:a", "orders", false, {}, "tx", {}});
         QCOMPARE(producer.size(), std::size_t{4});
+
         const auto consumer = ui::aclsFor({ui::ClientRole::consume, "User:a", "orders", true, "g", {}, {}});
         QCOMPARE(consumer.size(), std::size_t{3});
         QCOMPARE(consumer[0].resource.pattern, api::PatternKind::prefixed);
         QCOMPARE(consumer[2].resource.kind, api::ResourceKind::group);
+
         const auto missing = ui::aclsToAllow(refusal(api::RefusalCause::acl_missing));
         QCOMPARE(missing.size(), std::size_t{1});
         QCOMPARE(ui::aclText(missing[0]), u"alice may write to topic orders"_s);
@@ -459,10 +513,12 @@ private slots:
         dialog.show();
         auto* save = rig::button(dialog, u"Add ACLs"_s);
         QVERIFY(!save->isEnabled());
+
         named<QComboBox>(dialog, u"Principal"_s)->setEditText(u"alice"_s);
         named<QComboBox>(dialog, u"Name"_s)->setEditText(u"orders"_s);
         QVERIFY(save->isEnabled());
         QVERIFY(showsText(dialog, u"all clients have access"_s));
+
         for (auto* box : dialog.findChildren<QCheckBox*>())
             if (box->text().startsWith(u"Keep access for all other"_s)) box->click();
         save->click();
@@ -470,6 +526,7 @@ private slots:
         QCOMPARE(sent[0].second.acls.size(), std::size_t{3});
         QCOMPARE(sent[0].second.acls[0].principal, std::string("User:alice"));
         QCOMPARE(sent[0].second.acls[2].principal, std::string("User:*"));
+
         // There is no warning if the topic already has an ACL.
         ui::AllowDialog second(*rig.cluster, sent[0].second.acls, {});
         second.show();
@@ -482,14 +539,17 @@ private slots:
         matrix.setRules({{orders, "User:alice", "*", api::Operation::write, true}}, {});
         QCOMPARE(matrix.rowCount(), 2);    // User:* and alice.
         QCOMPARE(matrix.columnCount(), 5); // Includes three resource types without ACLs.
+
         std::vector<api::AccessVerdict> verdicts;
         for (const api::AccessQuery& query : matrix.queries()) {
             const bool allowed =
                 query.operation == api::Operation::write || query.operation == api::Operation::describe;
             verdicts.push_back({allowed, api::AccessReason::no_match, {}});
         }
+
         matrix.setVerdicts(verdicts);
         QCOMPARE(matrix.index(0, 1).data().toString(), u"write"_s); // WRITE implies DESCRIBE.
+
         verdicts.pop_back();
         matrix.setVerdicts(verdicts); // These results belong to other ACLs.
         QCOMPARE(matrix.index(0, 1).data().toString(), u"write"_s);
@@ -500,6 +560,7 @@ private slots:
         tab.setVisible(true);
         rig.answer(rig.sent<api::DescribeAcls>().back().first,
                    api::AclsResponse{{{orders, "User:alice", "*", api::Operation::write, true}}});
+
         const auto answerMatrix = [&](bool open) {
             const auto [request_id, submittedRequest] = rig.sent<api::CheckAccess>().back();
             api::AccessResponse answer;
@@ -510,6 +571,7 @@ private slots:
             }
             rig.answer(request_id, answer);
         };
+
         answerMatrix(true);
         const auto* matrix = tab.findChild<ui::AccessMatrix*>();
         QCOMPARE(matrix->principal(1), "User:alice");
@@ -520,15 +582,18 @@ private slots:
         deny->click();
         QVERIFY(!deny->isChecked());
         VERIFY_EMPTY(rig.sent<api::AlterConfig>());
+
         rig::button(*tab.findChild<QDialog*>(), u"Apply and restart"_s)->click();
         const auto [request_id, change] = rig.sent<api::AlterConfig>().at(0);
         QCOMPARE(change.owner.kind, api::ConfigResource::all_brokers);
         QCOMPARE(change.changes.at("allow.everyone.if.no.acl.found").value(), "false");
         QVERIFY(!deny->isEnabled());
+
         rig.next().open_without_acl = false;
         rig.answer(request_id, api::Done{});
         QVERIFY(deny->isChecked());
         QVERIFY(deny->isEnabled());
+
         answerMatrix(false);
         QCOMPARE(matrix->index(1, 2).data().toString(), u"denied by default"_s);
     }
@@ -542,9 +607,11 @@ private slots:
         SecurityPageFixture rig;
         ui::AccessTest test(*rig.cluster);
         test.show();
+
         test.runCheck({"User:alice", "127.0.0.1", api::Operation::write, orders});
         const auto sent = rig.sent<api::CheckAccess>();
         QCOMPARE(sent.back().second.queries.front().operation, api::Operation::write);
+
         api::Acl denies{orders, "User:*", "*", api::Operation::write, false};
         rig.answer(sent.back().first, api::AccessResponse{{{false, api::AccessReason::acl, denies}}});
         QCOMPARE(test.findChild<QLabel*>(u"verdict"_s)->text(),
@@ -568,6 +635,7 @@ private slots:
         SecurityPageFixture rig;
         ui::SecurityPage page(*rig.cluster);
         page.show();
+
         for (const char* name : {"shop", "billing"}) {
             api::AccessRefused refused = refusal(api::RefusalCause::acl_missing);
             refused.principal = "User:ANONYMOUS";
@@ -575,6 +643,7 @@ private slots:
             rig.session->next.events.push_back({1000, refused});
         }
         rig.drain();
+
         for (const QString& name : {u"shop"_s, u"billing"_s}) {
             page.open({u"refusals"_s, name});
             VERIFY_STARTS_WITH(
@@ -587,15 +656,18 @@ private slots:
         page.open({u"refusals"_s});
         page.show();
         QVERIFY(page.findChild<ui::DeniedRequestsTab*>()->findChild<ui::EmptyState*>()->isVisible());
+
         api::AccessRefused refused = refusal(api::RefusalCause::acl_missing);
         refused.times = 3;
         rig.session->next.events = {{1000, refused}, {2000, refused}};
         rig.drain();
+
         const auto* tab = page.findChild<ui::DeniedRequestsTab*>();
         const auto* model = tab->findChild<ui::DataTable*>()->model();
         QCOMPARE(model->rowCount(), 1);
         QCOMPARE(model->index(0, 3).data().toString(), u"6"_s);
         QVERIFY(showsText(*tab, ui::denialRemedy(refused)));
+
         named<QPushButton>(*tab, u"quickFix"_s)->click();
         const auto* dialog = page.window()->findChild<ui::AllowDialog*>();
         QVERIFY(dialog);
@@ -609,9 +681,11 @@ private slots:
         session(rig).security.authority_file = "/x/ca.pem";
         session(rig).security.plan = plan;
         rig.drain();
+
         ui::ConnectDialog dialog(*rig.cluster, {api::ListenerKind::scram, u"alice"_s, u"s3cret\"x"_s});
         dialog.show();
         QCOMPARE(dialog.findChild<ui::CopyField*>(u"bootstrap"_s)->text(), u"127.10.1.1:9096"_s);
+
         const auto* tabs = dialog.findChild<QTabWidget*>();
         for (int tab = 0; tab < tabs->count(); ++tab) {
             const QString text = tabs->widget(tab)->findChild<ui::CopyField*>()->text();
@@ -620,6 +694,7 @@ private slots:
                          qPrintable(tabs->tabText(tab) + QLatin1StringView(word)));
             }
         }
+
         named<QPushButton>(dialog, u"tryConnection"_s)->click();
         QCOMPARE(rig.sent<api::TryConnection>().back().second.user, std::string("alice"));
         rig.answer(rig.sent<api::TryConnection>().back().first,

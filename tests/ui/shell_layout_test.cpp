@@ -59,12 +59,14 @@ private slots:
     void pages_that_need_a_missing_capability_are_not_listed() {
         ShellLayout f;
         QVERIFY(!f.row(u"AWS"_s)->isHidden());
+
         api::ClusterRow row = f.cluster.bridge().cluster();
         row.capabilities.local_cluster = false;
         f.session().feed().put(row);
         f.cluster.bridge().drainNow();
         VERIFY_CONTAINS(f.list().pages(), u"topics"_s);
         QVERIFY(f.row(u"AWS"_s)->isHidden());
+
         // The entry stays for its other tabs.
         emit f.list().itemClicked(f.row(u"Clients"_s), 0);
         QCOMPARE(f.find<QTabBar>("pageTabs")->count(), 3);
@@ -81,17 +83,22 @@ private slots:
         ShellLayout f;
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         auto* tabs = f.find<QTabBar>("pageTabs");
+
         f.cluster.go(u"quotas"_s);
         QVERIFY(tabs->isVisible());
         QVERIFY(f.row(u"Clients"_s)->isSelected());
+
         f.press(Qt::Key_F6, Qt::ControlModifier);
         QCOMPARE(f.location().page, u"wire"_s);
+
         tabs->setFocus();
         f.press(Qt::Key_Left);
         f.press(Qt::Key_Left);
         QCOMPARE(f.location().page, u"transactions"_s);
+
         f.window().navigator().back();
         QCOMPARE(tabs->tabText(tabs->currentIndex()), u"Quotas"_s);
+
         f.cluster.go(u"topic"_s, {u"orders"_s});
         QVERIFY(tabs->isHidden());
     }
@@ -106,11 +113,13 @@ private slots:
     void export_offers_every_format_and_starts_the_chosen_one() {
         ShellLayout f;
         f.cluster.run(u"cluster.export"_s);
+
         auto* dialog = f.find<QDialog>("exportFormats");
         QCOMPARE(dialog->windowTitle(), u"Export "_s + f.cluster.name());
         QCOMPARE(dialog->findChildren<QRadioButton*>().size(), 4);
         QVERIFY(f.find<QRadioButton>("document.export")->isChecked());
         QVERIFY(!f.find<QRadioButton>("cluster.exportKafka")->isEnabled());
+
         f.find<QRadioButton>("msk.export")->click();
         QTest::keyClick(dialog, Qt::Key_Return);
         QCOMPARE(f.location().page, u"msk"_s);
@@ -119,14 +128,17 @@ private slots:
         ShellLayout f;
         for (std::int32_t id = 4; id <= 30; ++id) f.session().feed().put(api::BrokerRow{.id = id, .az = "a"});
         f.cluster.bridge().drainNow();
+
         for (const QAction* title : f.window().menuBar()->actions()) emit title->menu()->aboutToShow();
         for (const QMenu* menu : f.window().menuBar()->findChildren<QMenu*>()) {
             const auto isItem = [](const QAction* it) { return it->isVisible() && !it->isSeparator(); };
             QVERIFY2(std::ranges::count_if(menu->actions(), isItem) <= 12, qPrintable(menu->title()));
         }
+
         QVERIFY(std::ranges::any_of(f.window().findChildren<QMenu*>(), [](const QMenu* it) {
             return it->title() == u"Broker 21 – Broker 30" && it->actions().size() == 10;
         }));
+
         const auto file = f.find<QMenu>("menu.file")->actions();
         QCOMPARE(file.front()->objectName(), u"cluster.new"_s);
         QCOMPARE(file.back()->objectName(), u"app.quit"_s);
@@ -135,10 +147,12 @@ private slots:
         ShellLayout f;
         f.open("single", u"second"_s).go(u"quotas"_s);
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
+
         f.press(Qt::Key_K, Qt::ControlModifier | Qt::ShiftModifier);
         auto* menu = f.find<QMenu>("clusterSwitcherMenu");
         QVERIFY(menu);
         VERIFY_CONTAINS(menu->actions(), f.find<QAction>("cluster.new"));
+
         QTest::keyClick(menu, Qt::Key_Down);
         QTest::keyClick(menu, Qt::Key_Return);
         QCOMPARE(f.window().currentCluster(), &f.cluster);
@@ -186,15 +200,19 @@ private slots:
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         const int collapsed = f.window().panel().height();
         QCOMPARE_LT(collapsed, 3 * f.window().fontMetrics().height());
+
         auto* tabs = f.find<QTabBar>("panelTabs");
         QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(1).center());
         QTRY_COMPARE_GT(f.window().panel().height(), 4 * collapsed);
+
         f.renewWindow();
         QVERIFY(f.window().panel().isExpanded());
         QCOMPARE(f.window().panel().currentPane(), u"timeline"_s);
+
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         f.cluster.run(u"produce.show"_s);
         QVERIFY(f.hasFocusIn(f.window().panel()));
+
         f.press(Qt::Key_J, Qt::ControlModifier);
         QTRY_COMPARE(f.window().panel().height(), collapsed);
         QVERIFY(f.hasFocusIn(*f.window().pageArea()));
@@ -212,9 +230,11 @@ private slots:
         f.window().resize(1100, 700);
         for (const ui::PaneInfo* visited : f.window().registry().panes(ui::PaneArea::page))
             f.cluster.go(visited->id);
+
         f.cluster.go(u"topic"_s, {u"orders"_s, u"records"_s});
         f.cluster.run(u"produce.show"_s);
         support::settle(f);
+
         const auto* value = qobject_cast<QPlainTextEdit*>(f.window().focusWidget());
         QVERIFY(value);
         QCOMPARE(value->accessibleName(), "Value"_L1);
@@ -227,14 +247,17 @@ private slots:
         f.cluster.go(u"topic"_s, {u"orders"_s, u"records"_s});
         auto* table = f.window().findChild<ui::RecordsTab*>()->findChild<ui::DataTable*>();
         QTRY_COMPARE_GE(table->model()->rowCount(), 10);
+
         const auto visibleRows = [table] {
             return table->viewport()->visibleRegion().boundingRect().height() / table->rowHeight(0);
         };
+
         for (const bool selected : {false, true}) {
             for (const QString& tab : {u"problems"_s, u"timeline"_s, u"produce"_s}) {
                 if (selected) table->setCurrentIndex(table->model()->index(0, 0));
                 f.window().panel().reveal(tab);
                 support::settle(f);
+
                 QCOMPARE(f.window().size(), QSize(1100, 700));
                 QCOMPARE_GE(f.window().panel().height(), 160);
                 QTRY_VERIFY2(visibleRows() >= 10, qPrintable(u"%1: %2 rows"_s.arg(tab).arg(visibleRows())));
@@ -244,9 +267,11 @@ private slots:
     void opening_the_data_folder_of_an_open_cluster_returns_that_cluster() {
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.open();
+
         const QString link = f.dir().filePath(u"link"_s);
         QVERIFY(QDir().mkpath(cluster.dataDir()));
         QVERIFY(QFile::link(cluster.dataDir(), link));
+
         for (const QString& path : QStringList{cluster.dataDir(), link}) {
             f.documents[path] = cluster.layout();
             QCOMPARE(f.window().openClusters().open(path), &cluster);

@@ -74,6 +74,7 @@ private slots:
              {std::pair(u"retention.ms"_s, u"topic"_s), {u"num.partitions"_s, u"configuration"_s}}) {
             f.choose(key);
             QCOMPARE(f.location().page, page);
+
             QTRY_VERIFY(qobject_cast<QTableView*>(f.window().focusWidget()));
             const QModelIndex current = qobject_cast<QTableView*>(f.window().focusWidget())->currentIndex();
             QCOMPARE(current.siblingAtColumn(ui::ConfigModel::name).data().toString(), key);
@@ -83,14 +84,18 @@ private slots:
         ShellSearch f;
         f.session().add_topic("payments", 3, 100);
         f.cluster.bridge().drainNow();
+
         f.choose(u"browse records"_s);
         auto* dialog = f.find<ui::DialogFrame>("chooseSubject");
         QVERIFY(dialog);
+
         dialog->findChild<QComboBox*>()->setCurrentText(u"payments"_s);
         dialog->submit();
         QCOMPARE(f.location().path, (QStringList{u"payments"_s, u"records"_s}));
+
         f.choose(u"edit topic configuration"_s);
         QCOMPARE(f.location().path, (QStringList{u"payments"_s, u"configuration"_s}));
+
         f.choose(u"show topic consumers"_s);
         QCOMPARE(f.location().path, (QStringList{u"payments"_s, u"consumers"_s}));
     }
@@ -99,6 +104,7 @@ private slots:
         f.session().secure();
         f.cluster.go(u"group"_s, {u"nightly-report"_s});
         support::settle(f);
+
         for (const char* id :
              {"group.reset", "group.delete", "topic.add_partitions", "quota.add", "user.add", "acl.add",
               "certificate.issue", "certificate.import_ca", "network_rule.add", "iam.add", "msk.tag",
@@ -123,6 +129,7 @@ private slots:
         auto* tabs = qobject_cast<QTabBar*>(f.window().focusWidget());
         QVERIFY(tabs);
         QVERIFY(f.window().pageArea()->isAncestorOf(tabs));
+
         const int acls = tabs->currentIndex();
         tabs->setCurrentIndex(0);
         f.choose(u"acl"_s);

@@ -58,9 +58,11 @@ private slots:
     void clusters_that_were_stopped_in_order_to_quit_are_started_again() {
         RecordedSession f;
         ui::setWhenClosed(ui::WhenClosed::stop);
+
         f.window().close();
         QTRY_VERIFY(!f.window().isVisible());
         QVERIFY(!f.cluster(f.running)->isActive());
+
         f.restart();
         QVERIFY(f.cluster(f.running));
         QVERIFY(f.cluster(f.running)->isRunning());
@@ -87,14 +89,17 @@ private slots:
     void a_cluster_that_fails_to_open_is_reported_once_and_blocks_no_other() {
         RecordedSession f;
         f.documents.erase(f.running);
+
         const auto isReported = [&f] {
             return std::ranges::any_of(f.window().findChildren<QLabel*>(), [](const QLabel* label) {
                 return label->isVisible() && label->text().contains("orders-lab.riparium"_L1);
             });
         };
+
         f.restart();
         QCOMPARE(f.window().navigator().current(), (ui::Location{f.idle, u"home"_s, {}}));
         QVERIFY(isReported());
+
         f.restart();
         QVERIFY(f.cluster(f.idle));
         QVERIFY(!isReported());
@@ -105,8 +110,10 @@ private slots:
         f.onLoad = [&](const QString& path) {
             if (path == f.running) storedWhileOpening = storedList("session/open");
         };
+
         f.restart();
         QCOMPARE(storedWhileOpening, QStringList{f.idle});
+
         // The running state and the page are saved only after they were restored without a crash.
         VERIFY_EMPTY(storedList("session/running"));
         VERIFY_EMPTY(QSettings().value("session/page"_L1).toString());
@@ -115,12 +122,14 @@ private slots:
     void a_second_window_does_not_take_over_the_session() {
         RecordedSession f;
         QTRY_VERIFY(!storedList("session/open").isEmpty());
+
         ui::SessionFactory factory;
         int loads = 0;
         factory.load = [&loads](const QString&) -> base::Result<api::ClusterLayout> {
             ++loads;
             return base::Error{kafka::ErrorCode::invalid_request, "unexpected"};
         };
+
         ui::MainWindow second(factory, {});
         second.restoreSession();
         QCOMPARE(loads, 0);
@@ -130,10 +139,12 @@ private slots:
         ui::ClusterContext& cluster = f.openRunning();
         f.session().add_topic("orders", 6, 100);
         cluster.bridge().drainNow();
+
         const auto policy = [&f] { return f.window().findChild<QPlainTextEdit*>(u"policyText"_s); };
         cluster.go(u"identities"_s);
         QTRY_VERIFY(!policy()->toPlainText().isEmpty());
         policy()->setPlainText(u"{ unfinished"_s);
+
         cluster.go(u"topic"_s, {u"orders"_s, u"configuration"_s});
         const auto config = [&f]() -> ui::ConfigModel& {
             return f.window().findChild<ui::ConfigEditor*>()->model();
@@ -141,12 +152,14 @@ private slots:
         QTRY_VERIFY(!config().isEmpty());
         QVERIFY(
             config().setData(config().find("retention.ms", ui::ConfigModel::value), u"1234"_s, Qt::EditRole));
+
         cluster.run(u"produce.show"_s);
         const auto produce = [&f] { return f.window().findChild<ui::ProduceDock*>(); };
         const auto value = [&] { return produce()->findChildren<ui::PayloadEdit*>().last(); };
         value()->setForm(ui::PayloadEdit::Form::hex);
         value()->field()->setPlainText(u"00 f"_s);
         produce()->findChild<ui::PairTable*>()->setPairs({{u"trace"_s, u"7"_s}});
+
         cluster.run(u"produce.file"_s);
         const QPointer<QWidget> dialog = support::dialogOver(f.window());
         QVERIFY(dialog);
@@ -155,12 +168,14 @@ private slots:
         f.renewWindow();
         support::settle(f);
         f.renewWindow();
+
         QCOMPARE(value()->field()->toPlainText(), u"00 f"_s);
         QCOMPARE(value()->form(), ui::PayloadEdit::Form::hex);
         QCOMPARE(produce()->command().headers.size(), std::size_t{1});
         QTRY_VERIFY(!config().isEmpty());
         QCOMPARE(config().changes(), (ui::ConfigModel::Changes{{"retention.ms", "1234"}}));
         QTRY_VERIFY(dialog && dialog->isVisible());
+
         cluster.go(u"identities"_s);
         QTRY_COMPARE(policy()->toPlainText(), u"{ unfinished"_s);
     }
@@ -168,25 +183,31 @@ private slots:
         support::WindowFixture f;
         ui::style::Theme& theme = ui::style::Theme::instance();
         theme.setMode(ui::style::Theme::Mode::light);
+
         ui::ClusterContext& cluster = f.openRunning();
         cluster.go(u"security"_s, {u"listeners"_s});
         support::settle(f);
         cluster.go(u"quotas"_s);
         support::settle(f);
+
         auto* apply = f.find<QWidget>("applyListeners");
         const QFont font = apply->font();
         const QSize size = apply->sizeHint();
+
         StyleChangeCounter hidden, visible;
         apply->installEventFilter(&hidden);
         f.find<QWidget>("addQuota")->installEventFilter(&visible);
+
         theme.setMode(ui::style::Theme::Mode::dark);
         QCOMPARE(hidden.count, 0);
         QCOMPARE(visible.count, 2); // One for removing the old style sheet, and one for the new.
+
         f.window().navigator().back();
         QCOMPARE(hidden.count, 1);
         QCOMPARE(apply->palette().color(QPalette::Active, QPalette::Button), ui::style::darkColors().primary);
         QCOMPARE(apply->font().weight(), font.weight());
         QCOMPARE(apply->sizeHint(), size);
+
         theme.setMode(ui::style::Theme::Mode::light);
     }
     void a_proposed_topic_replaces_the_topic_of_a_kept_produce_draft() {
@@ -194,12 +215,15 @@ private slots:
         ui::ClusterContext& cluster = f.openRunning();
         const auto produce = [&f] { return f.window().findChild<ui::ProduceDock*>(); };
         const auto value = [&] { return produce()->findChildren<ui::PayloadEdit*>().last()->field(); };
+
         ui::ProduceDraft::of(cluster).proposeTopic(u"orders"_s);
         QVERIFY(produce());
         value()->setPlainText(u"unsent"_s);
+
         f.window().panel().toggle();
         f.renewWindow();
         QVERIFY(!produce());
+
         ui::ProduceDraft::of(cluster).proposeTopic(u"payments"_s);
         QVERIFY(produce());
         QCOMPARE(produce()->topic(), u"payments"_s);

@@ -32,6 +32,7 @@ private slots:
         for (const auto state : {api::ClusterState::stopped, api::ClusterState::starting,
                                  api::ClusterState::running, api::ClusterState::failed})
             QCOMPARE(colorOf(api::ClusterStateChanged{state, {}}), ui::stateColors(state).shape);
+
         const ui::style::Colors& c = ui::style::colors();
         QCOMPARE(colorOf(api::IsrChanged{"orders", 3, {1, 2, 3}, {1, 3}}), c.warning.shape);
         QCOMPARE(colorOf(api::IsrChanged{"orders", 3, {1, 3}, {1, 2, 3}}), c.ok.shape);
@@ -60,29 +61,36 @@ private slots:
     }
     void times_show_milliseconds_and_the_date_of_other_days() {
         QFETCH(const int, days);
+
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.open();
         const auto begun = QDateTime::currentDateTime().addDays(-days);
         f.session().set_epoch(begun.toMSecsSinceEpoch());
+
         cluster.bridge().submit(api::StartCluster{});
         cluster.bridge().drainNow();
         cluster.bridge().submit(api::KillNode{{api::NodeKind::broker, 2}});
         cluster.bridge().drainNow();
+
         ui::showPanelTab(&f.window(), u"timeline"_s);
         QCoreApplication::processEvents();
+
         int seen = 0;
         for (QTableView* table : f.window().findChildren<QTableView*>()) {
             if (!table->isVisible() || table->accessibleName() != u"Events"_s) continue;
             ++seen;
             QCOMPARE_GT(table->model()->rowCount(), 0);
+
             const int time = ui::TimelineModel::time;
             const QString shownText = table->model()->index(0, time).data().toString();
             VERIFY_CONTAINS(shownText, u'.');
             QCOMPARE(shownText.startsWith(begun.toString(u"yyyy-MM-dd"_s)), days > 0);
+
             const int wanted = table->sizeHintForIndex(table->model()->index(0, time)).width();
             QVERIFY2(table->columnWidth(time) > wanted,
                      qPrintable(u"%1 of %2"_s.arg(table->columnWidth(time)).arg(wanted)));
         }
+
         QCOMPARE_GT(seen, 0);
     }
     void the_timeline_has_an_empty_state() {
@@ -100,17 +108,21 @@ private slots:
         ui::ClusterContext& cluster = f.openRunning();
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         cluster.go(u"logs"_s);
+
         QTest::keyClick(&f.window(), Qt::Key_9, Qt::ControlModifier);
         QCOMPARE(f.window().navigator().current().page, u"logs"_s);
         QCOMPARE(f.window().findChildren<ui::TimelinePanel*>().size(), 1);
         const auto* timeline = f.window().findChild<ui::TimelinePanel*>();
         QTRY_VERIFY(timeline->isVisible());
+
         QTest::keyClick(f.window().focusWidget(), Qt::Key_F, Qt::ControlModifier);
         QCOMPARE(f.window().focusWidget()->objectName(), u"timelineFilter"_s);
+
         const int usual = f.window().panel().height();
         f.find<QAbstractButton>("timelineDetails")->click();
         QTRY_COMPARE_GT(f.window().panel().height(), 2 * usual);
         QVERIFY(f.find<QWidget>("timelineAxis")->isVisible());
+
         cluster.go(u"topics"_s);
         QTRY_COMPARE(f.window().panel().height(), usual);
         QVERIFY(f.window().pageArea()->isVisible());

@@ -58,13 +58,16 @@ private slots:
     void it_reads_only_on_demand_and_shows_progress_and_then_the_figures() {
         AnalysisFixture f;
         VERIFY_EMPTY(f.context.sent<api::AnalyzeTopic>());
+
         f.press(u"Analyze"_s);
         f.answer(threeRecordAnalysis(false));
         QCOMPARE(f.tab.findChild<QProgressBar*>(QString(), Qt::FindDirectChildrenOnly)->value(), 250);
+
         api::AnalysisResponse last = threeRecordAnalysis(true);
         last.offsets_read = 12;
         last.aborted = 4;
         f.answer(last);
+
         for (const QString& expected :
              {u"By partition=0: 2, 1: 1\n"_s, u"Value size=min: 1, p50: 1, p90: 5"_s,
               u"Key size=min: 3, p50: 8"_s, u"not counted: 4"_s})
@@ -79,6 +82,7 @@ private slots:
         f.press(u"Cancel"_s);
         QCOMPARE(f.context.sent<api::CancelScan>().at(0).second.scan,
                  f.context.sent<api::AnalyzeTopic>().at(0).first);
+
         api::AnalysisResponse last = threeRecordAnalysis(true);
         last.cancelled = true;
         f.answer(last);
@@ -87,11 +91,13 @@ private slots:
     void estimates_say_so() {
         AnalysisFixture f;
         f.press(u"Analyze"_s);
+
         api::AnalysisResponse last = threeRecordAnalysis(true);
         last.statistics.distinct_keys_exact = false;
         last.statistics.hot_key_error = 1;
         last.statistics.values.percentiles.assign(api::size_quantiles.size(), 2048);
         f.answer(last);
+
         VERIFY_CONTAINS(f.text(), u"≈ 2"_s);
         VERIFY_CONTAINS(f.text(), u"within 0.2 %"_s);
         VERIFY_CONTAINS(f.tab.findChild<ui::TableCard*>()->table().csv(), "≥ 2");
@@ -120,16 +126,20 @@ private slots:
         ui::ClusterContext& cluster = f.openRunning();
         f.session().add_topic("orders", 3, 900);
         support::settle(f);
+
         cluster.run(u"topic.analysis"_s);
         QTRY_VERIFY(f.window().findChild<ui::AnalysisTab*>() &&
                     f.window().findChild<ui::AnalysisTab*>()->isVisible());
+
         auto* tab = f.window().findChild<ui::AnalysisTab*>();
         rig::button(*tab, u"Analyze"_s)->click();
         QTRY_VERIFY(tab->findChild<ui::TableCard*>());
+
         ui::DataTable& keys = tab->findChild<ui::TableCard*>()->table();
         const QString hottest = keys.model()->index(0, 0).data().toString();
         keys.selectRow(0);
         QTest::keyClick(&keys, Qt::Key_Return);
+
         const auto* records = f.window().findChild<ui::RecordsTab*>();
         QVERIFY(records->isVisible());
         QCOMPARE(records->findChild<ui::ScanBar*>()->command().key.value(),

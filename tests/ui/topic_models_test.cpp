@@ -28,15 +28,18 @@ private slots:
         Tester tester(&model, strict);
         cluster.put({rig::topic("a"), rig::topic("b"), rig::topic("c")});
         QCOMPARE(model.rowCount(), 3);
+
         QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
         QSignalSpy resets(&model, &QAbstractItemModel::modelReset);
         auto row = rig::topic("b");
         row.records = 5;
         row.size = 99;
         cluster.put({row});
+
         QCOMPARE(changed.size(), 1);
         QCOMPARE(changed[0][0].toModelIndex(), model.index(1, ui::TopicsModel::records));
         QCOMPARE(changed[0][1].toModelIndex(), model.index(1, ui::TopicsModel::size));
+
         cluster.put({row});
         QCOMPARE(changed.size(), 1);
         QCOMPARE(resets.size(), 0);
@@ -46,10 +49,12 @@ private slots:
         cluster.put({rig::topic("a"), rig::topic("c")});
         ui::TopicsModel model(*cluster.bridge);
         Tester tester(&model, strict);
+
         QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
         cluster.put({rig::topic("b")});
         QCOMPARE(inserted.size(), 1);
         QCOMPARE(model.topic(1).name, std::string("b"));
+
         cluster.session->next.removed_topics = {{"a"}};
         cluster.bridge->drainNow();
         QCOMPARE(model.rowCount(), 2);
@@ -60,12 +65,15 @@ private slots:
         auto internal = rig::topic("__consumer_offsets");
         internal.internal = true;
         cluster.put({rig::topic("orders-eu"), rig::topic("orders-us"), internal});
+
         ui::TopicsModel model(*cluster.bridge);
         ui::TopicsFilter filter;
         filter.setSourceModel(&model);
         QCOMPARE(filter.rowCount(), 2);
+
         filter.setText(QStringLiteral("US ord"));
         QCOMPARE(filter.rowCount(), 1);
+
         filter.setText({});
         ui::InternalItems::instance().setShown(true);
         const auto hide = qScopeGuard([] { ui::InternalItems::instance().setShown(false); });
@@ -73,6 +81,7 @@ private slots:
     }
     void a_moving_high_watermark_touches_one_partition_row() {
         rig::Cluster cluster;
+
         api::PartitionRow row;
         for (int p = 0; p < 3; ++p) {
             row.key = {"orders", p};
@@ -81,14 +90,17 @@ private slots:
             cluster.session->next.partitions.push_back(row);
         }
         cluster.bridge->drainNow();
+
         ui::PartitionsModel model(*cluster.bridge, QStringLiteral("orders"));
         Tester tester(&model, strict);
         QCOMPARE(model.rowCount(), 3);
+
         QSignalSpy changed(&model, &QAbstractItemModel::dataChanged);
         row.key.partition = 1;
         row.high_watermark = row.log_end_offset = 10;
         cluster.session->next.partitions = {row};
         cluster.bridge->drainNow();
+
         QCOMPARE(changed.size(), 1);
         QCOMPARE(changed[0][0].toModelIndex(), model.index(1, ui::PartitionsModel::highWatermark));
         QCOMPARE(changed[0][1].toModelIndex(), model.index(1, ui::PartitionsModel::logEnd));
@@ -97,15 +109,18 @@ private slots:
         ui::RecordsModel model(1000);
         Tester tester(&model, strict);
         model.start(ui::RecordsModel::Order::newestFirst);
+
         QSignalSpy inserted(&model, &QAbstractItemModel::rowsInserted);
         model.append(page(0, 900));
         QCOMPARE(inserted.size(), 2);
         QCOMPARE(inserted[0][2].toInt(), 499);
+
         model.append(page(900, 300));
         QCOMPARE(model.rowCount(), 1000);
         QCOMPARE(model.dropped(), 200);
         QCOMPARE(model.record(0).offset, 1199);
         QCOMPARE(model.record(999).offset, 200);
+
         model.append(page(2000, 5000));
         QCOMPARE(model.rowCount(), 1000);
         QCOMPARE(model.record(0).offset, 6999);
@@ -117,10 +132,12 @@ private slots:
         model.append(
             {rig::record(0, 5, "b", "x"), rig::record(1, 3, "a", std::nullopt), rig::record(0, 9, {}, "z")});
         const QPersistentModelIndex current = model.index(model.find(1, 3), 0);
+
         model.sort(ui::RecordsModel::offset, Qt::AscendingOrder);
         QCOMPARE(model.record(0).offset, 3);
         QCOMPARE(model.record(2).offset, 9);
         QCOMPARE(current.row(), 0);
+
         model.sort(ui::RecordsModel::time, Qt::DescendingOrder);
         QCOMPARE(model.record(0).offset, 9);
         QCOMPARE(current.row(), 2);

@@ -59,6 +59,7 @@ private slots:
         dialog.show();
         auto* create = button(dialog, QStringLiteral("Create topic"));
         QVERIFY(!create->isEnabled());
+
         QTest::keyClicks(&dialog, QStringLiteral("x"));
         auto* name = dialog.findChild<QLineEdit*>();
         name->setFocus();
@@ -66,8 +67,10 @@ private slots:
         QTest::keyClicks(name, QStringLiteral("orders"));
         QVERIFY(!create->isEnabled());
         QVERIFY(!create->toolTip().isEmpty());
+
         QTest::keyClicks(name, QStringLiteral("-2"));
         QVERIFY(create->isEnabled());
+
         dialog.findChild<QSpinBox*>()->setValue(12);
         QTest::keyClick(name, Qt::Key_Return);
         const auto sent = context.sent<api::CreateTopic>();
@@ -75,6 +78,7 @@ private slots:
         QCOMPARE(sent[0].second.name, std::string("orders-2"));
         QCOMPARE(sent[0].second.partitions, 12);
         VERIFY_EMPTY(sent[0].second.configs);
+
         context.answer(sent[0].first, api::Done{});
         QVERIFY(!dialog.isVisible());
         QCOMPARE(context.navigator.current().page, QStringLiteral("topic"));
@@ -95,9 +99,11 @@ private slots:
         dialog.show();
         auto* settings = dialog.findChild<ui::PairTable*>();
         auto* table = settings->findChild<QTableWidget*>();
+
         const auto seenWhole = [](const QWidget* widget) {
             return widget->visibleRegion().boundingRect() == widget->rect();
         };
+
         for (int line = 0; line < 3; ++line) {
             QTest::mouseClick(button(dialog, QStringLiteral("+ Add")), Qt::LeftButton);
             QCoreApplication::processEvents();
@@ -106,16 +112,19 @@ private slots:
             QTRY_VERIFY(seenWhole(editor));
             QCOMPARE_GE(editor->contentsRect().height(), editor->fontMetrics().height());
         }
+
         settings->setPairs({{QStringLiteral("message.timestamp.before.max.ms"), QStringLiteral("1000")},
                             {QStringLiteral("cleanup.policy"), QStringLiteral("never")}});
         const QString key = table->item(0, 0)->text();
         QCOMPARE_GT(table->columnWidth(0),
                     QFontMetrics(table->item(0, 0)->font()).horizontalAdvance(key) + 12);
+
         const QLabel* wrong = nullptr;
         for (const QLabel* label : dialog.findChildren<QLabel*>())
             if (label->text().startsWith(QStringLiteral("cleanup.policy must be"))) wrong = label;
         QVERIFY(wrong);
         QTRY_VERIFY(seenWhole(wrong));
+
         const auto placeOf = [&](const QWidget* widget) {
             return QRect(widget->mapTo(&dialog, QPoint()), widget->size());
         };
@@ -126,11 +135,13 @@ private slots:
         Context context;
         ui::CreateTopicDialog dialog(*context.cluster);
         dialog.show();
+
         dialog.findChild<QLineEdit*>()->setText(QStringLiteral("fresh"));
         QTest::mouseClick(button(dialog, QStringLiteral("Create topic")), Qt::LeftButton);
         context.answer(
             context.sent<api::CreateTopic>()[0].first,
             api::Failed{kafka::ErrorCode::invalid_partitions, "Too many partitions for this cluster."});
+
         QVERIFY(dialog.isVisible());
         bool reported = false;
         for (const QLabel* label : dialog.findChildren<QLabel*>()) {
@@ -144,16 +155,19 @@ private slots:
         Context context;
         QWidget& dialog = *ui::promptDeleteTopic(*context.cluster,
                                                  context.cluster->bridge().topics().at({"orders"}), nullptr);
+
         bool reported = false;
         for (const QLabel* label : dialog.findChildren<QLabel*>()) {
             reported = reported || (label->text().contains(QStringLiteral("6 partitions")) &&
                                     label->text().contains(QStringLiteral("cannot be undone")));
         }
         QVERIFY(reported);
+
         auto* remove = button(dialog, QStringLiteral("Delete topic"));
         QVERIFY(!remove->isEnabled());
         QTest::keyClicks(dialog.findChild<QLineEdit*>(), QStringLiteral("orders"));
         QVERIFY(remove->isEnabled());
+
         QTest::keyClick(dialog.findChild<QLineEdit*>(), Qt::Key_Return);
         QCOMPARE(context.sent<api::DeleteTopic>()[0].second.name, std::string("orders"));
     }
@@ -172,14 +186,18 @@ private slots:
         pane.show();
         auto* table = pane.findChild<ui::DataTable*>();
         QCOMPARE(table->model()->rowCount(), 2);
+
         QVERIFY(pane.find());
         QTest::keyClicks(pane.findChild<QLineEdit*>(), QStringLiteral("ord"));
         QCOMPARE(table->model()->rowCount(), 1);
+
         table->setCurrentIndex(table->model()->index(0, 0));
         QTest::keyClick(table, Qt::Key_Return);
         QCOMPARE(context.navigator.current().path, QStringList{QStringLiteral("orders")});
+
         QTest::keyClicks(pane.findChild<QLineEdit*>(), QStringLiteral("zzz"));
         QVERIFY(pane.findChild<ui::EmptyState*>()->isVisible());
+
         context.session->next.cluster = rig::runningCluster();
         context.session->next.cluster->state = api::ClusterState::stopped;
         context.drain();
@@ -191,10 +209,12 @@ private slots:
         Context context;
         ui::RecordsTab tab(*context.cluster, QStringLiteral("orders"));
         tab.show();
+
         auto scans = context.sent<api::ScanRecords>();
         QCOMPARE(scans.size(), std::size_t{1});
         QCOMPARE(scans[0].second.topic, std::string("orders"));
         QCOMPARE(scans[0].second.limit, std::int64_t{500});
+
         context.answer(scans[0].first, page({rig::record(0, 1, "a", "{\"n\":9007199254740993}"),
                                              rig::record(1, 9, "b", std::nullopt)},
                                             true));
@@ -202,6 +222,7 @@ private slots:
         QCOMPARE(tab.model().record(0).offset, 9);
         const auto* status = tab.findChild<ui::ResultLine*>()->findChild<QLabel*>();
         VERIFY_CONTAINS(status->text(), QStringLiteral("scanned 12"));
+
         tab.findChild<ui::DataTable*>()->selectRow(1);
         const auto& json = tab.findChild<ui::RecordDetail*>()->json();
         QCOMPARE(json.index(0, ui::JsonModel::valueColumn, json.index(0, 0)).data().toString(),
@@ -211,20 +232,25 @@ private slots:
         Context context;
         ui::RecordsTab tab(*context.cluster, QStringLiteral("orders"));
         tab.show();
+
         auto* filter = tab.findChild<ui::ScanBar*>()->findChildren<QLineEdit*>().last();
         tab.find();
         for (QLineEdit* edit : tab.findChild<ui::ScanBar*>()->findChildren<QLineEdit*>())
             if (edit->hasFocus()) filter = edit;
         filter->setText(QStringLiteral("customer-42"));
         QTest::keyClick(filter, Qt::Key_Return);
+
         const auto scans = context.sent<api::ScanRecords>();
         QCOMPARE(scans.size(), std::size_t{2});
         QCOMPARE(scans[1].second.contains, std::string("customer-42"));
         QCOMPARE(context.sent<api::CancelScan>().size(), std::size_t{1});
+
         context.answer(scans[0].first, page({rig::record(0, 1, "late", "page")}, false));
         QCOMPARE(tab.model().rowCount(), 0);
+
         context.answer(scans[1].first, page({rig::record(0, 2, "customer-42", "x")}, false));
         QCOMPARE(tab.model().rowCount(), 1);
+
         bringToFront(tab, tab.findChild<ui::DataTable*>());
         QTest::keyClick(tab.findChild<ui::DataTable*>(), Qt::Key_Escape);
         QCOMPARE(context.sent<api::CancelScan>().back().second.scan, scans[1].first);
@@ -234,13 +260,16 @@ private slots:
         Context context;
         ui::RecordsTab tab(*context.cluster, QStringLiteral("empty"));
         tab.show();
+
         auto scans = context.sent<api::ScanRecords>();
         QCOMPARE(scans.size(), std::size_t{1});
+
         context.answer(scans[0].first, page({}, true));
         context.session->next.topics = {rig::topic("empty", 6, 3)};
         context.drain();
         scans = context.sent<api::ScanRecords>();
         QCOMPARE(scans.size(), std::size_t{2});
+
         context.answer(scans[1].first, page({rig::record(0, 0, "k", "v")}, true));
         context.session->next.topics = {rig::topic("empty", 6, 9)};
         context.drain();
@@ -251,14 +280,18 @@ private slots:
         ui::RecordsTab tab(*context.cluster, QStringLiteral("orders"));
         auto* filter = tab.findChild<ui::ScanBar*>()->findChildren<QLineEdit*>().last();
         bringToFront(tab, filter);
+
         QTest::keyClick(filter, Qt::Key_P, Qt::ControlModifier);
         const auto live = context.sent<api::ScanRecords>().back();
         QVERIFY(std::holds_alternative<api::LiveTail>(live.second.start));
+
         context.answer(live.first, page({rig::record(0, 5, "k", "v")}, false));
         context.answer(live.first, page({rig::record(0, 6, "k", "v")}, false));
         QCOMPARE(tab.model().record(0).offset, 6);
+
         QTest::keyClick(filter, Qt::Key_P, Qt::ControlModifier);
         QCOMPARE(context.sent<api::PauseScan>().back().second.paused, true);
+
         QTest::keyClick(filter, Qt::Key_P, Qt::ControlModifier);
         QCOMPARE(context.sent<api::PauseScan>().back().second.paused, false);
         QCOMPARE(context.sent<api::PauseScan>().back().second.scan, live.first);
@@ -269,15 +302,18 @@ private slots:
         tab.resize(800, 500);
         tab.show();
         tab.tail();
+
         const auto live = context.sent<api::ScanRecords>().back().first;
         std::vector<api::Record> first;
         for (int i = 0; i < 200; ++i) first.push_back(rig::record(0, i, "k", "v"));
         context.answer(live, page(first, false));
+
         auto* table = tab.findChild<ui::DataTable*>();
         QCoreApplication::processEvents();
         table->scrollTo(table->model()->index(100, 0), QAbstractItemView::PositionAtTop);
         const auto topOffset = [&] { return tab.model().record(table->rowAt(0)).offset; };
         const auto before = topOffset();
+
         context.answer(live, page({rig::record(0, 200, "k", "v"), rig::record(0, 201, "k", "v")}, false));
         QCoreApplication::processEvents();
         QCOMPARE(topOffset(), before);
@@ -296,8 +332,10 @@ private slots:
         detail.setRecord(rig::record(0, 1, "k", std::string("\xff\x00\x01", 3)));
         QCOMPARE(detail.tabs()->currentIndex(), 2);
         VERIFY_STARTS_WITH(detail.findChild<QPlainTextEdit*>()->toPlainText(), QStringLiteral("0xff 00 01"));
+
         detail.setRecord(rig::record(0, 2, "k", "plain words"));
         QCOMPARE(detail.tabs()->currentIndex(), 1);
+
         detail.setRecord(rig::record(0, 3, "k", "[1,2]"));
         QCOMPARE(detail.tabs()->currentIndex(), 0);
     }
@@ -325,11 +363,13 @@ private slots:
         detail.show();
         detail.setRecord(rig::record(0, 1, "k", '"' + std::string(300 * 1024, 'x') + '"'));
         VERIFY_EMPTY(detail.json());
+
         QPushButton* all = nullptr;
         for (QPushButton* it : detail.findChildren<QPushButton*>())
             if (it->text().contains(QStringLiteral("load all"))) all = it;
         QVERIFY(all);
         QVERIFY(all->isVisible());
+
         QTest::mouseClick(all, Qt::LeftButton);
         QVERIFY(!detail.json().isEmpty());
         QVERIFY(!all->isVisible());
@@ -340,21 +380,25 @@ private slots:
         dock.resize(400, 800);
         dock.show();
         dock.setTopic(QStringLiteral("orders"));
+
         const auto payloads = dock.findChildren<ui::PayloadEdit*>();
         QTest::keyClicks(payloads[0]->field(), QStringLiteral("customer-42"));
         QTest::keyClicks(payloads[1]->field(), QStringLiteral("{\"total\":12.50}"));
         dock.findChild<ui::PairTable*>()->setPairs(
             {{QStringLiteral("source"), QStringLiteral("riparium")}, {QStringLiteral("gone"), std::nullopt}});
+
         bool reported = false;
         const auto expected =
             QStringLiteral("partition %1").arg(base::partition_of_key(rig::bytes("customer-42"), 6));
         for (const QLabel* label : dock.findChildren<QLabel*>())
             reported = reported || label->text().contains(expected);
         QVERIFY(reported);
+
         bringToFront(dock, payloads[1]->field());
         QTest::keyClick(payloads[1]->field(), Qt::Key_Return, Qt::ControlModifier);
         const auto sent = context.sent<api::ProduceRecord>();
         QCOMPARE(sent.size(), std::size_t{1});
+
         const api::ProduceRecord& it = sent[0].second;
         QCOMPARE(it.topic, std::string("orders"));
         QVERIFY(!it.partition);
@@ -366,6 +410,7 @@ private slots:
         QVERIFY(!it.timestamp_ms);
         QCOMPARE(it.acks, std::int16_t{-1});
         QCOMPARE(it.repeat, 1);
+
         context.answer(sent[0].first, api::ProduceResponse{3, 8'204'114, 412, 1, 1, {}});
         reported = false;
         for (const QLabel* label : dock.findChildren<QLabel*>())
@@ -377,16 +422,20 @@ private slots:
         Context context;
         ui::ProduceDock dock(*context.cluster);
         dock.setTopic(QStringLiteral("orders"));
+
         auto* headers = dock.findChild<ui::PairTable*>();
         headers->setPairs({{QStringLiteral("trace"), QString()}});
         QTableWidget* table = headers->table();
         bringToFront(dock, table);
+
         table->setCurrentCell(0, 1);
         table->editItem(table->item(0, 1));
         QWidget* editor = QApplication::focusWidget();
         QVERIFY(qobject_cast<QLineEdit*>(editor));
+
         QTest::keyClicks(editor, QStringLiteral("abc"));
         QTest::keyClick(editor, Qt::Key_Return, Qt::ControlModifier);
+
         const auto sent = context.sent<api::ProduceRecord>();
         QCOMPARE(sent.size(), std::size_t{1});
         QCOMPARE(sent[0].second.headers.at(0).value, rig::bytes("abc"));
@@ -398,13 +447,16 @@ private slots:
         auto* dialog = new ui::CreateTopicDialog(*context.cluster, &window);
         ui::openDialog(*context.cluster, dialog);
         dialog->findChild<QLineEdit*>()->setText(QStringLiteral("fresh"));
+
         auto* settings = dialog->findChild<ui::PairTable*>();
         settings->setPairs({{QStringLiteral("segment.ms"), QStringLiteral("1")}});
         QTableWidget* table = settings->table();
         bringToFront(*dialog, table);
+
         table->setCurrentCell(0, 1);
         table->editItem(table->item(0, 1));
         QTest::keyClicks(QApplication::focusWidget(), QStringLiteral("60000"));
+
         button(*dialog, QStringLiteral("Create topic"))->click(); // The focus does not move.
         QCOMPARE(context.sent<api::CreateTopic>().at(0).second.configs.at("segment.ms"), "60000");
     }
@@ -413,16 +465,21 @@ private slots:
         ui::PayloadEdit edit(context.cluster->bridge(), serde::RecordPart::value);
         QVERIFY(edit.payload());
         VERIFY_EMPTY(*edit.payload());
+
         edit.field()->setPlainText(QStringLiteral("kept"));
         edit.setForm(ui::PayloadEdit::Form::null);
         QVERIFY(!edit.payload());
+
         edit.setForm(ui::PayloadEdit::Form::text);
         QCOMPARE(edit.payload(), rig::bytes("kept"));
+
         edit.setForm(ui::PayloadEdit::Form::hex);
         QVERIFY(!edit.isValid());
+
         edit.setPayload(rig::bytes("\xff\x01"));
         QCOMPARE(edit.form(), ui::PayloadEdit::Form::hex);
         QCOMPARE(edit.payload(), rig::bytes("\xff\x01"));
+
         edit.setForm(ui::PayloadEdit::Form::null);
         QTest::keyClicks(edit.field(), QStringLiteral("a"));
         QCOMPARE(edit.form(), ui::PayloadEdit::Form::text);
@@ -433,12 +490,15 @@ private slots:
         dock.show();
         dock.setTopic(QStringLiteral("orders"));
         dock.findChild<QSpinBox*>()->setValue(1200);
+
         dock.send();
         auto sent = context.sent<api::ProduceRecord>();
         QCOMPARE(sent[0].second.repeat, 500);
+
         context.answer(sent[0].first, api::ProduceResponse{0, 499, 400, 500, 500, {}});
         sent = context.sent<api::ProduceRecord>();
         QCOMPARE(sent.size(), std::size_t{2});
+
         dock.stop();
         context.answer(sent[1].first, api::ProduceResponse{0, 999, 400, 500, 500, {}});
         QCOMPARE(context.sent<api::ProduceRecord>().size(), std::size_t{2});
@@ -450,6 +510,7 @@ private slots:
         dock.resize(400, 800);
         dock.show();
         dock.setTopic(QStringLiteral("orders"));
+
         auto* send = button(dock, QStringLiteral("Send   Ctrl+Enter"));
         auto* time = dock.findChild<ui::TimeEdit*>();
         const auto places = [&] {
@@ -458,10 +519,12 @@ private slots:
                                QRect(time->mapTo(&dock, QPoint()), time->size())};
         };
         const auto before = places();
+
         QTest::mouseClick(send, Qt::LeftButton);
         context.answer(context.sent<api::ProduceRecord>().back().first,
                        api::ProduceResponse{3, 8'204'114, 412, 1, 1, {}});
         QCOMPARE(places(), before);
+
         QTest::mouseClick(send, Qt::LeftButton);
         const std::string lengthy(400, 'x');
         context.answer(context.sent<api::ProduceRecord>().back().first,
@@ -476,23 +539,29 @@ private slots:
         row.isr = {1, 2, 3};
         context.session->next.partitions = {row};
         context.drain();
+
         ui::ProduceDock dock(*context.cluster);
         dock.show();
+
         api::ProduceRecord record;
         record.topic = "orders";
         record.partition = 2;
         dock.loadRecord(record);
+
         const auto showsText = [&](const QString& text) {
             return std::ranges::any_of(dock.findChildren<QLabel*>(),
                                        [&](const QLabel* label) { return label->text().contains(text); });
         };
+
         dock.send();
         QVERIFY(!showsText(QStringLiteral("Waiting")));
         QTRY_VERIFY(showsText(QStringLiteral("Waiting for the in-sync replicas of partition 2")));
+
         context.answer(context.sent<api::ProduceRecord>().back().first,
                        api::ProduceResponse{2, 7, 2990, 1, 1, {}});
         QVERIFY(!showsText(QStringLiteral("Waiting")));
         QVERIFY(!showsText(QStringLiteral("2.99"))); // The duration of the last attempt.
+
         row.leader = -1;
         context.session->next.partitions = {row};
         context.drain();
@@ -503,6 +572,7 @@ private slots:
         QTest::addColumn<kafka::ErrorCode>("code");
         QTest::addColumn<bool>("mayBeWritten");
         QTest::addColumn<QString>("expectedText");
+
         using kafka::ErrorCode;
         QTest::newRow("refused") << ErrorCode::not_enough_replicas << false
                                  << QStringLiteral("Nothing was written.");
@@ -517,15 +587,18 @@ private slots:
         QFETCH(const kafka::ErrorCode, code);
         QFETCH(const bool, mayBeWritten);
         QFETCH(const QString, expectedText);
+
         Context context;
         ui::ProduceDock dock(*context.cluster);
         dock.show();
         dock.setTopic(QStringLiteral("orders"));
+
         dock.send();
         api::ProduceResponse answer;
         answer.failure = api::Failed{code, {}};
         answer.may_be_written = mayBeWritten;
         context.answer(context.sent<api::ProduceRecord>().back().first, answer);
+
         const auto labels = dock.findChildren<QLabel*>();
         QVERIFY(
             std::ranges::any_of(labels, [&](const QLabel* label) { return label->text() == expectedText; }));
@@ -544,6 +617,7 @@ private slots:
         Context context;
         ui::ProduceDock dock(*context.cluster);
         dock.show();
+
         api::ProduceRecord draft;
         draft.topic = "orders";
         draft.key = rig::bytes("\xfe\xff");
@@ -551,6 +625,7 @@ private slots:
         draft.headers = {{"h", rig::bytes("\xff")}, {"n", std::nullopt}, {"t", rig::bytes("0x41")}};
         draft.compression = api::Compression::zstd;
         ui::ProduceDraft::of(*context.cluster).propose(draft);
+
         const api::ProduceRecord now = dock.command();
         QCOMPARE(now.key, draft.key);
         QVERIFY(!now.value);
@@ -564,10 +639,12 @@ private slots:
         Context context;
         ui::TopicPane pane(*context.cluster);
         pane.show();
+
         pane.open({QStringLiteral("orders")});
         pane.open({QStringLiteral("orders"), QStringLiteral("configuration")});
         pane.open({QStringLiteral("empty")});
         QCOMPARE(pane.findChild<QTabWidget*>()->currentIndex(), 2);
+
         context.session->next.removed_topics = {{"empty"}};
         context.drain();
         bool reported = false;
@@ -579,12 +656,15 @@ private slots:
         Context context;
         ui::TopicPane pane(*context.cluster);
         pane.open({QStringLiteral("orders")});
+
         ui::ConfigModel& model = pane.config()->model();
         model.setEntries({{.name = "retention.ms", .value = "1000", .type = 5}});
         QVERIFY(model.setData(model.find("retention.ms", ui::ConfigModel::value), 2000, Qt::EditRole));
+
         pane.open({QStringLiteral("empty")});
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         VERIFY_EMPTY(pane.config()->model().changes());
+
         pane.open({QStringLiteral("orders")});
         QCOMPARE(pane.config()->model().changes().size(), 1U);
     }

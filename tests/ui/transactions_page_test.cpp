@@ -27,6 +27,7 @@ struct TransactionsPageFixture : rig::Context {
             row.last_stable_offset = partition == 0 ? 900 : 1000;
             session->next.partitions.push_back(row);
         }
+
         drain();
         page.show();
     }
@@ -86,6 +87,7 @@ private slots:
         const auto held = rig.sent<api::DescribeTransactions>().back().second.held_back;
         QCOMPARE(held.size(), std::size_t{1});
         QCOMPARE(held[0], std::pair(std::string("orders"), std::int32_t{0}));
+
         rig.respondWith({sampleOpenTransaction(), sampleCompletedTransaction()});
         const QString table = u"Transactions"_s, partitions = u"Partitions"_s;
         QCOMPARE(rig.cell(table, 0, 0), u"copy"_s);
@@ -94,10 +96,12 @@ private slots:
         VERIFY_CONTAINS(rig.cell(table, 0, 3), u's');
         QCOMPARE(rig.cell(table, 0, 6), u"100"_s);
         QCOMPARE(rig.cell(table, 1, 1), u"Committed"_s);
+
         rig.select(0);
         QCOMPARE(rig.cell(partitions, 0, 2), u"900"_s);
         QCOMPARE(rig.cell(partitions, 0, 3), u"900"_s);
         VERIFY_STARTS_WITH(rig.cell(partitions, 0, 4), u'1');
+
         QTest::keyClick(rig.table(partitions), Qt::Key_Down);
         QTest::keyClick(rig.table(partitions), Qt::Key_Return);
         QCOMPARE(rig.navigator.current().path, (QStringList{u"orders"_s, u"records"_s, u"0"_s, u"900"_s}));
@@ -108,15 +112,18 @@ private slots:
         ending.id = "ending";
         ending.state = "PrepareCommit";
         rig.respondWith({sampleOpenTransaction(), ending, sampleCompletedTransaction()});
+
         QVERIFY(!rig.select(1)->isEnabled());
         VERIFY_CONTAINS(rig.select(1)->toolTip(), u"already completing"_s);
         QVERIFY(!rig.select(2)->isEnabled());
         VERIFY_CONTAINS(rig.select(2)->toolTip(), u"no open transaction"_s);
         QVERIFY(rig.select(0)->isEnabled());
+
         rig.select(0)->click();
         VERIFY_EMPTY(rig.sent<api::AbortTransaction>());
         rig.confirm();
         QCOMPARE(rig.sent<api::AbortTransaction>().at(0).second.id, std::string("copy"));
+
         rig.page.findChild<QCheckBox*>()->setChecked(true);
         QCOMPARE(rig.table(u"Transactions"_s)->model()->rowCount(), 2);
     }
@@ -124,8 +131,10 @@ private slots:
         TransactionsPageFixture rig;
         rig.respondWith({{"", "", 977, 2, {}, 0, {{"orders", 0, 900, {}, 4}}}, sampleCompletedTransaction()});
         QCOMPARE(rig.cell(u"Transactions"_s, 0, 1), u"Hanging"_s);
+
         rig.select(0)->click();
         rig.confirm();
+
         const auto sent = rig.sent<api::AbortHangingTransaction>();
         QCOMPARE(sent.size(), std::size_t{1});
         QCOMPARE(sent[0].second.topic, std::string("orders"));
@@ -142,12 +151,14 @@ private slots:
     void the_empty_state_explains_how_to_start_a_transaction() {
         TransactionsPageFixture rig;
         rig.respondWith({});
+
         const auto* empty = &rig.page.findChild<ui::TableCard*>(u"transactions"_s)->empty();
         QVERIFY(empty->isVisible());
         bool hasLabel = false;
         for (const QLabel* label : empty->findChildren<QLabel*>())
             hasLabel = hasLabel || label->text().contains(u"transactional.id"_s);
         QVERIFY(hasLabel);
+
         rig.session->next.cluster = rig::runningCluster();
         rig.session->next.cluster->state = api::ClusterState::stopped;
         rig.drain();

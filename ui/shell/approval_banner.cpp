@@ -16,10 +16,12 @@ ApprovalBanner::ApprovalBanner(ApprovalPort port, QWidget* parent) : Banner(pare
 
 void ApprovalBanner::setCluster(ClusterContext* cluster) {
     if (cluster && cluster == cluster_) return;
+
     hide();
     disconnect(stateConnection_);
     cluster_ = cluster;
     refresh();
+
     if (!cluster) return;
     stateConnection_ = connect(&cluster->bridge(), &SessionBridge::clusterChanged, this, [this] {
         if (cluster_ && cluster_->state() != state_) refresh();
@@ -29,9 +31,11 @@ void ApprovalBanner::setCluster(ClusterContext* cluster) {
 void ApprovalBanner::refresh() {
     const int scan = ++latestScanId_;
     if (!cluster_ || cluster_->isExternal()) return;
+
     state_ = cluster_->state();
     port_.list(cluster_->document(), cluster_->dataDir(), this, [this, scan](const auto& statuses) {
         if (scan != latestScanId_) return;
+
         // Ignore scan errors. Starting the cluster fails in that case and reports the cause.
         if (!statuses || std::ranges::all_of(*statuses, &api::ApprovalStatus::approved)) return hide();
         showMessage(Kind::warning,
@@ -52,6 +56,7 @@ void ApprovalBanner::review(ClusterContext& cluster) {
                        return showMessageBox(window(), tr("Approvals"),
                                              tr("Nothing in this cluster's files needs approval."));
                    }
+
                    connect(openApprovalDialog(*open, port_, *statuses, window()), &QDialog::finished, this,
                            &ApprovalBanner::refresh);
                });

@@ -45,14 +45,17 @@ QString approvalTitle(api::ApprovalKind kind) {
 QCheckBox* addApprovalRow(QVBoxLayout& rows, const api::ApprovalStatus& status) {
     auto* box = new QCheckBox(approvalTitle(status.approval.kind));
     box->setChecked(status.approved);
+
     auto* value = new QPlainTextEdit(QString::fromStdString(status.display_value));
     value->setAccessibleName(box->text());
     value->setReadOnly(true);
     value->setTabChangesFocus(true);
     value->setFont(style::font(style::Text::mono));
     value->setWordWrapMode(QTextOption::WrapAnywhere);
+
     const int lines = status.display_value.size() > 70 ? 4 : 1;
     value->setFixedHeight(value->fontMetrics().lineSpacing() * lines + 24);
+
     rows.addWidget(box);
     rows.addWidget(value);
     rows.addSpacing(4);
@@ -69,14 +72,17 @@ QDialog* openApprovalDialog(ClusterContext& cluster, const ApprovalPort& port,
             "The cluster's files ask for these actions, which run with your user's rights. Check only "
             "those that you trust. An action is blocked again when its value changes."),
         window);
+
     auto* list = new QWidget(dialog);
     QVBoxLayout* rows = beginColumn(list, 6);
     std::vector<std::pair<QCheckBox*, api::ApprovalStatus>> choices;
     for (const api::ApprovalStatus& status : statuses)
         choices.emplace_back(addApprovalRow(*rows, status), status);
     rows->addStretch();
+
     dialog->body().addWidget(makeScrollArea(list, dialog), 1);
     dialog->resizeInCharacters(100, std::min(14 + 5 * static_cast<int>(statuses.size()), 36));
+
     const auto save = [=] {
         for (const auto& [box, status] : choices) {
             if (const auto stored = port.set(status.approval, box->isChecked()); !stored)
@@ -84,6 +90,7 @@ QDialog* openApprovalDialog(ClusterContext& cluster, const ApprovalPort& port,
         }
         dialog->accept();
     };
+
     withName(dialog, "approvalDialog")
         ->openWithAction(cluster, ApprovalDialog::tr("Save approvals"), save, DialogFrame::danger);
     withName(dialog->submitButton(), "saveApprovals");

@@ -32,6 +32,7 @@ Background::Background(QWidget& window, OpenClusters& openClusters)
         restoreWindow();
         if (ClusterContext* open = openClusters_.find(notifiedClusterKey_)) open->go(u"alarms"_s);
     });
+
     trayCheckTimer_.setInterval(5s);
     connect(&trayCheckTimer_, &QTimer::timeout, this, &Background::checkTray);
 }
@@ -52,11 +53,14 @@ QString Background::explanation() const {
 void Background::hideWindow() {
     if (!hasTray()) return window_.showMinimized();
     if (hidden_) return;
+
     hidden_ = true;
     QApplication::setQuitOnLastWindowClosed(false);
+
     rebuildTrayMenu();
     updateTrayToolTip();
     icon_.show();
+
     window_.hide();
     trayCheckTimer_.start();
     emit hiddenChanged(true);
@@ -70,6 +74,7 @@ void Background::restoreWindow() {
         QApplication::setQuitOnLastWindowClosed(true);
         emit hiddenChanged(false);
     }
+
     window_.setWindowState(window_.windowState() & ~Qt::WindowMinimized);
     window_.show();
     window_.raise();
@@ -87,8 +92,10 @@ void Background::notifyAboutAlarms(ClusterContext& cluster) {
                     messages << alarmMessage(*alarm);
             }
             if (messages.isEmpty()) return;
+
             QApplication::alert(&window_);
             if (!hasTray()) return emit notificationNotShown(cluster.name(), messages.join(u'\n'));
+
             notifiedClusterKey_ = cluster.key();
             icon_.show();
             icon_.showMessage(cluster.name(), messages.join(u'\n'), QSystemTrayIcon::Warning);
@@ -98,6 +105,7 @@ void Background::notifyAboutAlarms(ClusterContext& cluster) {
 void Background::rebuildTrayMenu() {
     menu_.clear();
     connect(menu_.addAction(tr("Show the window")), &QAction::triggered, this, &Background::restoreWindow);
+
     menu_.addSeparator();
     for (const auto& cluster : openClusters_.clusters()) {
         connect(menu_.addAction(clusterStateLine(*cluster)), &QAction::triggered, this,
@@ -106,6 +114,7 @@ void Background::rebuildTrayMenu() {
                     if (ClusterContext* open = openClusters_.find(key)) open->go(u"home"_s);
                 });
     }
+
     menu_.addSeparator();
     connect(menu_.addAction(tr("Stop clusters and quit")), &QAction::triggered, this, [this] {
         restoreWindow();

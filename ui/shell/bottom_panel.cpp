@@ -29,19 +29,23 @@ BottomPanel::BottomPanel(const PaneRegistry& registry, QSplitter& splitter)
     setObjectName(u"bottomPanel"_s);
     setProperty("bar", u"bottom"_s);
     header_ = buildHeader();
+
     stack_ = new QStackedWidget(this);
     // The contents scroll, so their size hints must not take height from the page.
     stack_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     stack_->setMinimumHeight(fontMetrics().height() * 5);
+
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(12, 0, 12, 0);
     column->setSpacing(0);
     column->addWidget(header_);
     column->addWidget(stack_, 1);
     setFocusProxy(tabs_);
+
     splitter_.addWidget(this);
     splitter_.setChildrenCollapsible(false);
     splitter_.setStretchFactor(0, 1);
+
     splitter_.installEventFilter(this);
     for (Banner* banner : splitter_.widget(0)->findChildren<Banner*>(Qt::FindDirectChildrenOnly))
         banner->installEventFilter(this);
@@ -54,6 +58,7 @@ BottomPanel::BottomPanel(const PaneRegistry& registry, QSplitter& splitter)
     const QSettings stored;
     userHeight_ = std::max(0, stored.value("panel/height"_L1).toInt());
     tabs_->setCurrentIndex(std::max(0, indexOf(stored.value("panel/tab"_L1).toString())));
+
     connect(&splitter_, &QSplitter::splitterMoved, this, [this] {
         if (!expanded_) return;
         userHeight_ = splitter_.sizes().back();
@@ -65,24 +70,29 @@ BottomPanel::BottomPanel(const PaneRegistry& registry, QSplitter& splitter)
     });
     connect(toggleButton_, &QToolButton::clicked, this, &BottomPanel::toggle);
     connect(&style::Theme::instance(), &style::Theme::changed, this, &BottomPanel::refreshTabs);
+
     setExpanded(stored.value("panel/expanded"_L1).toBool());
 }
 
 QWidget* BottomPanel::buildHeader() {
     auto* header = new QWidget(this);
+
     tabs_ = new QTabBar(header);
     tabs_->setObjectName(u"panelTabs"_s);
     tabs_->setAccessibleName(tr("Bottom panel"));
     tabs_->setExpanding(false);
     tabs_->setUsesScrollButtons(false);
     for (const PaneInfo* pane : panes_) tabs_->addTab(pane->title);
+
     latestEventLabel_ = new ElidedLabel(header);
     latestEventLabel_->setObjectName(u"latestEvent"_s);
     latestEventLabel_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     style::styleLabel(latestEventLabel_, style::Text::caption, style::Tone::muted);
+
     toggleButton_ = new QToolButton(header);
     toggleButton_->setObjectName(u"togglePanel"_s);
     toggleButton_->setIconSize({12, 12});
+
     auto* row = new QHBoxLayout(header);
     row->setContentsMargins(4, 0, 0, 0);
     row->addWidget(tabs_);
@@ -104,13 +114,16 @@ QString BottomPanel::currentPane() const {
 
 Page* BottomPanel::content(int tab) {
     if (tab < 0 || !cluster_) return nullptr;
+
     const PaneInfo& pane = *panes_[static_cast<std::size_t>(tab)];
     Page*& page = contents_[{cluster_->key(), tab}];
     if (page) return page;
+
     page = pane.create(cluster_.data(), stack_);
     page->setAccessibleName(pane.title);
     page->setContentsMargins(0, 4, 0, 4);
     stack_->addWidget(page);
+
     connect(page, &Page::needsHeightChanged, this, &BottomPanel::applyHeight);
     if (pane.autoExpands) {
         connect(page, &Page::quietChanged, this,
@@ -121,11 +134,13 @@ Page* BottomPanel::content(int tab) {
 
 void BottomPanel::setCluster(ClusterContext* cluster) {
     if (cluster_ == cluster) return;
+
     if (cluster_) {
         cluster_->bridge().disconnect(this);
         Health::of(cluster_->bridge()).disconnect(this);
         History::of(cluster_->bridge()).disconnect(this);
     }
+
     cluster_ = cluster;
     if (cluster_) {
         SessionBridge& bridge = cluster_->bridge();
@@ -134,6 +149,7 @@ void BottomPanel::setCluster(ClusterContext* cluster) {
         connect(&Health::of(bridge), &Health::changed, this, &BottomPanel::refreshTabs);
         connect(&History::of(bridge), &History::appended, this, &BottomPanel::refreshLatestEvent);
     }
+
     for (int tab = 0; cluster_ && tab < tabs_->count(); ++tab)
         if (panes_[static_cast<std::size_t>(tab)]->autoExpands) onQuietChanged(content(tab), tab);
     setExpanded(expanded_);
@@ -198,11 +214,14 @@ void BottomPanel::reset() {
 
 void BottomPanel::setExpanded(bool expanded) {
     expanded_ = expanded;
+
     Page* page = expanded ? content(tabs_->currentIndex()) : nullptr;
     if (page) stack_->setCurrentWidget(page);
+
     if (!page && stack_->isAncestorOf(window()->focusWidget())) emit focusReleased();
     stack_->setVisible(page != nullptr);
     setVisible(!cluster_.isNull());
+
     style::setStyleProperty(tabs_, "collapsed", !page);
     refreshTabs();
     applyHeight();
@@ -216,9 +235,11 @@ bool BottomPanel::needsHeight() const {
 void BottomPanel::applyHeight() {
     const int collapsed = header_->sizeHint().height() + 1; // The top border is 1 px.
     const bool open = !stack_->isHidden();
+
     setMaximumHeight(open ? QWIDGETSIZE_MAX : collapsed);
     splitter_.widget(0)->setHidden(open && needsHeight());
     layout()->activate();
+
     const int total = splitter_.height() - splitter_.handleWidth();
     // The default leaves ten records visible in a window that is 700 px high.
     const int preferred = userHeight_ > 0 ? userHeight_ : total * 3 / 10;
@@ -241,6 +262,7 @@ void BottomPanel::refreshTabs() {
         const PaneInfo& pane = *panes_[static_cast<std::size_t>(tab)];
         const QString count = cluster_ && pane.count ? pane.count(*cluster_) : QString();
         const QString text = count.isEmpty() ? pane.title : pane.title + u' ' + count;
+
         // Each setter lays the whole bar out again, so it is called only for a change.
         const QColor color = style::colors().bad.text;
         if (tabs_->tabText(tab) != text || tabs_->tabData(tab) != color) {
@@ -248,10 +270,12 @@ void BottomPanel::refreshTabs() {
             tabs_->setTabIcon(tab, count.isEmpty() ? QIcon() : style::icon(pane.icon, color));
             tabs_->setTabData(tab, color);
         }
+
         // Without a cluster the panel is hidden, and it keeps its tab for the next cluster.
         const bool available = !cluster_ || pane.appliesTo(*cluster_);
         if (tabs_->isTabVisible(tab) != available) tabs_->setTabVisible(tab, available);
     }
+
     toggleButton_->setIcon(style::icon(expanded_ ? u"chevron-down"_s : u"chevron-up"_s));
     toggleButton_->setAccessibleName(expanded_ ? tr("Collapse the panel") : tr("Expand the panel"));
     toggleButton_->setToolTip(toggleButton_->accessibleName() + u" (Ctrl+J)"_s);

@@ -42,6 +42,7 @@ Closing::Closing(QWidget& window, Banner& banner) : QObject(&window), window_(wi
     stopTimeout_.setSingleShot(true);
     stopTimeout_.setInterval(15s);
     connect(&stopTimeout_, &QTimer::timeout, this, &Closing::updateProgress);
+
     connect(&banner_, &Banner::triggered, this, [this] {
         // "Close anyway", offered after the timeout. The logs are recovered at the next start.
         if (pendingClusters_.empty() || stopTimeout_.isActive()) return;
@@ -55,6 +56,7 @@ void Closing::confirmStop(const std::vector<ClusterContext*>& clusters, const QS
                           std::optional<KeepRunning> keepRunning) {
     if (promptOpen_) return;
     promptOpen_ = true;
+
     const QString consequences =
         std::ranges::any_of(clusters, hasPowerLossFault)
             ? tr("Stopping disconnects all clients. A power loss fault is active, so "
@@ -66,6 +68,7 @@ void Closing::confirmStop(const std::vector<ClusterContext*>& clusters, const QS
     withName(box->addText(keepRunning ? keepRunning->explanation + u"\n\n"_s + consequences : consequences,
                           style::Tone::muted),
              "stopEffects");
+
     QCheckBox* remember = keepRunning ? new QCheckBox(tr("Remember this choice"), box) : nullptr;
     const auto answer = [box, remember](WhenClosed what, std::function<void()> then) {
         return [=] {
@@ -74,8 +77,10 @@ void Closing::confirmStop(const std::vector<ClusterContext*>& clusters, const QS
             then();
         };
     };
+
     box->setSubmit(acceptLabel, answer(WhenClosed::stop, std::move(onDone)),
                    keepRunning ? DialogFrame::danger : DialogFrame::primary);
+
     if (keepRunning) {
         box->body().addWidget(remember);
         QPushButton* keep = box->addButton(keepRunning->button, "keepRunning",
@@ -85,6 +90,7 @@ void Closing::confirmStop(const std::vector<ClusterContext*>& clusters, const QS
     } else {
         box->dismissButton()->setText(tr("Keep running"));
     }
+
     connect(box, &QDialog::finished, this, [this] { promptOpen_ = false; });
     withName(box, "askStop")->openStandalone();
 }
@@ -93,17 +99,20 @@ void Closing::confirmAndStop(std::vector<ClusterContext*> clusters, const QStrin
                              const QString& acceptLabel, std::function<void()> onDone,
                              std::optional<KeepRunning> keepRunning) {
     if (isInProgress()) return;
+
     std::erase_if(clusters, [](const ClusterContext* cluster) { return !cluster->stopsWithWindow(); });
     if (clusters.empty()) {
         onDone();
         return;
     }
+
     std::vector<QPointer<ClusterContext>> toStop(clusters.begin(), clusters.end());
     const auto stopAll = [this, toStop, onDone = std::move(onDone)] {
         pendingClusters_ = toStop;
         onStopped_ = onDone;
         stopPendingClusters();
     };
+
     confirmStop(clusters, prompt, acceptLabel, stopAll, std::move(keepRunning));
 }
 
@@ -126,12 +135,14 @@ void Closing::setQuitting(bool quitting) {
 
 void Closing::stopPendingClusters() {
     if (quitting_) emit aboutToQuit();
+
     for (const auto& cluster : pendingClusters_) {
         if (!cluster) continue;
         connect(&cluster->bridge(), &SessionBridge::clusterChanged, this, &Closing::updateProgress);
         connect(&cluster->bridge(), &SessionBridge::brokersChanged, this, &Closing::updateProgress);
         if (cluster->state() != api::ClusterState::stopping) cluster->bridge().submit(api::StopCluster{});
     }
+
     stopTimeout_.start();
     updateProgress();
 }
@@ -146,6 +157,7 @@ void Closing::updateProgress() {
             QMetaObject::invokeMethod(this, onDone, Qt::QueuedConnection);
         return;
     }
+
     const ClusterContext& cluster = *pendingClusters_.front();
     int left = 0;
     for (const auto& [key, broker] : cluster.bridge().brokers())
@@ -153,6 +165,7 @@ void Closing::updateProgress() {
     const QString message =
         left > 0 ? tr("Stopping %1: %n broker(s) remaining…", nullptr, left).arg(cluster.name())
                  : tr("Stopping %1…").arg(cluster.name());
+
     if (stopTimeout_.isActive()) {
         banner_.progress(message);
     } else {

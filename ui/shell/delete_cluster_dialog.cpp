@@ -43,12 +43,14 @@ DeleteClusterDialog::DeleteClusterDialog(OpenClusters& clusters, const ClusterCo
     : DialogFrame(tr("Delete cluster %1?").arg(cluster.name()), {}, parent), clusters_(clusters),
       name_(cluster.name()), document_(cluster.document()), dataDir_(cluster.dataDir()) {
     addText(consequences(cluster));
+
     deleteClusterFile_ =
         new QCheckBox(tr("Also delete the cluster file %1").arg(QFileInfo(document_).fileName()), this);
     deleteClusterFile_->setToolTip(document_);
     deleteClusterFile_->setChecked(document_ != dataDir_);
     if (document_ == dataDir_) deleteClusterFile_->hide();
     body().addWidget(deleteClusterFile_);
+
     withName(setSubmit(tr("Delete cluster"), [this] { beginDeletion(); }, danger), "deleteCluster");
 }
 
@@ -58,6 +60,7 @@ QString DeleteClusterDialog::consequences(const ClusterContext& cluster) const {
            "this folder are deleted. This cannot be undone.") +
         u'\n' + dataDir_};
     if (cluster.isActive()) parts << tr("The cluster is stopped first, which disconnects all clients.");
+
     parts << tr(
         "Logs that were delivered to another folder, the targets of symbolic links and your own files "
         "next to the cluster's are kept.");
@@ -66,12 +69,14 @@ QString DeleteClusterDialog::consequences(const ClusterContext& cluster) const {
             << tr("The data keys are deleted. The master key %1 is kept, because other clusters may use it.")
                    .arg(qt(atRest->master.entry.empty() ? atRest->master.file : atRest->master.entry));
     }
+
     return parts.join(u"\n\n"_s);
 }
 
 void DeleteClusterDialog::beginDeletion() {
     const auto& listsCluster = clusters_.factory().account.listsCluster;
     if (clusters_.account().isOpen() || !listsCluster || !listsCluster(dataDir_)) return stopCluster();
+
     // Open the account before deleting, because opening it writes to its clusters' folders.
     beginWork(tr("Opening the AWS account…"));
     clusters_.account().call(
@@ -90,6 +95,7 @@ void DeleteClusterDialog::stopCluster() {
     if (const QString reason = cluster ? deleteClusterDisabledReason(cluster) : QString(); !reason.isEmpty())
         return showError(reason);
     if (!cluster || !cluster->isActive()) return deleteFiles();
+
     beginWork(tr("Stopping the cluster…"));
     cluster->bridge().submit(api::StopCluster{}, this, [this](const api::ResponseBody& response) {
         if (const auto* failed = response.get_if<api::Failed>()) return showError(failureMessage(*failed));
@@ -114,11 +120,13 @@ void DeleteClusterDialog::onDeleted(const base::Result<std::vector<std::string>>
         deleteClusterFile_->setEnabled(true);
         return showError(tr("The cluster was closed but not deleted: %1").arg(qt(kept.error().detail)));
     }
+
     // A data folder that was opened directly may be listed under its document.
     for (const RecentCluster& recent : std::vector(clusters_.recent().all())) {
         if (recent.document == document_ || recent.dataDir == dataDir_)
             clusters_.recent().forget(recent.document);
     }
+
     if (!clusters_.account().isOpen()) return finishDeletion(*kept, {});
     clusters_.account().call(
         aws::riparium::ForgetCluster{dataDir_.toStdString()}, this,
@@ -129,19 +137,23 @@ void DeleteClusterDialog::onDeleted(const base::Result<std::vector<std::string>>
 void DeleteClusterDialog::finishDeletion(const std::vector<std::string>& kept, const QString& accountError) {
     deleting_ = false;
     accept();
+
     QStringList messages, details;
     if (!accountError.isEmpty()) {
         messages << tr("The cluster could not be removed from the AWS account.");
         details << accountError;
     }
+
     if (!kept.empty()) {
         constexpr std::size_t maxNamed = 10;
         QStringList names;
         for (std::size_t i = 0; i < std::min(kept.size(), maxNamed); ++i) names << qt(kept[i]);
         if (kept.size() > maxNamed) names << u"…"_s;
+
         messages << tr("The folder %1 was kept, because it contains other files.").arg(dataDir_);
         details << names.join(u", "_s);
     }
+
     if (messages.isEmpty()) return;
     showMessageBox(parentWidget(), tr("Cluster %1 was deleted").arg(name_), messages.join(u'\n'),
                    details.join(u'\n'));

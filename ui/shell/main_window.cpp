@@ -56,12 +56,15 @@ MainWindow::MainWindow(MainWindow& former, PaneRegistry registry)
     : navigator_(former.navigator_), registry_(std::move(registry)), openClusters_(former.openClusters_),
       session_(former.session_) {
     openClusters_->setParent(this);
+
     former.saveWindowState();
     commitOpenEditor(former);
     for (const auto& cluster : openClusters_->clusters()) Drafts::of(*cluster).saveAll();
+
     setUp();
     for (const auto& cluster : openClusters_->clusters()) onClusterAdded(cluster.get());
     onLocationChanged(navigator_.current());
+
     moveModelessDialogs(former, *this);
     showLabDock(*this);
 }
@@ -128,16 +131,19 @@ void MainWindow::build() {
 void MainWindow::connectParts() {
     connect(&navigator_, &Navigator::moved, this, &MainWindow::onLocationChanged);
     connect(openClusters_, &OpenClusters::added, this, &MainWindow::onClusterAdded);
+
     connect(openClusters_, &OpenClusters::removing, this, [this](ClusterContext* cluster) {
         pages_->removeCluster(cluster->key());
         panel_->removeCluster(cluster->key());
         notices_->clearMessage(cluster->key());
+
         // The window may have switched to another cluster while this one was stopping.
         if (cluster != currentCluster()) return;
         topBar_->setBreadcrumb(nullptr, {}, {});
         menus_->setCluster(nullptr);
         status_->setCluster(nullptr);
     });
+
     connect(openClusters_, &OpenClusters::removed, this, [this] {
         if (!navigator_.current().page.isEmpty()) return;
         const auto& left = openClusters_->clusters();
@@ -146,11 +152,13 @@ void MainWindow::connectParts() {
         else
             left.back()->go(u"home"_s);
     });
+
     connect(openClusters_, &OpenClusters::operationFailed, this,
             [this](const QString& title, const QString& message) {
                 notices_->showMessage({}, Banner::Kind::bad, title + u": "_s + message);
             });
     connect(openClusters_, &OpenClusters::operationSucceeded, this, [this] { notices_->clearMessage({}); });
+
     connect(topBar_, &TopBar::paletteClicked, this, &MainWindow::showPalette);
     connect(topBar_, &TopBar::startClicked, this,
             [this] { runAction(u"cluster.start"_s, currentCluster()); });
@@ -159,12 +167,14 @@ void MainWindow::connectParts() {
             [this] { runAction(u"cluster.connect"_s, currentCluster()); });
     connect(topBar_, &TopBar::whatIfClicked, this,
             [this] { runAction(u"cluster.what_if"_s, currentCluster()); });
+
     connect(&sidebar_->switcher(), &ClusterSwitcher::menuOpening, menus_, &Menus::fillSwitcherMenu);
     connect(panel_, &BottomPanel::focusReleased, this, &MainWindow::focusPage);
     connect(closing_, &Closing::aboutToQuit, this, [this] {
         platform::begin_shutdown();
         session_->saveAndStopRecording();
     });
+
     connect(menus_, &Menus::openRecent, this, [this](const QString& path) { openDocument(path, false); });
     connect(menus_, &Menus::resetLayout, panel_, &BottomPanel::reset);
     connect(background_, &Background::quitRequested, this, [this] {
@@ -184,11 +194,13 @@ ClusterContext* MainWindow::openDocument(const QString& path, bool start) {
 
 void MainWindow::restoreSession() {
     const auto [location, failures] = session_->restore();
+
     ClusterContext* cluster = openClusters_->find(location.cluster);
     const PaneInfo* pane = registry_.pane(location.page);
     const bool exists = pane && (pane->area == PaneArea::page || pane->area == PaneArea::child_page) &&
                         (pane->perApplication || (cluster && pane->appliesTo(*cluster)));
     if (!cluster && !openClusters_->clusters().empty()) cluster = openClusters_->clusters().back().get();
+
     if (exists)
         navigator_.open(location);
     else if (cluster)
@@ -199,6 +211,7 @@ void MainWindow::restoreSession() {
 void MainWindow::newCluster() {
     auto* dialog = new NewClusterDialog(openClusters_->freeRange(), this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
+
     connect(dialog, &NewClusterDialog::createRequested, this, [this, dialog](bool start) {
         ClusterContext* cluster =
             openClusters_->create(dialog->clusterLayout(), dialog->document(), dialog->dataDir());
@@ -207,10 +220,12 @@ void MainWindow::newCluster() {
             notices_->clearMessage({}); // The dialog shows the error instead.
             return;
         }
+
         dialog->accept();
         cluster->go(u"home"_s);
         if (start) cluster->start();
     });
+
     connect(dialog, &NewClusterDialog::mskDialogRequested, this,
             [this] { runAction(u"cluster.new_msk"_s, nullptr); });
     dialog->open();
@@ -255,19 +270,23 @@ void MainWindow::onLocationChanged(const Location& to) {
     Page* page = pages_->show(to, cluster);
     const PaneInfo* pane = registry_.pane(to.page);
     if (!page || !pane) return;
+
     QStringList crumbs{pane->area == PaneArea::child_page ? registry_.pane(pane->parent)->title
                                                           : pane->title};
     crumbs << page->crumbs(to.path);
     const bool ofCluster = cluster && !pane->perApplication && pane->section != PaneSection::account;
     topBar_->setBreadcrumb(ofCluster ? cluster : nullptr, ofCluster ? cluster->name() : pane->title,
                            ofCluster ? crumbs : QStringList());
+
     sidebar_->showLocation(to);
     page->setTitleVisible(sidebar_->tabs().isHidden());
+
     panel_->setCluster(cluster);
     menus_->setCluster(cluster);
     status_->setCluster(cluster);
     notices_->setCurrentCluster(to.cluster);
     approvals_->setCluster(cluster);
+
     setWindowTitle(cluster ? tr("%1 - Riparium").arg(cluster->name()) : u"Riparium"_s);
     if (!sidebar_->isBrowsing() && (page != previous || !page->isAncestorOf(focusWidget())))
         page->takeFocus();
@@ -343,6 +362,7 @@ void MainWindow::closeEvent(QCloseEvent* event) {
         event->accept();
         return;
     }
+
     event->ignore();
     closeWithRunningClusters();
 }

@@ -16,9 +16,11 @@ void divideLongMenu(QMenu& menu) {
     constexpr qsizetype per_submenu = 10;
     const QList<QAction*> entries = menu.actions();
     if (entries.size() <= max_entries) return;
+
     for (qsizetype first = 0; first < entries.size(); first += per_submenu) {
         const QList<QAction*> range = entries.mid(first, per_submenu);
         for (QAction* entry : range) menu.removeAction(entry);
+
         QString title = range.front()->text();
         if (range.size() > 1) title += u" – "_s + range.back()->text();
         menu.addMenu(title)->addActions(range);
@@ -33,20 +35,24 @@ Menus::Menus(QMainWindow& window, const PaneRegistry& registry, RecentClusters& 
     menu(u"edit"_s, tr("&Edit"));
     menu(u"view"_s, tr("&View"));
     addViews();
+
     menu(u"cluster"_s, tr("&Cluster"));
     menu(u"data"_s, tr("&Data"));
     menu(u"faults"_s, tr("F&aults"));
     menu(u"migration"_s, tr("&Migration"));
     menu(u"help"_s, tr("&Help"));
+
     // Actions without a menu still have their shortcut.
     for (const ActionInfo& info : registry_.actions()) {
         if (actions_.contains(info.id)) continue;
         auto* action = new QAction(info.title, &window_);
         action->setShortcut(info.shortcut);
         connect(action, &QAction::triggered, this, [this, &info] { info.run(cluster_, &window_); });
+
         window_.addAction(action);
         actions_.emplace(info.id, action);
     }
+
     refresh();
 }
 
@@ -54,25 +60,31 @@ QMenu* Menus::menu(const QString& id, const QString& title) {
     QMenu* made = window_.menuBar()->addMenu(title);
     made->setToolTipsVisible(true);
     made->setObjectName(u"menu."_s + id);
+
     int group = 0;
     for (const ActionInfo* listed : registry_.actionsByGroup()) {
         const ActionInfo& info = *listed;
         if (info.menu != id) continue;
+
         if (info.group != group && !made->isEmpty()) made->addSeparator();
         group = info.group;
+
         QAction* action = made->addAction(info.title);
         action->setShortcut(info.shortcut);
         action->setCheckable(info.isChecked != nullptr);
+
         // Show the cluster's setting, which a click only asks to change.
         if (info.isChecked) connect(action, &QAction::triggered, this, &Menus::refresh);
         action->setObjectName(info.id);
         connect(action, &QAction::triggered, this, [this, &info] { info.run(cluster_, &window_); });
         actions_.emplace(info.id, action);
+
         if (info.id == "cluster.open"_L1) {
             QMenu* sub = made->addMenu(tr("Open &recent"));
             connect(sub, &QMenu::aboutToShow, this, [this, sub] { fillRecent(sub); });
         }
     }
+
     connect(made, &QMenu::aboutToShow, this, &Menus::refresh);
     connect(made, &QMenu::aboutToShow, this, [this, made, id] { fillDynamicActions(made, id); });
     return made;
@@ -86,32 +98,41 @@ void Menus::fillDynamicActions(QMenu* menu, const QString& id) {
         else
             delete old;
     }
+
     if (!cluster_) return;
+
     std::map<QString, QMenu*> subs;
     const auto submenu = [&subs](QMenu* parent, const QString& title) {
         if (title.isEmpty()) return parent;
+
         QMenu*& sub = subs[title];
         if (!sub) sub = parent->addMenu(title);
         sub->setToolTipsVisible(true);
         sub->menuAction()->setProperty("fromSource", true);
         return sub;
     };
+
     int group = 0;
     for (const ActionInfo& info : registry_.actionsFor(*cluster_)) {
         if (info.menu != id) continue;
+
         if (subs.empty()) menu->addSeparator()->setProperty("fromSource", true);
         QMenu* sub = submenu(submenu(menu, info.category), info.submenu);
         if (info.group != group && !sub->isEmpty()) sub->addSeparator();
         group = info.group;
+
         QAction* action = sub->addAction(info.shortTitle);
         action->setObjectName(info.id);
+
         const QString disabledReason = info.disabledReason ? info.disabledReason(cluster_) : QString();
         action->setEnabled(disabledReason.isEmpty());
         action->setToolTip(disabledReason.isEmpty() ? info.title : disabledReason);
+
         connect(action, &QAction::triggered, this, [this, run = info.run] {
             if (cluster_) run(cluster_, &window_);
         });
     }
+
     for (const auto& [title, sub] : subs) divideLongMenu(*sub);
 }
 
@@ -130,6 +151,7 @@ void Menus::addViews() {
     auto* view = window_.menuBar()->findChild<QMenu*>(u"menu.view"_s);
     auto* pages = new QMenu(tr("&Page"), view);
     view->insertMenu(action(u"go.back"_s), pages);
+
     for (const PaneArea area : {PaneArea::page, PaneArea::panel}) {
         for (const PaneInfo* pane : registry_.panes(area)) {
             if (pane->shortcut.isEmpty()) continue;
@@ -141,6 +163,7 @@ void Menus::addViews() {
             });
         }
     }
+
     view->addSeparator();
     QAction* reset = view->addAction(tr("Reset &layout"));
     connect(reset, &QAction::triggered, this, &Menus::resetLayout);
@@ -148,6 +171,7 @@ void Menus::addViews() {
 
 void Menus::setCluster(ClusterContext* cluster) {
     if (cluster_ == cluster) return;
+
     if (cluster_) cluster_->bridge().disconnect(this);
     cluster_ = cluster;
     if (cluster_) {
@@ -155,6 +179,7 @@ void Menus::setCluster(ClusterContext* cluster) {
         // "Undo all faults" has a shortcut, which must work even if the menu was never opened.
         connect(&cluster_->bridge(), &SessionBridge::faultsChanged, this, &Menus::refresh);
     }
+
     refresh();
 }
 
@@ -162,9 +187,11 @@ void Menus::refresh() {
     for (const ActionInfo& info : registry_.actions()) {
         const auto found = actions_.find(info.id);
         if (found == actions_.end()) continue;
+
         found->second->setVisible(info.appliesTo(cluster_));
         if (!info.appliesTo(cluster_)) continue;
         if (info.isChecked) found->second->setChecked(info.isChecked(cluster_));
+
         QString disabledReason;
         if (info.needsCluster && !cluster_)
             disabledReason = tr("Open a cluster first.");
@@ -180,6 +207,7 @@ void Menus::fillSwitcherMenu(QMenu* switcher) {
     switcher->addSeparator();
     for (const auto& id : {u"cluster.new"_s, u"cluster.open"_s, u"context.add"_s})
         switcher->addAction(action(id));
+
     if (!cluster_) return;
     QList<QAction*> offered;
     for (const auto& id :
@@ -187,6 +215,7 @@ void Menus::fillSwitcherMenu(QMenu* switcher) {
           u"context.edit"_s, u"cluster.close"_s, u"cluster.delete"_s, u"context.remove"_s})
         if (action(id)->isVisible()) offered << action(id);
     const auto listed = std::ranges::count(switcher->actions(), false, &QAction::isSeparator);
+
     switcher->addSeparator();
     QMenu* into = listed + offered.size() > max_entries ? switcher->addMenu(tr("This cluster")) : switcher;
     into->setToolTipsVisible(true);

@@ -18,11 +18,13 @@ private:
     bool eventFilter(QObject* watched, QEvent* event) override {
         auto* window = event->type() == QEvent::Close ? qobject_cast<MainWindow*>(watched) : nullptr;
         if (!window || qApp->isSavingSession()) return false;
+
         // With this setting, the window is only hidden and the copies continue.
         if (whenClosed() == WhenClosed::keep_running && window->openClusters().hasActiveCluster())
             return false;
         const std::vector<CopyProgressDialog*> copies = runningCopies(*window);
         if (copies.empty()) return false;
+
         event->ignore();
         confirmStoppingCopies(window, copies, [window] { window->close(); });
         return true;

@@ -42,6 +42,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
         .create = makePage<DashboardsPage>,
         .section = PaneSection::monitor,
         .keywords = u"metrics, charts, throughput, CloudWatch, Prometheus, Grafana, open monitoring"_s});
+
     registry.add(PaneInfo{.id = u"alarms"_s,
                           .title = WatchPanes::tr("Alarms"),
                           .help = "monitoring.md#set-an-alarm",
@@ -51,6 +52,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .create = makePage<AlarmsPage>,
                           .count = activeAlarmBadge,
                           .keywords = u"alerts, CloudWatch, threshold"_s});
+
     registry.add(PaneInfo{.id = u"clients"_s,
                           .title = WatchPanes::tr("Clients"),
                           .help = "monitoring.md#see-who-is-connected",
@@ -60,6 +62,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .section = PaneSection::data,
                           .keywords = u"connections, client.id, producers, consumers"_s,
                           .needs = &api::Capabilities::local_cluster});
+
     registry.add(PaneInfo{.id = u"wire"_s,
                           .title = WatchPanes::tr("Wire inspector"),
                           .help = "monitoring.md#capture-requests",
@@ -70,6 +73,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .create = makePage<WirePage>,
                           .keywords = u"start capture, requests, protocol, pcap, Wireshark, trace"_s,
                           .needs = &api::Capabilities::local_cluster});
+
     registry.add(PaneInfo{.id = u"xray"_s,
                           .title = WatchPanes::tr("Log segments"),
                           .help = "monitoring.md#inspect-log-segments",
@@ -79,6 +83,7 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           .create = makePage<LogSegmentsPage>,
                           .keywords = u"dump log, batches, index, remote segments"_s,
                           .needs = &api::Capabilities::local_cluster});
+
     registry.add(PaneInfo{.id = u"logs"_s,
                           .title = WatchPanes::tr("Logs"),
                           .help = "monitoring.md#read-broker-logs",
@@ -89,12 +94,14 @@ void addMonitoringPanes(PaneRegistry& registry) {
                           },
                           .section = PaneSection::monitor,
                           .keywords = u"broker logs, server.log, program log"_s});
+
     registry.add(ActionInfo{
         .id = u"alarm.add"_s,
         .title = WatchPanes::tr("Add an alarm…"),
         .run = [](ClusterContext* cluster, QWidget* window) {
             editAlarm(*cluster, {.what = {"SumOffsetLag", api::Dimension::group}, .threshold = 1000}, window);
         }});
+
     registry.add(ActionInfo{
         .id = u"rule.add"_s,
         .title = WatchPanes::tr("Add a fault rule…"),

@@ -37,12 +37,14 @@ void paintTitledRow(QPainter* painter, QRect box, const QStyleOptionViewItem& op
     paintRowIcon(painter, index.data(NavigationRowDelegate::iconName).toString(),
                  selected ? c.accent : c.textMuted, 16, box.left(), box);
     box.setLeft(box.left() + 24);
+
     if (const QString end = index.data(NavigationRowDelegate::trailing).toString(); !end.isEmpty()) {
         painter->setFont(style::font(style::Text::caption));
         painter->setPen(end.startsWith(u'⚠') ? c.warning.text : c.textMuted);
         painter->drawText(box, Qt::AlignRight | Qt::AlignVCenter, end);
         box.setRight(box.right() - painter->fontMetrics().horizontalAdvance(end) - 8);
     }
+
     painter->setFont(style::font(style::Text::body));
     painter->setPen(!option.state.testFlag(QStyle::State_Enabled) ? c.textFaint
                     : selected                                    ? c.accent
@@ -62,11 +64,13 @@ void NavigationRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem&
     const bool hovered = option.state.testFlag(QStyle::State_MouseOver);
     const bool focused = option.state.testFlag(QStyle::State_HasFocus);
     const QRect ground = option.rect.adjusted(6, section ? 5 : 0, -6, 0);
+
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
     painter->setPen(focused ? QPen(c.accentLine) : QPen(Qt::NoPen));
     painter->setBrush(selected ? QBrush(c.accentTint) : hovered ? QBrush(c.raised) : QBrush());
     painter->drawRoundedRect(QRectF(ground).adjusted(0.5, 0.5, -0.5, -0.5), 5, 5);
+
     const QRect box = ground.adjusted(10, 0, -8, 0);
     if (section)
         paintSectionHeader(painter, box, index.data().toString(), option.state.testFlag(QStyle::State_Open));

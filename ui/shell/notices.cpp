@@ -41,6 +41,7 @@ void Notices::updateBanner() {
     auto found = notices_.find(QString());
     if (found == notices_.end()) found = notices_.find(currentClusterKey_);
     if (found == notices_.end()) return banner_.hide();
+
     const Notice& notice = found->second;
     const auto act = [this, clusterKey = found->first, run = notice.run] {
         clearMessage(clusterKey);
@@ -67,6 +68,7 @@ void Notices::onClusterChanged(ClusterContext* cluster) {
     const QString failure =
         row.state == api::ClusterState::failed ? QString::fromStdString(row.failure) : QString();
     const QString now = QString::number(static_cast<int>(row.state)) + failure;
+
     if (now != cluster->property("notifiedState").toString()) {
         cluster->setProperty("notifiedState", now);
         if (failure.isEmpty() || cluster->isExternal()) // ConnectionBar shows a failure to connect.
@@ -74,11 +76,14 @@ void Notices::onClusterChanged(ClusterContext* cluster) {
         else
             showStartFailure(*cluster, failure);
     }
+
     if (row.state == api::ClusterState::running) showFindings(*cluster);
+
     QString warnings;
     for (const std::string& warning : row.watch.warnings) warnings += QString::fromStdString(warning + ' ');
     const QString shown = cluster->property("notifiedWarnings").toString();
     if (warnings == shown) return;
+
     cluster->setProperty("notifiedWarnings", warnings);
     if (message(cluster->key()) == shown) clearMessage(cluster->key());
     if (!warnings.isEmpty()) showMessage(cluster->key(), Banner::Kind::warning, warnings);

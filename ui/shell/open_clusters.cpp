@@ -31,8 +31,10 @@ QString canonicalFolder(const QString& folder) {
 base::Result<> saveWithResources(const SessionFactory& factory, const QString& original, const QString& copy,
                                  const api::ClusterLayout& layout) {
     if (!QFileInfo(original).isFile()) return factory.save(copy, layout);
+
     auto document = factory.migration.loadDocument(original);
     if (!document) return document.error();
+
     const QString folder = canonicalFolder(QFileInfo(copy).absolutePath());
     for (const api::TopicSpec& topic : document->resources.topics.value_or(std::vector<api::TopicSpec>())) {
         const QString seed = QString::fromStdString(topic.seed);
@@ -43,6 +45,7 @@ base::Result<> saveWithResources(const SessionFactory& factory, const QString& o
                                .arg(folder, seed)
                                .toStdString());
     }
+
     document->layout = layout;
     return factory.migration.saveDocument(copy, *document);
 }
@@ -57,6 +60,7 @@ OpenClusters::OpenClusters(SessionFactory factory, Navigator& navigator, QObject
             if (!cluster->isExternal()) account_.adopt(cluster->document(), cluster->dataDir(), this, {});
     });
     connect(&contexts_, &SavedContexts::contextChanged, this, &OpenClusters::onContextChanged);
+
     auto* clock = new QTimer(this);
     connect(clock, &QTimer::timeout, this, &OpenClusters::attachToExternallyRunCluster);
     if (factory_.isServed) clock->start(1000);
@@ -96,13 +100,16 @@ void OpenClusters::onHostRequested(const AccountHostRequest& request) {
         if (ClusterContext* deleted = find(request.document)) close(*deleted);
         return recent_.forget(request.document);
     }
+
     ClusterContext* cluster = open(request.document);
     if (!cluster || cluster->isActive()) return;
+
     // Switch to a cluster created by a script only if that does not interrupt the user.
     const QString page = navigator_.current().page;
     if (account_.takeClusterExpected() || clusters_.size() == 1 ||
         (!QApplication::activeModalWidget() && (page == "home"_L1 || page == "welcome"_L1)))
         cluster->go(u"home"_s);
+
     if (request.masterKey.isEmpty()) return cluster->start();
     cluster->bridge().submit(api::UseMasterKey{{request.masterKey.toStdString(), {}}, {}}, this,
                              [this, cluster](const api::ResponseBody& response) {
@@ -123,6 +130,7 @@ QString OpenClusters::contextKey(const QString& name) {
 
 ClusterContext* OpenClusters::openContext(const QString& name) {
     if (ClusterContext* already = find(contextKey(name))) return already;
+
     const api::Context* context = contexts_.find(name);
     if (!context) {
         emit operationFailed(tr("Could not open %1").arg(name),
@@ -130,12 +138,14 @@ ClusterContext* OpenClusters::openContext(const QString& name) {
                                                            : contexts_.failure());
         return nullptr;
     }
+
     api::ClusterLayout unknownLayout;
     unknownLayout.name = context->name;
     clusters_.push_back(std::make_unique<ClusterContext>(
         contextKey(name), std::move(unknownLayout), QString(), factory_.contexts.open(*context), navigator_));
     ClusterContext* cluster = clusters_.back().get();
     cluster->bridge().drainNow();
+
     emit added(cluster);
     emit operationSucceeded();
     return cluster;
@@ -144,12 +154,14 @@ ClusterContext* OpenClusters::openContext(const QString& name) {
 void OpenClusters::onContextChanged(const QString& name, bool needsNewSession) {
     ClusterContext* cluster = find(contextKey(name));
     if (!cluster) return;
+
     const api::Context* context = contexts_.find(name);
     if (!context) return close(*cluster);
     if (!needsNewSession) {
         cluster->bridge().submit(api::SetSafety{context->read_only, context->production});
         return;
     }
+
     const Location place = navigator_.current();
     close(*cluster);
     openContext(name);
@@ -162,9 +174,11 @@ void OpenClusters::show(const QString& document) {
 
 ClusterContext* OpenClusters::open(const QString& document) {
     if (document.startsWith(context_key_prefix)) return openContext(document.mid(context_key_prefix.size()));
+
     const QString path = QFileInfo(document).absoluteFilePath();
     const RecentCluster* known = recent_.find(path);
     const QString dataDir = known && !known->dataDir.isEmpty() ? known->dataDir : defaultDataDir(path);
+
     ClusterContext* already = find(path);
     for (const auto& cluster : clusters_) {
         if (!already && !cluster->isExternal() &&
@@ -175,6 +189,7 @@ ClusterContext* OpenClusters::open(const QString& document) {
         emit operationSucceeded();
         return already;
     }
+
     auto layout = factory_.load(path);
     if (!layout) {
         emit operationFailed(tr("Could not open %1").arg(QFileInfo(path).fileName()),
@@ -193,6 +208,7 @@ ClusterContext* OpenClusters::create(const api::ClusterLayout& layout, const QSt
                              tr("%1 already exists. Choose another name or folder, or open it.").arg(path));
         return nullptr;
     }
+
     const QString folder = QFileInfo(path).absolutePath();
     const bool isNew = !QFileInfo::exists(dataDir);
     if (!QDir().mkpath(folder) || !QDir().mkpath(dataDir)) {
@@ -202,10 +218,12 @@ ClusterContext* OpenClusters::create(const api::ClusterLayout& layout, const QSt
     }
     // ACLs do not protect the files, so restrict the folder to its owner.
     if (isNew) QFile::setPermissions(dataDir, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
+
     if (const auto saved = factory_.save(path, layout); !saved) {
         emit operationFailed(title, QString::fromStdString(saved.error().detail));
         return nullptr;
     }
+
     // The user has just chosen the store. If the approval cannot be saved, the start asks for it.
     if (const auto& store = layout.tiered_storage;
         store && !store->location.empty() && factory_.approvals.set) {
@@ -214,6 +232,7 @@ ClusterContext* OpenClusters::create(const api::ClusterLayout& layout, const QSt
                                       api::remote_store_text(*store)},
                                      true);
     }
+
     return addCluster(layout, path, dataDir);
 }
 
@@ -221,6 +240,7 @@ bool OpenClusters::saveCopy(const ClusterContext& cluster, const QString& docume
     api::ClusterLayout copy = cluster.layout();
     const bool isOriginal = canonicalFolder(document) == canonicalFolder(cluster.document());
     if (!isOriginal) copy.address_range = 0;
+
     const auto saved = isOriginal ? factory_.save(document, copy)
                                   : saveWithResources(factory_, cluster.document(), document, copy);
     if (saved) {
@@ -273,18 +293,21 @@ ClusterContext* OpenClusters::addCluster(api::ClusterLayout layout, const QStrin
                           static_cast<int>(layout.azs.size()), static_cast<int>(layout.broker_count()),
                           QDateTime::currentMSecsSinceEpoch()});
     }
+
     clusters_.push_back(std::make_unique<ClusterContext>(document, std::move(layout), dataDir,
                                                          std::move(session), navigator_));
     ClusterContext* cluster = clusters_.back().get();
     cluster->setDocument(document);
     cluster->setKeyring(factory_.keyring);
     cluster->setAccount(account_);
+
     if (account_.isOpen()) account_.adopt(document, dataDir, this, {});
     connect(&cluster->bridge(), &SessionBridge::clusterChanged, this, [this, cluster] {
         const api::ClusterLayout& now = cluster->layout();
         recent_.setAzAndBrokerCounts(cluster->document(), static_cast<int>(now.azs.size()),
                                      static_cast<int>(now.broker_count()));
     });
+
     cluster->bridge().drainNow();
     emit added(cluster);
     emit operationSucceeded();

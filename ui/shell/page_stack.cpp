@@ -10,6 +10,7 @@ PageStack::PageStack(const PaneRegistry& registry, QWidget* parent)
 Page* PageStack::show(const Location& to, ClusterContext* cluster) {
     const PaneInfo* pane = registry_.pane(to.page);
     if (!pane || (!pane->perApplication && !cluster)) return nullptr;
+
     const auto key = std::make_pair(pane->perApplication ? QString() : to.cluster, to.page);
     Page*& page = pages_[key];
     if (!page) {
@@ -17,8 +18,10 @@ Page* PageStack::show(const Location& to, ClusterContext* cluster) {
         page->setAccessibleName(pane->title);
         addWidget(page);
     }
+
     style::restyleBeforeShowing(*page);
     page->open(to.path);
+
     // A stack is as large as its largest page, so a tall hidden page would squeeze the bottom panel.
     if (currentWidget()) currentWidget()->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     page->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
@@ -32,6 +35,7 @@ void PageStack::removeCluster(const QString& cluster) {
             ++it;
             continue;
         }
+
         removeWidget(it->second);
         delete it->second;
         it = pages_.erase(it);

@@ -14,6 +14,7 @@ constexpr std::size_t max_recent = 12;
 RecentClusters::RecentClusters(QObject* parent) : QObject(parent) {
     QSettings settings;
     const int n = settings.beginReadArray("recent"_L1);
+
     for (int i = 0; i < n; ++i) {
         settings.setArrayIndex(i);
         RecentCluster recent{
@@ -38,6 +39,7 @@ void RecentClusters::remember(RecentCluster cluster) {
     std::erase_if(clusters_, [&](const RecentCluster& c) {
         return c.document == cluster.document || c.document == cluster.dataDir;
     });
+
     clusters_.insert(clusters_.begin(), std::move(cluster));
     if (clusters_.size() > max_recent) clusters_.resize(max_recent);
     save();
@@ -59,6 +61,7 @@ void RecentClusters::setAzAndBrokerCounts(const QString& document, int azs, int 
 void RecentClusters::save() {
     QSettings settings;
     settings.remove("recent"_L1);
+
     settings.beginWriteArray("recent"_L1, static_cast<int>(clusters_.size()));
     int i = 0;
     for (const RecentCluster& c : clusters_) {
@@ -70,6 +73,7 @@ void RecentClusters::save() {
         settings.setValue("brokers"_L1, c.brokers);
         settings.setValue("opened"_L1, c.openedMs);
     }
+
     settings.endArray();
     emit changed();
 }

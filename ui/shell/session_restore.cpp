@@ -31,12 +31,14 @@ SessionRestore::Result SessionRestore::restore() {
     QDir().mkpath(QFileInfo(QSettings().fileName()).absolutePath());
     // Other errors, such as a full disk, do not mean that another window is open.
     if (recording_ || (!lock_.tryLock() && lock_.error() == QLockFile::LockFailedError)) return {};
+
     const State stored = load();
     Result result{stored.location, {}};
     const auto onRefused = connect(&openClusters_, &OpenClusters::operationFailed, this,
                                    [&result](const QString& title, const QString& message) {
                                        result.failures << title + u": "_s + message;
                                    });
+
     // Each step is removed from the stored session before it is attempted. If it crashes the program, the
     // next launch does not repeat it.
     State remaining{stored.clusters, {}};
@@ -44,12 +46,14 @@ SessionRestore::Result SessionRestore::restore() {
     for (const Entry& entry : stored.clusters) {
         std::erase(remaining.clusters, entry);
         store(remaining);
+
         ClusterContext* cluster = openClusters_.open(entry.document);
         if (!cluster) continue;
         remaining.clusters.push_back(entry);
         if (entry.running && !cluster->isActive() && !cluster->isServed()) toStart.push_back(cluster);
     }
     disconnect(onRefused);
+
     for (Entry& entry : remaining.clusters) entry.running = false;
     store(remaining);
     for (ClusterContext* cluster : toStart) cluster->start();
@@ -57,6 +61,7 @@ SessionRestore::Result SessionRestore::restore() {
     state_ = remaining;
     recording_ = true;
     for (const auto& cluster : openClusters_.clusters()) watchCluster(cluster.get());
+
     connect(&openClusters_, &OpenClusters::added, this, &SessionRestore::watchCluster);
     connect(&openClusters_, &OpenClusters::removed, this, &SessionRestore::recordState);
     connect(&navigator_, &Navigator::moved, this, &SessionRestore::recordState);
@@ -82,12 +87,14 @@ void SessionRestore::recordState() {
 
 void SessionRestore::saveAndStopRecording() {
     if (!recording_) return;
+
     recordState();
     // A cluster that is still starting has not crashed the program, and the user wants it to run.
     for (Entry& entry : state_.clusters) {
         if (const ClusterContext* cluster = openClusters_.find(entry.document))
             entry.running |= cluster->state() == api::ClusterState::starting && cluster->stopsWithWindow();
     }
+
     recording_ = false;
     storeTimer_.stop();
     store(state_);
@@ -96,6 +103,7 @@ void SessionRestore::saveAndStopRecording() {
 SessionRestore::State SessionRestore::load() {
     QSettings settings;
     settings.beginGroup("session"_L1);
+
     State state;
     const QStringList running = settings.value("running"_L1).toStringList();
     for (const QString& document : settings.value("open"_L1).toStringList())
@@ -111,6 +119,7 @@ void SessionRestore::store(const State& state) {
         open << entry.document;
         if (entry.running) running << entry.document;
     }
+
     QSettings settings;
     settings.beginGroup("session"_L1);
     settings.setValue("open"_L1, open);

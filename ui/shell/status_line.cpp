@@ -33,6 +33,7 @@ QString clusterSizeText(const ClusterContext& cluster) {
     const api::Summary now = health ? health->summary() : api::Summary{};
     const int brokers = std::max(now.brokers, static_cast<std::int32_t>(cluster.layout().broker_count()));
     const int controllers = static_cast<int>(cluster.bridge().controllers().size());
+
     QStringList parts;
     if (row.external) {
         parts << StatusLine::tr("External cluster");
@@ -43,9 +44,11 @@ QString clusterSizeText(const ClusterContext& cluster) {
         parts << StatusLine::tr("Running in another process");
     }
     if (row.external && !cluster.isRunning()) return parts.join(QString()) + u" · "_s + displayName(row);
+
     if (row.external && !row.external->kafka_version.empty())
         parts << u"Kafka "_s + qt(row.external->kafka_version);
     parts << (row.external && row.external->uses_zookeeper ? u"ZooKeeper"_s : u"KRaft"_s);
+
     QString nodes = cluster.isRunning() && now.brokers_online < now.brokers
                         ? StatusLine::tr("%1 of %2 brokers online").arg(now.brokers_online).arg(now.brokers)
                         : StatusLine::tr("%n broker(s)", nullptr, brokers);
@@ -56,6 +59,7 @@ QString clusterSizeText(const ClusterContext& cluster) {
         nodes += u", "_s + StatusLine::tr("%n controller(s)", nullptr, controllers);
     }
     parts << nodes;
+
     if (!cluster.isRunning()) parts << displayName(row.state);
     return parts.join(u" · "_s);
 }
@@ -69,6 +73,7 @@ StatusLine::StatusLine(QStatusBar& bar) : QObject(&bar) {
     health_->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     health_->setToolTip(tr("Show problems and injected faults"));
     health_->hide();
+
     connect(health_, &QToolButton::clicked, this, [this] {
         if (cluster_ && currentProblemCount(*cluster_) == 0 &&
             !cluster_->bridge().cluster().watch.alarms.empty())
@@ -77,6 +82,7 @@ StatusLine::StatusLine(QStatusBar& bar) : QObject(&bar) {
     });
     connect(&style::Theme::instance(), &style::Theme::changed, this, &StatusLine::updateHealth);
     bar.addWidget(health_);
+
     summary_ = new QLabel(&bar);
     summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     clock_ = new QLabel(&bar);
@@ -84,19 +90,23 @@ StatusLine::StatusLine(QStatusBar& bar) : QObject(&bar) {
     clock_->setFont(style::font(style::Text::caption));
     summary_->installEventFilter(this);
     bar.addWidget(summary_, 1);
+
     auto* internal = new QCheckBox(tr("Show internal"), &bar);
     internal->setObjectName(u"showInternal"_s);
     internal->setFont(style::font(style::Text::caption));
     internal->setToolTip(tr("Also list the topics, groups and clients in which Kafka, Connect, SQL and the "
                             "other services keep their own state. Their problems are always shown."));
+
     InternalItems& items = InternalItems::instance();
     internal->setChecked(items.areShown());
     connect(internal, &QCheckBox::toggled, &items, &InternalItems::setShown);
     connect(&items, &InternalItems::changed, internal,
             [internal, &items] { internal->setChecked(items.areShown()); });
     bar.addPermanentWidget(internal);
+
     bar.addPermanentWidget(clock_);
     bar.setSizeGripEnabled(false);
+
     timer_.setInterval(1000);
     connect(&timer_, &QTimer::timeout, this, &StatusLine::updateClockAndUsage);
     timer_.start();
@@ -109,11 +119,13 @@ void StatusLine::setCluster(ClusterContext* cluster) {
         cluster_->bridge().disconnect(this);
         Health::of(cluster_->bridge()).disconnect(this);
     }
+
     cluster_ = cluster;
     if (cluster_) {
         connect(&cluster_->bridge(), &SessionBridge::clusterChanged, this, &StatusLine::update);
         connect(&Health::of(cluster_->bridge()), &Health::changed, this, &StatusLine::update);
     }
+
     update();
 }
 
@@ -126,9 +138,11 @@ bool StatusLine::eventFilter(QObject*, QEvent* event) {
 void StatusLine::updateHealth() {
     health_->setVisible(cluster_ && cluster_->isRunning());
     if (health_->isHidden()) return;
+
     const auto& problems = Health::of(cluster_->bridge()).problems();
     const style::Colors& c = style::colors();
     const api::MonitoringRow& watch = cluster_->bridge().cluster().watch;
+
     QStringList parts;
     if (const int count = currentProblemCount(*cluster_)) parts << tr("%n problem(s)", nullptr, count);
     if (!watch.alarms.empty()) parts << tr("%1 in ALARM").arg(watch.alarms.size());
@@ -136,6 +150,7 @@ void StatusLine::updateHealth() {
         parts << tr("Stale");
     if (!watch.warnings.empty()) parts << tr("monitoring is degraded");
     if (parts.isEmpty() && !cluster_->bridge().faults().empty()) parts << tr("A fault is active");
+
     const bool fine = parts.isEmpty(),
                bad = !watch.alarms.empty() ||
                      (!problems.empty() && problems.front().severity == api::Severity::bad);
@@ -149,6 +164,7 @@ void StatusLine::updateHealth() {
 
 void StatusLine::update() {
     updateHealth();
+
     QStringList parts;
     if (cluster_) {
         parts << clusterSizeText(*cluster_);
@@ -160,6 +176,7 @@ void StatusLine::update() {
         const std::string& note = cluster_->bridge().cluster().address_note;
         if (!note.empty()) parts << QString::fromStdString(note);
     }
+
     if (!usageText_.isEmpty()) parts << usageText_;
     if (cluster_) {
         for (const api::ServiceStatus& service : cluster_->bridge().cluster().features.statuses()) {
@@ -171,6 +188,7 @@ void StatusLine::update() {
         if (const QString used = ComponentMonitor::of(cluster_->account()).usageText(); !used.isEmpty())
             parts << used;
     }
+
     const auto line = [&parts] { return parts.join(u" · "_s); };
     summary_->setToolTip(line());
     while (summary_->isVisible() && parts.size() > 1 &&
@@ -183,6 +201,7 @@ void StatusLine::updateClockAndUsage() {
     const QDateTime now = QDateTime::currentDateTime();
     clock_->setText(tr("%1 local time").arg(now.toString(u"HH:mm:ss"_s)));
     clock_->setToolTip(format::absoluteTime(now.toMSecsSinceEpoch()));
+
     if (const auto used = usage()) {
         const qint64 ms = now.toMSecsSinceEpoch();
         if (lastSampleAtMs_ > 0 && ms > lastSampleAtMs_) {
@@ -192,9 +211,11 @@ void StatusLine::updateClockAndUsage() {
                              .arg(format::bytes(used->residentBytes),
                                   QString::number(cores, 'f', cores < 0.1 ? 2 : 1));
         }
+
         lastCpuSeconds_ = used->cpuSeconds;
         lastSampleAtMs_ = ms;
     }
+
     update();
 }
 

@@ -26,13 +26,16 @@ TopBar::TopBar(Navigator& navigator, QWidget* parent) : QFrame(parent), navigato
     whatIfButton_->setObjectName(u"whatIfButton"_s);
     startStopButton_ = new QPushButton(this);
     paletteButton_ = new QPushButton(tr("Go to…  Ctrl+K"), this);
+
     style::styleLabel(name_, style::Text::title);
     style::styleLabel(breadcrumbLabel_, style::Text::body, style::Tone::muted);
+
     backButton_->setToolTip(tr("Back (Alt+Left)"));
     backButton_->setAccessibleName(tr("Back"));
     forwardButton_->setToolTip(tr("Forward (Alt+Right)"));
     forwardButton_->setAccessibleName(tr("Forward"));
     paletteButton_->setAccessibleName(tr("Go to a page, a topic or an action"));
+
     connectButton_->setObjectName(u"connect"_s);
     startStopButton_->setObjectName(u"power"_s);
     paletteButton_->setObjectName(u"goTo"_s);
@@ -63,6 +66,7 @@ TopBar::TopBar(Navigator& navigator, QWidget* parent) : QFrame(parent), navigato
         else
             emit startClicked();
     });
+
     connect(&style::Theme::instance(), &style::Theme::changed, this, &TopBar::update);
     update();
 }
@@ -73,6 +77,7 @@ void TopBar::setBreadcrumb(ClusterContext* cluster, const QString& name, const Q
         cluster_ = cluster;
         if (cluster_) connect(&cluster_->bridge(), &SessionBridge::clusterChanged, this, &TopBar::update);
     }
+
     name_->setText(name);
     crumbs_ = crumbs;
     update();
@@ -96,6 +101,7 @@ void TopBar::update() {
     backButton_->setEnabled(navigator_.canGoBack());
     forwardButton_->setEnabled(navigator_.canGoForward());
     paletteButton_->setIcon(style::icon(u"search"_s));
+
     connectButton_->setVisible(cluster_);
     startStopButton_->setVisible(cluster_ && !cluster_->isExternal());
     whatIfButton_->setVisible(cluster_);
@@ -106,11 +112,13 @@ void TopBar::update() {
     connectButton_->setToolTip(
         hasAddresses ? tr("Client configuration: bootstrap servers and example settings")
                      : tr("Start the cluster first. It has addresses only while it is running."));
+
     whatIfButton_->setEnabled(cluster_->isRunning());
     whatIfButton_->setToolTip(cluster_->isRunning()
                                   ? tr("Predict the effect of an AZ or node failure (Ctrl+Shift+W)")
                               : cluster_->isExternal() ? notRunningReason(*cluster_)
                                                        : tr("Start the cluster first."));
+
     const api::ClusterState state = cluster_->state();
     const bool active = cluster_->isActive();
     const bool moving = state == api::ClusterState::starting || state == api::ClusterState::stopping;

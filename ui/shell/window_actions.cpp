@@ -65,6 +65,7 @@ void promptSaveDocument(MainWindow& window, ClusterContext* cluster) {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
     dialog->setDefaultSuffix(u"riparium"_s);
+
     QObject::connect(dialog, &QFileDialog::fileSelected, &window,
                      [&window, key = cluster->key()](const QString& path) {
                          if (ClusterContext* open = window.openClusters().find(key))
@@ -117,6 +118,7 @@ void addAccessActions(PaneRegistry& registry, MainWindow& window) {
                    .run = [=, &window](ClusterContext*, QWidget*) { setAwsEndpoint(window, !isEnabled()); },
                    .keywords = u"disable"_s,
                    .isChecked = [=](const ClusterContext*) { return isEnabled(); }});
+
     registry.add(ActionInfo{
         .id = u"cluster.approvals"_s,
         .title = WindowActions::tr("Review approvals…"),
@@ -133,6 +135,7 @@ void addClusterFileActions(PaneRegistry& registry, MainWindow& window) {
                             .shortcut = QKeySequence::New,
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { window.newCluster(); }});
+
     registry.add(ActionInfo{.id = u"cluster.new_msk"_s,
                             .title = WindowActions::tr("New MSK-style cluster…"),
                             .menu = u"file"_s,
@@ -140,6 +143,7 @@ void addClusterFileActions(PaneRegistry& registry, MainWindow& window) {
                             .run = [&window](ClusterContext*, QWidget*) {
                                 (new MskClusterDialog(window.openClusters().account(), &window))->open();
                             }});
+
     registry.add(ActionInfo{.id = u"cluster.import"_s,
                             .title = WindowActions::tr("Import CloudFormation or Terraform…"),
                             .menu = u"file"_s,
@@ -147,12 +151,14 @@ void addClusterFileActions(PaneRegistry& registry, MainWindow& window) {
                             .run = [&window](ClusterContext*, QWidget*) {
                                 importCluster(window.openClusters().account(), &window);
                             }});
+
     registry.add(ActionInfo{.id = u"cluster.open"_s,
                             .title = WindowActions::tr("Open…"),
                             .menu = u"file"_s,
                             .shortcut = QKeySequence::Open,
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { openDialog(window); }});
+
     addContextActions(registry, window.openClusters());
     registry.add(ActionInfo{
         .id = u"cluster.save_as"_s,
@@ -188,6 +194,7 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
         .disabledReason = startDisabledReason,
         .run = [&window](ClusterContext* cluster, QWidget*) { window.openClusters().start(*cluster); },
         .offeredFor = OfferedFor::local});
+
     registry.add(
         ActionInfo{.id = u"cluster.stop"_s,
                    .title = WindowActions::tr("Stop cluster…"),
@@ -195,6 +202,7 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
                    .disabledReason = stopDisabledReason,
                    .run = [&window](ClusterContext* cluster, QWidget*) { window.stopCluster(*cluster); },
                    .offeredFor = OfferedFor::local});
+
     registry.add(ActionInfo{.id = u"cluster.reveal"_s,
                             .title = WindowActions::tr("Show data folder"),
                             .menu = u"cluster"_s,
@@ -207,6 +215,7 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
                                     QDesktopServices::openUrl(QUrl::fromLocalFile(dir));
                                 },
                             .offeredFor = OfferedFor::local});
+
     registry.add(ActionInfo{
         .id = u"cluster.close"_s,
         .title = WindowActions::tr("Close cluster"),
@@ -214,6 +223,7 @@ void addLifecycleActions(PaneRegistry& registry, MainWindow& window) {
         .group = 2,
         .shortcut = QKeySequence::Close,
         .run = [&window](ClusterContext* cluster, QWidget*) { closeClusterAfterCopies(window, *cluster); }});
+
     addDeleteClusterAction(registry, window.openClusters());
     registry.add(ActionInfo{.id = u"app.quit"_s,
                             .title = WindowActions::tr("Quit"),
@@ -231,36 +241,42 @@ void addEditAndNavigationActions(PaneRegistry& registry, MainWindow& window) {
                             .shortcut = QKeySequence::Copy,
                             .needsCluster = false,
                             .run = [](ClusterContext*, QWidget*) { copyFromFocus(); }});
+
     registry.add(ActionInfo{.id = u"edit.find"_s,
                             .title = WindowActions::tr("Find"),
                             .menu = u"edit"_s,
                             .shortcut = QKeySequence::Find,
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { window.find(); }});
+
     registry.add(ActionInfo{.id = u"edit.export"_s,
                             .title = WindowActions::tr("Export the table as CSV…"),
                             .menu = u"edit"_s,
                             .shortcut = QKeySequence(u"Ctrl+Shift+E"_s),
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { exportTable(window); }});
+
     registry.add(ActionInfo{.id = u"go.to"_s,
                             .title = WindowActions::tr("Go to…"),
                             .menu = u"view"_s,
                             .shortcut = QKeySequence(u"Ctrl+K"_s),
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { window.showPalette(); }});
+
     registry.add(ActionInfo{.id = u"go.back"_s,
                             .title = WindowActions::tr("Back"),
                             .menu = u"view"_s,
                             .shortcut = QKeySequence(u"Alt+Left"_s),
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { window.navigator().back(); }});
+
     registry.add(ActionInfo{.id = u"go.forward"_s,
                             .title = WindowActions::tr("Forward"),
                             .menu = u"view"_s,
                             .shortcut = QKeySequence(u"Alt+Right"_s),
                             .needsCluster = false,
                             .run = [&window](ClusterContext*, QWidget*) { window.navigator().forward(); }});
+
     registry.add(ActionInfo{.id = u"go.welcome"_s,
                             .title = WindowActions::tr("Welcome page"),
                             .menu = u"view"_s,
@@ -281,6 +297,7 @@ void addLayoutActions(PaneRegistry& registry, MainWindow& window) {
                                 .needsCluster = false,
                                 .run = [run](ClusterContext*, QWidget*) { run(); }});
     };
+
     add(u"cluster.switch"_s, WindowActions::tr("Switch cluster…"), u"Ctrl+Shift+K"_s,
         [&window] { window.sidebar().switcher().click(); });
     add(u"focus.next"_s, WindowActions::tr("Focus the next area"), u"F6"_s,
@@ -291,6 +308,7 @@ void addLayoutActions(PaneRegistry& registry, MainWindow& window) {
     });
     add(u"panel.toggle"_s, WindowActions::tr("Toggle the bottom panel"), u"Ctrl+J"_s,
         [&window] { window.panel().toggle(); });
+
     InternalItems& internal = InternalItems::instance();
     registry.add(
         ActionInfo{.id = u"internal.show"_s,
@@ -313,6 +331,7 @@ ActionInfo makeOptionAction(const QString& id, const QString& title, const QStri
     info.submenu = submenu;
     info.shortTitle = shortTitle;
     info.needsCluster = false;
+
     info.isChosen = std::move(isChosen);
     info.disabledReason = [chosen = info.isChosen](const ClusterContext*) {
         return chosen() ? WindowActions::tr("This is already selected.") : QString();
@@ -329,6 +348,7 @@ void addThemes(PaneRegistry& registry) {
             [mode] { return style::Theme::instance().mode() == mode; },
             [mode] { style::Theme::instance().setMode(mode); }));
     };
+
     add(u"theme.light"_s, WindowActions::tr("Light theme"), WindowActions::tr("Light"), Mode::light);
     add(u"theme.dark"_s, WindowActions::tr("Dark theme"), WindowActions::tr("Dark"), Mode::dark);
     add(u"theme.system"_s, WindowActions::tr("System theme"), WindowActions::tr("System default"),
@@ -345,6 +365,7 @@ void addLanguages(PaneRegistry& registry, MainWindow& window) {
                 if (style::languageChangePending()) emit window.languageChangeRequested();
             }));
     };
+
     for (const style::Language& language : style::languages()) {
         add(u"language."_s + language.code, language.code,
             WindowActions::tr("Language: %1").arg(language.name), language.name);
@@ -365,8 +386,10 @@ void addWelcome(PaneRegistry& registry, MainWindow& window) {
                 const ClusterContext* open = window.openClusters().find(document);
                 return open ? displayName(open->state()) : QString();
             };
+
             auto* page = new WelcomePage(window.openClusters().recent(), stateOf, parent);
             page->addSection(new ContextList(window.openClusters(), page));
+
             QObject::connect(page, &WelcomePage::addExternalClicked, &window,
                              [&window] { addContext(window.openClusters(), &window); });
             QObject::connect(page, &WelcomePage::labsClicked, &window,
@@ -407,6 +430,7 @@ void addHelp(PaneRegistry& registry, MainWindow& window) {
         .help = "../../engine/FIDELITY.md",
         .perApplication = true,
         .create = [](ClusterContext*, QWidget* parent) -> Page* { return new FidelityPage(parent); }});
+
     addLabPanes(registry, window);
     registry.add(ActionInfo{.id = u"help.fidelity"_s,
                             .title = WindowActions::tr("Compatibility with Kafka"),
@@ -415,6 +439,7 @@ void addHelp(PaneRegistry& registry, MainWindow& window) {
                             .run = [&window](ClusterContext*, QWidget*) {
                                 window.navigator().go({QString(), u"fidelity"_s, {}});
                             }});
+
     registry.add(
         ActionInfo{.id = u"help.shortcuts"_s,
                    .title = WindowActions::tr("Keyboard shortcuts"),
@@ -422,6 +447,7 @@ void addHelp(PaneRegistry& registry, MainWindow& window) {
                    .shortcut = QKeySequence(u"?"_s),
                    .needsCluster = false,
                    .run = [&registry](ClusterContext*, QWidget* over) { showShortcuts(registry, over); }});
+
     registry.add(ActionInfo{.id = u"help.about"_s,
                             .title = WindowActions::tr("About Riparium"),
                             .menu = u"help"_s,
@@ -438,18 +464,22 @@ void addWindowActions(PaneRegistry& registry, MainWindow& window) {
     addLifecycleActions(registry, window);
     addEditAndNavigationActions(registry, window);
     addLayoutActions(registry, window);
+
     addComponentPanes(registry, window.openClusters().account());
     addPreferencesActions(registry);
     addThemes(registry);
     addLanguages(registry, window);
+
     addWelcome(registry, window);
     addGuideActions(registry, [&window] {
         const BottomPanel& panel = window.panel();
         if (panel.isAncestorOf(window.focusWidget())) return panel.currentPane();
+
         const QString page = window.navigator().current().page;
         const ClusterContext* cluster = window.currentCluster();
         return cluster && cluster->isExternal() && page == "home"_L1 ? u"external-clusters"_s : page;
     });
+
     addProgramLog(registry, window);
     addHelp(registry, window);
     addMigrationActions(registry, migrationHostOf(window.openClusters()));

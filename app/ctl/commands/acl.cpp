@@ -34,6 +34,7 @@ std::string acl_permission_name(const Acl& acl) {
 std::vector<api::ResourcePattern> acl_resources_of(const Invocation& call) {
     const PatternKind pattern = call.has("--prefixed") ? PatternKind::prefixed : PatternKind::literal;
     std::vector<api::ResourcePattern> resources;
+
     for (const auto& [option, kind] :
          {std::pair("--topic", ResourceKind::topic), std::pair("--group", ResourceKind::group),
           std::pair("--transactional-id", ResourceKind::transactional_id)})
@@ -42,6 +43,7 @@ std::vector<api::ResourcePattern> acl_resources_of(const Invocation& call) {
         resources.push_back(
             {ResourceKind::cluster, std::string(api::cluster_resource), PatternKind::literal});
     }
+
     return resources;
 }
 
@@ -62,8 +64,10 @@ std::optional<std::vector<api::Operation>> acl_operations_of(const Invocation& c
                             text));
             return std::nullopt;
         }
+
         operations.push_back(static_cast<api::Operation>(*operation));
     }
+
     return operations;
 }
 
@@ -194,12 +198,14 @@ int acl_add(const Invocation& call) {
     const auto resources = acl_resources_of(call);
     const auto operations = acl_operations_of(call);
     if (!operations) return exit_usage;
+
     const auto principals = call.values("--principal");
     if (principals.empty() || operations->empty() || resources.empty()) {
         return usage_error(fmt::format("{} requires a principal, an operation and a resource, e.g. "
                                        "--principal User:bob --operation write --topic orders.",
                                        call.command_name));
     }
+
     const std::string host = call.value("--host").value_or(std::string(wire::acl_wildcard));
     std::vector<Acl> acls;
     for (const api::ResourcePattern& resource : resources) {
@@ -217,12 +223,14 @@ int acl_add(const Invocation& call) {
                                            acl_enum_name(operations->front()), acl_enum_name(resource.kind)));
         }
     }
+
     std::vector<std::string> lines;
     for (const Acl& acl : acls) {
         if (const auto why = acl_unmatchable_reason(acl); !why.empty())
             return usage_error(fmt::format("This ACL would never apply: {}", why));
         lines.push_back(fmt::format("Created ACL: {}.", acl_text(acl)));
     }
+
     return BlockingSession(call).execute(api::AddAcls{acls}, fmt::format("{}", fmt::join(lines, "\n")));
 }
 
@@ -237,14 +245,17 @@ int acl_list(const Invocation& call) {
 int acl_remove(const Invocation& call) {
     const auto filter = acl_filter_of(call);
     if (!filter) return exit_usage;
+
     BlockingSession cluster(call);
     const auto acls = matching_acls(cluster, *filter);
     if (!acls) return cluster.exit_code();
     if (acls->empty()) return report_failure("There are no such ACLs.");
+
     const std::string count = pluralize(std::ssize(*acls), "ACL");
     const api::RemoveAcls command{*acls};
     if (!confirm(call, fmt::format("{}Delete {}?", acl_table(*acls), count), {command.impact()}))
         return exit_failed;
+
     const int code = cluster.execute(command, fmt::format("Deleted {}.", count));
     return code != 0 ? code : print_acls(call, *acls);
 }
@@ -253,17 +264,20 @@ int acl_test(const Invocation& call) {
     const auto resources = acl_resources_of(call);
     const auto operations = acl_operations_of(call);
     if (!operations) return exit_usage;
+
     const std::string principal = qualified_principal(call.value("--principal").value_or(""));
     if (!base::parse_principal(principal) || operations->size() != 1 || resources.size() != 1) {
         return usage_error("acl test requires one principal, one operation and one resource, e.g. "
                            "--principal User:alice --operation write --topic orders.");
     }
+
     const api::AccessQuery query{principal, call.value("--host").value_or("127.0.0.1"), operations->front(),
                                  resources.front()};
     BlockingSession cluster(call);
     const auto response = cluster.send_request<api::AccessResponse>(api::CheckAccess{{query}});
     if (!response) return cluster.exit_code();
     const api::AccessVerdict& verdict = response->verdicts.at(0);
+
     if (!call.wants_json())
         return print(fmt::format("{}: {}.\n", verdict.allowed ? "yes" : "no", verdict_reason_text(verdict)));
     boost::json::object result{{"allowed", verdict.allowed}, {"reason", verdict_reason_text(verdict)}};
@@ -288,6 +302,7 @@ Commands acl_commands() {
     const Option prefixed{"--prefixed", "", "Match resource names by prefix"};
     const Option host{"--host", "ADDRESS", "Apply only to this client address"};
     const Option permission{"--permission", "TYPE", "Match only ACLs of this type: allow or deny"};
+
     return {
         {section::kafka,
          "acl allow|deny",

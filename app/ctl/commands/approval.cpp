@@ -30,10 +30,12 @@ base::Result<Statuses> scan_path(const Invocation& call) {
                         path.string()));
     }
     if (fs::exists(path / local::account_store_file, error)) return gateway::scan_account(path);
+
     const bool is_document = fs::is_regular_file(path, error);
     fs::path data_dir = is_document ? local::default_data_dir(path) : local::resolve_data_dir(path);
     if (is_document) data_dir = call.value("--data-dir").value_or(data_dir);
     if (!data_dir.has_filename()) data_dir = data_dir.parent_path();
+
     auto statuses = local::scan_cluster(
         is_document ? path : fs::path(data_dir).replace_extension(local::document_suffix), data_dir);
     if (const auto scenario = load_scenario(path); statuses && scenario) {
@@ -63,6 +65,7 @@ std::string approval_table(const Statuses& statuses) {
 int approval_list(const Invocation& call) {
     const auto statuses = scan_path(call);
     if (!statuses) return report_failure(statuses.error().detail);
+
     if (call.wants_json()) {
         boost::json::array all;
         for (const api::ApprovalStatus& status : *statuses) {
@@ -74,6 +77,7 @@ int approval_list(const Invocation& call) {
         }
         return print_json(all);
     }
+
     if (statuses->empty()) return print("Nothing needs approval.\n");
     const bool all_approved = std::ranges::all_of(*statuses, &api::ApprovalStatus::approved);
     return print(approval_table(*statuses) +
@@ -86,6 +90,7 @@ int approval_change(const Invocation& call) {
     const bool grants = call.command_name == "approval grant";
     auto statuses = scan_path(call);
     if (!statuses) return report_failure(statuses.error().detail);
+
     const std::vector<std::string> ids(call.arguments.begin() + 1, call.arguments.end());
     for (const std::string& id : ids) {
         if (std::ranges::count(*statuses, id, approval_id) == 0) {
@@ -95,11 +100,13 @@ int approval_change(const Invocation& call) {
                             id, call.arguments[0]));
         }
     }
+
     std::erase_if(*statuses, [&](const api::ApprovalStatus& status) {
         return status.approved == grants ||
                (!ids.empty() && std::ranges::count(ids, approval_id(status)) == 0);
     });
     if (statuses->empty()) return print("Nothing to change.\n");
+
     // An ID identifies one exact value. "all" does not, so the user must see the list and confirm it.
     if (grants && ids.empty() && !call.has("--yes") && !is_interactive()) {
         return report_failure(approval_table(*statuses) +
@@ -108,6 +115,7 @@ int approval_change(const Invocation& call) {
     }
     if (grants && !confirm(call, approval_table(*statuses) + "Allow these actions with your user's rights?"))
         return exit_failed;
+
     for (api::ApprovalStatus& status : *statuses) {
         if (const auto stored = local::ApprovalStore().set(status.approval, grants); !stored)
             return report_failure(stored.error().detail);

@@ -31,12 +31,14 @@ int aws_serve(const Invocation& call) {
     options.folder = call.value("--data-dir").value_or("");
     if (options.folder.empty())
         return usage_error("aws serve requires --data-dir DIR, the folder in which it stores its clusters.");
+
     if (const auto text = call.value("--port")) {
         const char* const end = text->data() + text->size();
         const auto read = std::from_chars(text->data(), end, options.port.emplace());
         if (read.ec != std::errc() || read.ptr != end)
             return usage_error("--port must be a number from 0 to 65535.");
     }
+
     options.address = call.value("--expose-unencrypted-on").value_or(options.address);
     options.upstream = call.value("--upstream").value_or("");
     options.settings = {{"strict", call.has("--strict")},
@@ -51,6 +53,7 @@ int aws_serve(const Invocation& call) {
         return usage_error("--expose-unencrypted-on requires --enforce-iam. Otherwise every remote "
                            "caller would be the account root.");
     }
+
     const auto level = base::parse_enum<base::log::Level>(base::log::log_level_names,
                                                           call.value("--log-level").value_or("info"));
     base::log::start(level.value_or(base::log::Level::info));
@@ -58,6 +61,7 @@ int aws_serve(const Invocation& call) {
     const platform::Signals ends = platform::termination_signals();
     platform::block_signals(ends);
     platform::start_shutdown_watchdog({SIGINT, SIGTERM});
+
     const auto opened = gateway::Account::open(std::move(options));
     if (!opened) return report_failure(opened.error().detail);
     (*opened)->call_when_started([endpoint = (*opened)->endpoint()] {
@@ -77,6 +81,7 @@ base::Result<> wait_until_active(const AccountClient& account, const std::string
     for (;; std::this_thread::sleep_for(std::chrono::milliseconds(100))) {
         const auto info = account.call(aws::kafka::DescribeClusterV2{arn}, region);
         if (!info) return info.error();
+
         const std::string& state = *info->cluster_info->state;
         if (state == "ACTIVE") return {};
         if (state == "FAILED" || std::chrono::steady_clock::now() > deadline) {
@@ -90,9 +95,11 @@ base::Result<> wait_until_active(const AccountClient& account, const std::string
 int aws_restart(const Invocation& call) {
     const auto account = AccountClient::open(call);
     if (!account) return report_failure(account.error().detail);
+
     const std::string& name = call.arguments[0];
     const auto arn = account->cluster_arn(name);
     if (!arn) return report_failure(arn.error().detail);
+
     const std::vector<std::string> arn_parts = base::split(*arn, ':');
     const std::string region = arn_parts.size() > 3 ? arn_parts[3] : "us-east-1";
     if (const auto begun = account->call(aws::riparium::RestartCluster{*arn}, region); !begun)
@@ -106,13 +113,16 @@ int aws_import(const Invocation& call) {
     const std::string &file = call.arguments[0], region = call.value("--region").value_or("us-east-1");
     const auto text = read_input_file(file, 1);
     if (!text) return report_failure(fmt::format("Cannot read {}: {}", file, text.error().detail));
+
     const auto account = AccountClient::open(call);
     if (!account) return report_failure(account.error().detail);
     const auto imported = account->call(aws::riparium::ImportCluster{*text}, region);
     if (!imported) return report_failure(fmt::format("Cannot import {}. {}", file, imported.error().detail));
+
     const std::string& arn = *imported->cluster_arn;
     if (const auto active = wait_until_active(*account, arn, arn, region); !active)
         return report_failure(active.error().detail);
+
     if (call.wants_json()) {
         return print_json(base::JsonObject{
             {"cluster_arn", arn},
@@ -130,9 +140,11 @@ int aws_call(const Invocation& call) {
             base::merge(input, *members);
             continue;
         }
+
         const std::size_t equals = word.find('=');
         if (equals == word.npos || word.starts_with('{'))
             return usage_error(fmt::format("{} is neither NAME=VALUE nor a JSON object.", word));
+
         const std::string value = word.substr(equals + 1);
         constexpr std::string_view scheme = "file://";
         const auto text = value.starts_with(scheme) ? read_input_file(value.substr(scheme.size()), 1)
@@ -140,6 +152,7 @@ int aws_call(const Invocation& call) {
         if (!text) return report_failure(fmt::format("Cannot read {}: {}", value, text.error().detail));
         input[word.substr(0, equals)] = *text;
     }
+
     const auto account = AccountClient::open(call);
     if (!account) return report_failure(account.error().detail);
     const auto body = account->call_by_name(call.arguments[0], call.arguments[1], input,

@@ -25,11 +25,13 @@ std::string captured_request_text(const api::Exchange& exchange, bool decoded) {
         exchange.broker, exchange.client.id.empty() ? "-" : exchange.client.id, wire::api_name(exchange.api),
         exchange.version, exchange.topics.empty() ? "" : " ", fmt::join(exchange.topics, ","),
         exchange.request.size, exchange.response.size, static_cast<double>(exchange.latency.total()) / 1e6);
+
     if (exchange.error != kafka::ErrorCode::none) text += fmt::format(" {}", kafka::name(exchange.error));
     if (exchange.broken_off) text += " connection closed";
     if (exchange.throttle_ms > 0) text += fmt::format(" throttled {} ms", exchange.throttle_ms);
     if (exchange.rule != 0) text += fmt::format(" (rule {})", exchange.rule);
     text = printable(std::move(text)) + '\n';
+
     if (!decoded) return text;
     for (const auto& [sign, frame] :
          {std::pair('>', capture::inspect_request(exchange)), {'<', capture::inspect_response(exchange)}}) {
@@ -44,11 +46,14 @@ int capture_requests(const Invocation& call) {
     auto left = positive_int_option(call, "--count", call.has("--pcap") ? 200'000 : INT32_MAX);
     const auto api = api_key_option(call);
     if (!broker || !left || !api) return exit_usage;
+
     const bool follows = call.has("--follow");
     const auto file = call.value("--pcap");
+
     static std::atomic<bool> interrupted;
     for (const int signal : {SIGINT, SIGTERM})
         if (file) std::signal(signal, [](int) { interrupted = true; });
+
     api::ReadWire query{{*broker, call.value("--client-id").value_or(""), call.has("--include-inter-broker")},
                         *api,
                         call.value("--topic").value_or(""),
@@ -56,23 +61,27 @@ int capture_requests(const Invocation& call) {
     const api::StartCapture open{base::Rng::from_system().next(), query.scope, 3000};
     BlockingSession cluster(call);
     std::vector<api::Exchange> all;
+
     for (bool first = true; *left > 0 && !interrupted; first = false) {
         const auto opened = follows ? cluster.send_request<api::WireResponse>(open) : std::nullopt;
         if (opened && first) {
             query.after = opened->last;
             std::cerr << "Capture started.\n";
         }
+
         query.limit = follows ? std::min(*left, 2000) : *left;
         query.newest = !follows;
         auto response = cluster.send_request<api::WireResponse>(query);
         if (!response && all.empty()) return cluster.exit_code();
         if (!response) break;
+
         if (follows && response->missed > 0) {
             std::cerr << response->missed
                       << " requests (matching or not) were dropped because the capture buffer overflowed.\n";
         }
         if (!follows && response->last == 0)
             return report_failure("Nothing has been captured yet. Use --follow to start a capture.");
+
         std::string out;
         for (api::Exchange& exchange : response->exchanges) {
             if (file) {
@@ -84,6 +93,7 @@ int capture_requests(const Invocation& call) {
         }
         if (!write_stdout(out)) return exit_failed;
         if (!follows) break;
+
         *left -= static_cast<std::int32_t>(response->exchanges.size());
         query.after = response->last;
         if (std::ssize(response->exchanges) < query.limit) cluster.pause();

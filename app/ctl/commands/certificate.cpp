@@ -33,6 +33,7 @@ MaybeSecrets secrets_of(const Invocation& call) {
     static const base::SystemClock clock;
     const auto data_dir = data_dir_of(call);
     if (!data_dir) return usage_error(data_dir.error().detail);
+
     if (const auto own = local::check_not_attached(*data_dir); !own)
         return report_failure(own.error().detail);
     if (const auto safe = local::check_safe_to_write(*data_dir); !safe)
@@ -40,6 +41,7 @@ MaybeSecrets secrets_of(const Invocation& call) {
     std::error_code error;
     if (!fs::exists(fs::path(*data_dir) / local::node_list_name, error))
         return report_failure(fmt::format("{} is not the data folder of a cluster.", *data_dir));
+
     local::Secrets secrets(*data_dir, clock);
     if (secrets.exists()) return secrets; // Even if the CA cannot sign.
     if (call.command_name == "certificate import" && !call.has("--broker")) return secrets;
@@ -57,10 +59,12 @@ int parse_days_option(const Invocation& call) {
     constexpr int a_year = 365, max_days = 36'500;
     const auto text = call.value("--days");
     if (!text) return a_year;
+
     int days = 0;
     const auto [end, error] = std::from_chars(text->data(), text->data() + text->size(), days);
     if (error == std::errc() && end == text->data() + text->size() && days > 0 && days <= max_days)
         return days;
+
     usage_error(fmt::format("--days must be a number from 1 to {}, not \"{}\".", max_days, *text));
     return 0;
 }
@@ -119,10 +123,13 @@ int certificate_issue(const Invocation& call) {
     const auto subject = call.value("--name"), folder = call.value("--out");
     if (!subject) return usage_error("certificate issue requires a subject: --name CN=app.");
     if (!folder) return usage_error("certificate issue requires an output folder: --out DIR.");
+
     const int days = parse_days_option(call);
     if (days == 0) return exit_usage;
+
     auto secrets = secrets_of(call);
     if (!secrets) return secrets.error();
+
     std::error_code error;
     if (const fs::path there = fs::path(*folder) / (local::file_name_for(*subject) + ".pem");
         fs::exists(there, error)) {
@@ -138,10 +145,13 @@ int certificate_renew(const Invocation& call) {
     const auto folder = call.value("--out");
     if (!folder)
         return usage_error("certificate renew requires the folder of the certificate's files: --out DIR.");
+
     const int days = parse_days_option(call);
     if (days == 0) return exit_usage;
+
     auto secrets = secrets_of(call);
     if (!secrets) return secrets.error();
+
     std::string password = local::default_store_password;
     if (call.has("--password-stdin")) std::getline(std::cin, password);
     return issue_and_print(call, *secrets, api::RenewCertificate{call.arguments[0], days, *folder, password});
@@ -150,14 +160,17 @@ int certificate_renew(const Invocation& call) {
 int certificate_list(const Invocation& call) {
     auto secrets = secrets_of(call);
     if (!secrets) return secrets.error();
+
     const auto issued = secrets->issued();
     if (!issued) return report_failure(issued.error().detail);
     const auto nodes = secrets->nodes();
     if (!nodes) return report_failure(nodes.error().detail);
+
     const std::int64_t now = base::SystemClock().wall_ms();
     boost::json::array all;
     Table table{"SUBJECT", "SERIAL", "UNTIL", "STATE"};
     const auto name = call.value("--name");
+
     const auto add = [&](const crypto::CertificateInfo& info, bool revoked, const std::string& good) {
         if (name && info.subject != qualified_subject(*name)) return;
         all.push_back(certificate_json(info, revoked));
@@ -166,9 +179,11 @@ int certificate_list(const Invocation& call) {
                    : info.period.until <= now ? "expired"
                                               : good});
     };
+
     for (const auto& [node, info] : *nodes)
         add(info, false, info.node ? "node" : "shown by " + node.substr(0, node.find('.')));
     for (const auto& each : *issued) add(each.info, each.revoked, "client");
+
     if (call.wants_json()) return print_json(all);
     return print(all.empty() ? "There are no certificates. Create one with 'ripariumctl certificate issue'.\n"
                              : table.text());
@@ -178,9 +193,11 @@ int certificate_revoke(const Invocation& call) {
     const auto name = call.value("--name");
     if (name.has_value() != call.arguments.empty())
         return usage_error("certificate revoke requires either SERIAL or --name CN=app.");
+
     const std::string which = name ? qualified_subject(*name) : call.arguments[0];
     auto secrets = secrets_of(call);
     if (!secrets) return secrets.error();
+
     if (!confirm(call,
                  fmt::format("Revoke {}? Clients that use it will no longer be able to connect.", which)))
         return exit_failed;
@@ -191,6 +208,7 @@ int certificate_revoke(const Invocation& call) {
                                           "certificate that was signed elsewhere, use 'acl deny'.",
                                           which));
     }
+
     reload_certificates(call);
     if (const auto all = secrets->issued()) {
         for (const auto& gone : *all) {
@@ -211,12 +229,15 @@ int certificate_import(const Invocation& call) {
     const auto certificates = read_text_file(call.arguments[0]), key = read_text_file(call.arguments[1]);
     if (!certificates) return report_failure(certificates.error().detail);
     if (!key) return report_failure(key.error().detail);
+
     auto secrets = secrets_of(call);
     if (!secrets) return secrets.error();
+
     const crypto::Identity identity{*certificates, *key};
     const auto broker = call.value("--broker");
     if (!broker && !confirm(call, replace_ca_prompt)) return exit_failed;
     if (!broker) return reload_and_print(call, secrets->import_authority(identity), ca_replaced_message);
+
     if (std::error_code error;
         !integer(*broker) || !fs::exists(fs::path(*data_dir_of(call)) / ("broker-" + *broker), error))
         return report_failure(fmt::format("There is no broker {}.", *broker));
@@ -224,12 +245,14 @@ int certificate_import(const Invocation& call) {
     if (!info) return report_failure(info.error().detail);
     if (info->names.empty())
         return report_failure("The certificate has no subjectAltName, so clients would reject it.");
+
     std::string authorities;
     if (const auto file = call.value("--ca-certificate")) {
         auto text = read_text_file(*file);
         if (!text) return report_failure(text.error().detail);
         authorities = std::move(*text);
     }
+
     return reload_and_print(
         call, secrets->import_server_certificate("broker-" + *broker, identity, authorities),
         fmt::format(
@@ -240,9 +263,11 @@ int certificate_import(const Invocation& call) {
 int certificate_reset(const Invocation& call) {
     auto secrets = secrets_of(call);
     if (!secrets) return secrets.error();
+
     const auto broker = call.value("--broker");
     if (broker && !integer(*broker)) return report_failure(fmt::format("There is no broker {}.", *broker));
     if (!broker && !confirm(call, replace_ca_prompt)) return exit_failed;
+
     const auto done =
         broker ? secrets->reset_server_certificate("broker-" + *broker) : secrets->reset_authority();
     return reload_and_print(call, done,
@@ -255,6 +280,7 @@ int certificate_reset(const Invocation& call) {
 Commands certificate_commands() {
     const Option days{"--days", "N", "Validity period in days (default: 365)"};
     const Option out{"--out", "DIR", "Folder for the certificate files"};
+
     return {
         {section::security,
          "certificate issue",

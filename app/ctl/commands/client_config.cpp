@@ -59,6 +59,7 @@ base::Result<api::ClientAccess> select_client_listener(const Invocation& call,
         access.iam = call.has("--iam");
         if (!access.bootstrap.empty()) return access;
     }
+
     if (!call.has("--user") && !call.has("--certificate") && !call.has("--iam")) {
         return base::Error(kafka::ErrorCode::listener_not_found,
                            "Every listener requires authentication. Pass --user, --certificate or --iam.");
@@ -106,16 +107,19 @@ int write_config(const fs::path& folder, api::ClientLanguage language, api::Clie
     std::error_code error;
     fs::create_directories(folder, error);
     if (error) return report_failure(fmt::format("Cannot create {}: {}", folder.string(), error.message()));
+
     std::string written;
     if (!access.authority.empty()) {
         const auto text = platform::read_private_file(access.authority);
         if (!text) return report_failure(text.error().detail);
+
         access.authority = absolute((folder / "ca.pem").string());
         if (const auto done = local::write_trusted_file(folder, *text); !done)
             return report_failure(done.error().detail);
         if (!access.registry.authority.empty()) access.registry.authority = access.authority;
         written = access.authority + '\n';
     }
+
     const api::ClientConfig config = api::client_config(language, access);
     if (const auto done = platform::write_private_file(folder / config.file, config.text); !done)
         return report_failure(done.error().detail);
@@ -131,10 +135,13 @@ int client_config(const Invocation& call) {
     }
     if (call.has("--user") + call.has("--certificate") + call.has("--iam") > 1)
         return usage_error("Only one of --user, --certificate and --iam can be given.");
+
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
+
     auto access = select_client_listener(call, cluster.rows().cluster.security);
     if (!access) return report_failure(access.error().detail);
+
     static const base::SystemClock clock;
     if (access->encrypted ||
         cluster.rows().cluster.features.get<api::SchemaRegistryRow>().url.starts_with("https:"))
@@ -145,10 +152,12 @@ int client_config(const Invocation& call) {
         access->password = password_to_write(call);
         access->mechanism = mechanism_of(call, cluster, *user).value_or(access->mechanism);
     }
+
     access->registry = api::registry_access(cluster.rows().cluster, *access);
     if (const auto& urls = cluster.rows().cluster.features.get<api::SchemaRegistryRow>().other_urls;
         !urls.empty() && api::has_published_ports(cluster.rows().cluster.security))
         access->registry.url = urls.back(); // It has the advertised host.
+
     if (const auto folder = call.value("--out")) return write_config(*folder, *language, std::move(*access));
     return print(api::client_config(*language, *access).text);
 }

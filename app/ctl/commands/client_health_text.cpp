@@ -18,6 +18,7 @@ std::string client_denial_text(const api::AccessRefused& denial) {
     const boost::json::object event = local::refusal_json(denial);
     std::string cause(event.at("cause").as_string());
     if (!denial.detail.empty()) cause += "; " + denial.detail;
+
     if (!denial.resource) {
         return fmt::format(
             "fails to authenticate ({}). Check its credentials, sasl.mechanism and security.protocol.",
@@ -75,9 +76,11 @@ std::string health_cause_text(const api::ClientHealth& health) {
 boost::json::object health_json(const api::ClientHealth& health) {
     boost::json::object object{{"state", base::name_of_enum(client_state_names, health.state)}};
     if (health.cause == api::ClientCause::none) return object;
+
     object["cause"] = base::name_of_enum(client_cause_names, health.cause);
     object["since_ms"] = health.since_ms;
     object["message"] = health_cause_text(health);
+
     if (!health.topic.empty()) object["topic"] = health.topic;
     if (!health.group.empty()) object["group"] = health.group;
     if (!health.az.empty()) object["az"] = health.az;

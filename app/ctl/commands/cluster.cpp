@@ -25,11 +25,13 @@ int cluster_list(const Invocation& call) {
     boost::json::array all;
     Table table{"NAME", "STATE", "BOOTSTRAP SERVERS", "DATA DIR"};
     std::string footer;
+
     for (const local::RegisteredCluster& cluster : local::ClusterRegistry().list()) {
         const char* const state = cluster.running ? "running" : "stopped";
         const bool has_default_port = local::DefaultPortFile().is_owned_by(cluster.data_dir);
         if (has_default_port)
             footer = "\n" + printable("localhost:9092 is assigned to " + cluster.data_dir.string()) + "\n";
+
         table.row({cluster.name, state, cluster.running ? cluster.bootstrap : "", cluster.data_dir.string()});
         all.push_back(
             {{"name", cluster.name},
@@ -38,6 +40,7 @@ int cluster_list(const Invocation& call) {
              {"default_port", has_default_port},
              {"data_dir", cluster.data_dir.string()}});
     }
+
     if (call.wants_json()) return print_json(all);
     return print(
         all.empty()
@@ -56,6 +59,7 @@ bool is_created_by_account(const std::filesystem::path& data_dir) {
 int cluster_delete(const Invocation& call) {
     const auto data_dir = find_data_dir(call.arguments[0], NameMatch::unique);
     if (!data_dir) return usage_error(data_dir.error().detail);
+
     const std::string shown = printable(*data_dir);
     if (data_dir->empty() || !local::holds_cluster(*data_dir)) {
         return report_failure(fmt::format(
@@ -67,6 +71,7 @@ int cluster_delete(const Invocation& call) {
     }
     if (!confirm(call, fmt::format("Delete the cluster in {} with all its records?", shown)))
         return exit_failed;
+
     const auto kept = local::delete_cluster_files({}, *data_dir);
     if (!kept) return report_failure(printable(kept.error().detail));
     if (kept->empty()) return report_done(fmt::format("Deleted the cluster in {}.", shown));
@@ -77,9 +82,11 @@ int cluster_delete(const Invocation& call) {
 int cluster_status(const Invocation& call) {
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
+
     const std::int64_t now_ms = base::SystemClock().wall_ms();
     if (call.wants_json())
         return print_json(local::status_json(cluster.rows(), call.has("--partitions"), now_ms));
+
     std::string unhealthy_clients;
     if (const api::ClusterRow& row = cluster.rows().cluster;
         !row.external && row.state == api::ClusterState::running) {
@@ -101,10 +108,12 @@ int cluster_events(const Invocation& call) {
     if (!cluster) return cluster.exit_code();
     if (cluster.rows().cluster.external && !call.has("--follow"))
         return usage_error("An external cluster has no saved events. Pass --follow to print new ones.");
+
     // The first batch is the saved history, which includes the events of earlier processes.
     std::vector<api::Event> events = cluster.take_events(false);
     if (const std::int64_t since_ms = cluster.rows().cluster.loaded_at_ms; !call.has("--all"))
         std::erase_if(events, [since_ms](const api::Event& event) { return event.time_ms < since_ms; });
+
     do {
         std::string lines;
         for (const api::Event& event : events) lines += base::json_text(local::event_json(event)) + '\n';

@@ -38,32 +38,38 @@ struct ConfigTarget {
 base::Result<ConfigTarget, int> parse_config_target(const Invocation& call) {
     ConfigTarget found;
     found.rest = call.arguments;
+
     const auto next = [&found] {
         std::string word = found.rest.empty() ? "" : found.rest.front();
         if (!found.rest.empty()) found.rest.erase(found.rest.begin());
         return word;
     };
+
     // Static configs always apply to the whole cluster, so --rolling needs no resource.
     const bool is_implied = call.has("--rolling") && call.arguments[0] != "cluster";
     if (is_implied && (call.arguments[0] == "topic" || call.arguments[0] == "broker"))
         return usage_error("--rolling applies to the whole cluster, not to one topic or broker.");
     const std::string kind = is_implied ? "cluster" : next();
+
     if (kind == "cluster") {
         found.owner = {ConfigResource::all_brokers, ""};
         found.label = "the cluster";
         return found;
     }
+
     const std::string name = next();
     found.label = kind + ' ' + name;
     if (kind == "topic" && !name.empty()) {
         found.owner = {ConfigResource::topic, name};
         return found;
     }
+
     const auto id = integer(name);
     if (kind == "broker" && id && *id >= 0 && *id <= std::numeric_limits<std::int32_t>::max()) {
         found.owner = {ConfigResource::broker, std::to_string(*id)};
         return found;
     }
+
     return usage_error(
         fmt::format("{} requires a resource: topic NAME, broker ID or cluster.", call.command_name));
 }
@@ -89,15 +95,18 @@ int alter_configs(const Invocation& call, const ConfigTarget& target, const api:
         if (!(command.owner.kind == ConfigResource::topic && value) && !admin::is_setting(key))
             std::cerr << fmt::format("ripariumctl: Apache Kafka has no setting {}: is it misspelt?\n", key);
     }
+
     const std::string confirmation =
         fmt::format("Updated {} of {}.", pluralize(std::ssize(command.changes), "config"), target.label);
     if (call.has("--rolling")) {
         return BlockingSession(call, BlockingSession::Rows::with)
             .execute_with_progress(command, "Applying the configs", restart_progress, confirmation);
     }
+
     BlockingSession cluster(call);
     if (!cluster || (command.owner.kind == ConfigResource::all_brokers && !check_dynamic(cluster, command)))
         return cluster.exit_code();
+
     const auto done = cluster.request(command);
     if (done) return report_done(confirmation);
     if (done.error().detail.find("dynamically") == std::string::npos)
@@ -120,10 +129,12 @@ json::value json_of(const api::ConfigEntry& setting) {
 int config_describe(const Invocation& call) {
     const auto owner = parse_config_target(call);
     if (!owner) return owner.error();
+
     BlockingSession cluster(call);
     auto response =
         cluster.send_request<api::ConfigResponse>(api::DescribeConfig{owner->owner}, owner->label);
     if (!response) return cluster.exit_code();
+
     std::vector<api::ConfigEntry>& settings = response->entries;
     const auto is_selected = [&](const api::ConfigEntry& setting) {
         if (!owner->rest.empty()) return std::ranges::count(owner->rest, setting.name) > 0;
@@ -133,6 +144,7 @@ int config_describe(const Invocation& call) {
             return setting.source == api::ConfigSource::dynamic_default_broker && !setting.restarts;
         return setting.source != api::ConfigSource::default_value;
     };
+
     for (const std::string& key : owner->rest) {
         if (std::ranges::find(settings, key, &api::ConfigEntry::name) == settings.end()) {
             return report_failure(fmt::format(
@@ -141,6 +153,7 @@ int config_describe(const Invocation& call) {
         }
     }
     std::erase_if(settings, [&](const api::ConfigEntry& setting) { return !is_selected(setting); });
+
     if (call.wants_json()) {
         json::array all;
         for (const api::ConfigEntry& setting : settings) all.push_back(json_of(setting));
@@ -148,6 +161,7 @@ int config_describe(const Invocation& call) {
     }
     if (settings.empty())
         return print(fmt::format("{} has no config overrides; --all lists the defaults.\n", owner->label));
+
     Table table{"SETTING", "VALUE", "FROM", "DEFAULT"};
     for (const api::ConfigEntry& setting : settings) {
         table.row({setting.name, setting.value.value_or("(hidden)"), source_text(setting.source),
@@ -159,6 +173,7 @@ int config_describe(const Invocation& call) {
 int config_set(const Invocation& call) {
     const auto target = parse_config_target(call);
     if (!target) return target.error();
+
     api::AlterConfig command{target->owner, {}};
     for (const std::string& text : target->rest) {
         const auto equals = text.find('=');
@@ -168,6 +183,7 @@ int config_set(const Invocation& call) {
         }
         command.changes[text.substr(0, equals)] = text.substr(equals + 1);
     }
+
     if (command.changes.empty())
         return usage_error("config set requires KEY=VALUE, e.g. retention.ms=3600000.");
     return alter_configs(call, *target, command);

@@ -65,6 +65,7 @@ bool read_start(const Invocation& call, ConsumeOptions& consume_options) {
             ++start_options;
         }
     }
+
     if (call.has("--group") && (start_options > 0 || !query.partitions.empty())) {
         return usage_error("--group resumes from the group's committed offsets in its assigned partitions. "
                            "It cannot be combined with a start option or --partition."),
@@ -72,6 +73,7 @@ bool read_start(const Invocation& call, ConsumeOptions& consume_options) {
     }
     if (start_options > 1)
         return usage_error("Only one of --from-beginning, --offset, --since and --tail can be given."), false;
+
     if (!read_number(call, "--offset", query.start_value) || !read_number(call, "--tail", query.limit))
         return false;
     if (const auto text = call.value("--since")) {
@@ -99,6 +101,7 @@ bool read_decoder(const Invocation& call, std::string_view option, std::optional
 bool read_filter(const Invocation& call, ConsumeOptions& consume_options) {
     const auto text = call.value("--where");
     if (!text) return true;
+
     auto parsed = serde::Filter::parse(*text, consume_options.key.value_or(serde::Decoder()),
                                        consume_options.value.value_or(serde::Decoder()));
     if (const auto* problem = std::get_if<serde::FilterProblem>(&parsed))
@@ -115,9 +118,11 @@ std::optional<ConsumeOptions> parse_consume_options(const Invocation& call) {
     consume_options.query.read_committed = call.has("--read-committed");
     consume_options.query.contains = call.value("--grep").value_or("");
     if (!call.has("--raw")) consume_options.query.schemas = make_schema_resolver(call);
+
     consume_options.follow = call.has("--follow");
     consume_options.as_json = call.wants_json();
     if (const auto key = call.value("--key")) consume_options.query.key = to_byte_vector(*key);
+
     if (!read_partitions(call, consume_options.query.partitions) || !read_start(call, consume_options) ||
         !read_number(call, "--max-messages", consume_options.count) ||
         !read_decoder(call, "--key-format", consume_options.key) ||
@@ -125,6 +130,7 @@ std::optional<ConsumeOptions> parse_consume_options(const Invocation& call) {
         return {};
     // With --tail, `limit` is already the tail length, and the printer enforces --max-messages.
     if (consume_options.query.start != Start::newest) consume_options.query.limit = consume_options.count;
+
     auto format = RecordFormat::parse(call.value("--format").value_or("%s\\n"));
     if (!format) return usage_error(format.error().detail), std::nullopt;
     consume_options.format = std::move(*format);
@@ -141,10 +147,12 @@ public:
     std::size_t print(const std::vector<client::ScanRecord>& records) {
         std::string out;
         std::size_t printed = 0;
+
         for (const client::ScanRecord& record : records) {
             if (remaining_records_ == 0) break;
             --remaining_records_;
             ++printed;
+
             const DecodedKeyValue read{read_as(serde::RecordPart::key, record),
                                        read_as(serde::RecordPart::value, record)};
             if (options_.as_json)
@@ -152,10 +160,12 @@ public:
             else
                 options_.format.append(out, options_.query.topic, record, read);
         }
+
         if (const auto& schemas = options_.query.schemas; schemas && schemas->undecodable > 0) {
             warn_once("Some records cannot be decoded, so matches may be missing. " +
                       schemas->undecodable_reason);
         }
+
         writable_ = out.empty() || write_stdout(out);
         return writable_ ? printed : 0;
     }
@@ -172,6 +182,7 @@ public:
     std::vector<client::ScanCursor> ends() { return std::move(end_cursors_); }
     int code() const {
         if (failure_) return report_error(*failure_, "topic " + options_.query.topic);
+
         if (const auto& schemas = options_.query.schemas;
             schemas && schemas->undecodable > 0 && options_.query.where) {
             return report_failure(
@@ -201,6 +212,7 @@ private:
                                            serde::find_schema_header(record.headers, which)};
         if (!part || (!decoder && !(schemas && serde::parse_frame(part->bytes(), context.schema_header))))
             return {};
+
         serde::Decoded read = decoder.value_or(serde::Decoder()).decode(part->bytes(), context);
         if (schemas && read.schema && read.is_undecodable_frame()) {
             warn_once(fmt::format("Partition {}, offset {} is not decoded. {}", record.partition,
@@ -208,6 +220,7 @@ private:
         }
         if (!decoder && !(read.json && read.schema && read.schema->schema)) return {};
         if (!decoder) return read;
+
         // With automatic detection, falling back to hex is not an error.
         if (read.tried.empty() || decoder->format() == serde::Format::automatic) return read;
         if (++decode_failures_ == 1) {
@@ -235,6 +248,7 @@ int consume_for_group(client::WaitingClient& client, const ConsumeOptions& consu
     const std::string& topic = consume_options.query.topic;
     const auto known = client.wait(client->metadata(std::vector<std::string>(1, topic)));
     if (!known) return report_error(known.error(), "topic " + topic);
+
     client::GroupReaderOptions what;
     what.group = group;
     what.query = consume_options.query;
@@ -251,6 +265,7 @@ int consume_for_group(client::WaitingClient& client, const ConsumeOptions& consu
     });
     stop = [&reader] { reader.stop(); };
     client.on_interrupt(stop);
+
     const auto done = client.wait(reader.run());
     if (done) return printer.code();
     if (done.error().code == ErrorCode::inconsistent_group_protocol) {

@@ -73,6 +73,7 @@ int context_list(const Invocation& call) {
     if (!saved) return report_failure(saved.error().detail);
     const auto current = store.current();
     if (!current) return report_failure(current.error().detail);
+
     boost::json::array all;
     Table table{"CURRENT", "NAME", "BOOTSTRAP SERVERS", "SECURITY", "ACCESS"};
     for (const api::Context& context : *saved) {
@@ -80,6 +81,7 @@ int context_list(const Invocation& call) {
                    security_text(context), access_text(context)});
         all.push_back(context_json(context, *current));
     }
+
     if (call.wants_json()) return print_json(all);
     return print(all.empty()
                      ? "There are no contexts. Add one with 'ripariumctl context add NAME -b HOST:PORT'.\n"
@@ -89,10 +91,12 @@ int context_list(const Invocation& call) {
 int context_show(const Invocation& call) {
     const auto context = named_or_current_context(call);
     if (!context) return usage_error(context.error().detail);
+
     if (call.wants_json()) {
         const auto current = contexts::ContextStore().current();
         return print_json(context_json(*context, current ? *current : ""));
     }
+
     Table table{"Name:", context->name};
     table.row({"Bootstrap servers:", context->bootstrap_servers});
     table.row({"Security:", security_text(*context)});
@@ -100,6 +104,7 @@ int context_show(const Invocation& call) {
     if (!context->socks_proxy.empty()) table.row({"SOCKS5 proxy:", context->socks_proxy});
     if (!context->prometheus_ports.empty())
         table.row({"Prometheus ports:", fmt::format("{}", fmt::join(context->prometheus_ports, ", "))});
+
     std::string label = "Properties:";
     for (const auto& [key, value] : masked_properties(*context))
         table.row({std::exchange(label, {}), key + '=' + value});
@@ -116,6 +121,7 @@ int context_use(const Invocation& call) {
             fmt::format("Commands now use the context {} ({}). 'ripariumctl context use local' undoes this.",
                         name, access_text(*context));
     }
+
     if (const auto set = contexts::ContextStore().set_current(name == local_cluster_name ? "" : name); !set)
         return report_failure(set.error().detail);
     for (const char* variable : {context_variable, data_dir_variable, bootstrap_variable})
@@ -130,6 +136,7 @@ base::Result<api::Context> context_to_test(const Invocation& call) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "context test takes either a context or bootstrap servers with --command-config.");
     }
+
     auto context = is_unsaved ? base::Result<api::Context>(api::Context()) : named_or_current_context(call);
     if (!context) return context;
     if (const auto applied = apply_connection_options(call, *context); !applied) return applied.error();
@@ -150,10 +157,12 @@ int context_test(const Invocation& call) {
     if (!listed) return usage_error(listed.error().detail);
     const auto context = contexts::ContextStore().with_secrets(*listed);
     if (!context) return report_failure(context.error().detail);
+
     const auto results =
         contexts::test_connection(*context, {}, [&](const api::ConnectionStepResult& result) {
             if (!call.wants_json()) write_stdout(connection_step_text(result));
         });
+
     boost::json::array steps;
     const char* failed_step = nullptr;
     for (const api::ConnectionStepResult& result : results) {
@@ -165,9 +174,11 @@ int context_test(const Invocation& call) {
                          {"fix", result.fix},
                          {"duration_ms", result.duration_ms}});
     }
+
     if (call.wants_json() && print_json(steps) != 0) return exit_failed;
     if (failed_step)
         return report_failure(fmt::format("The connection test failed at the step {}.", failed_step));
+
     for (const auto& service : base::extensions<contexts::ServiceCheck>()) {
         if (const auto usable = service.test(*context); !usable)
             return report_failure(fmt::format("{}: {}", service.title, printable(usable.error().detail)));
@@ -179,6 +190,7 @@ int context_discover(const Invocation& call) {
     const auto clusters =
         aws_sdk::list_msk_clusters(call.value("--profile").value_or(""), call.value("--region").value_or(""));
     if (!clusters) return report_failure(clusters.error().detail);
+
     boost::json::array all;
     Table table{"NAME", "REGION", "STATE", "KAFKA VERSION", "LISTENERS"};
     for (const api::MskListing& cluster : *clusters) {
@@ -186,6 +198,7 @@ int context_discover(const Invocation& call) {
         std::vector<std::string> names;
         for (const api::Context& context : cluster.contexts)
             listeners[names.emplace_back(aws_sdk::listener_name(context))] = context.bootstrap_servers;
+
         table.row({cluster.name, cluster.region, cluster.state,
                    cluster.serverless ? "serverless" : cluster.kafka_version,
                    fmt::format("{}", fmt::join(names, ", "))});
@@ -197,6 +210,7 @@ int context_discover(const Invocation& call) {
                        {"serverless", cluster.serverless},
                        {"listeners", std::move(listeners)}});
     }
+
     if (call.wants_json()) return print_json(all);
     return print(all.empty() ? "There are no MSK clusters in this region. Choose another with --region.\n"
                              : table.text());

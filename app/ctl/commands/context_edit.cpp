@@ -33,6 +33,7 @@ base::Result<api::Context> context_of_msk_cluster(const Invocation& call, const 
     const auto clusters = aws_sdk::list_msk_clusters(
         call.value("--profile").value_or(""), call.value("--region").value_or(arn.size() == 6 ? arn[3] : ""));
     if (!clusters) return clusters.error();
+
     const auto cluster = std::ranges::find_if(
         *clusters, [&](const api::MskListing& one) { return one.name == wanted || one.arn == wanted; });
     if (cluster == clusters->end()) {
@@ -46,6 +47,7 @@ base::Result<api::Context> context_of_msk_cluster(const Invocation& call, const 
                         "is ACTIVE, and check the permission kafka:GetBootstrapBrokers.",
                         wanted, cluster->state));
     }
+
     const auto listener = call.value("--listener");
     std::vector<std::string> names;
     for (const api::Context& context : cluster->contexts) {
@@ -54,6 +56,7 @@ base::Result<api::Context> context_of_msk_cluster(const Invocation& call, const 
         if (listener ? *listener == names.back() : !call.has("--username") || names.back().ends_with("scram"))
             return context;
     }
+
     return context_edit_error(
         fmt::format("The MSK cluster {} has no {} listener. Pass --listener with one of: {}.", wanted,
                     listener.value_or("scram"), fmt::join(names, ", ")));
@@ -69,8 +72,10 @@ base::Result<> apply_context_flags(const Invocation& call, api::Context& context
         if (call.has(on) && call.has(off))
             return context_edit_error(fmt::format("{} and {} cannot be used together.", on, off));
     }
+
     context.read_only = call.has("--read-only") || (context.read_only && !call.has("--read-write"));
     context.production = call.has("--production") || (context.production && !call.has("--no-production"));
+
     if (call.has("--prometheus-port")) context.prometheus_ports.clear();
     for (const std::string& text : call.values("--prometheus-port")) {
         if (text.empty()) continue;
@@ -79,6 +84,7 @@ base::Result<> apply_context_flags(const Invocation& call, api::Context& context
             return context_edit_error("--prometheus-port must be a port number, e.g. 11001.");
         context.prometheus_ports.push_back(static_cast<std::uint16_t>(*port));
     }
+
     for (const std::string& key : call.values("--delete-property")) {
         if (!has_context_property(context, key))
             return context_edit_error(fmt::format("The context {} has no property {}.", context.name, key));
@@ -91,6 +97,7 @@ base::Result<> check_required_options(const Invocation& call, api::Context& cont
     const auto options = from_features(&Feature::context_options);
     for (const ContextOption& option : options) {
         if (!option.required_option || call.value(option.name).value_or("").empty()) continue;
+
         const auto required =
             std::ranges::find(options, std::string_view(option.required_option), &Option::name);
         if (!has_context_property(context, required->property))
@@ -109,6 +116,7 @@ base::Result<> read_context_secrets(const Invocation& call, api::Context& contex
         if (!contexts::is_secret_property(key, "value"))
             return context_edit_error(fmt::format("{} is not a secret property. Set it with -X.", key));
     }
+
     if (const auto user = call.value("--username")) {
         if (!call.has("--password-stdin") && !is_interactive())
             return context_edit_error("In a script, --username requires --password-stdin.");
@@ -116,15 +124,18 @@ base::Result<> read_context_secrets(const Invocation& call, api::Context& contex
         set_property(context, "sasl.username", *user);
     }
     if (call.has("--username") || call.has("--password-stdin")) keys.insert(keys.begin(), "sasl.password");
+
     for (const std::string& key : keys) {
         std::string value = read_secret(key == "sasl.password" ? "Password: " : printable(key) + ": ");
         if (value.empty())
             return context_edit_error(fmt::format("The value of {} on standard input is empty.", key));
         set_property(context, key, std::move(value));
     }
+
     for (const ContextOption& option : from_features(&Feature::context_options)) {
         const auto user = call.value(option.name);
         if (!user || user->empty() || !option.password_prompt) continue;
+
         const std::string password = read_secret(option.password_prompt);
         if (password.empty()) {
             return context_edit_error(
@@ -147,11 +158,13 @@ int edit_and_save_context(const Invocation& call, api::Context context, const st
     }
     if (const auto valid = check_bootstrap_servers(context); !valid) return usage_error(valid.error().detail);
     if (const auto read = read_context_secrets(call, context); !read) return usage_error(read.error().detail);
+
     const contexts::ContextStore store;
     // Making a context safer must work even if its certificate file has been deleted.
     const bool changes_only_safety = std::ranges::all_of(call.options, [](const auto& option) {
         return option.first.starts_with("--read-") || option.first.ends_with("-production");
     });
+
     if (!changes_only_safety) {
         const auto complete = store.with_secrets(context);
         if (!complete) return report_failure(complete.error().detail);
@@ -164,6 +177,7 @@ int edit_and_save_context(const Invocation& call, api::Context context, const st
         if (const std::string warning = contexts::iam_host_warning(*complete); !warning.empty())
             std::cerr << "Warning: " << warning << '\n';
     }
+
     if (const auto saved = store.save(context); !saved) return report_failure(saved.error().detail);
     return report_done(confirmation);
 }
@@ -176,15 +190,18 @@ int context_add(const Invocation& call) {
         return report_failure(fmt::format(
             "The context {0} already exists. Change it with 'ripariumctl context set {0}'.", name));
     }
+
     const auto msk_cluster = call.value("--msk-cluster");
     for (const std::string_view option : {"--profile", "--region", "--listener"}) {
         if (call.has(option) && !msk_cluster)
             return usage_error(fmt::format("{} requires --msk-cluster.", option));
     }
+
     auto context =
         msk_cluster ? context_of_msk_cluster(call, *msk_cluster) : base::Result<api::Context>(api::Context());
     if (!context) return report_failure(context.error().detail);
     context->name = name;
+
     const std::string confirmation =
         fmt::format("Added the {0} context {1}{2}. Test it with 'ripariumctl context test {1}'.",
                     call.has("--read-write") ? "read-write" : "read-only", name,
@@ -196,6 +213,7 @@ int context_set(const Invocation& call) {
     auto context = find_context(call.arguments[0]);
     if (!context) return usage_error(context.error().detail);
     if (call.options.empty()) return usage_error("context set requires an option, e.g. --read-write.");
+
     if (call.has("--accept-cluster-id")) {
         if (call.options.size() > 1)
             return usage_error("--accept-cluster-id cannot be used with other options.");
@@ -210,6 +228,7 @@ int context_set(const Invocation& call) {
         return report_done(
             fmt::format("The context {} now uses the cluster with the ID {}.", context->name, *id));
     }
+
     return edit_and_save_context(call, std::move(*context),
                                  fmt::format("Updated the context {}.", call.arguments[0]));
 }
@@ -222,6 +241,7 @@ int context_remove(const Invocation& call) {
             fmt::format("Remove {} with the stored secrets, metrics and alarms? The cluster is not changed.",
                         fmt::join(call.arguments, ", "))))
         return exit_failed;
+
     for (const std::string& name : call.arguments) {
         if (const auto removed = contexts::ContextStore().remove(name); !removed)
             return report_failure(removed.error().detail);
@@ -245,6 +265,7 @@ Commands context_edit_commands() {
     const Option read_write{"--read-write", "", "Allow changes to the cluster"};
     const Option production{"--production", "",
                             "Require the typed name for every change that can lose data or lock clients out"};
+
     return {
         {section::contexts, "context add", "NAME", "Save the connection settings of an external cluster",
          Target::no_cluster, context_add,

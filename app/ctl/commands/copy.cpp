@@ -42,6 +42,7 @@ boost::json::value copy_summary_json(const api::CopyProgress& progress, double s
                           {"verification", verification_names[static_cast<int>(topic.verification)]},
                           {"detail", topic.detail}});
     }
+
     return {
         {"state", copy_phase_names[static_cast<int>(progress.phase)]},
         {"resumed", progress.resumed},
@@ -60,12 +61,14 @@ std::string copy_summary_text(const api::CopyProgress& progress, const api::Copy
                               double seconds) {
     const std::string schemas = fmt::format("Copied {}.", pluralize(progress.schemas, "schema version"));
     if (options.topic_patterns.empty()) return schemas + '\n';
+
     Table table{"TOPIC", "COPIED", "VERIFICATION"};
     for (const api::TopicCopyProgress& topic : progress.topics) {
         table.row({topic.topic, std::to_string(topic.records),
                    verification_names[static_cast<int>(topic.verification)] +
                        (topic.detail.empty() ? "" : ": " + topic.detail)});
     }
+
     std::string text =
         table.text() + fmt::format("{} {} ({}) in {:.1f} s.",
                                    progress.resumed ? "Resumed an earlier copy and copied" : "Copied",
@@ -89,12 +92,14 @@ std::optional<api::CopyOptions> parse_copy_options(const Invocation& call) {
     options.schemas = call.has("--schemas");
     options.follow = call.has("--follow");
     options.verify = !call.has("--no-verify");
+
     const bool needs_topics =
         !options.schemas || options.follow || options.groups || options.acls || options.replaces_fields();
     if (!call.has("--from") || !call.has("--to") || (needs_topics && options.topic_patterns.empty())) {
         usage_error("copy requires --from, --to and --topic. Use --topic '.*' for all topics.");
         return std::nullopt;
     }
+
     if (const auto newest = call.value("--newest")) {
         options.newest_records = integer(*newest);
         if (options.newest_records.value_or(-1) < 0) {
@@ -102,6 +107,7 @@ std::optional<api::CopyOptions> parse_copy_options(const Invocation& call) {
             return std::nullopt;
         }
     }
+
     ValueReader values(call);
     options.max_bytes_per_second = values.bytes_per_second("--throttle");
     return values.ok() ? std::optional(options) : std::nullopt;
@@ -142,6 +148,7 @@ base::Result<> confirm_copy(const Invocation& call, const api::ClusterRef& from,
 int copy_topics(const Invocation& call) {
     const auto options = parse_copy_options(call);
     if (!options) return exit_usage;
+
     const auto from = parse_cluster_reference(*call.value("--from")),
                to = parse_cluster_reference(*call.value("--to"));
     if (!from || !to) return usage_error((from ? to : from).error().detail);
@@ -152,6 +159,7 @@ int copy_topics(const Invocation& call) {
         continue_in_child_process(); // A subject must not stay in IMPORT mode.
     else
         catch_copy_interrupt(SecondInterrupt::terminates);
+
     const auto started = CopyClock::now();
     api::CopyProgress result;
     {
@@ -161,9 +169,11 @@ int copy_topics(const Invocation& call) {
             if (is_copy_interrupted() || is_cleanup_requested()) stop.request_stop();
             reporter.update(progress);
         };
+
         result = app::copy_cluster(*from, *to, *options, stop.get_token(), on_progress);
         reporter.update(result);
     }
+
     const double seconds = std::chrono::duration<double>(CopyClock::now() - started).count();
     const bool failed = result.phase == CopyPhase::failed;
     int code = 0;
@@ -171,6 +181,7 @@ int copy_topics(const Invocation& call) {
         code = print_json(copy_summary_json(result, seconds));
     else if (!failed || result.bytes > 0)
         code = print(copy_summary_text(result, *options, seconds));
+
     if (failed) return report_failure(printable(result.failure));
     if (result.phase == CopyPhase::finished) return code;
     if (!options->follow)

@@ -31,6 +31,7 @@ void wait_for_port_release(const std::filesystem::path& previous_owner) {
 int use_default_port(const Invocation& call) {
     const auto data_dir = data_dir_of(call);
     if (!data_dir) return usage_error(data_dir.error().detail);
+
     const bool chosen = !call.has("--release");
     const char* const released = "This cluster does not answer on localhost:9092.";
     if (const auto socket = local::connect_control_socket(*data_dir)) {
@@ -38,12 +39,14 @@ int use_default_port(const Invocation& call) {
         return BlockingSession(call).execute(
             api::SetDefaultPort{chosen}, chosen ? "This cluster now answers on localhost:9092." : released);
     }
+
     if (const auto layout = local::load_stored_layout(*data_dir); !layout)
         return report_failure(layout.error().detail);
     const local::DefaultPortFile file;
     const auto previous = file.owner();
     if (const auto saved = chosen ? file.assign(*data_dir, false) : file.release(*data_dir); !saved)
         return report_failure(saved.error().detail);
+
     if (chosen && previous && !previous->data_dir.empty()) wait_for_port_release(previous->data_dir);
     return report_done(chosen ? "This cluster will answer on localhost:9092 when it runs." : released);
 }

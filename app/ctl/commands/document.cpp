@@ -82,6 +82,7 @@ boost::json::array changes_json(const ChangeList& changes, bool is_plan) {
     boost::json::array list;
     for (const api::ResourceChange& change : changes) {
         const ChangeStyle& style = change_styles[static_cast<std::size_t>(change.action)];
+
         boost::json::object entry{
             {is_plan ? "action" : "difference", is_plan ? style.in_plan : style.in_comparison},
             {"type", api::resource_type_name(change.type)},
@@ -90,6 +91,7 @@ boost::json::array changes_json(const ChangeList& changes, bool is_plan) {
         if (!change.note.empty()) entry[is_plan_warning(change) ? "warning" : "error"] = change.note;
         list.push_back(std::move(entry));
     }
+
     return list;
 }
 
@@ -106,6 +108,7 @@ std::string plan_text(const ChangeList& changes) {
                           count_changes(changes, ChangeKind::update),
                           count_changes(changes, ChangeKind::remove));
     }
+
     if (const std::int64_t kept = count_changes(changes, ChangeKind::keep) - warnings; kept > 0) {
         out += fmt::format("Kept: {} that the file does not declare. To list them, add --prune --dry-run.\n",
                            pluralize(kept, "resource"));
@@ -117,6 +120,7 @@ bool confirm_plan(const Invocation& call, const api::ApplyResources& command) {
     const ChangeList& changes = *command.confirmed;
     const Impacts impacts{command.impact()};
     const auto count = std::ranges::count_if(changes, api::deletes_something);
+
     const auto starts_connector = [](const api::ResourceChange& change) {
         return change.type == api::ResourceType::connector && !change.fields.empty();
     };
@@ -124,6 +128,7 @@ bool confirm_plan(const Invocation& call, const api::ApplyResources& command) {
         return confirm(call, "Apply this plan? Its connectors can read and write the workers' files.",
                        impacts);
     }
+
     const auto starts_pipeline = [](const api::ResourceChange& change) {
         return change.type >= api::ResourceType::function && !change.fields.empty();
     };
@@ -131,6 +136,7 @@ bool confirm_plan(const Invocation& call, const api::ApplyResources& command) {
         return confirm(call, "Apply this plan? Its pipelines invoke functions and write to buckets.",
                        impacts);
     }
+
     if (count == 0) return true;
     return confirm(call, fmt::format("Apply this plan, which prunes {}?", pluralize(count, "resource")),
                    impacts);
@@ -141,6 +147,7 @@ int apply_document(const Invocation& call) {
     if (!file) return usage_error("apply requires --file FILE.");
     const auto document = local::load_cluster_document(*file);
     if (!document) return report_failure(printable(document.error().detail));
+
     if (document->layout) {
         std::cerr << "Note: apply does not change the layout, such as azs, listeners and broker_config. It "
                      "takes effect when the cluster starts from this file.\n";
@@ -149,13 +156,16 @@ int apply_document(const Invocation& call) {
         std::cerr << "Warning: apply does not change IAM users and roles. The iam section takes effect when "
                      "'ripariumctl serve' or 'ripariumctl run' starts from this file.\n";
     }
+
     BlockingSession session(call);
     const bool prune = call.has("--prune");
     for (const Feature& feature : all_features())
         if (feature.prepare_session) feature.prepare_session(call, session, &document->resources);
+
     auto plan = session.send_request<api::PlanResponse>(api::PlanResources{document->resources, prune});
     if (!plan) return session.exit_code();
     if (!call.wants_json() && !write_stdout(plan_text(plan->changes))) return exit_failed;
+
     const bool possible = count_changes(plan->changes, ChangeKind::impossible) == 0;
     const bool applies = possible && has_work(plan->changes) && !call.has("--dry-run");
     if (applies) {
@@ -163,16 +173,19 @@ int apply_document(const Invocation& call) {
         if (!confirm_plan(call, command)) return exit_failed;
         plan = session.send_request<api::PlanResponse>(command);
         if (!plan) return session.exit_code();
+
         const std::int64_t applied =
             std::ssize(plan->changes) - count_changes(plan->changes, ChangeKind::keep);
         report_done(fmt::format("Applied {}.", pluralize(applied, "change")));
     }
+
     for (const api::ResourceChange& change : plan->changes)
         if (is_plan_warning(change)) std::cerr << "Warning: " << printable(change.note) << '\n';
     if (call.wants_json() && print_json(boost::json::object{
                                  {"applied", applies}, {"changes", changes_json(plan->changes, true)}}) != 0)
         return exit_failed;
     if (possible) return 0;
+
     for (const api::ResourceChange& change : plan->changes)
         if (change.action == ChangeKind::impossible) report_failure(printable(change.note));
     return report_failure("Nothing was changed.");
@@ -232,12 +245,15 @@ base::Result<ComparedCluster> resources_named(const Invocation& call, const std:
         if (!document) return document.error();
         if (local::declares_iam(document->resources))
             std::cerr << "Warning: The iam section of " << printable(name) << " was not compared.\n";
+
         ComparedCluster side{std::move(document->resources), std::nullopt};
         if (document->layout) side.brokers = api::brokers_of(*document->layout);
         return side;
     }
+
     const auto cluster = parse_cluster_reference(name);
     if (!cluster) return cluster.error();
+
     BlockingSession session(selection_of(*cluster), BlockingSession::Rows::without, std::chrono::minutes(10));
     auto dump = session.request<api::ResourcesResponse>(api::DumpResources{});
     if (!dump && cluster->context.empty() && !is_local_cluster_running(cluster->data_dir)) {
@@ -259,10 +275,12 @@ int compare_clusters(const Invocation& call) {
     const auto a = resources_named(call, call.arguments[0]);
     const auto b = a ? resources_named(call, call.arguments[1]) : a.error();
     if (!b) return report_failure(printable(b.error().detail)), exit_trouble;
+
     const auto warn_if_one_sided = [](const char* section, const auto& left, const auto& right) {
         if (left.has_value() != right.has_value() && !(left ? left : right)->empty())
             std::cerr << "Warning: Only one side lists " << section << ", so they were not compared.\n";
     };
+
     warn_if_one_sided("topics", a->topics, b->topics);
     warn_if_one_sided("users", a->users, b->users);
     warn_if_one_sided("ACLs", a->acls, b->acls);
@@ -272,11 +290,13 @@ int compare_clusters(const Invocation& call) {
     warn_if_one_sided("SQL statements", a->sql, b->sql);
     warn_if_one_sided("mappings", a->mappings, b->mappings);
     warn_if_one_sided("Firehose streams", a->firehose, b->firehose);
+
     const ChangeList changes = api::compare_resources(*a, *b);
     std::vector<api::FieldChange> brokers;
     if (a->brokers && b->brokers) brokers = api::compare_brokers(*a->brokers, *b->brokers);
     const bool is_same = changes.empty() && brokers.empty();
     if (is_same && !call.wants_json()) return report_done("No differences.");
+
     boost::json::array json = changes_json(changes, false);
     std::string text = changes_text(changes);
     if (!brokers.empty()) {
@@ -286,6 +306,7 @@ int compare_clusters(const Invocation& call) {
                                            {"fields", fields_json(brokers, false)}});
         text += "~ cluster\n" + fields_text(brokers);
     }
+
     const int printed = call.wants_json()
                             ? print_json(json)
                             : print(fmt::format("--- {}\n+++ {}\n{}", printable(call.arguments[0]),
@@ -296,12 +317,14 @@ int compare_clusters(const Invocation& call) {
 int validate_document(const Invocation& call) {
     auto document = local::load_cluster_document(call.arguments[0]);
     if (!document) return report_failure(printable(document.error().detail));
+
     if (document->layout) {
         if (const std::string ignored = api::drop_foreign_configs(document->resources); !ignored.empty())
             std::cerr << "Warning: " << ignored << '\n';
         if (const auto fits = local::check_local_resources(document->resources, *document->layout); !fits)
             return report_failure(printable(fits.error().detail));
     }
+
     if (const auto scenario = load_scenario(call.arguments[0]); !scenario)
         return report_failure(printable(scenario.error().detail));
     return report_done(fmt::format("{} is valid.", printable(call.arguments[0])));

@@ -29,10 +29,12 @@ int export_kafka(const Invocation& call) {
     if (!data_dir) return usage_error(data_dir.error().detail);
     if (const auto safe = local::check_safe_to_write(*data_dir); !safe)
         return report_failure(safe.error().detail);
+
     if (call.has("--master-key"))
         if (const int code = decrypt(call); code != 0) return code;
     const auto written = export_with_progress(*data_dir);
     if (!written) return report_failure(written.error().detail);
+
     for (const std::string& file : written->files) std::cout << file << '\n';
     std::cout.flush();
     return report_done(fmt::format("Exported the cluster. {}/README.md explains how to start Apache Kafka.",

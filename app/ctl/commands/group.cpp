@@ -67,6 +67,7 @@ GroupLag fetch_group_lag(BlockingSession& cluster, const api::Group& group,
         details.states[{commit.topic, commit.partition}] = commit.state;
     for (const api::GroupMember& member : group.members)
         for (const auto& [topic, partition] : member.partitions) details.owners[{topic, partition}] = member;
+
     // Deleted and offline partitions are skipped, so that the others can still be reported.
     Offsets online;
     for (const api::TopicMetadata& topic : topics.topics) {
@@ -76,6 +77,7 @@ GroupLag fetch_group_lag(BlockingSession& cluster, const api::Group& group,
                 online[key] = 0;
         }
     }
+
     auto ends = offsets_at(cluster, online, api::latest_timestamp);
     if (!ends) return details;
     details.ends = std::move(*ends);
@@ -119,6 +121,7 @@ std::string text_of(const GroupLag& details) {
     std::string out =
         fmt::format("{}: {}, {}, {}\n", details.group.id, details.group.state,
                     pluralize(std::ssize(details.group.members), "member"), total_lag_text(details.total()));
+
     std::int64_t deleted = 0;
     for (const auto& [topic_partition, start] : details.starts) {
         if (details.committed.contains(topic_partition))
@@ -126,9 +129,11 @@ std::string text_of(const GroupLag& details) {
     }
     if (details.is_partial()) out += unknown_lag_text(details);
     if (deleted > 0) out += fmt::format("Records deleted before the group consumed them: {}.\n", deleted);
+
     Table table{"TOPIC", "PARTITION", "COMMITTED", "END", "LAG", "MEMBER"};
     Offsets places = details.ends;
     places.insert(details.committed.begin(), details.committed.end());
+
     for (const auto& [topic_partition, offset] : places) {
         const auto owner = details.owners.find(topic_partition);
         const bool read = details.committed.contains(topic_partition);
@@ -139,6 +144,7 @@ std::string text_of(const GroupLag& details) {
                        ? ""
                        : fmt::format("{} {}", owner->second.client_id, owner->second.host)});
     }
+
     return places.empty() ? out + "The group has no committed offsets.\n" : out + table.text();
 }
 
@@ -150,6 +156,7 @@ json::object json_of(const GroupLag& details) {
                            {"host", member.host},
                            {"instance", member.instance ? json::value(*member.instance) : json::value()}});
     }
+
     Offsets places = details.ends;
     places.insert(details.committed.begin(), details.committed.end());
     for (const auto& [topic_partition, offset] : places) {
@@ -157,6 +164,7 @@ json::object json_of(const GroupLag& details) {
             const auto found = in.find(key);
             return found == in.end() ? json::value() : json::value(found->second);
         };
+
         const auto owner = details.owners.find(topic_partition);
         partitions.push_back(
             {{"topic", topic_partition.first},
@@ -166,6 +174,7 @@ json::object json_of(const GroupLag& details) {
              {"lag", lag_json(details.lag(topic_partition))},
              {"member", owner == details.owners.end() ? json::value() : json::value(owner->second.id)}});
     }
+
     return {{"group", details.group.id},
             {"state", details.group.state},
             {"assignor", details.group.assignor},
@@ -211,15 +220,18 @@ int group_describe(const Invocation& call) {
     BlockingSession cluster(call);
     const auto topics = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{});
     if (!topics) return cluster.exit_code();
+
     std::string text;
     json::array all;
     for (const std::string& id : call.arguments) {
         const auto group = describe_group(cluster, id);
         if (!group) return report_group_error(group.error(), id);
+
         const GroupLag details = fetch_group_lag(cluster, *group, *topics);
         text += (text.empty() ? "" : "\n") + text_of(details);
         all.push_back(json_of(details));
     }
+
     return call.wants_json() ? print_json(all) : print(text);
 }
 
@@ -229,6 +241,7 @@ int group_delete(const Invocation& call) {
     if (!confirm(call, fmt::format("Delete {} and the committed offsets?", fmt::join(call.arguments, ", ")),
                  impacts_for_arguments<api::DeleteGroup>(call)))
         return exit_failed;
+
     for (const std::string& id : call.arguments) {
         if (const auto deleted = cluster.request(api::DeleteGroup{id}); !deleted)
             return report_group_error(deleted.error(), id);

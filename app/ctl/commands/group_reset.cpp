@@ -24,10 +24,12 @@ base::Result<> validate_reset_target(const Invocation& call) {
     const auto invalid = [](std::string message) {
         return base::Error(base::ErrorCategory::invalid_argument, std::move(message));
     };
+
     constexpr std::string_view targets[] = {"--to-earliest", "--to-latest", "--to-offset", "--to-datetime",
                                             "--shift-by"};
     if (std::ranges::count_if(targets, [&](std::string_view option) { return call.has(option); }) != 1)
         return invalid(fmt::format("group reset requires exactly one of {}.", fmt::join(targets, ", ")));
+
     for (const std::string_view option : {"--to-offset", "--shift-by"}) {
         if (const auto text = call.value(option); text && !integer(*text))
             return invalid(fmt::format("{} must be a number.", option));
@@ -50,10 +52,12 @@ std::optional<ResetScope> reset_scope_of(const Invocation& call) {
         }
         topics[0] += fmt::format(":{}", fmt::join(call.values("--partition"), ","));
     }
+
     ResetScope scope;
     for (const std::string& text : topics) {
         const auto colon = text.find(':');
         if (colon == std::string::npos) continue;
+
         const auto partitions = parse_id_list(std::string_view(text).substr(colon + 1));
         if (!partitions) {
             usage_error(
@@ -62,6 +66,7 @@ std::optional<ResetScope> reset_scope_of(const Invocation& call) {
         }
         scope[text.substr(0, colon)].insert(partitions->begin(), partitions->end());
     }
+
     for (const std::string& text : topics)
         if (text.find(':') == std::string::npos) scope[text].clear();
     return scope;
@@ -75,16 +80,19 @@ base::Result<Offsets> partitions_to_reset(BlockingSession& cluster, const ResetS
     for (const auto& [name, partitions] : scope) query.names.push_back(name);
     const auto response = cluster.request<api::TopicsResponse>(query);
     if (!response) return response.error();
+
     Offsets selected;
     for (const api::TopicMetadata& topic : response->topics) {
         const auto first = committed.lower_bound({topic.name, 0});
         if (scope.empty() && (first == committed.end() || first->first.first != topic.name)) continue;
+
         const auto named = scope.contains(topic.name) ? scope.at(topic.name) : std::set<std::int32_t>();
         if (!named.empty() && *named.rbegin() >= std::ssize(topic.partitions)) {
             return base::Error(base::ErrorCategory::invalid_argument,
                                fmt::format("Topic {} has no partition {}. Its partitions are 0 to {}.",
                                            topic.name, *named.rbegin(), std::ssize(topic.partitions) - 1));
         }
+
         for (const api::PartitionMetadata& partition : topic.partitions) {
             if (!named.empty() && !named.contains(partition.index)) continue;
             const TopicPartition key(topic.name, partition.index);
@@ -94,6 +102,7 @@ base::Result<Offsets> partitions_to_reset(BlockingSession& cluster, const ResetS
                 selected[key] = 0;
         }
     }
+
     return selected;
 }
 
@@ -101,6 +110,7 @@ base::Result<Offsets> partitions_to_reset(BlockingSession& cluster, const ResetS
 base::Result<Offsets> reset_targets(BlockingSession& cluster, const Invocation& call, Offsets offsets) {
     const auto starts = offsets_at(cluster, offsets, api::earliest_timestamp);
     if (!starts) return starts.error();
+
     base::Result<Offsets> at_time = Offsets();
     if (const auto text = call.value("--to-datetime")) {
         at_time = offsets_at(
@@ -108,8 +118,10 @@ base::Result<Offsets> reset_targets(BlockingSession& cluster, const Invocation& 
             std::max<std::int64_t>(0, parse_timestamp_ms(*text, base::SystemClock().wall_ms()).value_or(0)));
     }
     if (!at_time) return at_time.error();
+
     const auto ends = offsets_at(cluster, offsets, api::latest_timestamp);
     if (!ends) return ends.error();
+
     std::erase_if(
         offsets, [&](const auto& one) { return !starts->contains(one.first) || !ends->contains(one.first); });
     for (auto& [key, offset] : offsets) {
@@ -123,6 +135,7 @@ base::Result<Offsets> reset_targets(BlockingSession& cluster, const Invocation& 
             offset = at_time->contains(key) ? at_time->at(key) : INT64_MAX;
         offset = std::clamp(offset, starts->at(key), std::max(starts->at(key), ends->at(key)));
     }
+
     return offsets;
 }
 
@@ -151,12 +164,15 @@ int group_reset(const Invocation& call) {
     if (const auto valid = validate_reset_target(call); !valid) return usage_error(valid.error().detail);
     const auto scope = reset_scope_of(call);
     if (!scope) return exit_usage;
+
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
+
     const std::string& id = call.arguments[0];
     const auto group = describe_group(cluster, id);
     if (!group && group.error().code != kafka::ErrorCode::group_id_not_found)
         return report_group_error(group.error(), id);
+
     const Offsets before = group ? offsets_by_partition(group->offsets) : Offsets();
     const auto selected =
         partitions_to_reset(cluster, *scope, before, scope->empty() && call.has("--shift-by"));
@@ -165,8 +181,10 @@ int group_reset(const Invocation& call) {
         return report_failure(fmt::format(
             "Group {} has committed nothing. Select the topics to reset with --topic TOPIC.", id));
     }
+
     const auto after = reset_targets(cluster, call, *selected);
     if (!after) return report_group_error(after.error(), id);
+
     const std::string table = reset_table(before, *after), count = pluralize(std::ssize(*after), "partition");
     const bool dry_run = call.has("--dry-run");
     if (!dry_run) {
@@ -175,6 +193,7 @@ int group_reset(const Invocation& call) {
             return exit_failed;
         if (const auto done = cluster.request(command); !done) return report_group_error(done.error(), id);
     }
+
     if (const int code = call.wants_json() ? print_json(reset_json(before, *after)) : print(table))
         return code;
     if (!dry_run) return report_done(fmt::format("Reset the offsets of group {} in {}.", id, count));

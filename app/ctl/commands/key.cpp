@@ -28,10 +28,12 @@ MaybeAtRest at_rest_of(const Invocation& call, bool must_be_stopped = false) {
     static const base::SystemClock clock;
     const auto data_dir = must_be_stopped ? named_data_dir_of(call) : data_dir_of(call);
     if (!data_dir) return usage_error(data_dir.error().detail);
+
     if (const auto own = local::check_not_attached(*data_dir); !own)
         return report_failure(own.error().detail);
     if (const auto safe = local::check_safe_to_write(*data_dir); !safe)
         return report_failure(safe.error().detail);
+
     local::AtRest keys(*data_dir, call.value("--master-key").value_or(""), clock);
     if (!keys.is_encrypted()) {
         return report_failure(fmt::format(
@@ -70,6 +72,7 @@ int key_list(const Invocation& call) {
     if (!at_rest) return at_rest.error();
     const auto ring = at_rest->open();
     if (!ring) return report_failure(ring.error().detail);
+
     boost::json::array all;
     auto files = at_rest->files_by_key();
     const auto remote = local::remote_segments_by_key(at_rest->file().parent_path().parent_path());
@@ -77,6 +80,7 @@ int key_list(const Invocation& call) {
         for (const auto& [key, segments] : *remote) files[key] += segments;
     else
         std::cerr << "Warning: The counts omit remote segments. " << remote.error().detail << '\n';
+
     Table table{"KEY", "SINCE", "STATE", "FILES", "DELETED AT"};
     for (const crypto::KeyMetadata& key : ring->keys()) {
         const bool goes = key.state == crypto::KeyState::pending_deletion;
@@ -88,17 +92,20 @@ int key_list(const Invocation& call) {
         table.row({std::to_string(key.id), time_text(key.created_ms), key_state_label(key),
                    std::to_string(files[key.id]), goes ? time_text(key.delete_at_ms) : ""});
     }
+
     return call.wants_json() ? print_json(all) : print(table.text());
 }
 
 int key_rotate(const Invocation& call) {
     const auto at_rest = at_rest_of(call);
     if (!at_rest) return at_rest.error();
+
     std::uint32_t number = 0;
     const auto done = at_rest->change([&number](Keyring& ring) {
         number = ring.rotate(base::SystemClock().wall_ms());
         return base::Result<>();
     });
+
     return done ? print(fmt::format("Key {} now encrypts new files.\n", number))
                 : report_failure(done.error().detail);
 }
@@ -109,17 +116,21 @@ int key_change(const Invocation& call) {
     const auto days = call.has("--days") ? parse_key_id(*call.value("--days")) : std::optional(month);
     if (!number || !days)
         return usage_error(fmt::format("{} requires integer arguments.", call.command_name));
+
     const auto at_rest = at_rest_of(call);
     if (!at_rest) return at_rest.error();
+
     const bool deletes = call.command_name == "key delete";
     if (deletes && !confirm(call, fmt::format("Delete key {} in {} days?", *number, *days)))
         return exit_failed;
+
     const auto action = deletes                              ? api::KeyAction::schedule_deletion
                         : call.command_name == "key disable" ? api::KeyAction::disable
                                                              : api::KeyAction::enable;
     const auto done =
         at_rest->change_key({action, *number, static_cast<std::int32_t>(std::min(*days, 1000U))});
     if (!done) return report_failure(done.error().detail);
+
     if (deletes) return report_done(fmt::format("Key {} will be deleted in {} days.", *number, *days));
     return report_done(
         fmt::format("{} key {}.", action == api::KeyAction::disable ? "Disabled" : "Enabled", *number));

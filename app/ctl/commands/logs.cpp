@@ -21,6 +21,7 @@ int logs(const Invocation& call) {
     if (!broker || !tail) return exit_usage;
     const auto since = parse_timestamp_ms(call.value("--since").value_or("0"), base::SystemClock().wall_ms());
     if (!since) return usage_error("--since must be a time, e.g. 10min or \"2026-05-04 10:30\".");
+
     api::ReadLogs query{*broker > 0 ? fmt::format("broker-{}", *broker) : "",
                         call.value("--category").value_or(""),
                         *base::parse_enum<base::log::Level>(base::log::log_level_names,
@@ -32,6 +33,7 @@ int logs(const Invocation& call) {
     for (BlockingSession cluster(call);; cluster.pause()) {
         const auto response = cluster.send_request<api::LogsResponse>(query);
         if (!response) return cluster.exit_code();
+
         std::string out;
         for (const auto& [id, entry] : response->events) {
             const std::string_view level = base::name_of_enum(base::log::log_level_names, entry.level);
@@ -44,8 +46,10 @@ int logs(const Invocation& call) {
                                                    entry.node, entry.category, entry.text);
             out += '\n';
         }
+
         if (!write_stdout(out)) return exit_failed;
         if (!call.has("--follow")) return 0;
+
         query.after = response->last;
         query.limit = INT32_MAX;
     }
@@ -54,6 +58,7 @@ int logs(const Invocation& call) {
 int logs_level(const Invocation& call) {
     if (call.arguments.size() == 1)
         return usage_error("logs level requires a category and a level, e.g. net debug.");
+
     BlockingSession cluster(call);
     if (!call.arguments.empty()) {
         return cluster.execute(
@@ -61,10 +66,12 @@ int logs_level(const Invocation& call) {
                                                     base::log::log_level_names, call.arguments[1])},
             fmt::format("Set the log level of {} to {}.", call.arguments[0], call.arguments[1]));
     }
+
     auto response = cluster.send_request<api::MonitoringResponse>(api::DescribeMonitoring{});
     if (!response) return cluster.exit_code();
     for (const std::string_view category : base::log::categories)
         response->settings.log_levels.emplace(category, base::log::Level::info);
+
     Table table{"CATEGORY", "LEVEL"};
     for (const auto& [category, level] : response->settings.log_levels)
         table.row({category, std::string(base::name_of_enum(base::log::log_level_names, level))});
@@ -79,6 +86,7 @@ int logs_deliver(const Invocation& call) {
         return cluster.execute(api::DeliverLogs{std::filesystem::absolute(call.arguments[0], ignored)},
                                fmt::format("Delivering broker logs to {}.", call.arguments[0]));
     }
+
     const auto response = cluster.send_request<api::MonitoringResponse>(api::DescribeMonitoring{});
     if (!response) return cluster.exit_code();
     return print(response->settings.log_folder.empty() ? "Broker logs are not delivered.\n"

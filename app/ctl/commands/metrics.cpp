@@ -87,15 +87,18 @@ std::optional<api::LatestResponse> wait_for_next_sample(BlockingSession& cluster
 bool wait_for_rates(BlockingSession& cluster) {
     constexpr int max_samples = 15;
     std::int64_t time_s = 0;
+
     for (int samples = 1; cluster.rows().cluster.external; ++samples) {
         const auto latest = wait_for_next_sample(cluster, api::MetricLevel::riparium, time_s);
         if (!latest) return false;
+
         const auto is_settled = [&](const char* metric) {
             const auto missing = metrics::explain_missing({metric}, *cluster.rows().cluster.external);
             return (missing && missing->cause != metrics::MissingMetric::Cause::not_exported) ||
                    std::ranges::any_of(latest->points,
                                        [&](const api::Point& it) { return it.series.metric == metric; });
         };
+
         if (samples == max_samples ||
             (is_settled("MessagesInPerSec") && is_settled("BytesInPerSec") && is_settled("BytesOutPerSec")))
             break;
@@ -129,11 +132,13 @@ std::optional<api::Selection> selection_of(const Invocation& call, const std::st
             return usage_error("--broker must be the ID of a broker."), std::nullopt;
         broker = metrics::broker_dimension(static_cast<std::int32_t>(id));
     }
+
     const metrics::Metric* metric = metrics::find_metric(name);
     const auto by =
         base::parse_enum<api::Dimension>(metrics::dimension_words, call.value("--by").value_or(""));
     const api::Selection what{name, by.value_or(metric ? metric->default_dimension() : api::Dimension::none),
                               broker, call.value("--topic").value_or(""), call.value("--group").value_or("")};
+
     const std::string problem = metrics::problem_of(what);
     if (problem.empty()) return what;
     usage_error(problem + " 'ripariumctl metrics list' lists the metrics.");
@@ -177,6 +182,7 @@ std::string clients_table(std::vector<api::Client> clients, std::size_t max_rows
         return std::tuple(it.health.state, it.bytes_in_rate + it.bytes_out_rate, it.connections);
     });
     clients.resize(std::min(max_rows, clients.size()));
+
     Table table{"CLIENT",      "HEALTH",  "IN B/S",   "OUT B/S",   "REQUESTS/S", "THROTTLE MS",
                 "CONNECTIONS", "LIBRARY", "LISTENER", "PRINCIPAL", "AZ"};
     for (const api::Client& it : clients) {
@@ -205,18 +211,21 @@ std::string pivot(Table table, const std::vector<api::Point>& points, api::Dimen
             }
         }
     }
+
     std::vector<std::pair<api::Series, std::vector<double>>> rows(values.begin(), values.end());
     if (by != api::Dimension::broker) {
         std::ranges::stable_sort(rows, std::greater(),
                                  [](const auto& row) { return std::fmax(row.second[0], 0); });
     }
     rows.resize(std::min(max_rows, rows.size()));
+
     for (const auto& [series, numbers] : rows) {
         std::vector<std::string> cells{metrics::dimensions_of(series).at(0).second};
         for (const double value : numbers)
             cells.push_back(std::isnan(value) ? "-" : format_metric_value(value));
         table.row(std::move(cells));
     }
+
     return table.text() + '\n';
 }
 
@@ -225,8 +234,10 @@ int metrics_now(const Invocation& call) {
         if (!selection_of(call, name)) return exit_usage;
     const auto level = *base::parse_enum<api::MetricLevel>(
         metrics::log_level_names, call.value("--level").value_or(call.arguments.empty() ? "DEFAULT" : "ALL"));
+
     BlockingSession cluster = live_session(call, BlockingSession::Rows::without);
     if (!wait_for_rates(cluster)) return cluster.exit_code();
+
     std::set<std::string> explained;
     for (std::int64_t time_s = 0; auto latest = wait_for_next_sample(cluster, level, time_s);) {
         for (const std::string& name : call.arguments) {
@@ -238,16 +249,19 @@ int metrics_now(const Invocation& call) {
                 }
             }
         }
+
         std::ranges::sort(latest->points, {}, &api::Point::series);
         Table table{"METRIC", "DIMENSIONS", "VALUE", "UNIT"};
         std::string lines;
         for (const api::Point& point : latest->points) {
             if (!call.arguments.empty() && std::ranges::count(call.arguments, point.series.metric) == 0)
                 continue;
+
             lines += point_line(time_s, point);
             table.row({point.series.metric, dimensions_text(point.series), format_metric_value(point.value),
                        std::string(unit_of(point.series))});
         }
+
         if (!write_stdout(call.wants_json()      ? lines
                           : call.has("--follow") ? time_text(time_s * 1000) + '\n' + table.text() + '\n'
                                                  : table.text()))
@@ -260,10 +274,12 @@ int metrics_now(const Invocation& call) {
 int metrics_list(const Invocation& call) {
     Table table{"METRIC", "LEVEL", "UNIT", "HERE"};
     json::array all;
+
     for (const metrics::Metric& it : metrics::catalogue()) {
         const bool is_on_msk = it.level != api::MetricLevel::riparium;
         const std::string level(base::name_of_enum(metrics::log_level_names, it.level));
         const std::string unit(base::name_of_enum(metrics::unit_words, it.unit));
+
         table.row({std::string(it.name), is_on_msk ? level : "(not on MSK)", unit,
                    (it.is_local ? "" : "Not applicable to a local cluster. ") + std::string(it.about)});
         all.push_back({{"name", it.name},
@@ -272,6 +288,7 @@ int metrics_list(const Invocation& call) {
                        {"local", it.is_local},
                        {"description", it.about}});
     }
+
     return call.wants_json() ? print_json(all) : print(table.text());
 }
 
@@ -280,21 +297,25 @@ int metrics_history(const Invocation& call) {
     const auto span = parse_seconds_option(call, "--last", "1min"),
                step = parse_seconds_option(call, "--period", "1s");
     if (!what || !span || !step) return exit_usage;
+
     BlockingSession cluster = stored_session(call);
     const auto response = cluster.send_request<api::SeriesResponse>(
         api::ReadSeries{*what, 0, *span, *step, statistic_of(call)});
     if (!response) return cluster.exit_code();
+
     Table table{"TIME", "DIMENSIONS", "VALUE"};
     std::string lines;
     for (const api::TimeSeries& history : response->timeseries) {
         for (std::int64_t time_s = response->from_s - response->step_s; const double value : history.values) {
             time_s += response->step_s;
             if (std::isnan(value)) continue;
+
             lines += point_line(time_s, {history.series, value});
             table.row(
                 {time_text(time_s * 1000), dimensions_text(history.series), format_metric_value(value)});
         }
     }
+
     if (response->more > 0) {
         report_failure(
             fmt::format("{} series with lower values are omitted. Filter with --topic, --group or --broker.",
@@ -306,6 +327,7 @@ int metrics_history(const Invocation& call) {
                         "at most 3600 points.",
                         response->step_s));
     }
+
     return print(call.wants_json() ? lines : table.text());
 }
 
@@ -328,8 +350,10 @@ int metrics_export(const Invocation& call) {
 int top(const Invocation& call) {
     using enum api::Dimension;
     const bool live = platform::is_terminal(platform::standard_output) && !call.has("--once");
+
     BlockingSession cluster = live_session(call, BlockingSession::Rows::with);
     if (!live && !wait_for_rates(cluster)) return cluster.exit_code();
+
     for (std::int64_t time_s = 0;
          const auto latest = wait_for_next_sample(cluster, api::MetricLevel::riparium, time_s);) {
         const auto& external = cluster.rows().cluster.external;
@@ -380,6 +404,7 @@ int clients(const Invocation& call) {
     if (!response) return cluster.exit_code();
     if (const auto id = call.value("--client-id"))
         std::erase_if(response->clients, [&](const api::Client& it) { return it.name.id != *id; });
+
     json::array all;
     std::string advice;
     for (const api::Client& it : response->clients) {
@@ -390,6 +415,7 @@ int clients(const Invocation& call) {
             findings[base::name_of_enum(client_finding_names, finding.kind)] = advice_for(finding);
             advice += printable(it.name.id + ' ' + advice_for(finding)) + '\n';
         }
+
         all.push_back({{"client_id", it.name.id},
                        {"software", it.name.software},
                        {"software_version", it.name.version},
@@ -406,6 +432,7 @@ int clients(const Invocation& call) {
                        {"health", health_json(it.health)},
                        {"findings", std::move(findings)}});
     }
+
     if (call.wants_json()) return print_json(all);
     return print(all.empty()
                      ? fmt::format("No {}client has connected in the last five minutes.\n",
@@ -434,6 +461,7 @@ int alarm_list(const Invocation& call) {
     BlockingSession cluster = stored_session(call);
     auto response = cluster.send_request<api::MonitoringResponse>(api::DescribeMonitoring{});
     if (!response) return cluster.exit_code();
+
     const ClusterSelection selection = *select_cluster(call);
     std::string name = selection.context ? selection.context->name : "";
     if (!selection.context)
@@ -449,12 +477,14 @@ int alarm_list(const Invocation& call) {
         const api::Alarm& alarm = response->settings.alarms[i];
         const api::AlarmStatus& it = response->alarms[i];
         lines += metrics::print_alarm_state(name, alarm, it) + '\n';
+
         const std::string only = dimensions_text({{}, alarm.what.broker, alarm.what.topic, alarm.what.group});
         std::string if_missing;
         if (alarm.treat_missing_data != api::MissingData::missing) {
             if_missing = fmt::format(
                 ", no data: {}", base::name_of_enum(metrics::missing_data_words, alarm.treat_missing_data));
         }
+
         table.row({alarm.name, std::string(base::name_of_enum(metrics::state_words, it.state)),
                    fmt::format("{} {}{} {} {} for {} x {}s{}",
                                base::name_of_enum(metrics::statistic_words, alarm.statistic),

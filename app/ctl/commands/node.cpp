@@ -30,10 +30,12 @@ int node_action(const Invocation& call) {
     const api::NodeRef node{words[0] == "broker" ? api::NodeKind::broker : api::NodeKind::controller,
                             values.id(0, "node")};
     if (!values.ok()) return exit_usage;
+
     const auto execute = [&](api::Command command, std::string_view verb) {
         return BlockingSession(call).execute(std::move(command),
                                              fmt::format("{} {} {}.", verb, words[0], node.id));
     };
+
     if (words[1] == "kill") return execute(api::KillNode{node}, "Killed");
     if (words[1] == "stop") return execute(api::StopNode{node}, "Stopped");
     if (words[1] == "start") return execute(api::StartNode{node}, "Started");
@@ -45,11 +47,13 @@ int broker_add(const Invocation& call) {
     ValueReader values(call);
     const api::AddBroker command{call.arguments[0], values.gib_as_bytes("--storage-gib")};
     if (!values.ok()) return exit_usage;
+
     BlockingSession cluster(call, subscribe_to_rows);
     const auto before = cluster.rows().brokers;
     const int code = cluster.execute_with_progress(command, "Starting the new broker", {},
                                                    fmt::format("Added a broker in AZ {}.", command.az));
     if (code != 0) return code;
+
     std::string added;
     for (const auto& [key, broker] : cluster.rows().brokers)
         if (!before.contains(key)) added += fmt::format("broker {} at {}\n", broker.id, broker.address);
@@ -65,12 +69,14 @@ int broker_remove(const Invocation& call) {
     ValueReader values(call);
     const api::RemoveBroker command{values.id(0, "node"), values.bytes_per_second("--throttle")};
     if (!values.ok()) return exit_usage;
+
     BlockingSession cluster(call, subscribe_to_rows);
     if (!cluster) return cluster.exit_code();
     if (!confirm(call,
                  fmt::format("Reassign the replicas of broker {}, then remove it and delete its folder?",
                              command.broker)))
         return exit_failed;
+
     return cluster.execute_with_progress(command, fmt::format("Removing broker {}", command.broker),
                                          reassignment_progress,
                                          fmt::format("Removed broker {}.", command.broker));
@@ -99,23 +105,27 @@ int broker_lose_volume(const Invocation& call) {
     ValueReader values(call);
     const api::LoseVolume command{values.id(0, "node")};
     if (!values.ok()) return exit_usage;
+
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
     if (!confirm(call, fmt::format("Records that no other broker has are lost for good.\nKill broker {} and "
                                    "delete its folder?",
                                    command.broker)))
         return exit_failed;
+
     return cluster.execute(command, fmt::format("Broker {} has lost its volume.", command.broker));
 }
 
 int broker_auto_recovery(const Invocation& call) {
     const std::string& state = call.arguments[0];
     if (state != "on" && state != "off") return usage_error("broker auto-recovery requires on or off.");
+
     ValueReader values(call);
     api::SetAutomaticRecovery command{.enabled = state == "on"};
     if (call.has("--delay"))
         command.delay_ms = values.duration_ms("--delay", 0, api::max_recovery_delay_ms, 0);
     if (!values.ok()) return exit_usage;
+
     return BlockingSession(call).execute(command, command.enabled ? "Brokers that fail are now replaced."
                                                                   : "Brokers that fail now stay down.");
 }
@@ -141,6 +151,7 @@ int listeners_set(const Invocation& call) {
         return usage_error(read.error().detail);
     command.plan.reach =
         api::parse_listener_reach(call.value("--reach").value_or("")).value_or(api::ListenerReach::machine);
+
     return BlockingSession(call, subscribe_to_rows)
         .execute_with_progress(command, "Starting the rolling restart", restart_progress,
                                fmt::format("Enabled the listeners {}.", call.arguments[0]));
@@ -186,6 +197,7 @@ int elect_leaders(const Invocation& call) {
 int reassign_partition(const Invocation& call) {
     const auto replicas = parse_id_list(call.arguments[2]);
     if (!replicas) return usage_error("Replicas must be comma-separated broker IDs, e.g. 1,2,3.");
+
     ValueReader values(call);
     const api::ReplicaMove move{call.arguments[0], values.id(1, "partition"), *replicas};
     const api::ReassignPartitions command{{move}, values.bytes_per_second("--throttle"), true};
@@ -198,9 +210,11 @@ int reassign_partition(const Invocation& call) {
     // throttle the reassignment could overload the brokers, so an interruption cancels it.
     const auto selection = select_cluster(call);
     if (command.throttle > 0 && selection && selection->context) continue_in_child_process();
+
     BlockingSession cluster(call, subscribe_to_rows);
     if (!cluster) return cluster.exit_code();
     if (is_cleanup_requested()) return report_failure("Interrupted. Nothing was changed.");
+
     bool cancelled = false;
     const auto progress = [&](const api::RowStore& rows) {
         if (is_cleanup_requested() && !cancelled) {
@@ -210,6 +224,7 @@ int reassign_partition(const Invocation& call) {
         }
         return cancelled ? std::string("Cancelling the reassignment") : reassignment_progress(rows);
     };
+
     return cluster.execute_with_progress(command, "Reassigning " + what, progress,
                                          "Reassigned " + what + '.');
 }

@@ -44,27 +44,33 @@ std::optional<ProduceOptions> parse_produce_options(const Invocation& call) {
     options.as_json = call.has("--json");
     if (call.has("--null")) options.end = '\0';
     if (const auto key = call.value("--key")) options.prototype.key = to_byte_vector(*key);
+
     for (const std::string& text : call.values("--header")) {
         const auto equals = text.find('=');
         if (equals == std::string::npos) return usage_error("--header must be NAME=VALUE."), std::nullopt;
+
         client::RecordHeader& header = options.prototype.headers.emplace_back();
         header.key = text.substr(0, equals);
         header.value = to_byte_vector(std::string_view(text).substr(equals + 1));
     }
+
     if (const auto text = call.value("--partition")) {
         const auto partition = integer(*text);
         if (!partition || *partition < 0 || *partition > std::numeric_limits<std::int32_t>::max())
             return usage_error("--partition must be a partition number."), std::nullopt;
         options.prototype.partition = static_cast<std::int32_t>(*partition);
     }
+
     const std::string acks = call.value("--acks").value_or("all");
     options.prototype.acks = static_cast<std::int16_t>(acks == "all" ? -1 : acks == "1" ? 1 : 0);
     options.prototype.codec =
         records::codec_named(call.value("--compression").value_or("none")).value_or(records::Codec::none);
+
     if (call.has("--tombstone") && !options.prototype.key)
         return usage_error("--tombstone requires --key."), std::nullopt;
     if (options.prototype.key && !options.separator.empty())
         return usage_error("--key and --key-separator cannot be used together."), std::nullopt;
+
     if (const auto text = call.value("--sample")) {
         options.samples = integer(*text).value_or(0);
         if (options.samples < 1 || !call.has("--value-subject") || call.has("--tombstone")) {
@@ -84,17 +90,20 @@ base::Result<client::ProducerRecord> encode_record(const ProduceOptions& options
         const auto& encoder = is_key ? options.key_encoder : options.value_encoder;
         auto& payload = is_key ? record.key : record.value;
         if (!encoder || (!payload && !rng)) continue;
+
         auto encoded = payload ? encoder->encode(base::as_text(*payload)) : encoder->encode_sample(*rng);
         if (!encoded) {
             return base::Error(
                 kafka::ErrorCode::invalid_record,
                 fmt::format("cannot encode the {}: {}", is_key ? "key" : "value", describe(encoded.error())));
         }
+
         payload = std::move(*encoded);
         // Deserializers would prefer a copied header to the new prefix.
         std::erase_if(record.headers,
                       [part](const auto& header) { return header.key == schema_header_name(part); });
     }
+
     return record;
 }
 
@@ -105,6 +114,7 @@ base::Result<client::ProducerRecord> parse_input_record(const ProduceOptions& op
         if (const auto read = importer.parse(text, record); !read) return read.error();
         return record;
     }
+
     const auto at = options.separator.empty() ? std::string_view::npos : text.find(options.separator);
     if (at != std::string_view::npos) {
         record.key = to_byte_vector(text.substr(0, at));
@@ -127,6 +137,7 @@ public:
             text.resize(size + (64 << 10));
             std::ptrdiff_t got =
                 platform::read_some(platform::standard_input, text.data() + size, text.size() - size);
+
             if (got < 0 && errno == EINTR)
                 got = 0;
             else if (got <= 0)
@@ -135,6 +146,7 @@ public:
             text.resize(size + static_cast<std::size_t>(std::max<std::ptrdiff_t>(got, 0)));
         } while (!ended_ && text.size() - before < enough &&
                  platform::wait_readable(platform::standard_input, 0) > 0);
+
         return !ended_;
     }
     /// Returns whether input, or its end, arrives in time.
@@ -208,6 +220,7 @@ public:
         while (!rest.empty()) {
             const auto end = options_.whole ? std::string_view::npos : rest.find(options_.end);
             if (end == std::string_view::npos && !last) break;
+
             ++record_number_;
             auto record = parse_input_record(options_, importer_, rest.substr(0, end));
             if (record) record = encode_record(options_, std::move(*record));
@@ -217,9 +230,11 @@ public:
                            fmt::format("record {}: {}.{}", record_number_, record.error().detail, written())),
                        false;
             }
+
             records.push_back(std::move(*record));
             rest.remove_prefix(end == std::string_view::npos ? rest.size() : end + 1);
         }
+
         text.erase(0, text.size() - rest.size());
         return send(std::move(records));
     }
@@ -228,9 +243,11 @@ public:
     bool send_generated(std::int64_t count, base::Rng* rng) {
         constexpr std::size_t chunk_size = 1000;
         std::vector<client::ProducerRecord> records;
+
         for (; count > 0; --count) {
             auto record = encode_record(options_, options_.prototype, rng);
             if (!record) return report_failure(record.error().detail + '.' + written()), false;
+
             records.push_back(std::move(*record));
             if ((count == 1 || records.size() == chunk_size) && !send(std::exchange(records, {})))
                 return false;

@@ -37,6 +37,7 @@ int quota_list(const Invocation& call) {
     BlockingSession cluster(call);
     const auto response = cluster.send_request<api::QuotasResponse>(api::DescribeQuotas{});
     if (!response) return cluster.exit_code();
+
     boost::json::array all;
     Table table{"ENTITY", "LIMIT", "VALUE"};
     for (const api::Quota& quota : response->quotas) {
@@ -47,8 +48,10 @@ int quota_list(const Invocation& call) {
             limits[key] = value;
             table.row({quota_entity_label(quota.owner), key, fmt::format("{}", value)});
         }
+
         all.push_back({{"entity", std::move(owner)}, {"limits", std::move(limits)}});
     }
+
     if (call.wants_json()) return print_json(all);
     return print(all.empty() ? "There are no quotas. Create one with 'ripariumctl quota set'.\n"
                              : table.text());
@@ -67,6 +70,7 @@ base::Result<api::AlterQuota> parse_quota_change(const Invocation& call) {
     const auto invalid = [](std::string why) {
         return base::Error(base::ErrorCategory::invalid_argument, std::move(why));
     };
+
     api::AlterQuota change;
     for (const QuotaEntityOption& one : quota_entity_options) {
         if (const auto name = call.value(one.option))
@@ -74,11 +78,13 @@ base::Result<api::AlterQuota> parse_quota_change(const Invocation& call) {
     }
     if (change.owner.empty())
         return invalid(fmt::format("{} requires an entity: --user, --client-id or --ip.", call.command_name));
+
     for (const std::string& text : call.arguments) {
         if (call.command_name == "quota unset") {
             change.changes[text] = std::nullopt;
             continue;
         }
+
         const auto equals = text.find('=');
         const auto value =
             equals == std::string::npos ? std::nullopt : bytes(std::string_view(text).substr(equals + 1));
@@ -88,8 +94,10 @@ base::Result<api::AlterQuota> parse_quota_change(const Invocation& call) {
         }
         if (!text.substr(0, equals).ends_with("_byte_rate") && text.find('B', equals) != text.npos)
             return invalid(fmt::format("{} is a plain number, not bytes.", text.substr(0, equals)));
+
         change.changes[text.substr(0, equals)] = *value;
     }
+
     return change;
 }
 
@@ -98,6 +106,7 @@ Commands quota_commands() {
     const Option client{"--client-id", "NAME",
                         "Apply to this client ID; an empty name means the default client quota"};
     const Option ip{"--ip", "ADDRESS", "Apply to this IP address; an empty one means the default IP quota"};
+
     return {
         {section::kafka,
          "quota list",

@@ -49,9 +49,11 @@ bool is_termination_signal(int signal) {
 /// Fails unless the user has approved `reach` for the document's data folder.
 base::Result<> check_reach(const std::string& document, api::ListenerReach reach) {
     if (reach == api::ListenerReach::machine) return {};
+
     const fs::path data_dir = local::default_data_dir(document);
     // A symbolic link could point to another folder and so borrow that folder's approvals.
     if (const auto safe = local::check_symlinks(data_dir); !safe) return safe;
+
     if (local::ApprovalStore().contains(local::reach_approval(data_dir, reach))) return {};
     return base::Error(
         base::ErrorCategory::refused,
@@ -71,8 +73,10 @@ base::Result<> check_declared_layout(const Invocation& call, const std::string& 
         }
         if (!approved) return approved;
     }
+
     if (!call.has("--reach"))
         if (auto approved = check_reach(document, layout.listeners.reach); !approved) return approved;
+
     if (!layout.tiered_storage || layout.tiered_storage->location.empty() || call.has("--remote-store"))
         return {};
     const fs::path data_dir = local::default_data_dir(document);
@@ -83,6 +87,7 @@ base::Result<> check_declared_layout(const Invocation& call, const std::string& 
 /// Fails unless the user has approved the document's connectors, or has passed --connect.
 base::Result<> check_declared_connectors(const Invocation& call, const api::ClusterResources& resources) {
     if (!resources.connectors || resources.connectors->empty()) return {};
+
     const std::string document = *call.value("--file");
     for (const api::ConnectorSpec& connector : *resources.connectors) {
         if (!call.has("--connect") &&
@@ -101,6 +106,7 @@ base::Result<ClusterAccountOptions> read_account_options(const Invocation& call)
     const auto document = call.value("--file");
     const auto declared = document ? local::load_iam_section(*document) : local::DeclaredIam();
     if (!declared) return declared.error();
+
     const std::string identity = call.value("--aws-identity").value_or("root");
     if (identity != "root" && !declared->identities.contains(identity)) {
         return base::Error(
@@ -109,6 +115,7 @@ base::Result<ClusterAccountOptions> read_account_options(const Invocation& call)
                 "--aws-identity: no user or role is named {}. Declare it in the iam section of --file.",
                 identity));
     }
+
     return ClusterAccountOptions{.port = 0, .declared = *declared, .identity = identity};
 }
 
@@ -117,12 +124,14 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
     const auto document = call.value("--file");
     auto declared = document ? local::load_cluster_document(*document) : api::ClusterDocument();
     if (!declared) return declared.error();
+
     if (preset && declared->layout) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "run takes --preset or a --file with a layout, not both.");
     }
     auto layout = declared->layout ? *declared->layout : api::preset(preset.value_or("ha"));
     if (!layout) return layout.error();
+
     if (const std::string ignored = api::drop_foreign_configs(declared->resources); !ignored.empty())
         std::cerr << "Warning: " << ignored << '\n';
     if (declared->resources.users) {
@@ -131,24 +140,29 @@ base::Result<TemporaryCluster> read_plan(const Invocation& call) {
     }
     if (const auto fits = local::check_local_resources(declared->resources, *layout); !fits)
         return fits.error();
+
     if (document) {
         if (const auto approved = check_declared_layout(call, *document, *layout); !approved)
             return approved.error();
     }
     if (const auto approved = check_declared_connectors(call, declared->resources); !approved)
         return approved.error();
+
     local::enable_needed_features(declared->resources, *layout);
     layout->address_range = 0; // The document's cluster may be running in that range.
     auto parsed = parse_serve_options(call, std::move(*layout), base::log::Level::error);
     if (!parsed) return parsed.error();
+
     TemporaryCluster plan;
     plan.serve_options = std::move(*parsed);
     plan.resources = std::move(declared->resources);
+
     if (call.has("--aws") || call.has("--aws-identity") || local::declares_iam(plan.resources)) {
         auto account = read_account_options(call);
         if (!account) return account.error();
         plan.aws = std::move(*account);
     }
+
     for (const std::string& text : call.values("--topic")) {
         auto topic = parse_topic_spec(text);
         if (!topic) return topic.error();
@@ -177,11 +191,13 @@ public:
     explicit ClusterProcess(const TemporaryCluster& plan) : folder_(plan.folder) {
         int ends[2] = {-1, -1};
         if (!platform::open_socket_pair(ends)) return;
+
         pid_ = platform::fork_process();
         if (pid_ == 0) {
             platform::close_descriptor(ends[0]);
             be_host(plan, ends[1]);
         }
+
         platform::close_descriptor(ends[1]);
         socket_ = ends[0];
     }
@@ -190,11 +206,13 @@ public:
         platform::start_shutdown_watchdog({SIGTERM});
         const auto step =
             platform::shutdown_step("the deletion of " + folder_.string() + " and its remote segments");
+
         if (pid_ > 0 && !exited_) {
             kill_helpers();
             platform::send_signal(pid_, platform::sigkill);
             platform::wait_for_child(pid_);
         }
+
         if (socket_ >= 0) platform::close_descriptor(socket_);
         if (!keeps_folder_) remove_temporary_cluster(folder_);
     }
@@ -251,17 +269,20 @@ public:
     int run(const std::vector<std::string>& command) {
         while (!exit_code_ && line_.empty()) poll_once(platform::standard_input, false);
         if (exit_code_) return *exit_code_;
+
         boost::json::error_code error;
         const auto response = boost::json::parse(line_, error);
         if (error || !response.is_object())
             return report_failure("The cluster process sent an invalid response.");
         const auto& info = response.as_object();
         if (info.contains("failure")) return report_failure(base::text_at(info, "failure"));
+
         if (command.empty()) {
             std::cout << line_ << std::flush;
             while (!exit_code_) poll_once(platform::standard_input, true);
             return *exit_code_;
         }
+
         export_cluster_variables(info);
         const auto begun = spawn_command(command, original_mask_);
         if (begun.pid < 0) return begun.code;
@@ -275,15 +296,18 @@ private:
         platform::Watch waits[] = {{signal_fd_},
                                    {cluster_process_died_ ? -1 : cluster_process_.socket()},
                                    {reads_input ? input : -1}};
+
         if (terminating_ && platform::has_shutdown_reached(platform::ShutdownStage::kill_helpers) &&
             command_pid_ > 0) {
             terminating_ = false;
             platform::send_signal(command_pid_, platform::sigkill);
             (void)report_failure("The command did not end after SIGTERM, and was killed.");
         }
+
         if (platform::wait_readable(waits, terminating_ ? 50 : platform::no_timeout) < 0) return;
         if (waits[0].is_ready) on_signal();
         if (waits[1].is_ready) read_from_host();
+
         if (!waits[2].is_ready) return;
         char chunk[4096];
         if (platform::read_some(input, chunk, sizeof chunk) <= 0) exit_code_ = 0;
@@ -305,11 +329,13 @@ private:
 
         const int signal = received->number;
         if (signal == platform::sigchld) return reap_children();
+
         if (signal == SIGTERM) { // An interactive command may survive the other signals on purpose.
             terminating_ = true;
             platform::start_shutdown_watchdog();
             platform::begin_shutdown();
         }
+
         if (command_pid_ < 0) {
             if (is_termination_signal(signal)) exit_code_ = signal_exit_base + signal;
         } else if (!received->is_from_terminal) { // The terminal signals the command directly.
@@ -408,17 +434,21 @@ Commands run_commands() {
 
 void export_cluster_variables(const base::JsonObject& info) {
     const auto text = [&](const char* key) { return base::text_at(info, key); };
+
     platform::unset_variable(context_variable);
     platform::set_variable(bootstrap_variable, text("bootstrap").c_str());
     platform::set_variable(data_dir_variable, text("data_dir").c_str());
+
     for (const auto& [key, variable] : from_features(&Feature::run_variables)) {
         platform::unset_variable(variable); // It belongs to another cluster.
         if (info.contains(key)) platform::set_variable(variable, text(key).c_str());
     }
+
     if (info.contains("listeners")) {
         platform::set_variable("RIPARIUM_CLIENTS",
                                (fs::path(text("data_dir")) / client_configs_folder).c_str());
     }
+
     for (const auto& [name, value] : base::object_at(info, "environment")) {
         if (value.is_null())
             platform::unset_variable(std::string(name).c_str());
@@ -434,15 +464,18 @@ void StartedCluster::keep_folder() const {
 base::Result<StartedCluster> start_temporary_cluster(const Invocation& call, bool (*is_cancelled)()) {
     auto plan = read_plan(call);
     if (const auto made = plan ? make_temporary_folder(*plan) : plan.error(); !made) return made.error();
+
     const auto process = std::make_shared<ClusterProcess>(*plan);
     std::optional<std::string> line;
     while (!line && process->has_started() && !is_cancelled())
         if (platform::wait_readable(process->socket(), 100) > 0) line = process->read_line();
+
     const base::JsonObject info = base::parse_object(line.value_or("")).value_or(base::JsonObject());
     if (!info.contains("data_dir")) {
         return base::Error(base::ErrorCategory::aborted,
                            base::text_at(info, "failure", "The cluster did not start."));
     }
+
     export_cluster_variables(info);
     return StartedCluster{base::text_at(info, "data_dir"), process};
 }
@@ -468,9 +501,11 @@ void remove_temporary_cluster(const fs::path& folder) {
     std::error_code error;
     if (const auto deleted = local::delete_remote_segments_of(folder); !deleted)
         std::cerr << "Warning: " << printable(deleted.error().detail) << '\n';
+
     local::ApprovalStore().revoke_all(folder);
     local::ApprovalStore().revoke_all(folder / cluster_account_folder);
     fs::remove_all(folder, error);
+
     // Drop the reservations of deleted folders.
     local::AddressRegistry(local::AddressRegistry::default_path()).reserve_range({}, [](const auto&) {
         return 0;

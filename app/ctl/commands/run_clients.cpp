@@ -60,6 +60,7 @@ base::Result<> write_client_configs(ClusterRunner& runner, const api::ClusterRes
     const api::ClusterRow row = runner.cluster();
     const api::ListenerPlan& plan = row.security.plan;
     const fs::path folder = fs::path(row.data_dir) / client_configs_folder;
+
     std::string password = client::generated_password();
     if (declared.users) {
         for (const api::UserSpec& user : *declared.users)
@@ -70,6 +71,7 @@ base::Result<> write_client_configs(ClusterRunner& runner, const api::ClusterRes
         done = runner.execute(api::SetUser{default_client_name, password});
     if (done && plan.certificate != api::ClientCertificate::none)
         done = issue_client_certificate_into(folder, row.data_dir);
+
     boost::json::object ways;
     local::add_listeners_json(ways, row.security);
     for (const auto& [word, bootstrap] : ways["listeners"].as_object()) {
@@ -79,13 +81,16 @@ base::Result<> write_client_configs(ClusterRunner& runner, const api::ClusterRes
         access.authority = row.security.authority_file;
         access.iam = word == "iam";
         if (word == "mtls") access.certificate = folder / "app.pem";
+
         if (word == "scram" || word == "sasl_plaintext") {
             access.user = default_client_name;
             access.password = password;
         }
         access.registry = api::registry_access(row, access);
+
         if (done) done = write_configs_for_all_languages(folder / std::string(word), access);
     }
+
     return done;
 }
 

@@ -40,11 +40,13 @@ base::Result<> provision(ClusterRunner& runner, const TemporaryCluster& plan) {
             service.state != api::ServiceState::running)
             return base::Error(base::ErrorCategory::aborted, service.problem);
     }
+
     if (const auto applied = runner.execute(api::ApplyResources{plan.resources, false, std::nullopt});
         !applied)
         return applied;
     if (runner.cluster().security.plan != api::ListenerPlan())
         if (const auto written = write_client_configs(runner, plan.resources); !written) return written;
+
     for (const api::CreateTopic& topic : plan.topics) {
         if (const auto created = runner.execute(topic); !created) {
             return base::Error(created.error(),
@@ -67,9 +69,11 @@ std::string prepare_for_command(ClusterRunner& runner, std::optional<ClusterAcco
     base::Result<> done = account ? account->open() : base::Result<>();
     if (done) done = provision(runner, plan);
     if (!done) return failure_line(done.error().detail);
+
     const bool logs_warnings = plan.serve_options.level <= base::log::Level::warn;
     if (!logs_warnings) print_access_warnings(runner.cluster());
     if (!account) return runner.ready_line();
+
     base::JsonObject line = account->ready_line(), environment = account->environment();
     done = add_trust_variables(runner.cluster(), environment);
     line["environment"] = std::move(environment);
@@ -90,6 +94,7 @@ int run_until_peer_closes(ClusterRunner& runner, std::optional<ClusterAccount>& 
     for (;;) {
         if (platform::wait_readable(waits, platform::no_timeout) < 0) continue;
         if (waits[0].is_ready) return 0;
+
         runner.drain_updates();
         const api::ClusterRow& row = runner.cluster();
         if (row.state == api::ClusterState::failed) {
@@ -100,6 +105,7 @@ int run_until_peer_closes(ClusterRunner& runner, std::optional<ClusterAccount>& 
             send_line_to(socket, failure_line("The cluster was stopped before it was ready."));
             return exit_failed;
         }
+
         if (!runner.is_ready() || std::exchange(ready_sent, true)) continue;
         send_line_to(socket, prepare_for_command(runner, account, plan));
     }
@@ -111,12 +117,14 @@ int run_temporary_cluster(const TemporaryCluster& plan, int socket) {
     int code = exit_failed;
     {
         base::log::start(plan.serve_options.level);
+
         local::EmbeddedOptions options;
         options.data_dir = plan.folder;
         options.default_port = local::DefaultPortPolicy::never;
         options.loops = plan.serve_options.loops;
         if (plan.aws) options.entry_points.push_back(api::aws_entry_point(api::ListenerReach::machine));
         options.resources = access_rules_of(plan.resources);
+
         if (const auto reach = plan.serve_options.layout.listeners.reach;
             reach != api::ListenerReach::machine)
             local::ApprovalStore().grant(local::reach_approval(plan.folder, reach)); // Checked by `run`.
@@ -125,14 +133,17 @@ int run_temporary_cluster(const TemporaryCluster& plan, int socket) {
         if (const auto advertised =
                 local::advertised_approval(plan.folder, plan.serve_options.layout.broker_config))
             local::ApprovalStore().grant(*advertised); // Likewise.
+
         ClusterRunner runner(plan.serve_options.layout, options);
         std::optional<ClusterAccount> account;
         if (plan.aws) account.emplace(runner, plan.folder, *plan.aws);
+
         runner.start(false);
         code = run_until_peer_closes(runner, account, plan, socket);
         platform::start_shutdown_watchdog();
         platform::begin_shutdown();
     }
+
     remove_temporary_cluster(plan.folder);
     return code;
 }

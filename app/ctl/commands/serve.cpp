@@ -59,9 +59,11 @@ void approve_serve_options(const Invocation& call, api::ListenerReach reach,
                 data_dir, {{setting.substr(0, equals), setting.substr(equals + 1)}});
         }
     }
+
     if (data_dir.empty() || !(opens_ports || store || advertised || call.has("--connect"))) return;
     // An unapproved symbolic link would pass the approvals to another folder. The start reports the link.
     if (!local::check_safe_to_write(data_dir)) return;
+
     if (opens_ports) local::ApprovalStore().grant(local::reach_approval(data_dir, reach));
     if (advertised) local::ApprovalStore().grant(*advertised);
     if (store) local::ApprovalStore().grant(local::remote_store_approval(data_dir, *store));
@@ -81,6 +83,7 @@ void override_layout(const Invocation& call, const ContainerMode* container,
     api::ClusterLayout wanted = kept_layout;
     if (container) container->apply(wanted);
     if (auto amended = parse_serve_options(call, wanted, {})) wanted = std::move(amended->layout);
+
     if (const auto minimum = wanted.broker_config.find("min.insync.replicas");
         minimum != wanted.broker_config.end() &&
         std::ranges::count(kept_layout.broker_config, *minimum) == 0) {
@@ -98,11 +101,13 @@ base::Result<> configure_account(const Invocation& call, Arguments& arguments) {
     const auto declared = file.empty() ? local::DeclaredIam() : local::load_iam_section(file);
     if (!declared) return declared.error();
     if (!call.has("--aws") && !declared->is_present) return {};
+
     arguments.options.applies_iam_section = true;
     ClusterAccountOptions& account = arguments.aws.emplace();
     if (!file.empty()) account.declared = *declared;
     const auto reach = arguments.container ? api::ListenerReach::network : api::ListenerReach::machine;
     arguments.options.entry_points.push_back(api::aws_entry_point(reach));
+
     if (!arguments.container) return {};
     if (arguments.container->token().empty()) {
         return Error(ErrorCategory::invalid_config,
@@ -113,6 +118,7 @@ base::Result<> configure_account(const Invocation& call, Arguments& arguments) {
         return Error(ErrorCategory::invalid_config,
                      "In a container, --aws needs a layout. Add --preset single, or a cluster file.");
     }
+
     account.address = "0.0.0.0";
     account.published = arguments.options.published;
     account.port = gateway::AccountOptions::default_port;
@@ -128,12 +134,14 @@ base::Result<Arguments, int> parse_serve(const Invocation& call) {
     auto& data_dir = arguments.options.data_dir;
     data_dir = call.value("--data-dir").value_or("");
     arguments.options.default_port = local::DefaultPortPolicy::if_unowned;
+
     auto& container = arguments.container;
     if (call.has("--container")) {
         container = std::make_shared<ContainerMode>();
         if (const auto done = container->configure(call, arguments.options); !done)
             return report_failure(done.error().detail);
     }
+
     if ((preset && !file.empty()) || (!preset && file.empty() && data_dir.empty()))
         return usage_error("serve requires --preset NAME, a cluster file, or the --data-dir of a cluster.");
     if (!preset && file.empty() && !container) { // Resolve it as the other commands do.
@@ -141,15 +149,18 @@ base::Result<Arguments, int> parse_serve(const Invocation& call) {
         if (!named) return usage_error(named.error().detail);
         data_dir = *named;
     }
+
     auto layout = preset          ? api::preset(*preset)
                   : !file.empty() ? local::load_document(file)
                   : container     ? container->single_broker_layout()
                                   : local::load_stored_layout(data_dir);
     if (!layout) return report_failure(layout.error().detail);
     if (container) container->start_from(*layout);
+
     auto serve_options = parse_serve_options(call, std::move(*layout), base::log::Level::info);
     if (!serve_options) return usage_error(serve_options.error().detail);
     arguments.serve_options = std::move(*serve_options);
+
     arguments.options.loops = arguments.serve_options.loops;
     arguments.options.open_monitoring = call.has("--metrics");
     arguments.options.document = file;
@@ -157,13 +168,16 @@ base::Result<Arguments, int> parse_serve(const Invocation& call) {
         return report_failure(done.error().detail);
     arguments.options.override_layout = std::bind_front(override_layout, std::cref(call), container.get());
     arguments.options.master_key = call.value("--master-key").value_or("");
+
     if (call.has("--connect") && !file.empty()) {
         for (const api::Approval& approval : local::declared_connector_approvals(file))
             local::ApprovalStore().grant(approval);
     }
+
     if (!file.empty() && data_dir.empty()) data_dir = local::default_data_dir(file);
     if (const auto supported = local::check_folder_format(data_dir); !supported)
         return report_failure(supported.error().detail);
+
     approve_serve_options(call, arguments.serve_options.layout.listeners.reach, data_dir);
     return arguments;
 }
@@ -187,6 +201,7 @@ int serve_until_stopped(ClusterRunner& runner, ContainerMode* container,
         if (!waits[1].is_ready) continue;
         runner.drain_updates();
         const api::ClusterRow& cluster = runner.cluster();
+
         if (runner.is_ready() && !printed) {
             printed = true;
             if (const auto done = account ? account->open() : base::Result<>(); !done)
@@ -196,6 +211,7 @@ int serve_until_stopped(ClusterRunner& runner, ContainerMode* container,
             std::cout << (account ? base::json_text(account->ready_line()) : runner.ready_line()) << '\n'
                       << (container ? container->started_lines() : "") << std::flush;
         }
+
         if (cluster.state == api::ClusterState::failed) {
             return report_failure(cluster.failure +
                                   (cluster.addresses_taken ? " To do so, pass --new-addresses." : ""));
@@ -285,6 +301,7 @@ std::optional<api::RemoteStoreConfig> remote_store_options(const Invocation& cal
         call.value("--remote-store").value_or(""), call.value("--s3-endpoint").value_or(""),
         call.value("--s3-region").value_or(""), call.value("--s3-profile").value_or("")};
     if (store == api::RemoteStoreConfig() && !call.has("--remote-store")) return std::nullopt;
+
     // A mistyped URL and a "~" that the shell did not expand stay as they are, so that validation rejects
     // them.
     const bool is_path = store.location.find(":/") == std::string::npos && !store.location.starts_with('~');
@@ -302,11 +319,13 @@ base::Result<ServeOptions> parse_serve_options(const Invocation& call, api::Clus
     serve_options.level = level;
     for (const Feature& feature : all_features())
         if (feature.adapt_settings) feature.adapt_settings(call, serve_options.layout.features);
+
     if (const auto text = call.value("--threads")) {
         const auto loops = parse_thread_count(*text);
         if (!loops) return Error(ErrorCategory::invalid_argument, "--threads must be a number from 1 to 64.");
         serve_options.loops = *loops;
     }
+
     if (const auto text = call.value("--log-level")) {
         serve_options.level =
             base::parse_enum<base::log::Level>(base::log::log_level_names, *text).value_or(level);
@@ -315,6 +334,7 @@ base::Result<ServeOptions> parse_serve_options(const Invocation& call, api::Clus
         local::use_timings(*timings == "kafka" ? local::Timings::kafka : local::Timings::fast,
                            serve_options.layout);
     }
+
     for (const std::string& setting : call.values("--config")) {
         const auto equals = setting.find('=');
         if (equals == std::string::npos || equals == 0) {
@@ -324,7 +344,9 @@ base::Result<ServeOptions> parse_serve_options(const Invocation& call, api::Clus
         }
         serve_options.layout.broker_config[setting.substr(0, equals)] = setting.substr(equals + 1);
     }
+
     apply_storage_options(call, serve_options.layout);
+
     // Validate the layout as a document, because it may be saved as one.
     if (const auto sound = local::parse_document(local::print_document(serve_options.layout)); !sound)
         return sound.error();

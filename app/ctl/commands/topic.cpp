@@ -41,6 +41,7 @@ bool apply_count_options(const Invocation& call, api::CreateTopic& topic) {
         if (!count) return usage_error("--partitions must be a positive integer."), false;
         topic.partitions = *count;
     }
+
     if (const auto text = call.value("--replication-factor")) {
         const auto count = parse_positive_count(*text, 32'767);
         if (!count) return usage_error("--replication-factor must be a positive integer."), false;
@@ -145,12 +146,14 @@ using OffsetRanges = std::map<std::int32_t, OffsetRange>;
 std::optional<OffsetRanges> fetch_offset_ranges(BlockingSession& cluster, const api::TopicMetadata& topic,
                                                 bool tiered) {
     constexpr std::int64_t earliest_local_timestamp = -4; // KIP-405
+
     OffsetRanges extents;
     std::vector<api::GroupOffset> online;
     for (const api::PartitionMetadata& partition : topic.partitions) {
         extents[partition.index] = {};
         if (!has_no_leader(partition)) online.push_back({topic.name, partition.index, 0});
     }
+
     for (const auto& [timestamp, bound] : {std::pair(api::earliest_timestamp, &OffsetRange::first),
                                            std::pair(api::latest_timestamp, &OffsetRange::end)}) {
         const auto found = cluster.send_request<api::OffsetsResponse>(api::FindOffsets{online, timestamp},
@@ -158,6 +161,7 @@ std::optional<OffsetRanges> fetch_offset_ranges(BlockingSession& cluster, const 
         if (!found) return std::nullopt;
         for (const api::GroupOffset& one : found->offsets) extents[one.partition].*bound = one.offset;
     }
+
     if (!tiered) return extents;
     // Brokers before Kafka 3.5 cannot answer this.
     if (const auto found =
@@ -169,6 +173,7 @@ std::optional<OffsetRanges> fetch_offset_ranges(BlockingSession& cluster, const 
 json::object json_of(const api::TopicMetadata& topic, BlockingSession& cluster) {
     const auto under_min_isr = count_under_min_isr(topic, cluster);
     const api::RowStore& rows = cluster.rows();
+
     return {{"name", topic.name},
             {"id", topic.id.text()},
             {"internal", topic.internal},
@@ -191,6 +196,7 @@ struct TopicDescription {
 std::string text_of(const TopicDescription& description, BlockingSession& cluster) {
     std::int64_t records = 0;
     for (const auto& [partition, extent] : description.extents) records += extent.end - extent.first;
+
     std::string out = fmt::format(
         "{}: {}, {} each, at most {}, {}\n", description.topic.name,
         pluralize(static_cast<std::int64_t>(description.topic.partitions.size()), "partition"),
@@ -200,12 +206,14 @@ std::string text_of(const TopicDescription& description, BlockingSession& cluste
         state_of(description.topic, cluster));
     for (const api::ConfigEntry& setting : description.settings)
         out += fmt::format("  {}={}\n", setting.name, setting.value.value_or("(hidden)"));
+
     Table table{"PARTITION", "LEADER", "REPLICAS", "IN SYNC", "FIRST", "END"};
     if (description.tiered)
         table = {"PARTITION", "LEADER", "REPLICAS", "IN SYNC", "FIRST", "FIRST LOCAL", "END"};
     for (const api::PartitionMetadata& partition : description.topic.partitions) {
         const OffsetRange& extent = description.extents.at(partition.index);
         const bool led = !has_no_leader(partition);
+
         std::vector<std::string> cells{
             std::to_string(partition.index), led ? std::to_string(partition.leader) : "none",
             joined(partition.replicas), joined(partition.isr), led ? std::to_string(extent.first) : "?"};
@@ -214,6 +222,7 @@ std::string text_of(const TopicDescription& description, BlockingSession& cluste
         cells.push_back(led ? std::to_string(extent.end) : "?");
         table.row(std::move(cells));
     }
+
     return out + table.text();
 }
 
@@ -223,6 +232,7 @@ json::object json_of(const TopicDescription& description, BlockingSession& clust
     for (const api::ConfigEntry& setting : description.settings)
         settings[setting.name] = setting.value ? json::value(*setting.value) : json::value();
     if (description.are_settings_denied) out["config"] = nullptr;
+
     json::array& partitions = out["partition_details"].emplace_array();
     for (const api::PartitionMetadata& partition : description.topic.partitions) {
         const OffsetRange& extent = description.extents.at(partition.index);
@@ -235,6 +245,7 @@ json::object json_of(const TopicDescription& description, BlockingSession& clust
                               {"end_offset", extent.end}});
         if (description.tiered) partitions.back().as_object()["first_local_offset"] = extent.first_local;
     }
+
     return out;
 }
 
@@ -242,6 +253,7 @@ int topic_list(const Invocation& call) {
     BlockingSession cluster(call, call.has("--names") ? BlockingSession::Rows::without : rows_if_local(call));
     auto response = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{});
     if (!response) return cluster.exit_code();
+
     auto& topics = response->topics;
     if (!call.has("--internal")) {
         std::erase_if(topics, [](const api::TopicMetadata& topic) {
@@ -249,16 +261,19 @@ int topic_list(const Invocation& call) {
         });
     }
     std::ranges::sort(topics, {}, &api::TopicMetadata::name);
+
     if (call.wants_json()) {
         json::array all;
         for (const api::TopicMetadata& topic : topics) all.push_back(json_of(topic, cluster));
         return print_json(all);
     }
+
     if (call.has("--names")) {
         std::string names;
         for (const api::TopicMetadata& topic : topics) names += topic.name + '\n';
         return print(names);
     }
+
     if (topics.empty())
         return print("There are no topics. Create one with 'ripariumctl topic create NAME'.\n");
     Table table{"TOPIC", "PARTITIONS", "REPLICAS", "STATE"};
@@ -306,6 +321,7 @@ int topic_describe(const Invocation& call) {
     BlockingSession cluster(call, rows_if_local(call));
     const auto response = cluster.send_request<api::TopicsResponse>(api::DescribeTopics{call.arguments});
     if (!response) return cluster.exit_code();
+
     std::string text;
     json::array all;
     for (const api::TopicMetadata& topic : response->topics) {
@@ -318,11 +334,13 @@ int topic_describe(const Invocation& call) {
             configs = api::ConfigResponse();
         }
         if (!configs) return report_error(configs.error(), "topic " + topic.name);
+
         const bool tiered = std::ranges::any_of(configs->entries, [](const api::ConfigEntry& entry) {
             return entry.name == "remote.storage.enable" && entry.value == "true";
         });
         auto extents = fetch_offset_ranges(cluster, topic, tiered);
         if (!extents) return cluster.exit_code();
+
         std::erase_if(configs->entries,
                       [](const api::ConfigEntry& entry) { return entry.source != api::ConfigSource::topic; });
         const TopicDescription description{topic, std::move(*extents), std::move(configs->entries), tiered,
@@ -330,6 +348,7 @@ int topic_describe(const Invocation& call) {
         text += (text.empty() ? "" : "\n") + text_of(description, cluster);
         all.push_back(json_of(description, cluster));
     }
+
     return call.wants_json() ? print_json(all) : print(text);
 }
 
@@ -362,10 +381,12 @@ int topic_alter(const Invocation& call) {
 int topic_delete(const Invocation& call) {
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
+
     if (std::ranges::count(call.arguments, api::schemas_topic) > 0) warn_about_schemas_topic();
     if (!confirm(call, fmt::format("Delete {} with all records?", fmt::join(call.arguments, ", ")),
                  impacts_for_arguments<api::DeleteTopic>(call)))
         return exit_failed;
+
     for (const std::string& name : call.arguments) {
         const auto deleted = cluster.request(api::DeleteTopic{name});
         const bool missing = !deleted && deleted.error().code == ErrorCode::unknown_topic_or_partition;
@@ -382,17 +403,21 @@ int topic_delete_records(const Invocation& call) {
     const auto partition = integer(call.value("--partition").value_or(""));
     if (!partition || *partition < 0 || *partition > INT32_MAX)
         return usage_error("topic delete-records requires --partition with a partition number.");
+
     const std::string before = call.value("--offset").value_or("");
     const auto offset = integer(before);
     if (before != "end" && offset.value_or(-1) < 0)
         return usage_error("topic delete-records requires --offset with the first offset to keep, or 'end'.");
+
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
     if (name == api::schemas_topic) warn_about_schemas_topic();
+
     const std::string subject = fmt::format("partition {}-{}", name, *partition);
     const std::string records = offset ? fmt::format("the records of {} before offset {}", subject, *offset)
                                        : "all records of " + subject;
     const api::DeleteRecords command{name, static_cast<std::int32_t>(*partition), offset.value_or(-1)};
+
     if (!confirm(call, fmt::format("Delete {}?", records), {command.impact()})) return exit_failed;
     return cluster.execute(command, fmt::format("Deleted {}.", records), subject);
 }
@@ -401,6 +426,7 @@ int topic_clean(const Invocation& call) {
     BlockingSession cluster(call);
     const auto cleaned = cluster.send_request<api::CleanupResponse>(api::CleanTopics{call.arguments});
     if (!cleaned) return cluster.exit_code();
+
     boost::json::array all;
     Table table{"TOPIC", "EXPIRED OFFSETS", "COMPACTED RECORDS", "REMOVED BYTES"};
     for (const auto& [name, removed] : cleaned->topics) {
@@ -411,6 +437,7 @@ int topic_clean(const Invocation& call) {
         table.row({name, std::to_string(removed.expired_offsets), std::to_string(removed.compacted_records),
                    std::to_string(removed.bytes)});
     }
+
     return call.wants_json() ? print_json(all) : print(table.text());
 }
 
@@ -503,9 +530,11 @@ Commands topic_commands() {
 base::Result<api::CreateTopic> parse_topic_spec(const std::string& text) {
     api::CreateTopic topic;
     topic.partitions = -1;
+
     const auto colon = text.find(':');
     topic.name = text.substr(0, colon);
     if (colon == std::string::npos) return topic;
+
     const std::string counts = text.substr(colon + 1);
     const auto second = counts.find(':');
     const auto partitions = parse_positive_count(counts.substr(0, second), 1'000'000);
@@ -520,6 +549,7 @@ base::Result<api::CreateTopic> parse_topic_spec(const std::string& text) {
                 "orders:6:3.",
                 text));
     }
+
     topic.partitions = *partitions;
     topic.replication_factor = static_cast<std::int16_t>(*replicas);
     return topic;

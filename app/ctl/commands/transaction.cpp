@@ -42,6 +42,7 @@ int transaction_find_hanging(const Invocation& call) {
     BlockingSession cluster(call);
     const auto found = find_hanging(cluster);
     if (!found) return cluster.exit_code();
+
     boost::json::array all;
     Table table{"TOPIC", "PARTITION", "PRODUCER", "BEGINS AT", "LAST WRITE"};
     for (const api::Transaction& transaction : *found) {
@@ -56,6 +57,7 @@ int transaction_find_hanging(const Invocation& call) {
                        {"producer_epoch", transaction.producer_epoch},
                        {"first_offset", place.first_offset.value_or(-1)}});
     }
+
     if (call.wants_json()) return print_json(all);
     return print(all.empty() ? "There are no hanging transactions.\n" : table.text());
 }
@@ -64,27 +66,32 @@ int transaction_abort_hanging(const Invocation& call) {
     const std::string& topic = call.arguments[0];
     const auto partition = integer(call.arguments[1]);
     if (!partition) return usage_error(fmt::format("{} is not a partition number.", call.arguments[1]));
+
     BlockingSession cluster(call);
     auto found = find_hanging(cluster);
     if (!found) return cluster.exit_code();
+
     std::erase_if(*found, [&](const api::Transaction& transaction) {
         return transaction.places.front().topic != topic ||
                transaction.places.front().partition != *partition;
     });
     if (found->empty())
         return report_failure(fmt::format("There is no hanging transaction in {}-{}.", topic, *partition));
+
     if (!confirm(call,
                  fmt::format("Abort the hanging transactions in {}-{}? read_committed consumers will "
                              "never see their records.",
                              topic, *partition),
                  Impacts(found->size(), api::AbortHangingTransaction{topic}.impact())))
         return exit_failed;
+
     for (const api::Transaction& transaction : *found) {
         const api::TransactionPartition& place = transaction.places.front();
         const api::AbortHangingTransaction command{place.topic, place.partition, transaction.producer_id,
                                                    transaction.producer_epoch, place.coordinator_epoch};
         if (!cluster.send_request(command)) return cluster.exit_code();
     }
+
     return report_done(fmt::format("Aborted {} in {}-{}.",
                                    pluralize(std::ssize(*found), "hanging transaction"), topic, *partition));
 }
@@ -93,13 +100,16 @@ int transaction_list(const Invocation& call) {
     BlockingSession cluster(call);
     const auto response = cluster.send_request<api::TransactionsResponse>(api::DescribeTransactions{});
     if (!response) return cluster.exit_code();
+
     boost::json::array all;
     Table table{"TRANSACTIONAL ID", "STATE", "PRODUCER", "OPEN SINCE", "PARTITIONS"};
     for (const api::Transaction& row : response->transactions) {
         const bool open = row.started_ms.has_value();
         if (call.has("--open") && !open) continue;
+
         table.row({row.id, row.state, fmt::format("{}/{}", row.producer_id, row.producer_epoch),
                    open ? time_text(*row.started_ms) : "", transaction_partitions_text(row)});
+
         boost::json::array places;
         for (const api::TransactionPartition& place : row.places)
             places.push_back({{"topic", place.topic}, {"partition", place.partition}});
@@ -111,6 +121,7 @@ int transaction_list(const Invocation& call) {
                        {"timeout_ms", row.timeout_ms},
                        {"partitions", std::move(places)}});
     }
+
     if (call.wants_json()) return print_json(all);
     if (all.empty() && cluster.is_external())
         report_done("Kafka lists only the transactional IDs on which you have the permission Describe.");
@@ -121,6 +132,7 @@ int transaction_abort(const Invocation& call) {
     const std::string& id = call.arguments[0];
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
+
     if (!confirm(call, fmt::format("Abort the open transaction of {}? Its producer will be fenced.", id),
                  {api::AbortTransaction{id}.impact()}))
         return exit_failed;

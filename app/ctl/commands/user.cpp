@@ -33,11 +33,13 @@ int store_password(const Invocation& call, BlockingSession& cluster,
                    const std::vector<api::ScramMechanism>& mechanisms, const std::string& confirmation) {
     const auto password = password_of(call);
     if (!password) return usage_error("--password-stdin requires the password on standard input.");
+
     const std::string& user = call.arguments.at(0);
     for (const api::ScramMechanism mechanism : mechanisms) {
         if (!cluster.send_request(api::SetUser{user, *password, mechanism}, "user " + user))
             return cluster.exit_code();
     }
+
     report_done(confirmation);
     return call.has("--password-stdin") ? 0 : print(*password + "\n");
 }
@@ -52,6 +54,7 @@ int user_list(const Invocation& call) {
     BlockingSession cluster(call);
     const auto response = cluster.send_request<api::UsersResponse>(api::DescribeUsers{});
     if (!response) return cluster.exit_code();
+
     boost::json::array all;
     Table table{"USER", "MECHANISMS"};
     for (const api::User& user : response->users) {
@@ -61,9 +64,11 @@ int user_list(const Invocation& call) {
             mechanisms[mechanism_name(mechanism)] = {{"iterations", iterations}};
             names += (names.empty() ? "" : ", ") + mechanism_name(mechanism);
         }
+
         table.row({user.name, names});
         all.push_back({{"user", user.name}, {"mechanisms", std::move(mechanisms)}});
     }
+
     if (call.wants_json()) return print_json(all);
     return print(all.empty() ? "There are no users. Create one with 'ripariumctl user add NAME'.\n"
                              : table.text());
@@ -73,11 +78,13 @@ int user_add(const Invocation& call) {
     BlockingSession cluster(call);
     const auto response = cluster.send_request<api::UsersResponse>(api::DescribeUsers{});
     if (!response) return cluster.exit_code();
+
     const std::string& name = call.arguments.at(0);
     if (find_user(*response, name)) {
         return report_failure(fmt::format(
             "User {} already exists. 'ripariumctl user password {}' changes its password.", name, name));
     }
+
     std::vector mechanisms{api::ScramMechanism::sha_512, api::ScramMechanism::sha_256};
     if (const auto only = call.value("--mechanism")) {
         std::erase_if(mechanisms,
@@ -90,12 +97,14 @@ int user_password(const Invocation& call) {
     BlockingSession cluster(call);
     const auto response = cluster.send_request<api::UsersResponse>(api::DescribeUsers{});
     if (!response) return cluster.exit_code();
+
     const std::string& name = call.arguments.at(0);
     const api::User* user = find_user(*response, name);
     if (!user || user->iterations.empty()) {
         return report_failure(
             fmt::format("There is no user {}. 'ripariumctl user list' lists the users.", name));
     }
+
     // SetUser also updates the user's other mechanisms.
     return store_password(call, cluster, {user->iterations.begin()->first},
                           fmt::format("Changed the password of user {}.", name));
@@ -107,6 +116,7 @@ int user_remove(const Invocation& call) {
     if (!confirm(call, fmt::format("Delete the SCRAM credentials of {}?", fmt::join(call.arguments, ", ")),
                  impacts_for_arguments<api::RemoveUser>(call)))
         return exit_failed;
+
     for (const std::string& name : call.arguments) {
         if (const int code =
                 cluster.execute(api::RemoveUser{name}, fmt::format("Deleted user {}.", name), "user " + name))

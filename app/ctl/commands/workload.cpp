@@ -48,6 +48,7 @@ struct GeneratorStats {
         GeneratorTotals sum;
         for (const auto& [id, row] : rows) {
             if (std::holds_alternative<api::ProducerPlan>(row.plan) != writers) continue;
+
             sum.done += row.acknowledged + row.read;
             // A producer that has ended will never deliver the records that it still had.
             sum.failed += api::has_ended(row.state) ? row.sent - row.acknowledged : row.failed;
@@ -56,6 +57,7 @@ struct GeneratorStats {
             sum.p99_us = std::max(sum.p99_us, row.p99_us.value_or(0));
             sum.rate += row.rate;
         }
+
         return sum;
     }
     const api::LoadGeneratorError* find_error(std::string_view suffix) const {
@@ -110,6 +112,7 @@ std::optional<std::vector<api::StartLoadGenerators>> parse_generator_plans(const
         const auto text = call.value(option);
         return text ? integer(*text).value_or(-1) : otherwise;
     };
+
     const std::int64_t rate = count("--rate", 100), size = count("--size", 0), keys = count("--keys", 1000);
     const std::int64_t readers = count("--consumers", 1);
     constexpr std::int64_t max_value = std::numeric_limits<std::int32_t>::max();
@@ -119,6 +122,7 @@ std::optional<std::vector<api::StartLoadGenerators>> parse_generator_plans(const
                    std::nullopt;
         }
     }
+
     api::ProducerPlan writes;
     writes.topic = call.arguments[0];
     writes.rate = rate;
@@ -126,8 +130,10 @@ std::optional<std::vector<api::StartLoadGenerators>> parse_generator_plans(const
     writes.size = static_cast<std::int32_t>(size);
     writes.keys = static_cast<std::int32_t>(keys);
     if (call.has("--transactional")) writes.delivery = api::Delivery::transactional;
+
     std::vector<api::StartLoadGenerators> plans{{"riparium-writer", writes, 1}};
     if (readers == 0) return plans;
+
     api::ConsumerPlan reads;
     reads.group = call.value("--group").value_or("riparium-readers");
     reads.topics = {writes.topic};
@@ -194,6 +200,7 @@ void stop_generators(workload::LoadGenerators& generators, api::Feed& feed, Gene
 int workload(const Invocation& call) {
     const auto plans = parse_generator_plans(call);
     if (!plans) return exit_usage;
+
     const auto lasts =
         call.value("--duration") ? milliseconds(*call.value("--duration")) : std::optional<double>(0);
     if (!lasts) return usage_error("--duration must be a duration, e.g. 30s.");
@@ -202,8 +209,10 @@ int workload(const Invocation& call) {
     for (const api::StartLoadGenerators& plan : *plans) impacts.push_back(plan.impact());
     const auto access = broker_access_of(call, impacts);
     if (!access) return access.error();
+
     auto target = generator_target(*access);
     if (!target) return report_failure(target.error().detail);
+
     std::optional<api::SchemaResponse> schema;
     if (const auto subject = call.value("--value-subject")) {
         auto found = BlockingSession(call).request<api::SchemaResponse>(api::GetSchema{.subject = *subject});
@@ -223,23 +232,27 @@ int workload(const Invocation& call) {
             return usage_error(started.error().detail);
     }
     stats.take(feed);
+
     const Instant end = std::chrono::steady_clock::now() + std::chrono::milliseconds(std::llround(*lasts));
     const auto report_new_error = [&] {
         if (const std::string new_error = stats.new_error(); !new_error.empty())
             (void)report_failure(new_error);
     };
     report_new_error(); // If every generator has already failed, the loop below reports nothing.
+
     const auto report = [&] {
         stats.take(feed);
         report_new_error();
         return call.wants_json() ? print_json(per_second_json(stats)) : print(per_second_text(stats));
     };
+
     while (!wait_for_termination_signal(signals) && !stats.has_ended()) {
         if (report() != 0 || (*lasts > 0 && std::chrono::steady_clock::now() >= end)) break;
         if (stats.find_error(workload::wrong_cluster_error_name)) {
             load_generators.kill_all();
             break;
         }
+
         if (!access->context) update_local_bootstrap(*access, *target);
         load_generators.set_target(*target);
     }
@@ -248,6 +261,7 @@ int workload(const Invocation& call) {
     const int print_code = call.wants_json() ? report() : print(total_text(stats));
     if (const auto* error = stats.find_error(workload::wrong_cluster_error_name))
         return report_failure(error->detail);
+
     const GeneratorTotals written = stats.sum(true);
     // Our own client has already logged in with these settings, so they are not the cause.
     if (written.done == 0 && stats.find_error("Authentication failure")) {

@@ -66,9 +66,11 @@ std::string CopyReporter::text_of(const api::CopyProgress& progress) {
         total += static_cast<double>(topic.offsets_total);
         done += static_cast<double>(topic.offsets_done);
     }
+
     const std::string amount =
         fmt::format("{}, {}, {}/s", pluralize(copied_records(progress), "record"),
                     size_text(static_cast<double>(progress.bytes)), size_text(progress.bytes_per_second));
+
     switch (progress.phase) {
     case CopyPhase::planning:
         return progress.schemas > 0 ? "Copied " + pluralize(progress.schemas, "schema version")

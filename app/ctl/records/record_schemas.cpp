@@ -16,6 +16,7 @@ std::shared_ptr<client::SchemaResolver> make_schema_resolver(const Invocation& c
             session = std::make_shared<BlockingSession>(
                 select_cluster(call).value(), BlockingSession::Rows::without, std::chrono::seconds(20));
         }
+
         auto lookup = api::to_lookup(id, session->request<api::SchemaResponse>(api::GetSchema{.id = id}));
         if (lookup.status == serde::SchemaLookup::Status::unavailable) session.reset();
         done(std::move(lookup));
@@ -26,9 +27,11 @@ int read_encoder(const Invocation& call, const std::string& part, std::optional<
     const auto subject = call.value("--" + part + "-subject");
     const auto version = call.value("--" + part + "-version");
     const auto message = call.value("--" + part + "-message");
+
     if (!subject && (version || message))
         return usage_error(fmt::format("--{0}-version and --{0}-message require --{0}-subject.", part));
     if (!subject) return 0;
+
     api::GetSchema command{.subject = *subject};
     if (version && *version != "latest") {
         const auto number = integer(*version);
@@ -36,16 +39,19 @@ int read_encoder(const Invocation& call, const std::string& part, std::optional<
             return usage_error(fmt::format("--{}-version must be a version number or latest.", part));
         command.version = static_cast<std::int32_t>(*number);
     }
+
     BlockingSession session(call);
     if (!session) return session.exit_code();
     const auto response = session.request<api::SchemaResponse>(std::move(command));
     if (!response) return report_failure(response.error().detail);
+
     auto encoder = api::to_encoder(*response);
     if (!encoder) return report_failure(encoder.error().detail);
     if (message) {
         if (const auto selected = encoder->select_message(*message); !selected)
             return usage_error(selected.error().detail);
     }
+
     into = std::move(*encoder);
     return 0;
 }

@@ -84,14 +84,18 @@ std::string headers_text(const client::ScanRecord& record) {
 /// Consumes an escape sequence from `text`, which starts after the backslash.
 std::optional<char> consume_escape_sequence(std::string_view& text) {
     if (text.empty()) return {};
+
     const char kind = text.front();
     text.remove_prefix(1);
+
     constexpr std::string_view names = "ntr0\\", meanings("\n\t\r\0\\", 5);
     if (const auto at = names.find(kind); at != std::string_view::npos) return meanings[at];
     if (kind != 'x' || text.size() < 2) return {};
+
     unsigned value = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + 2, value, 16);
     if (error != std::errc{} || end != text.data() + 2) return {};
+
     text.remove_prefix(2);
     return static_cast<char>(value);
 }
@@ -106,9 +110,11 @@ std::vector<base::Byte> to_byte_vector(std::string_view text) {
 base::Result<RecordFormat> RecordFormat::parse(std::string_view text) {
     RecordFormat format;
     Part part;
+
     while (!text.empty()) {
         const char c = text.front();
         text.remove_prefix(1);
+
         if (c == '\\') {
             const auto meant = consume_escape_sequence(text);
             if (!meant) {
@@ -128,6 +134,7 @@ base::Result<RecordFormat> RecordFormat::parse(std::string_view text) {
             format.parts_.push_back(std::exchange(part, {}));
         }
     }
+
     format.parts_.push_back(std::move(part));
     return format;
 }
@@ -137,6 +144,7 @@ void RecordFormat::append(std::string& out, std::string_view topic, const client
     const auto size = [](const std::optional<base::Buffer>& buffer) {
         return buffer ? std::to_string(buffer->size()) : std::string("-1"); // kcat prints -1 for null.
     };
+
     for (const Part& part : parts_) {
         out += part.text;
         switch (part.letter) {
@@ -188,6 +196,7 @@ void append_json(std::string& out, std::string_view topic, const client::ScanRec
     append_key_or_value_json(out, "key", record.key, read.key);
     out += ",\"value\":";
     append_key_or_value_json(out, "value", record.value, read.value);
+
     out += ",\"headers\":[";
     for (const client::RecordHeader& header : record.headers) {
         out += &header == &record.headers.front() ? "[" : ",[";
@@ -196,6 +205,7 @@ void append_json(std::string& out, std::string_view topic, const client::ScanRec
         append_bytes(out, header.value ? std::optional<base::Bytes>(*header.value) : std::nullopt);
         out += ']';
     }
+
     out += "]}\n";
 }
 

@@ -11,6 +11,7 @@ namespace ctl {
 
 base::Result<> Application::start() {
     if (is_running()) return {};
+
     kill();
     auto processes = std::make_unique<platform::ProcessGroup>();
     if (const auto started = processes->start(command_, {.input = {}, .merge_output = true}); !started)
@@ -19,6 +20,7 @@ base::Result<> Application::start() {
     is_terminating_ = false;
     output_bytes_ = 0;
     unexpected_end_.clear();
+
     reader_ = std::jthread([this, owned = std::move(processes)](const std::stop_token& stop) {
         constexpr std::chrono::milliseconds pause(20);
         for (std::string text; !stop.stop_requested(); text.clear()) {
@@ -27,17 +29,21 @@ base::Result<> Application::start() {
             // SIGTERM ends a shell at once, while the programs that it started still shut down.
             if (exit_code) std::this_thread::sleep_for(pause);
         }
+
         const std::lock_guard lock(mutex_);
         group_ = 0;
     });
+
     return {};
 }
 
 bool Application::record(const std::string& text, std::optional<int> exit_code) {
     constexpr std::size_t kept_bytes = 1 << 20, max_mebibytes = 1024;
     const std::lock_guard lock(mutex_);
+
     output_ += text;
     if (output_.size() > 2 * kept_bytes) output_.erase(0, output_.size() - kept_bytes);
+
     if ((output_bytes_ += text.size()) > max_mebibytes << 20)
         unexpected_end_ = fmt::format("was killed, because it printed more than {} MiB", max_mebibytes);
     else if (exit_code && !is_terminating_)

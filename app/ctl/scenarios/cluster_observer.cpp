@@ -19,6 +19,7 @@ std::string timeline_label(const api::FaultRow& fault) {
         return fmt::format("link from {} to {} {}", fault.az, fault.to_az,
                            fault.link.cut ? "cut" : "degraded");
     }
+
     std::string kind = api::json_name(fault.kind);
     std::ranges::replace(kind, '_', ' ');
     return fault.node ? fmt::format("{} {}: {}", api::json_name(fault.node->kind), fault.node->id, kind)
@@ -50,16 +51,20 @@ double ClusterObserver::seconds() const {
 bool ClusterObserver::poll(bool now) {
     if (!is_running_ || (!now && seconds() < polled_at_ + 0.1)) return is_running_;
     polled_at_ = seconds();
+
     const auto traffic = session_.request<api::TrafficResponse>(api::DescribeTraffic{.window_s = 1});
     const auto rules = session_.request<api::RulesResponse>(api::DescribeRules{});
     is_running_ = traffic && rules && session_.rows().cluster.state == api::ClusterState::running;
     if (!is_running_) return false;
+
     is_working_ = false;
     for (const api::TopicTraffic& it : traffic->traffic) record_traffic(it);
     for (const api::RuleStatus& rule : rules->rules) rules_[rule.key] = rule;
     for (const api::Event& event : session_.take_events(false)) record_event(event);
+
     if (restarted_at_ && has_worked_since(*restarted_at_)) restarted_at_.reset();
     if (evidence_.denial) expire_denial(traffic->traffic);
+
     record_faults();
     record_losses();
     if (now || polled_at_ >= sampled_at_ + 1) take_sample();
@@ -79,6 +84,7 @@ void ClusterObserver::record_traffic(const api::TopicTraffic& traffic) {
         std::ranges::count(topics_.other_clients, traffic.client_id) > 0)
         evidence_.other_writer = traffic.client_id;
     if (traffic.records_rate <= 0 || !is_application(traffic.client_id)) return;
+
     evidence_.client_ids.insert(traffic.client_id);
     const bool reads = !traffic.produced && (topics_.input.empty() || traffic.topic == topics_.input);
     if (topics_.output.empty() ? reads || topics_.input.empty()
@@ -87,16 +93,20 @@ void ClusterObserver::record_traffic(const api::TopicTraffic& traffic) {
         is_working_ = true;
         evidence_.only_fetched &= !traffic.produced;
     }
+
     if (reads || main_traffic_.client_id.empty()) main_traffic_ = traffic;
     if (traffic.produced && traffic.acks != -1) evidence_.weak_acks[traffic.topic] = traffic.acks;
+
     if (!reads) return;
     // Several groups can share a client ID, so only an assignment shows which of them reads this topic.
     for (const std::string& id : traffic.groups) {
         if (const auto known = topics_by_group_.find(id);
             known != topics_by_group_.end() && known->second.contains(traffic.topic))
             continue;
+
         const auto described = session_.request<api::GroupsResponse>(api::DescribeGroups{id});
         if (!described || described->groups.empty()) continue;
+
         // A consumer that assigns its own partitions is no member, but it can commit.
         for (const api::GroupOffset& it : described->groups[0].offsets) {
             if (it.topic == traffic.topic && std::ranges::count(rows_at_start_.groups[{id}].offsets, it) == 0)
@@ -113,13 +123,16 @@ void ClusterObserver::record_event(const api::Event& event) {
     if (const auto* it = std::get_if<api::GroupRebalanced>(&event.body);
         it && topics_by_group_.contains(it->group))
         evidence_.rebalances[it->group].push_back(polled_at_);
+
     const auto* denial = std::get_if<api::AccessRefused>(&event.body);
     if (!denial || !blocks_records(*denial) || !is_application(denial->client_id)) return;
+
     // Once the application has worked, a client that never moved a record is probably somebody else's.
     if (has_worked_ && !evidence_.client_ids.contains(denial->client_id)) {
         if (!restarted_at_) denied_strangers_.insert(denial->client_id);
         if (denied_strangers_.contains(denial->client_id)) return;
     }
+
     evidence_.denial = *denial;
     denied_at_ = polled_at_;
 }
@@ -133,10 +146,12 @@ void ClusterObserver::expire_denial(const std::vector<api::TopicTraffic>& traffi
     const bool has_committed =
         group != session_.rows().groups.end() &&
         std::exchange(offsets_at_denial_, group->second.offsets) != group->second.offsets;
+
     const auto uses_topic = [&](const api::TopicTraffic& it) {
         return it.client_id == denial.client_id && it.topic == resource && it.records_rate > 0 &&
                denial.operation != (it.produced ? api::Operation::read : api::Operation::write);
     };
+
     const bool is_of_group = denial.resource && denial.resource->kind == api::ResourceKind::group;
     if (has_worked_since(denied_at_) &&
         (!denial.operation || !topics_.output.empty() ||
@@ -173,6 +188,7 @@ void ClusterObserver::take_sample() {
         else if (topics_.input.empty() ? !api::is_internal_topic(topic.name) : topic.name == topics_.input)
             sample.input_rate += topic.records_in_rate;
     }
+
     for (const std::string& topic : consumed_topics())
         sample.lag += static_cast<double>(lag(topic, ends_of(topic)));
     result_.samples.push_back(sample);

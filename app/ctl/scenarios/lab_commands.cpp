@@ -83,6 +83,7 @@ std::string solution_text(const LabStep& step) {
     std::string text;
     for (const ScenarioStep& it : step.solution) {
         if (it.kind == ScenarioStep::Kind::wait || it.condition.filter) continue;
+
         if (!it.input.empty()) text += "printf %s " + base::shell_quoted(it.input) + " | ";
         if (it.kind == ScenarioStep::Kind::run && !it.command.starts_with("ripariumctl "))
             text += "ripariumctl ";
@@ -108,6 +109,7 @@ base::Result<StartedCluster> start_lab_cluster(const Scenario& scenario) {
     auto before = platform::current_environment();
     auto cluster = start_temporary_cluster(parse_command_line(words).call, is_interrupted);
     if (!cluster) return cluster;
+
     const fs::path folder = fs::path(cluster->data_dir) / "lab";
     std::string script = fmt::format(
         "cd {}\nPATH={}:$PATH\nunset {} AWS_PROFILE AWS_SESSION_TOKEN\n", base::shell_quoted(folder.string()),
@@ -117,12 +119,14 @@ base::Result<StartedCluster> start_lab_cluster(const Scenario& scenario) {
             script += fmt::format("export {}={}\n", name, base::shell_quoted(value));
     }
     for (const auto& [name, value] : before) script += "unset " + base::shell_quoted(name) + '\n';
+
     auto files = scenario.lab->files;
     files["env.sh"] = script;
     base::Result<> done = platform::make_private_folder(folder);
     for (const auto& [name, content] : files)
         if (done) done = platform::write_private_file(folder / name, content);
     if (!done) return done.error();
+
     BlockingSession session({cluster->data_dir, std::nullopt}, BlockingSession::Rows::without,
                             std::chrono::seconds(30));
     if (scenario.load) {
@@ -179,6 +183,7 @@ bool LabSession::goes_on() {
                   : input_.empty() || input_.ends_with('\n') ? "quit\n"
                                                              : "\nquit\n";
     }
+
     has_left_ |= input_.starts_with("quit\n");
     return !has_left() && !(is_checking_ && (input_.starts_with("show\n") || input_.starts_with("hint\n")));
 }
@@ -217,6 +222,7 @@ std::size_t LabSession::ask(const LabQuestion& question, const char* kind) {
         choices.emplace_back(text(choice));
         lines += fmt::format("  {}. {}\n", choices.size(), text(choice));
     }
+
     while (!has_left()) {
         print_event(call_, "question", {{"kind", kind}, {"text", text(question.text)}, {"choices", choices}},
                     lines + prompt("Type the number of your answer.\n", "Hãy nhập số của câu trả lời.\n"));
@@ -259,20 +265,24 @@ void LabSession::wait_for_task(const LabStep& step) {
                "or quit.\n",
                "\nNhiệm vụ: {}\nBài sẽ tiếp tục khi bạn làm xong. Bạn có thể nhập hint, show hoặc quit.\n",
                text(step.task)));
+
     while (!has_left() && !is_done(step)) {
         const auto reply = read_reply(std::chrono::milliseconds(700));
         if (reply == "hint") {
             print_event(call_, "hint", {{"text", text(step.hint)}},
                         prompt("Hint: ", "Gợi ý: ") + text(step.hint) + '\n');
         }
+
         if (reply != "show") continue;
         print_event(call_, "solving", {}, solution_text(step));
+
         // The student may have done a part already, so a command may fail and the task still get done.
         base::Result<> done;
         for (const ScenarioStep& command : step.solution)
             if (const auto result = run_all({command}); done) done = result;
         if (done) done = run_all(step.check, true);
         if (done || has_left() || is_done(step)) return;
+
         print_event(call_, "problem", {{"text", done.error().detail}},
                     done.error().detail + prompt("\nTo reset this step, type quit and start the lab again.\n",
                                                  "\nĐể làm lại bước này, hãy nhập quit rồi chạy lại bài.\n"));
@@ -295,12 +305,15 @@ base::Result<> LabSession::teach_step(const LabStep& step, LabProgress& progress
                 prompt("\nStep {} of {}: {}\n\n{}\n", "\nBước {}/{}: {}\n\n{}\n", progress.steps_done + 1,
                        lab_.steps.size(), text(step.title), text(step.text)));
     if (const auto prepared = run_all(step.setup); !prepared) return prepared;
+
     const std::size_t prediction = step.prediction ? ask(*step.prediction, "prediction") : 0;
     if (!has_left()) wait_for_task(step);
     if (has_left()) return {};
+
     ++progress.steps_done;
     save_progress(scenario_, progress);
     print_event(call_, "done", {}, prompt("\nDone.\n", "\nXong.\n"));
+
     if (const auto measured = measure(step); !measured && !has_left())
         print_event(call_, "problem", {{"text", measured.error().detail}}, measured.error().detail + '\n');
     if (step.prediction) explain(*step.prediction, prediction);
@@ -314,6 +327,7 @@ base::Result<> LabSession::teach() {
     reads_input_ = true;
     LabProgress progress = load_progress(scenario_);
     if (call_.has("--restart")) progress.steps_done = 0;
+
     const std::string script = data_dir_ + "/lab/env.sh";
     print_event(call_, "lab",
                 {{"title", text(lab_.title)},
@@ -324,6 +338,7 @@ base::Result<> LabSession::teach() {
                 prompt("{}\n{}\n\nDo the tasks in a second terminal. Prepare it with:\n  . {}\n",
                        "{}\n{}\n\nHãy làm các nhiệm vụ trong một terminal khác. Chuẩn bị nó bằng:\n  . {}\n",
                        text(lab_.title), text(lab_.summary), base::shell_quoted(script)));
+
     for (std::int64_t index = 0; const LabStep& step : lab_.steps) {
         base::Result<> done;
         if (index++ < progress.steps_done) {
@@ -336,14 +351,17 @@ base::Result<> LabSession::teach() {
         }
         if (!done || has_left()) return done;
     }
+
     progress = {0, 0};
     for (const LabQuestion& question : lab_.questions) {
         const std::size_t choice = ask(question, "quiz");
         if (choice == 0) return {};
+
         progress.score += choice == question.answer;
         explain(question, choice);
         wait_for_next();
     }
+
     save_progress(scenario_, progress);
     print_event(call_, "finished", {{"score", progress.score}},
                 prompt("\nThe lab is finished. You answered {} of {} questions correctly.\n",
@@ -355,6 +373,7 @@ base::Result<> LabSession::teach() {
 base::Result<> LabSession::verify() {
     for (const LabStep& step : lab_.steps) {
         print(text(step.title) + '\n');
+
         base::Result<> done = run_all(step.setup);
         if (done && is_done(step))
             done = base::Error(base::ErrorCategory::aborted, "The check passes before the solution has run.");
@@ -370,12 +389,15 @@ int lab_run(const Invocation& call) {
     const auto scenario = find_scenario("labs", call.arguments[0]);
     if (const auto approved = scenario ? require_approval(call, *scenario) : scenario.error(); !approved)
         return report_failure(approved.error().detail);
+
     catch_interrupts();
     const auto cluster = start_lab_cluster(*scenario);
     if (!cluster) return report_failure(cluster.error().detail);
+
     LabSession session(call, *scenario, cluster->data_dir);
     const bool teaches = call.command_name == "lab run";
     const auto done = teaches ? session.teach() : session.verify();
+
     if (teaches && session.has_left()) return report_done("Run the lab again to resume it.");
     return done ? 0 : report_failure(done.error().detail);
 }
@@ -388,16 +410,19 @@ int lab_list(const Invocation& call) {
         if (!found) return report_failure(found.error().detail);
         labs.push_back(*found);
     }
+
     Table table{"NAME", "MINUTES", "PROGRESS", "TITLE", "NEEDS"};
     base::JsonArray all;
     for (const Scenario& scenario : labs) {
         const Lab& lab = *scenario.lab;
         const LabProgress progress = load_progress(scenario);
+
         table.row({scenario.name, std::to_string(lab.minutes),
                    progress.steps_done > 0 ? fmt::format("{} of {}", progress.steps_done, lab.steps.size())
                    : progress.score >= 0   ? "finished"
                                            : "new",
                    translated(call, lab.title), fmt::to_string(fmt::join(missing_components(lab), ", "))});
+
         all.push_back({{"name", scenario.name},
                        {"title", translated(call, lab.title)},
                        {"summary", translated(call, lab.summary)},
@@ -409,6 +434,7 @@ int lab_list(const Invocation& call) {
                        {"components", base::array_of(lab.components)},
                        {"missing_components", base::array_of(missing_components(lab))}});
     }
+
     return call.wants_json() ? print_json(all) : print(table.text());
 }
 
@@ -418,6 +444,7 @@ Commands lab_commands() {
     const Option language{"--language", "CODE",
                           "Show the lab's text in this language, e.g. vi (default: that of $LANG, or en)"};
     const Option approve{"--yes", "", "Run the commands of a lab file without a stored approval"};
+
     return {
         {section::scenarios,
          "lab list",

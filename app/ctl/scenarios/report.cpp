@@ -39,6 +39,7 @@ constexpr const char* report_style =
 /// Escapes for XML and HTML, and replaces what XML 1.0 forbids.
 std::string markup(std::string_view text) {
     const std::string valid = printable_lines(base::as_utf8(text));
+
     std::string out;
     for (std::string_view rest = valid; !rest.empty();) {
         const char32_t c = base::take_utf8(rest);
@@ -75,6 +76,7 @@ std::string timeline_chart(const ScenarioResult& result) {
     using Series = std::pair<const char*, double ScenarioResult::Sample::*>;
     const auto x = [&](double time) { return left + width * time / std::max(result.seconds, 1.0); };
     const double bottom = faults_top + row_height * static_cast<double>(result.faults.size()) + 8;
+
     std::string svg =
         fmt::format("<svg viewBox='0 0 960 {}' role='img' aria-label='Throughput, lag and faults over time'>",
                     bottom + 24);
@@ -83,16 +85,19 @@ std::string timeline_chart(const ScenarioResult& result) {
                            "text-anchor='middle'>{3} s</text>",
                            x(time), bottom, bottom + 16, time);
     }
+
     const auto plot = [&](double zero, const char* title, const std::vector<Series>& all) {
         double top = 10;
         for (const auto& [name, value] : all)
             for (const auto& sample : result.samples) top = std::max(top, round_scale(sample.*value));
+
         svg += fmt::format("<text x='{}' y='{}'>{}</text>", left + 4, zero - plot_height - 8, title);
         for (const double share : {0.0, 0.1, 0.5, 1.0}) {
             svg += fmt::format("<line x1='{0}' x2='{1}' y1='{2}' y2='{2}'/><text x='{0}' y='{2}' dx='-6' "
                                "dy='4' text-anchor='end'>{3:.0f}</text>",
                                left, left + width, zero - std::sqrt(share) * plot_height, share * top);
         }
+
         for (const auto& [name, value] : all) {
             svg += fmt::format("<polyline class='{}' points='", name);
             for (const auto& sample : result.samples) {
@@ -102,9 +107,11 @@ std::string timeline_chart(const ScenarioResult& result) {
             svg += "'/>";
         }
     };
+
     plot(136, "Records per second: <tspan class='input'>input</tspan>, <tspan class='output'>output</tspan>",
          {{"input", &ScenarioResult::Sample::input_rate}, {"output", &ScenarioResult::Sample::output_rate}});
     plot(286, "Lag in records", {{"lag", &ScenarioResult::Sample::lag}});
+
     double y = faults_top;
     for (const ScenarioResult::Fault& fault : result.faults) {
         const double from = x(fault.start), to = std::max(from + 3, x(fault.end.value_or(result.seconds)));
@@ -115,6 +122,7 @@ std::string timeline_chart(const ScenarioResult& result) {
                            markup(fault.name));
         y += row_height;
     }
+
     return svg + "</svg>\n";
 }
 
@@ -124,19 +132,24 @@ std::string html_section(const ScenarioResult& result) {
     for (const std::string& note : {result.reason, result.warning})
         if (!note.empty()) html += "<p class='invalid'>" + markup(note) + "</p>\n";
     if (result.checks.empty()) return html;
+
     std::string checks, steps, last_cause;
     for (const CheckResult& check : result.checks) {
         const bool has_failed = check.state == ScenarioState::failed;
         checks += fmt::format("<tr><td class='{0}'>{0}<td>{1}<td>{2}</tr>\n", state_name(check.state),
                               markup(check.title), has_failed ? "" : markup(check.detail));
+
         if (!has_failed) continue;
         html += fmt::format("<aside><h3>Failed: {}</h3><p>{}</p>", markup(check.title), markup(check.detail));
+
         std::string cause;
         if (!check.advice.empty()) cause += "<p><b>Likely cause.</b> " + markup(check.advice) + "</p>";
         if (!check.record.empty()) cause += "<b>First bad record</b><pre>" + markup(check.record) + "</pre>";
         if (std::exchange(last_cause, cause) != cause) html += cause;
+
         html += "</aside>\n";
     }
+
     for (const ScenarioResult::Step& step : result.steps) {
         steps += fmt::format("<tr><td class='{0}'>{0}<td>{1}<td>{2}<td>{3}</tr>\n", state_name(step.state),
                              markup(step.name),
@@ -154,6 +167,7 @@ std::string html_section(const ScenarioResult& result) {
 void print_start(const Invocation& call, const ScenarioResult& result) {
     base::JsonArray steps;
     for (const ScenarioResult::Step& step : result.steps) steps.emplace_back(step.name);
+
     print_event(call, "scenario",
                 {{"name", result.name},
                  {"description", result.description},
@@ -214,6 +228,7 @@ std::string junit_report(const std::vector<ScenarioResult>& results) {
         std::vector<CheckResult> cases = result.checks;
         if (!result.reason.empty())
             cases.push_back({"valid", "The run is valid", result.state, result.reason});
+
         const auto count = [&](ScenarioState state) {
             return std::ranges::count(cases, state, &CheckResult::state);
         };
@@ -221,6 +236,7 @@ std::string junit_report(const std::vector<ScenarioResult>& results) {
                            "skipped=\"{}\" time=\"{:.3f}\">\n",
                            markup(result.name), cases.size(), count(ScenarioState::failed),
                            count(ScenarioState::invalid), count(ScenarioState::skipped), result.seconds);
+
         for (const CheckResult& check : cases) {
             xml += fmt::format("    <testcase classname=\"{}\" name=\"{}\">", markup(result.name),
                                markup(check.title));
@@ -232,6 +248,7 @@ std::string junit_report(const std::vector<ScenarioResult>& results) {
             }
             xml += "</testcase>\n";
         }
+
         xml += "  </testsuite>\n";
     }
     return xml + "</testsuites>\n";
@@ -244,6 +261,7 @@ std::string html_report(const std::vector<ScenarioResult>& results, ScenarioStat
                                    "<title>Scenario report: {0}</title><style>{1}</style>\n<h1>Scenario "
                                    "report: <span class='{0}'>{0}</span></h1>\n<nav>",
                                    state_name(verdict), report_style);
+
     if (results.size() > 1) {
         for (const ScenarioResult& result : results) {
             html += fmt::format("<a class='{1}' href=\"#{0}\">{0}: {1}</a> ", markup(result.name),
@@ -251,6 +269,7 @@ std::string html_report(const std::vector<ScenarioResult>& results, ScenarioStat
         }
     }
     html += "</nav>\n";
+
     if (!kept_folder.empty())
         html += "<p>To inspect the cluster, run <code>riparium " + markup(kept_folder) + "</code></p>\n";
     for (const ScenarioResult& result : results) html += html_section(result);

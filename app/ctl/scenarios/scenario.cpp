@@ -55,6 +55,7 @@ std::vector<std::string> read_command_words(const DocumentField& field) {
     std::vector<std::string> words;
     char quote = 0;
     bool in_word = false;
+
     for (const char c : field.text()) {
         const bool is_space = quote == 0 && (c == ' ' || c == '\t' || c == '\n');
         if (!std::exchange(in_word, !is_space) && !is_space) words.emplace_back();
@@ -63,7 +64,9 @@ std::vector<std::string> read_command_words(const DocumentField& field) {
         else if (!is_space)
             words.back() += c;
     }
+
     if (quote != 0) field.fail("a quote is not closed.");
+
     if (!words.empty() && words[0] == "ripariumctl") words.erase(words.begin());
     if (const auto call = parse_step_command(words); !call) field.fail(call.error().detail);
     return words;
@@ -73,10 +76,12 @@ void read_step_condition(const DocumentField& field, ScenarioStep& step) {
     if (const auto input = field["input"]) step.input = input.text(true);
     if (const auto error = field["fails"]) step.condition.error = error.text();
     if (const auto shown = field["show"]) step.shown = read_json_path(shown);
+
     if (const auto until = field["until"]) {
         step.condition.repeats = true;
         if (until.text() != "success") step.condition.filter = read_filter(until);
     }
+
     if (const auto each = field["in"]) {
         step.condition.each = read_json_path(each);
         if (!step.condition.filter) each.fail("this key needs a filter expression in until.");
@@ -89,26 +94,32 @@ void read_step_condition(const DocumentField& field, ScenarioStep& step) {
 ScenarioStep read_step(const DocumentField& field, std::string_view other_key) {
     const DocumentField::Words kinds{"run", "shell", "background", "wait", "app"};
     const auto is_present = [&](std::string_view key) { return static_cast<bool>(field[key]); };
+
     ScenarioStep step;
     if (std::ranges::count_if(kinds, is_present) != 1) {
         field.fail(fmt::format("a step has exactly one of the keys {}.", fmt::join(kinds, ", ")));
         return step;
     }
+
     const auto key = std::ranges::find_if(kinds, is_present);
     const DocumentField value = field[*key];
     step.kind = static_cast<StepKind>(key - kinds.begin());
+
     DocumentField::Words keys{*key, other_key};
     if (step.kind != StepKind::wait && step.kind != StepKind::background) keys.emplace_back("timeout");
     if (step.kind <= StepKind::shell) keys.insert(keys.end(), {"input", "until", "in", "fails", "show"});
     field.expect_keys(keys);
+
     if (step.kind == StepKind::wait) step.time = read_duration(value);
     if (step.kind == StepKind::run) step.words = read_command_words(value);
     if (step.kind == StepKind::app) {
         step.action = static_cast<ScenarioStep::AppAction>(
             value.choice({"kill", "freeze", "thaw", "start", "restart", "await"}));
     }
+
     if (const auto timeout = field["timeout"]) step.time = read_duration(timeout);
     read_step_condition(field, step);
+
     step.command = value.text();
     step.name = step.kind <= StepKind::shell ? step.command : fmt::format("{} {}", *key, step.command);
     if (field["until"]) step.name += " until " + field["until"].text();
@@ -140,11 +151,13 @@ api::StartLoadGenerators read_load(const DocumentField& field) {
         if (field[key])
             into = static_cast<std::decay_t<decltype(into)>>(field[key].integer(minimum, maximum));
     };
+
     api::StartLoadGenerators start;
     start.name = field["name"]      ? field["name"].text()
                  : field["consume"] ? "scenario-consumer"
                                     : "scenario-producer";
     read_number("count", start.count, 1, api::StartLoadGenerators::max_count);
+
     if (field["consume"]) {
         field.expect_keys({"consume", "name", "count", "group", "delay_ms"});
         auto& plan = start.plan.emplace<api::ConsumerPlan>();
@@ -153,6 +166,7 @@ api::StartLoadGenerators read_load(const DocumentField& field) {
         read_number("delay_ms", plan.delay_ms, 0, 60'000);
         return start;
     }
+
     field.expect_keys({"produce", "name", "count", "rate", "size", "keys", "acks", "delivery", "timeout_ms",
                        "value_subject"});
     auto& plan = start.plan.emplace<api::ProducerPlan>();
@@ -161,22 +175,26 @@ api::StartLoadGenerators read_load(const DocumentField& field) {
     read_number("size", plan.size, api::ProducerPlan::min_size, api::ProducerPlan::max_size);
     read_number("keys", plan.keys, 0, INT32_MAX);
     read_number("timeout_ms", plan.timeout_ms, 1000, INT32_MAX);
+
     if (field["acks"] && field["acks"].node().text != "all") read_number("acks", plan.acks, -1, 1);
     if (plan.acks != -1) plan.delivery = api::Delivery::plain;
     if (const auto delivery = field["delivery"]) {
         plan.delivery = static_cast<api::Delivery>(delivery.choice({"plain", "idempotent", "transactional"}));
         if (plan.acks != -1 && plan.delivery != api::Delivery::plain) delivery.fail("this needs acks: all.");
     }
+
     if (field["value_subject"]) plan.value_subject = field["value_subject"].text();
     return start;
 }
 
 ScenarioChecks read_checks(const DocumentField& field) {
     field.expect_keys({"alive", "lag", "no_loss", "delivery", "order", "max_rebalances", "commands"});
+
     ScenarioChecks checks;
     if (field["alive"]) checks.alive = field["alive"].boolean();
     if (field["no_loss"]) checks.no_loss = field["no_loss"].boolean();
     if (field["order"]) checks.order = field["order"].boolean();
+
     if (const auto lag = field["lag"]; lag && !lag.is(serde::DocumentNode::Kind::boolean))
         checks.lag = read_duration(lag);
     else if (lag && !lag.boolean())
@@ -186,6 +204,7 @@ ScenarioChecks read_checks(const DocumentField& field) {
             field["delivery"].choice({"none", "at-least-once", "exactly-once"}));
     }
     if (field["max_rebalances"]) checks.max_rebalances = field["max_rebalances"].integer(0, INT32_MAX);
+
     checks.commands = read_check_commands(field["commands"]);
     return checks;
 }
@@ -221,6 +240,7 @@ LabQuestion read_question(const DocumentField& field) {
 LabStep read_lab_step(const DocumentField& field) {
     field.expect_keys(
         {"title", "text", "task", "hint", "page", "setup", "predict", "check", "solution", "measure"});
+
     LabStep step;
     step.title = read_lab_text(field["title"]);
     step.text = read_lab_text(field["text"]);
@@ -228,11 +248,13 @@ LabStep read_lab_step(const DocumentField& field) {
     step.hint = read_lab_text(field["hint"]);
     if (field["page"]) step.page = field["page"].text();
     if (field["predict"]) step.prediction = read_question(field["predict"]);
+
     step.setup = read_each(field["setup"], read_lab_action);
     step.check = read_check_commands(field["check"]);
     step.solution = read_each(field["solution"], read_lab_action);
     if (step.check.empty() || step.solution.empty())
         field.fail("a step of a lab needs a check and a solution.");
+
     step.measurements = read_each(field["measure"], [](const DocumentField& it) {
         return std::pair(read_lab_text(it["label"]), read_check_command(it, "label"));
     });
@@ -244,10 +266,12 @@ Lab read_lab(const DocumentField& root) {
     field.expect_keys({"title", "summary", "minutes", "components", "aws", "files", "questions"});
     for (const char* key : {"checks", "application", "needs"})
         if (root[key]) root[key].fail("only a scenario has this key. Remove it, or remove lab.");
+
     Lab lab;
     lab.title = read_lab_text(field["title"]);
     lab.summary = read_lab_text(field["summary"]);
     lab.minutes = field["minutes"].integer(1, 600);
+
     lab.components = read_each(field["components"], [](const DocumentField& it) {
         if (!components::find_component(it.text()))
             it.fail("no component or plugin has this name. See 'ripariumctl components list'.");
@@ -256,6 +280,7 @@ Lab read_lab(const DocumentField& root) {
     if (field["aws"] && field["aws"].boolean()) lab.options.emplace_back("--aws");
     for (const std::string service : {"connect", "sql"})
         if (std::ranges::count(lab.components, service) > 0) lab.options.push_back("--" + service);
+
     if (field["files"]) {
         for (const DocumentField& file : field["files"].members()) {
             if (file.key().empty() || file.key().starts_with('.') ||
@@ -264,10 +289,12 @@ Lab read_lab(const DocumentField& root) {
             lab.files[file.key()] = file.text(true);
         }
     }
+
     lab.steps = read_each(root["steps"], read_lab_step);
     if (lab.steps.empty()) root["steps"].fail("a lab needs at least one step.");
     // --connect would approve them unseen.
     if (root["connectors"]) root["connectors"].fail("a lab creates its connectors in a step.");
+
     lab.questions = read_each(field["questions"], read_question);
     return lab;
 }
@@ -278,8 +305,10 @@ base::Result<Scenario> parse_scenario(std::string text, const std::filesystem::p
         return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("{}:{}: {}", file.string(), tree.error().line, tree.error().message));
     }
+
     local::DocumentErrors errors{file, std::nullopt};
     const DocumentField root(*tree, errors);
+
     Scenario scenario;
     scenario.text = std::move(text);
     scenario.name = root["name"] ? root["name"].text() : file.stem().string();
@@ -288,6 +317,7 @@ base::Result<Scenario> parse_scenario(std::string text, const std::filesystem::p
     if (root["application"]) scenario.topics = read_application(root["application"]);
     if (root["load"]) scenario.load = read_each(root["load"], read_load);
     if (root["checks"]) scenario.checks = read_checks(root["checks"]);
+
     scenario.needs = read_each(root["needs"], [](const DocumentField& it) {
         return static_cast<Scenario::Need>(it.choice({"input", "output", "command", "login", "azs"}));
     });
@@ -296,10 +326,12 @@ base::Result<Scenario> parse_scenario(std::string text, const std::filesystem::p
         scenario.needs.push_back(Scenario::Need::output);
     if (root["checks"]["delivery"] && scenario.checks.delivery == DeliveryGuarantee::at_least_once)
         scenario.needs.push_back(Scenario::Need::input);
+
     if (root["lab"])
         scenario.lab = read_lab(root);
     else
         scenario.steps = read_each(root["steps"], read_scenario_step);
+
     if (errors.first) return *errors.first;
     return scenario;
 }
@@ -315,6 +347,7 @@ std::vector<Scenario> built_in_scenarios(std::string_view folder) {
         else
             report_failure(scenario.error().detail);
     }
+
     return all;
 }
 
@@ -330,6 +363,7 @@ base::Result<Scenario> load_scenario(const std::filesystem::path& file) {
 base::Result<Scenario> find_scenario(std::string_view folder, const std::string& name_or_file) {
     for (Scenario& scenario : built_in_scenarios(folder))
         if (scenario.name == name_or_file) return std::move(scenario);
+
     const std::string_view noun = folder.substr(0, folder.size() - 1);
     if (std::error_code error; !std::filesystem::exists(name_or_file, error)) {
         return base::Error(
@@ -337,6 +371,7 @@ base::Result<Scenario> find_scenario(std::string_view folder, const std::string&
             fmt::format("{0} is neither a file nor a built-in {1}. 'ripariumctl {1} list' shows those.",
                         name_or_file, noun));
     }
+
     auto scenario = load_scenario(name_or_file);
     if (scenario && (noun == "lab" ? !scenario->lab : scenario->steps.empty())) {
         return base::Error(
@@ -353,9 +388,11 @@ base::Result<Invocation> parse_step_command(const std::vector<std::string>& word
     const auto invalid = [](std::string why) {
         return base::Error(base::ErrorCategory::invalid_argument, std::move(why));
     };
+
     const ParseResult parsed = parse_command_line(words);
     if (parsed.help) return invalid("a step cannot ask for help.");
     if (!parsed.error.empty()) return invalid(parsed.error);
+
     if (parsed.call.command->target == Command::Target::no_cluster) {
         return invalid(fmt::format("{} does not act on the scenario's cluster. Use a shell step.",
                                    parsed.call.command_name));
@@ -380,6 +417,7 @@ std::vector<std::string> actions_of(const Scenario& scenario) {
             }
         }
     };
+
     if (!scenario.topics.input.empty())
         actions.push_back(fmt::format("produce to {:?}", scenario.topics.input));
     if (!scenario.topics.output.empty()) actions.push_back(fmt::format("read {:?}", scenario.topics.output));
@@ -391,8 +429,10 @@ std::vector<std::string> actions_of(const Scenario& scenario) {
             actions.push_back(fmt::format("produce to {:?}", std::get<api::ProducerPlan>(start.plan).topic));
         }
     }
+
     add(scenario.steps);
     add(scenario.checks.commands);
+
     if (!scenario.lab) return actions;
     for (const auto& [name, content] : scenario.lab->files)
         actions.push_back(fmt::format("write the file {:?}: {:?}", name, content));
@@ -415,6 +455,7 @@ std::optional<api::Approval> approval_of(const Scenario& scenario) {
 base::Result<> require_approval(const Invocation& call, const Scenario& scenario) {
     const auto approval = approval_of(scenario);
     if (!approval || call.has("--yes") || local::ApprovalStore().contains(*approval)) return {};
+
     const std::string list = fmt::format("{} does this with your user's rights:\n  {}\n",
                                          printable(scenario.file), fmt::join(actions_of(scenario), "\n  "));
     if (!is_interactive()) {
@@ -424,6 +465,7 @@ base::Result<> require_approval(const Invocation& call, const Scenario& scenario
     }
     if (!confirm(call, list + "Allow it?"))
         return base::Error(base::ErrorCategory::refused, "The file is not approved.");
+
     local::ApprovalStore().grant(*approval);
     return {};
 }

@@ -39,18 +39,22 @@ int report_invalid(const base::Error& error) {
 
 base::Result<> add_default_load(const Invocation& call, Scenario& scenario) {
     if (call.has("--no-load")) scenario.load.emplace();
+
     // Without any application, a load generator shows what the scenario does.
     const bool is_demonstration = !scenario.load && call.arguments.size() == 1 && !call.has("--data-dir");
     if (is_demonstration && scenario.topics.input.empty()) scenario.topics.input = "orders";
+
     if (scenario.load || scenario.topics.input.empty()) {
         if (!scenario.load) scenario.load.emplace();
         if (!call.has("--rate") && !call.has("--value-subject")) return {};
         return scenario_option_error(
             "--rate and --value-subject need --input-topic, and a scenario without its own load.");
     }
+
     const auto rate = integer(call.value("--rate").value_or("100"));
     if (!rate || *rate < 1)
         return scenario_option_error("--rate must be a positive number of records per second.");
+
     const api::ProducerPlan producer{.topic = scenario.topics.input,
                                      .rate = *rate,
                                      .keys = 100,
@@ -69,6 +73,7 @@ base::Result<> apply_scenario_options(const Invocation& call, Scenario& scenario
     topics.output = call.value("--output-topic").value_or(topics.output);
     topics.id_field = call.value("--id-field").value_or(topics.id_field);
     topics.where = call.value("--where").value_or(topics.where);
+
     if (!topics.input.empty() && topics.input == topics.output)
         return scenario_option_error("The input topic and the output topic must differ.");
     if (!serde::JsonPath::parse(topics.id_field))
@@ -83,11 +88,13 @@ base::Result<> apply_scenario_options(const Invocation& call, Scenario& scenario
                 fmt::format("{} must be a duration of at most a day, e.g. 2min.", option));
         }
     }
+
     if (const auto text = call.value("--recovery-timeout")) {
         scenario.checks.lag = std::chrono::milliseconds(static_cast<std::int64_t>(*milliseconds(*text)));
         for (ScenarioStep& step : scenario.steps)
             if (step.kind == ScenarioStep::Kind::app) step.time = *scenario.checks.lag;
     }
+
     if (const auto delivery = call.value("--delivery")) {
         using enum DeliveryGuarantee;
         scenario.checks.delivery = *delivery == "none"           ? none
@@ -98,12 +105,14 @@ base::Result<> apply_scenario_options(const Invocation& call, Scenario& scenario
             (topics.output.empty() || (topics.input.empty() && *delivery != "exactly-once")))
             return scenario_option_error("--delivery needs --input-topic and --output-topic.");
     }
+
     for (const std::string& command : call.values("--check")) {
         ScenarioStep& check = scenario.checks.commands.emplace_back();
         check.kind = ScenarioStep::Kind::shell;
         check.name = check.command = command;
         check.folder = ".";
     }
+
     return add_default_load(call, scenario);
 }
 
@@ -119,6 +128,7 @@ base::Result<std::vector<Scenario>> read_scenarios(const Invocation& call) {
         if (const auto approved = require_approval(call, *found); !approved) return approved.error();
         all = {*found};
     }
+
     for (Scenario& scenario : all)
         if (const auto applied = apply_scenario_options(call, scenario); !applied) return applied.error();
     return all;
@@ -134,6 +144,7 @@ base::Result<StartedCluster> start_scenario_cluster(const Invocation& call,
             run.options.emplace_back("--config", key + '=' + value);
     }
     run.options.insert(run.options.end(), call.options.begin(), call.options.end());
+
     return start_temporary_cluster(run, is_interrupted);
 }
 
@@ -145,15 +156,19 @@ base::Result<StartedCluster> use_running_cluster(const Invocation& call) {
                 "{} configures a new cluster, so it cannot be used with --data-dir.", option.name));
         }
     }
+
     const auto data_dir = named_data_dir_of(call);
     if (!data_dir) return data_dir.error();
+
     BlockingSession session({*data_dir, std::nullopt}, BlockingSession::Rows::with, std::chrono::seconds(20));
     if (const auto connected = session.request(api::Ping{}); !connected) return connected.error();
+
     const api::ClusterRow& row = session.rows().cluster;
     base::JsonObject addresses{{"bootstrap", row.bootstrap},
                                {"data_dir", std::filesystem::absolute(*data_dir).string()}};
     for (const api::ServiceStatus& service : row.features.statuses())
         if (!service.url.empty()) addresses[service.id] = service.url;
+
     std::error_code error;
     const std::filesystem::path folder = *data_dir;
     if (exists(folder / client_configs_folder, error)) addresses["listeners"] = nullptr;
@@ -161,6 +176,7 @@ base::Result<StartedCluster> use_running_cluster(const Invocation& call) {
         report_done("Warning: With --data-dir, the application keeps your AWS variables, and "
                     "AWS_ENDPOINT_URL is not set.");
     }
+
     export_cluster_variables(addresses);
     return StartedCluster{*data_dir, nullptr};
 }
@@ -168,10 +184,12 @@ base::Result<StartedCluster> use_running_cluster(const Invocation& call) {
 /// A temporary cluster gets the topics that its file does not declare. In a running one, they would be typos.
 base::Result<> require_topics(BlockingSession& session, const ApplicationTopics& topics, bool creates) {
     if (const auto connected = session.request(api::Ping{}); !connected) return connected.error();
+
     for (const std::string& topic : {topics.input, topics.output}) {
         if (topic.empty() || session.rows().topics.contains({topic})) continue;
         if (!creates)
             return scenario_option_error(fmt::format("The topic {} does not exist. Create it first.", topic));
+
         auto done = session.request(api::CreateTopic{topic, 6, -1, {}});
         if (done || done.error().code == kafka::ErrorCode::topic_already_exists)
             done = session.request(api::AwaitTopic{topic});
@@ -199,6 +217,7 @@ std::vector<std::string> connected_clients(BlockingSession& session) {
 base::Result<std::filesystem::path> prepare_report_folder(const Invocation& call) {
     std::error_code error;
     const auto folder = std::filesystem::absolute(call.value("--report").value_or("scenario-report"), error);
+
     // A link with the default name could have come with a stranger's files.
     const bool is_link = !call.has("--report") && std::filesystem::is_symlink(folder, error);
     std::filesystem::create_directories(folder, error);
@@ -206,6 +225,7 @@ base::Result<std::filesystem::path> prepare_report_folder(const Invocation& call
         return scenario_option_error(fmt::format(
             "Cannot write the report to {}. Name another folder with --report.", folder.string()));
     }
+
     // An earlier report must not stand for a run that writes none.
     for (const char* name : {"report.html", "junit.xml"}) std::filesystem::remove(folder / name, error);
     return folder;
@@ -214,8 +234,10 @@ base::Result<std::filesystem::path> prepare_report_folder(const Invocation& call
 int scenario_run(const Invocation& call) {
     auto scenarios = read_scenarios(call);
     if (!scenarios) return report_invalid(scenarios.error());
+
     const auto folder = prepare_report_folder(call);
     if (!folder) return report_invalid(folder.error());
+
     catch_interrupts();
     const auto cluster =
         call.has("--data-dir") ? use_running_cluster(call) : start_scenario_cluster(call, *scenarios);
@@ -227,6 +249,7 @@ int scenario_run(const Invocation& call) {
         return report_invalid({base::ErrorCategory::aborted,
                                "Another scenario is running on this cluster. Wait for it, or stop it."});
     }
+
     BlockingSession session({cluster->data_dir, std::nullopt}, BlockingSession::Rows::with,
                             std::chrono::seconds(90));
     if (const auto ready = require_topics(session, scenarios->front().topics, cluster->process != nullptr);
@@ -238,6 +261,7 @@ int scenario_run(const Invocation& call) {
     for (Scenario& scenario : *scenarios) scenario.topics.other_clients = others;
     Application application(
         {{call.arguments.begin() + 1, call.arguments.end()}, platform::current_environment(), {}});
+
     std::vector<ScenarioResult> results;
     ScenarioState verdict = ScenarioState::skipped;
     for (const Scenario& scenario : *scenarios) {
@@ -247,9 +271,11 @@ int scenario_run(const Invocation& call) {
             result.state = ScenarioState::invalid;
         print_verdict(call, result);
         verdict = std::max(verdict, result.state);
+
         // If the application did not start for one scenario, it would not for the next.
         if (result.state == ScenarioState::invalid && (result.checks.empty() || is_interrupted())) break;
     }
+
     // In a cluster that stays, the application gets time to leave its group.
     application.terminate();
     for (int i = 0; i < 500 && !cluster->process && application.is_running(); ++i)
@@ -266,6 +292,7 @@ int scenario_run(const Invocation& call) {
     if (written) written = platform::write_private_file(*folder / "junit.xml", junit_report(results));
     if (written) written = platform::write_private_file(*folder / "application.log", application.output());
     if (!written) return report_invalid(written.error());
+
     print_event(call, "result", {{"state", state_name(verdict)}, {"report", page}, {"kept_folder", kept}},
                 fmt::format("Result: {}\nReport: {}\n{}", state_name(verdict), page,
                             keeps ? "The cluster was kept. Open it with: riparium " + kept + '\n' : ""));
@@ -278,12 +305,14 @@ int scenario_list(const Invocation& call) {
     std::vector<Scenario> scenarios = built_in_scenarios("scenarios");
     scenarios.emplace_back().name = "all";
     scenarios.back().description = "Each of the others that applies to the application, in this order.";
+
     Table table{"NAME", "DESCRIPTION"};
     base::JsonArray all;
     for (const Scenario& scenario : scenarios) {
         table.row({scenario.name, scenario.description});
         all.push_back({{"name", scenario.name}, {"description", scenario.description}});
     }
+
     return call.wants_json() ? print_json(all) : print(table.text());
 }
 
@@ -292,6 +321,7 @@ int scenario_show(const Invocation& call) {
         find_scenario(call.command_name == "lab show" ? "labs" : "scenarios", call.arguments[0]);
     if (!scenario) return report_invalid(scenario.error());
     if (!call.wants_json()) return print(scenario->text);
+
     const auto approval = approval_of(*scenario);
     return print_json({{"name", scenario->name},
                        {"description", scenario->description},
@@ -325,10 +355,12 @@ Commands scenario_commands() {
         {"--data-dir", "DIR", "Use this running local cluster instead of a temporary one"},
         {"--yes", "", "Run the commands of a scenario file without a stored approval"},
         line_output_option};
+
     for (const Commands run = run_commands(); Option option : run[0].options) {
         if (option.name == "--timings") option.summary = "Use short timeouts, or Apache Kafka's (default)";
         options.push_back(option);
     }
+
     return {
         {section::scenarios,
          "scenario list",

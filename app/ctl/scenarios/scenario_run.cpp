@@ -56,6 +56,7 @@ public:
         result_.name = scenario.name;
         result_.description = scenario.description;
         evidence_.has_command = application != nullptr;
+
         for (const ScenarioStep& step : scenario.steps) result_.steps.push_back({step.name, {}});
     }
 
@@ -124,6 +125,7 @@ std::string ScenarioRun::unmet_need() const {
         return "This scenario needs the application's output topic (--output-topic).";
     if (needs(command) && !application_) return "This scenario needs the application's command.";
     if (needs(azs) && session_.rows().azs.size() < 3) return "This scenario needs a cluster with three AZs.";
+
     if (!call_.has("--data-dir") || scenario_.broker_config.empty()) return {};
     auto actual = session_.rows().cluster.layout->broker_config;
     const auto described =
@@ -131,6 +133,7 @@ std::string ScenarioRun::unmet_need() const {
     if (!described) return described.error().detail;
     for (const api::ConfigEntry& entry : described->entries)
         if (entry.value) actual[entry.name] = *entry.value;
+
     for (const auto& [key, value] : scenario_.broker_config)
         if (actual[key] != value) return fmt::format("This scenario needs a cluster with {}={}.", key, value);
     return {};
@@ -143,6 +146,7 @@ base::Result<> ScenarioRun::start_load() {
         if (const auto done = session_.request(command); !done)
             started = invalid_run("The load did not start. " + done.error().detail);
     }
+
     observer_.poll(true);
     for (const auto& [key, row] : session_.rows().load_generators)
         if (!others.contains(key)) own_load_.insert(key);
@@ -167,18 +171,22 @@ void ScenarioRun::end_load(bool only_producers) {
         return !rows.contains(key) ||
                (only_producers && !std::holds_alternative<api::ProducerPlan>(rows.at(key).plan));
     });
+
     const auto is_active = [&](auto key) {
         return rows.contains(key) && !api::has_ended(rows.at(key).state);
     };
+
     using enum api::LoadGeneratorAction;
     for (const auto action : {stop, kill}) {
         for (const auto key : ending)
             if (is_active(key)) (void)session_.request(api::ControlLoadGenerator{key.id, action});
+
         const double start = observer_.seconds();
         while (observer_.poll() && session_.request(api::Ping{}) && std::ranges::any_of(ending, is_active) &&
                observer_.seconds() < start + (is_interrupted() ? 2 : 40))
             std::this_thread::sleep_for(10ms);
     }
+
     if (!only_producers)
         for (const auto key : ending) (void)session_.request(api::ControlLoadGenerator{key.id, forget});
 }
@@ -205,6 +213,7 @@ base::Result<> ScenarioRun::check_leftovers() {
                                            row.name));
         }
     }
+
     const auto left = local::load_replaced_quotas(data_dir_);
     if (!left) return left.error();
     replaced_quotas_ = *left;
@@ -215,15 +224,19 @@ base::Result<> ScenarioRun::check_leftovers() {
 /// get past those of earlier runs, which can have the same IDs.
 base::Result<> ScenarioRun::warm_up() {
     if (const auto clean = check_leftovers(); !clean) return clean;
+
     const auto backlog = reader_.record_ends(topics_.input);
     if (!backlog) return backlog.error();
+
     const bool has_old_traffic =
         observer_.poll(true) && observer_.is_working() && application_ && !application_->is_running();
     ends_before_ = observer_.ends_of(main_topic());
     const std::int64_t earlier_surplus = offset_sum(observer_.ends_of(topics_.output)) - offset_sum(*backlog);
+
     if (const auto started = application_ ? application_->start() : base::Result<>(); !started)
         return started;
     if (const auto started = start_load(); !started) return started;
+
     const std::chrono::milliseconds limit(
         static_cast<std::int64_t>(*milliseconds(call_.value("--start-timeout").value_or("1min"))));
     if (!steps_.wait_until(limit, [&] {
@@ -240,6 +253,7 @@ base::Result<> ScenarioRun::warm_up() {
             return invalid_run("A consumer of the load did not join its group. Check the group's members, or "
                                "raise --start-timeout.");
         }
+
         if (observer_.clients().empty() && !topics_.other_clients.empty()) {
             return invalid_run(fmt::format("The application never connected, or it shares its client.id with "
                                            "a client that was already there: {}.\n{}",
@@ -257,6 +271,7 @@ base::Result<> ScenarioRun::warm_up() {
                                      : "wrote no record to " + topics_.output,
             output));
     }
+
     const auto logs_in = [](const api::Client& it) {
         return it.name.listener.find("SASL") != std::string::npos;
     };
@@ -265,6 +280,7 @@ base::Result<> ScenarioRun::warm_up() {
         return invalid_run("This scenario needs an application that logs in with SCRAM or IAM (--listeners "
                            "scram, or --aws).");
     }
+
     return start_audit(earlier_surplus, limit);
 }
 
@@ -274,9 +290,11 @@ base::Result<> ScenarioRun::warm_up() {
 base::Result<> ScenarioRun::start_audit(std::int64_t earlier_surplus, base::Duration limit) {
     const auto output = reader_.end_offsets(topics_.output), input = reader_.end_offsets(topics_.input);
     if (!output || !input) return (output ? input : output).error();
+
     output_start_ = *output;
     input_start_ = *input;
     reader_.disconnect();
+
     steps_.wait_until(limit, [&] {
         return topics_.output.empty() || has_committed(input_start_) ||
                offset_sum(observer_.ends_of(topics_.output)) - earlier_surplus >= offset_sum(input_start_);
@@ -288,6 +306,7 @@ void ScenarioRun::define_variables() {
     steps_.define("INPUT_TOPIC", topics_.input);
     steps_.define("OUTPUT_TOPIC", topics_.output);
     steps_.define("CLIENT_ID", observer_.main_traffic().client_id);
+
     // A fault must hit a broker that the application depends on. $AZ1 is that broker's AZ.
     const auto& brokers = session_.rows().brokers;
     PartitionOffsets ends = topics_.output.empty() ? input_start_ : output_start_;
@@ -299,9 +318,11 @@ void ScenarioRun::define_variables() {
                             partition.leader);
         }
     }
+
     const api::BrokerRow& broker =
         leaders.empty() ? brokers.begin()->second : brokers.at({leaders.begin()->second});
     steps_.define("BROKER", std::to_string(broker.id));
+
     const auto share = static_cast<std::int64_t>(observer_.main_traffic().bytes_rate) / std::ssize(brokers);
     steps_.define("LOW_RATE", std::to_string(std::clamp<std::int64_t>(share / 5, 10, 2000)));
     auto azs = session_.rows().cluster.layout->azs;
@@ -313,13 +334,16 @@ void ScenarioRun::define_variables() {
 base::Result<> ScenarioRun::take_steps() {
     needs_application_ = scenario_.checks.alive;
     define_variables();
+
     bool has_skipped = false, has_acted = false;
     for (std::size_t i = 0; i < scenario_.steps.size(); ++i) {
         const ScenarioStep& step = scenario_.steps[i];
         ScenarioResult::Step& taken = result_.steps[i];
         const bool controls = step.kind == ScenarioStep::Kind::app && step.action != AppAction::await;
+
         observer_.poll(true); // A fault rule's counters are gone once a step has removed it.
         taken.start = observer_.seconds();
+
         if (const std::string variable = steps_.empty_variable(step);
             !variable.empty() || (controls && !application_)) {
             taken.detail = variable.empty() ? "No command was given." : variable + " is not set.";
@@ -332,6 +356,7 @@ base::Result<> ScenarioRun::take_steps() {
             has_acted |= controls || (step.kind <= ScenarioStep::Kind::background &&
                                       !step.condition.repeats && step.command != "heal");
         }
+
         taken.end = observer_.seconds();
         print_step(call_, i, taken);
         if (taken.state == ScenarioState::failed) {
@@ -339,6 +364,7 @@ base::Result<> ScenarioRun::take_steps() {
                 fmt::format("Step {} did not complete: {}. {}", i + 1, step.name, taken.detail));
         }
     }
+
     observer_.poll(true);
     if (const auto running = steps_.check_background(); !running) return running;
     if (has_skipped && !has_acted)
@@ -352,16 +378,19 @@ base::Result<> ScenarioRun::take_steps() {
 
 base::Result<std::string> ScenarioRun::take_step(const ScenarioStep& step) {
     if (step.kind == ScenarioStep::Kind::app) return control_application(step);
+
     const auto has_word = [&](const char* word) { return std::ranges::count(step.words, word) > 0; };
     evidence_.dropped_responses |= has_word("--drop-response");
     if (has_word("bad-record") || has_word("quota"))
         result_.faults.push_back({step.name, observer_.seconds(), observer_.seconds()});
     if (has_word("quota")) return change_quotas(step);
+
     // The application can die of the record before the command has ended.
     const bool is_unreadable = has_word("bad-record") && !has_word("duplicate");
     const bool needed = std::exchange(needs_application_, needs_application_ && !is_unreadable);
     auto done = steps_.run(step);
     needs_application_ = needed;
+
     if (const std::string_view prefix = "Wrote the record to "; done && done->starts_with(prefix))
         done->erase(0, prefix.size());
     if (done && is_unreadable) {
@@ -379,6 +408,7 @@ base::Result<std::string> ScenarioRun::change_quotas(const ScenarioStep& step) {
         return steps_.run(step);
     const auto change = parse_quota_change(*call);
     if (!change) return steps_.run(step);
+
     auto current = read_quota_values(session_);
     if (!current) return current.error();
     local::drop_changed_quotas(replaced_quotas_, *current);
@@ -386,6 +416,7 @@ base::Result<std::string> ScenarioRun::change_quotas(const ScenarioStep& step) {
         const std::pair key(change->owner, name);
         replaced_quotas_.insert({key, {(*current)[key], {}}}).first->second.replacements.push_back(value);
     }
+
     if (const auto saved = local::save_replaced_quotas(data_dir_, replaced_quotas_); !saved)
         return saved.error();
     return steps_.run(step);
@@ -394,12 +425,14 @@ base::Result<std::string> ScenarioRun::change_quotas(const ScenarioStep& step) {
 base::Result<> ScenarioRun::restore_quotas() {
     const auto current = replaced_quotas_.empty() ? local::QuotaValues() : read_quota_values(session_);
     if (!current) return current.error();
+
     local::drop_changed_quotas(replaced_quotas_, *current);
     for (const auto& [key, quota] : replaced_quotas_) {
         const auto restored = session_.request(api::AlterQuota{key.first, {{key.second, quota.former}}});
         // An invalid entity was never set.
         if (!restored && restored.error().code != kafka::ErrorCode::invalid_request) return restored.error();
     }
+
     replaced_quotas_.clear();
     return local::save_replaced_quotas(data_dir_, {});
 }
@@ -411,6 +444,7 @@ base::Result<std::string> ScenarioRun::control_application(const ScenarioStep& s
         if (!steps_.wait_until(step.time + ClusterObserver::traffic_delay,
                                [&] { return observer_.has_worked_since(start); })) {
             if (!goes_on()) return invalid_run("It was stopped.");
+
             evidence_.stalled_step = step.name;
             const std::vector<api::Client> clients = observer_.clients();
             evidence_.is_connected = !clients.empty();
@@ -439,6 +473,7 @@ base::Result<std::string> ScenarioRun::control_application(const ScenarioStep& s
         if (const auto started = application_->start(); !started) return started.error();
         observer_.on_restart();
     }
+
     result_.faults.push_back({"application: " + step.command, start, observer_.seconds()});
     return std::string();
 }
@@ -461,10 +496,12 @@ base::Result<> ScenarioRun::wait_for_recovery() {
     };
     if (!steps_.wait_until(2min, [&] { return std::ranges::all_of(session_.rows().partitions, is_in_sync); }))
         return invalid_run("The replicas did not return to their ISRs.");
+
     if (application_ && evidence_.unexpected_end.empty()) {
         if (const auto started = application_->start(); !started)
             return started; // A step may have killed it.
     }
+
     // Without a group there is no lag, so only its traffic shows that it has recovered.
     if (observer_.consumed_topics().empty() && scenario_.checks.lag && evidence_.unexpected_end.empty()) {
         ScenarioStep await{.name = "Recovery", .action = AppAction::await, .time = *scenario_.checks.lag};
@@ -472,8 +509,10 @@ base::Result<> ScenarioRun::wait_for_recovery() {
         evidence_.only_fetched = topics_.output.empty(); // Earlier writes do not show that it still works.
         if (topics_.input.empty()) steps_.wait_until(10s, [this] { return !evidence_.only_fetched; });
     }
+
     end_load(true);
     const double start = observer_.seconds();
+
     std::map<std::string, PartitionOffsets> ends{{topics_.input, {}}};
     for (const std::string& topic : observer_.consumed_topics()) ends[topic];
     for (auto& [topic, offsets] : ends) {
@@ -482,6 +521,7 @@ base::Result<> ScenarioRun::wait_for_recovery() {
         offsets = *found;
     }
     input_end_ = ends[topics_.input];
+
     if (observer_.consumed_topics().empty() || !scenario_.checks.lag) return {};
     std::int64_t lag = 0;
     steps_.wait_until(*scenario_.checks.lag, [&] {
@@ -490,6 +530,7 @@ base::Result<> ScenarioRun::wait_for_recovery() {
         return lag == 0;
     });
     if (!goes_on()) return invalid_run("The run ended before the lag was measured.");
+
     evidence_.final_lag = lag;
     evidence_.recovery_seconds = observer_.seconds() - start;
     return {};
@@ -501,11 +542,13 @@ base::Result<> ScenarioRun::audit_delivery() {
     const bool is_wanted = has_input ? checks.delivery != DeliveryGuarantee::none || checks.order
                                      : checks.delivery == DeliveryGuarantee::exactly_once;
     if (topics_.output.empty() || !is_wanted) return {};
+
     DeliveryAudit audit;
     if (!has_input) audit.forbid_repeats();
     base::Result<> read = has_input ? reader_.read_inputs(topics_.input, input_start_, input_end_, audit)
                                     : reader_.read_inputs(topics_.output, output_start_,
                                                           observer_.ends_of(topics_.output), audit);
+
     // Outputs can follow their commits. The wait for them ends when none has arrived for this long.
     constexpr double quiet_seconds = 10;
     DeliveryFindings found;
@@ -513,12 +556,14 @@ base::Result<> ScenarioRun::audit_delivery() {
         read = reader_.read_outputs(topics_.output, output_start_, audit);
         const std::int64_t missing_before = std::exchange(found, audit.findings()).missing.count;
         if (found.missing.count != missing_before) arrival = observer_.seconds();
+
         if (found.missing.count == 0 || evidence_.final_lag > 0 ||
             checks.delivery == DeliveryGuarantee::none || observer_.seconds() > arrival + quiet_seconds)
             break;
         if (!goes_on()) return invalid_run("The run ended before the records were compared.");
     }
     if (!read) return read;
+
     if (found.inputs == 0 && !topics_.where.empty()) {
         return invalid_run(
             fmt::format("No new record matches {} and has the field {}. Correct --where or --id-field.",
@@ -534,6 +579,7 @@ base::Result<> ScenarioRun::audit_delivery() {
                                        "Name a unique field with --id-field.",
                                        found.repeated_inputs, found.inputs, topics_.id_field));
     }
+
     evidence_.delivery = found;
     if (found.missing.count > 0)
         evidence_.first_missing = reader_.describe(topics_.input, found.missing.first);
@@ -548,6 +594,7 @@ void ScenarioRun::judge(bool is_complete) {
     observer_.poll(true);
     needs_application_ = false;
     goes_on();
+
     result_.checks = evaluate_checks(scenario_, evidence_);
     for (const ScenarioStep& command : scenario_.checks.commands) {
         CheckResult& check = result_.checks.emplace_back(CheckResult{"command", command.name});
@@ -557,6 +604,7 @@ void ScenarioRun::judge(bool is_complete) {
             check.detail = done.error().detail;
         }
     }
+
     for (CheckResult& check : result_.checks) {
         if (!is_complete && check.state != ScenarioState::failed)
             check = {check.name, check.title, ScenarioState::skipped};
@@ -571,11 +619,13 @@ ScenarioResult ScenarioRun::run() {
                           "here can fail on MSK. Start it with --timings kafka.";
     }
     print_start(call_, result_);
+
     result_.reason = unmet_need();
     if (!result_.reason.empty()) {
         result_.state = ScenarioState::skipped;
         return result_;
     }
+
     base::Result<> done = warm_up();
     if (done) {
         done = take_steps();
@@ -583,6 +633,7 @@ ScenarioResult ScenarioRun::run() {
             done = invalid_run("The faults were not all healed. Run 'ripariumctl heal'. " +
                                healed.error().detail);
         }
+
         print_event(call_, "checking", {}, "");
         if (done) done = wait_for_recovery();
         if (done) done = audit_delivery();
@@ -590,9 +641,11 @@ ScenarioResult ScenarioRun::run() {
         if (const std::string why = missing_evidence(scenario_, evidence_); done && !why.empty())
             done = invalid_run(why);
     }
+
     if (!observer_.poll()) done = invalid_run("The cluster has stopped.");
     if (is_interrupted()) done = invalid_run("The run was interrupted.");
     end_load(false);
+
     if (!done && result_.state == ScenarioState::passed) result_.state = ScenarioState::invalid;
     if (!done && result_.state != ScenarioState::failed) result_.reason = base::trimmed(done.error().detail);
     if (result_.state == ScenarioState::passed) result_.reason = limits_of_pass(scenario_, evidence_);

@@ -34,10 +34,12 @@ std::optional<std::string> match_json(const ScenarioStep& step, std::string json
     const auto* tree = std::get_if<serde::JsonTree>(&parsed);
     std::optional<std::string> shown;
     if (!tree) return shown;
+
     step.condition.each.any(*tree, [&](std::uint32_t node) {
         serde::FilterInput input;
         input.value = base::as_bytes(tree->raw(node));
         if (step.condition.filter && !step.condition.filter->matches(input)) return false;
+
         const auto part = std::get<serde::JsonTree>(serde::JsonTree::parse(std::string(tree->raw(node))));
         if (!step.shown)
             shown.emplace();
@@ -54,15 +56,18 @@ base::Result<std::string> judge_output(const ScenarioStep& step, int code, const
         return base::as_utf8(
             base::trimmed(text.substr(text.size() - std::min<std::size_t>(text.size(), 2000))));
     };
+
     if (const std::string& expected = step.condition.error; !expected.empty()) {
         if (code != 0 && (output + errors).find(expected) != std::string::npos) return tail(output + errors);
         return step_error(fmt::format("It did not fail with {}. {}", expected, tail(errors)));
     }
+
     if (code != 0) {
         return step_error(
             fmt::format("It exited with code {}. {}", code, tail(errors.empty() ? output : errors)));
     }
     if (!step.condition.filter && !step.shown) return tail(output.empty() ? errors : output);
+
     if (auto shown = match_json(step, output)) return tail(*shown);
     for (std::string& line : base::split(output, '\n'))
         if (auto shown = match_json(step, std::move(line))) return tail(*shown);
@@ -99,10 +104,12 @@ StepRunner::StepRunner(std::string data_dir, std::filesystem::path folder, std::
       goes_on_(std::move(goes_on)) {
     const auto program = platform::executable_path();
     program_ = program;
+
     auto& environment = context_.environment;
     environment["PATH"] = program.parent_path().string() + ':' +
                           (environment["PATH"].empty() ? "/usr/bin:/bin" : environment["PATH"]);
     environment["XDG_CONFIG_HOME"] = data_dir_ + "/step-config";
+
     if (environment["AWS_SHARED_CREDENTIALS_FILE"].starts_with(data_dir_ + '/'))
         return; // The cluster's account.
     std::erase_if(environment, [](const auto& variable) { return variable.first.starts_with("AWS_"); });
@@ -137,9 +144,11 @@ base::Result<platform::CommandLine> StepRunner::command_of(const ScenarioStep& s
     if (!step.folder.empty()) command.folder = step.folder;
     command.arguments = {"/bin/sh", "-ec", step.command};
     if (step.kind != ScenarioStep::Kind::run) return command;
+
     const std::vector<std::string> words = expanded_words(step);
     const auto call = parse_step_command(words); // A variable's value could be an option.
     if (!call) return call.error();
+
     command.arguments = {program_, "--data-dir", data_dir_};
     if ((step.condition.filter || step.shown) && !call->has("--output") &&
         std::ranges::count(call->command->options, "--output", &Option::name) > 0)
@@ -154,6 +163,7 @@ base::Result<std::string> StepRunner::attempt(const ScenarioStep& step, base::Du
     platform::ProcessGroup processes;
     if (const auto started = processes.start(*command, {.input = step.input}); !started)
         return started.error();
+
     const auto deadline = std::chrono::steady_clock::now() + limit;
     for (std::string output, errors;;) {
         if (const auto code = processes.poll(std::chrono::milliseconds(20), output, errors))
@@ -168,16 +178,19 @@ base::Result<std::string> StepRunner::attempt(const ScenarioStep& step, base::Du
 base::Result<std::string> StepRunner::run(const ScenarioStep& step) {
     using namespace std::chrono_literals;
     const auto never = [] { return false; };
+
     if (step.kind == ScenarioStep::Kind::background) {
         if (const auto started = background_.emplace_back(*command_of(step)).start(); !started)
             return started.error();
         return std::string();
     }
+
     if (step.kind == ScenarioStep::Kind::wait) {
         wait_until(step.time, never);
         if (!goes_on_()) return step_error("It was stopped.");
         return std::string();
     }
+
     const auto deadline = std::chrono::steady_clock::now() + step.time;
     for (base::Duration pause = 50ms;; pause = std::min<base::Duration>(2 * pause, 500ms)) {
         auto result = attempt(step, step.time);

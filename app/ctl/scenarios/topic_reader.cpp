@@ -35,11 +35,13 @@ base::Result<PartitionOffsets> TopicReader::end_offsets(const std::string& topic
     PartitionOffsets ends;
     if (topic.empty()) return ends;
     if (const auto connected = connect(); !connected) return connected.error();
+
     const auto listed = client_->wait((*client_)->list_offsets(topic, {}, client::latest));
     if (!listed) {
         return base::Error(listed.error(),
                            fmt::format("Cannot read the offsets of {}: {}", topic, listed.error().detail));
     }
+
     for (const client::PartitionOffset& it : *listed) ends[it.partition] = it.offset;
     return ends;
 }
@@ -48,6 +50,7 @@ base::Result<> TopicReader::read(const std::string& topic, bool is_filtered,
                                  const std::function<void(const client::ScanRecord&)>& use) {
     base::Result<> result = connect();
     if (!result) return result;
+
     client::ScanQuery query;
     query.topic = topic;
     query.start = client::ScanQuery::Start::oldest;
@@ -55,6 +58,7 @@ base::Result<> TopicReader::read(const std::string& topic, bool is_filtered,
     query.schemas = schemas_ = make_schema_resolver(selection_);
     query.where = is_filtered ? filter_ : nullptr;
     query.on_record = use;
+
     client_->scan(std::move(query), [&](const client::ScanPage& page) {
         if (page.failure) {
             result =
@@ -78,6 +82,7 @@ std::optional<std::string> TopicReader::id_of(const client::ScanRecord& record) 
     constexpr std::size_t whole = serde::Decoder::max_text_bytes;
     if (!id_path_) return record.key ? std::optional(decode(record, true, whole).text) : std::nullopt;
     if (!record.value) return std::nullopt;
+
     const std::string_view text = base::as_text(record.value->bytes());
     const auto parsed =
         serde::JsonTree::parse(text.starts_with('{') ? std::string(text) : decode(record, false, whole).text);
@@ -121,6 +126,7 @@ base::Result<> TopicReader::read_outputs(const std::string& topic, PartitionOffs
 std::string TopicReader::describe(const std::string& topic, RecordPlace place) {
     std::string text = fmt::format("{}, partition {}, offset {}", topic, place.partition, place.offset);
     if (!connect()) return text;
+
     client::ScanQuery query;
     query.topic = topic;
     query.partitions = {place.partition};
@@ -128,6 +134,7 @@ std::string TopicReader::describe(const std::string& topic, RecordPlace place) {
     query.start_value = place.offset;
     query.limit = 1;
     query.schemas = schemas_ = make_schema_resolver(selection_);
+
     client_->scan(std::move(query), [&](const client::ScanPage& page) {
         for (const client::ScanRecord& record : page.records) {
             text += fmt::format("\nKey: {}\nValue: {}", decode(record, true, 200).text,

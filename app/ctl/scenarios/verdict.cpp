@@ -43,6 +43,7 @@ CheckResult check_alive(const ScenarioEvidence& seen) {
                          QT_TRANSLATE_NOOP("ui::ScenarioText", "No command was given."));
     }
     if (seen.unexpected_end.empty()) return check;
+
     const char* advice =
         !seen.bad_record.empty() ? bad_record_advice
         : seen.was_restarted
@@ -64,6 +65,7 @@ CheckResult check_progress(const ScenarioEvidence& seen) {
         return concluded(check, ScenarioState::passed,
                          fmt::format("client.id: {:.500}", fmt::to_string(fmt::join(seen.client_ids, ", "))));
     }
+
     const char* advice =
         !seen.bad_record.empty() ? bad_record_advice
         : seen.is_throttled
@@ -78,6 +80,7 @@ CheckResult check_progress(const ScenarioEvidence& seen) {
                                 "It probably still waits for a failed broker or a former member of its "
                                 "group. Lower request.timeout.ms (socket.timeout.ms in librdkafka), "
                                 "metadata.max.age.ms and session.timeout.ms.");
+
     return concluded(check, ScenarioState::failed,
                      fmt::format("It processed no record in the step \"{}\".", seen.stalled_step), advice,
                      seen.bad_record);
@@ -93,6 +96,7 @@ CheckResult check_lag(const ScenarioEvidence& seen) {
         return concluded(check, ScenarioState::passed,
                          fmt::format("It took {:.1f} s.", seen.recovery_seconds));
     }
+
     const char* advice =
         seen.bad_record.empty()
             ? QT_TRANSLATE_NOOP("ui::ScenarioText",
@@ -103,6 +107,7 @@ CheckResult check_lag(const ScenarioEvidence& seen) {
                                 "The consumer may be stuck at the bad record. Skip such a record, or send it "
                                 "to a dead letter topic. Commit its offset too. If the consumer is slower "
                                 "than the load, lower --rate.");
+
     return concluded(check, ScenarioState::failed,
                      fmt::format("After {:.0f} s, the lag is {}.", seen.recovery_seconds,
                                  pluralize(*seen.final_lag, "record")),
@@ -112,6 +117,7 @@ CheckResult check_lag(const ScenarioEvidence& seen) {
 CheckResult check_loss(const ScenarioEvidence& seen) {
     const CheckResult check{"no_loss",
                             QT_TRANSLATE_NOOP("ui::ScenarioText", "No acknowledged record is lost")};
+
     const std::int64_t lost = seen.lost_committed + lost_without_acks_all(seen);
     if (lost == 0 && seen.weak_acks.empty()) return check;
     if (lost == 0) {
@@ -119,6 +125,7 @@ CheckResult check_loss(const ScenarioEvidence& seen) {
                          fmt::format("But {} is written with acks={}, so a broker failure can lose records.",
                                      seen.weak_acks.begin()->first, seen.weak_acks.begin()->second));
     }
+
     return concluded(
         check, ScenarioState::failed,
         fmt::format("The cluster lost {}.", pluralize(lost, "acknowledged record")),
@@ -136,6 +143,7 @@ const char* missing_advice(const ScenarioEvidence& seen) {
     if (!seen.bad_record.empty()) return bad_record_advice;
     if (seen.final_lag > 0)
         return QT_TRANSLATE_NOOP("ui::ScenarioText", "The application has not caught up. Fix its lag first.");
+
     if (seen.was_restarted && !seen.was_killed) {
         return QT_TRANSLATE_NOOP(
             "ui::ScenarioText",
@@ -147,6 +155,7 @@ const char* missing_advice(const ScenarioEvidence& seen) {
                                  "It probably commits offsets before their outputs are acknowledged. Set "
                                  "enable.auto.commit=false, and commit after flush() has reported no error.");
     }
+
     return QT_TRANSLATE_NOOP(
         "ui::ScenarioText",
         "It probably ignores failed sends. Check the result of each send before you commit, and keep "
@@ -167,6 +176,7 @@ CheckResult check_delivery(const Scenario& scenario, const ScenarioEvidence& see
                 ? QT_TRANSLATE_NOOP("ui::ScenarioText", "The records were not compared.")
                 : QT_TRANSLATE_NOOP("ui::ScenarioText", "It needs --input-topic and --output-topic."));
     }
+
     const DeliveryFindings& found = *seen.delivery;
     const std::string detail =
         fmt::format("{}: {} missing, {} duplicated.", pluralize(found.inputs, "record"), found.missing.count,
@@ -174,6 +184,7 @@ CheckResult check_delivery(const Scenario& scenario, const ScenarioEvidence& see
     if (found.missing.count > 0)
         return concluded(check, ScenarioState::failed, detail, missing_advice(seen), seen.first_missing);
     if (!is_exact || found.duplicated.count == 0) return concluded(check, ScenarioState::passed, detail);
+
     return concluded(
         check, ScenarioState::failed, detail,
         seen.dropped_responses
@@ -191,6 +202,7 @@ CheckResult check_order(const ScenarioEvidence& seen) {
     const CheckResult check{"order",
                             QT_TRANSLATE_NOOP("ui::ScenarioText", "The records of each key stay in order")};
     if (seen.delivery->reordered.count == 0) return check;
+
     return concluded(
         check, ScenarioState::failed,
         fmt::format("{} came after a later one.", pluralize(seen.delivery->reordered.count, "record")),
@@ -203,6 +215,7 @@ CheckResult check_order(const ScenarioEvidence& seen) {
 CheckResult check_rebalances(const ScenarioEvidence& seen, std::int64_t limit) {
     const CheckResult check{"rebalances",
                             QT_TRANSLATE_NOOP("ui::ScenarioText", "There is no rebalance storm")};
+
     for (const auto& [group, times] : seen.rebalances) {
         for (auto first = times.begin(); first != times.end(); ++first) {
             if (const auto count = std::upper_bound(first, times.end(), *first + 60) - first; count > limit) {
@@ -221,6 +234,7 @@ CheckResult check_rebalances(const ScenarioEvidence& seen, std::int64_t limit) {
 /// A denial explains why the application has stopped better than the general advice does.
 CheckResult with_denial(CheckResult check, const ScenarioEvidence& seen) {
     if (check.state != ScenarioState::failed || !seen.denial) return check;
+
     check.detail.insert(0, denial_line(seen));
     if (seen.bad_record.empty()) {
         check.advice =
@@ -249,6 +263,7 @@ const char* state_name(ScenarioState state) {
 std::vector<CheckResult> evaluate_checks(const Scenario& scenario, const ScenarioEvidence& evidence) {
     const ScenarioChecks& checks = scenario.checks;
     std::vector<CheckResult> results;
+
     if (checks.alive) results.push_back(with_denial(check_alive(evidence), evidence));
     if (evidence.was_awaited) results.push_back(with_denial(check_progress(evidence), evidence));
     if (checks.lag) results.push_back(with_denial(check_lag(evidence), evidence));
@@ -257,6 +272,7 @@ std::vector<CheckResult> evaluate_checks(const Scenario& scenario, const Scenari
     if (checks.order && evidence.delivery && !scenario.topics.input.empty())
         results.push_back(check_order(evidence));
     results.push_back(check_rebalances(evidence, checks.max_rebalances));
+
     return results;
 }
 
@@ -269,6 +285,7 @@ std::string missing_evidence(const Scenario& scenario, const ScenarioEvidence& e
     if (!evidence.only_fetched || evidence.final_lag || !scenario.checks.lag ||
         !scenario.checks.commands.empty())
         return {};
+
     return QT_TRANSLATE_NOOP("ui::ScenarioText",
                              "Only fetches were seen, which a client library continues even if the "
                              "application hangs. Commit offsets, name the output topic, or add --check.");

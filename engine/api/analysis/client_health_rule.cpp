@@ -23,6 +23,7 @@ bool is_active(const ClientEvidence& client) {
 
 ClientHealth judge_denial(const ClientEvidence& client) {
     if (!client.denial) return {};
+
     const std::optional<Operation> operation = client.denial->operation;
     const bool moves_records = !operation || operation == Operation::read || operation == Operation::write;
     const bool blocks_producer = operation == Operation::write || operation == Operation::describe ||
@@ -32,6 +33,7 @@ ClientHealth judge_denial(const ClientEvidence& client) {
                                 : blocks_producer && silent_since ? metadata_max_age_s
                                                                   : Occurrences::window_s;
     if (client.denials.age_s >= hold_s) return {};
+
     return {.state = moves_records || !is_active(client) ? ClientState::failing : ClientState::degraded,
             .cause = ClientCause::denied,
             .amount = client.denials.count,
@@ -41,19 +43,23 @@ ClientHealth judge_denial(const ClientEvidence& client) {
 ClientHealth judge_errors(const ClientEvidence& client, const TopicEvidence& topic) {
     const Occurrences& errors = topic.errors;
     if (errors.count == 0) return {};
+
     const bool retriable = kafka::retriable(topic.last_error);
     // Empty fetches are not counted as successes, so only a consumer's repeated errors prove a failure.
     const bool is_last_result = !topic.success_age_s || *topic.success_age_s > errors.age_s;
     const bool loses_records =
         topic.produces && (!retriable || (is_last_result && errors.age_s >= persistent_s));
     if (!loses_records && !persists(errors)) return {};
+
     // A client that merely looks up a missing topic can still do its work.
     const bool looks_up = !topic.produces && topic.last_error == kafka::ErrorCode::unknown_topic_or_partition;
     const bool fails = is_last_result && !(looks_up && is_active(client));
+
     const std::int64_t hold_s = !fails             ? Occurrences::window_s
                                 : client.connected ? metadata_max_age_s
                                                    : after_exit_s;
     if (errors.age_s >= hold_s || (!fails && retriable && client.planned)) return {};
+
     return {.state = fails ? ClientState::failing : ClientState::degraded,
             .cause = ClientCause::errors,
             .amount = errors.count,
@@ -65,8 +71,10 @@ ClientHealth judge_errors(const ClientEvidence& client, const TopicEvidence& top
 ClientHealth judge_silence(const ClientEvidence& client, const TopicEvidence& topic) {
     if (client.left || topic.unavailable == 0 || topic.outage_s < persistent_s) return {};
     if (!topic.success_age_s || *topic.success_age_s > topic.outage_s + ClientEvidence::in_use_s) return {};
+
     const bool silent = *topic.success_age_s >= persistent_s;
     if (!silent && client.planned) return {};
+
     return {.state = silent ? ClientState::failing : ClientState::degraded,
             .cause = ClientCause::no_response,
             .amount = topic.unavailable,
@@ -82,6 +90,7 @@ ClientHealth judge_stall(const ClientEvidence& client, const StallEvidence& stal
     const bool retries = stall.carried_records && stall.in_metadata &&
                          stall.wait_age_s < (client.connected ? metadata_max_age_s : after_exit_s);
     if (stall.age_s < persistent_s || !(waits || (retries && !client.left))) return {};
+
     return {.state =
                 stall.carried_records && !is_active(client) ? ClientState::failing : ClientState::degraded,
             .cause = ClientCause::no_response,
@@ -94,9 +103,11 @@ bool lag_grows(const std::vector<GroupEvidence::Commit>& commits) {
     constexpr std::size_t min_commits = 4;
     constexpr double min_behind_s = 10, min_shortfall = 0.1;
     if (commits.size() < min_commits) return false;
+
     const auto &first = commits.front(), &recent = commits[commits.size() - 3], &last = commits.back();
     const auto consumed = static_cast<double>(last.offsets - first.offsets);
     const double rate = consumed / static_cast<double>(last.time_s - first.time_s);
+
     const bool keeps_rising = first.lag < recent.lag && recent.lag < last.lag;
     return consumed > 0 && keeps_rising &&
            static_cast<double>(last.lag - first.lag) > min_shortfall * consumed &&
@@ -106,8 +117,10 @@ bool lag_grows(const std::vector<GroupEvidence::Commit>& commits) {
 ClientHealth judge_lag(const ClientEvidence& client, const GroupEvidence& group) {
     // A transaction marker at the end of a partition leaves a lag of 1 that no consumer removes.
     if (!client.connected || group.lag <= group.partitions) return {};
+
     const bool stalled = group.idle_s >= stalled_s;
     if (!stalled && !lag_grows(group.commits)) return {};
+
     // Brokers cannot distinguish a paused consumer from a blocked one, so lag alone is never a failure.
     return {.state = ClientState::degraded,
             .cause = stalled ? ClientCause::lag_stalled : ClientCause::lag_growing,
@@ -122,11 +135,13 @@ ClientHealth health_of(const ClientEvidence& client) {
     const auto consider = [&worst](ClientHealth health) {
         if (health.cause != ClientCause::none && health.state > worst.state) worst = std::move(health);
     };
+
     consider(judge_denial(client));
     for (const TopicEvidence& topic : client.topics) consider(judge_errors(client, topic));
     for (const TopicEvidence& topic : client.topics) consider(judge_silence(client, topic));
     for (const StallEvidence& stall : client.stalls) consider(judge_stall(client, stall));
     for (const GroupEvidence& group : client.groups) consider(judge_lag(client, group));
+
     if (client.connected && !client.planned && persists(client.misdirected))
         consider({ClientState::degraded, ClientCause::retrying, client.misdirected.count});
     if (client.connected && persists(client.throttles))

@@ -30,13 +30,16 @@ double max_replica_size(const TopicRow& topic, const PartitionRow& partition, do
     const double segment = std::min(static_cast<double>(topic.segment_bytes),
                                     rate * static_cast<double>(topic.segment_ms) / 1000);
     const double overshoot = segment + rate * check_seconds;
+
     // The coordinators' topics have few keys, so compaction leaves little but the active segment.
     if (topic.cleanup_policy.find("delete") == std::string::npos)
         return topic.internal ? overshoot : HUGE_VAL;
+
     double retained = HUGE_VAL;
     if (topic.retention_ms >= 0) retained = rate * static_cast<double>(topic.retention_ms) / 1000;
     if (topic.retention_bytes >= 0) retained = std::min(retained, static_cast<double>(topic.retention_bytes));
     double size = retained + overshoot;
+
     // Local retention deletes only segments that have been copied, and does not wait for the retention check.
     if (topic.remote_storage && (!partition.remote || partition.remote->store_error.empty())) {
         if (topic.local_retention_ms >= 0)
@@ -44,6 +47,7 @@ double max_replica_size(const TopicRow& topic, const PartitionRow& partition, do
         if (topic.local_retention_bytes >= 0)
             size = std::min(size, static_cast<double>(topic.local_retention_bytes) + segment);
     }
+
     return size;
 }
 
@@ -52,13 +56,16 @@ double seconds_to_fill(std::vector<ReplicaGrowth> replicas, double free) {
     std::ranges::sort(replicas, {}, &ReplicaGrowth::seconds);
     double rate = 0, elapsed = 0;
     for (const ReplicaGrowth& replica : replicas) rate += replica.rate;
+
     for (const ReplicaGrowth& replica : replicas) {
         const double growth = rate * (replica.seconds - elapsed);
         if (growth >= free) return elapsed + free / rate;
+
         free -= growth;
         elapsed = replica.seconds;
         rate -= replica.rate;
     }
+
     return HUGE_VAL;
 }
 
@@ -67,26 +74,31 @@ double seconds_to_fill(std::vector<ReplicaGrowth> replicas, double free) {
 DiskForecast forecast_disks(const RowStore& rows, const std::function<double(const PartitionRow&)>& rate_of) {
     using Outcome = DiskForecast::Outcome;
     const double check_seconds = retention_check_seconds(*rows.cluster.layout);
+
     std::map<std::int32_t, std::vector<ReplicaGrowth>> by_broker;
     for (const auto& [key, partition] : rows.partitions) {
         const double rate = rate_of(partition);
         if (rate <= 0) continue;
         const auto topic = rows.topics.find({key.topic});
         if (topic == rows.topics.end()) continue;
+
         const double room = max_replica_size(topic->second, partition, rate, check_seconds) -
                             static_cast<double>(partition.size);
         for (const std::int32_t id : partition.replicas)
             by_broker[id].push_back({std::max(0.0, room) / rate, rate});
     }
+
     double soonest = HUGE_VAL;
     for (const auto& [key, broker] : rows.brokers) {
         if (broker.disk == DiskState::full || broker.volume_full) return {Outcome::full};
         if (broker.disk_size <= 0) continue;
+
         const auto free = static_cast<double>(broker.disk_size - broker.disk_used);
         if (free <= 0) return {Outcome::full};
         if (const auto growing = by_broker.find(key.id); growing != by_broker.end())
             soonest = std::min(soonest, seconds_to_fill(growing->second, free));
     }
+
     if (std::isfinite(soonest)) return {Outcome::fills, soonest};
     return {by_broker.empty() ? Outcome::idle : Outcome::limited_by_retention};
 }
@@ -102,15 +114,18 @@ void DiskForecaster::sample(const PartitionRow& row, std::int64_t now_ms) {
     auto found = rates_.find(row.key);
     if (found == rates_.end() && row.bytes_in_rate <= 0) return;
     if (found == rates_.end()) found = rates_.emplace(row.key, WriteRate{0, now_ms, now_ms}).first;
+
     WriteRate& rate = found->second;
     // A row is reported only when it changes, so its last rate has held until now.
     const double seconds = static_cast<double>(std::max<std::int64_t>(0, now_ms - rate.sampled_ms)) / 1000;
     for (Mean* mean : {&rate.recent, &rate.steady}) mean->add(rate.latest, seconds);
+
     if (rate.latest > 0) rate.written_ms = now_ms;
     if (now_ms - rate.written_ms > max_pause_ms) {
         if (row.bytes_in_rate <= 0) return void(rates_.erase(found));
         rate = {.written_ms = now_ms};
     }
+
     rate.latest = row.bytes_in_rate;
     rate.sampled_ms = now_ms;
 }
@@ -128,6 +143,7 @@ void DiskForecaster::sample(const RowStore& rows, const std::vector<PartitionKey
 DiskForecast DiskForecaster::forecast(const RowStore& rows, std::int64_t now_ms) {
     std::erase_if(rates_, [&](const auto& entry) { return !rows.partitions.contains(entry.first); });
     for (const auto& [key, row] : rows.partitions) sample(row, now_ms);
+
     const auto forecast_with = [&](Mean WriteRate::* which) {
         return forecast_disks(rows, [&](const PartitionRow& row) {
             const auto found = rates_.find(row.key);
@@ -136,6 +152,7 @@ DiskForecast DiskForecaster::forecast(const RowStore& rows, std::int64_t now_ms)
             return mean.weight > 0 ? mean.sum / mean.weight : found->second.latest;
         });
     };
+
     const DiskForecast soon = forecast_with(&WriteRate::recent);
     const bool is_urgent = soon.outcome == DiskForecast::Outcome::fills && soon.seconds < 3600;
     return is_urgent ? soon : forecast_with(&WriteRate::steady);

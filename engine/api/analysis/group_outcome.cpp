@@ -54,12 +54,14 @@ std::vector<GroupOutcome> affected_groups(const RowStore& rows, const Loss& loss
                                           const std::vector<Group>& groups) {
     Outcomes outcomes;
     for (const PartitionOutcome& entry : prediction.partitions) outcomes[entry.key] = &entry;
+
     std::vector<GroupOutcome> hit;
     for (const Group& group : groups) {
         GroupOutcome result;
         result.group = group.id;
         result.members = static_cast<std::int32_t>(group.members.size());
         predict_coordinator(rows, outcomes, result);
+
         for (const PartitionKey& place : partitions_of_group(group)) {
             const auto outcome = outcomes.find(place);
             if (outcome == outcomes.end()) continue; // The topic was deleted.
@@ -70,6 +72,7 @@ std::vector<GroupOutcome> affected_groups(const RowStore& rows, const Loss& loss
             if (predicted.outcome != Outcome::offline && predicted.leader != rows.partitions.at(place).leader)
                 ++result.moved;
         }
+
         for (const GroupMember& member : group.members) {
             if (loss.kind == LossKind::az && az_of(rows, member) == loss.az)
                 result.lost.push_back(member.client_id);
@@ -77,6 +80,7 @@ std::vector<GroupOutcome> affected_groups(const RowStore& rows, const Loss& loss
         if (result.coordinator_moves || result.unread > 0 || result.moved > 0 || !result.lost.empty())
             hit.push_back(std::move(result));
     }
+
     std::ranges::stable_sort(hit, {}, [](const GroupOutcome& result) {
         const bool is_orphan = result.coordinator_moves && result.coordinator < 0;
         return std::tuple(!is_orphan, -result.unread, result.lost.empty(), !result.coordinator_moves);

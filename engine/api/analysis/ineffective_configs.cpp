@@ -88,11 +88,13 @@ std::optional<std::string> no_effect_warning(std::string_view key, ConfigUse use
     const auto warning = [&](std::string_view reason) {
         return fmt::format("{} has no effect in Riparium. {}", key, reason);
     };
+
     if (use == ConfigUse::dynamic && matches_config_pattern(key, configs_read_at_start)) {
         return fmt::format("{} has no effect in Riparium as a dynamic config. Set it in the cluster file's "
                            "broker_config, or with 'serve --config'.",
                            key);
     }
+
     if (key.starts_with("listener.name.") && !key.ends_with(".max.connections"))
         return warning("Only max.connections can be set per listener.");
     for (const auto& [reason, key_patterns] : ineffective_configs)

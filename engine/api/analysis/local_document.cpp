@@ -72,8 +72,10 @@ std::string local_name(std::string name, std::string_view fallback) {
 std::vector<AzLayout> local_azs(const std::vector<AzLayout>& racks, std::vector<std::string>& notes) {
     std::vector<AzLayout> azs;
     std::size_t next = 0;
+
     for (const AzLayout& rack : racks) {
         if (rack.brokers.empty()) continue;
+
         const std::string name = local_name(rack.name, "a");
         auto az = std::ranges::find(azs, name, &AzLayout::name);
         if (az == azs.end() && azs.size() < local_az_limit) az = azs.insert(az, {name, {}});
@@ -83,8 +85,10 @@ std::vector<AzLayout> local_azs(const std::vector<AzLayout>& racks, std::vector<
                 fmt::format("A local cluster has at most {} AZs, so the brokers of rack {} are in {}.",
                             local_az_limit, rack.name, az->name));
         }
+
         for (const BrokerLayout& broker : rack.brokers) az->brokers.push_back({.id = broker.id});
     }
+
     if (azs.empty()) azs.push_back({"a", {{.id = 1}}});
     return azs;
 }
@@ -99,11 +103,13 @@ void fit_brokers(ClusterLayout& layout, std::vector<std::string>& notes) {
             return az.brokers.size();
         })->brokers.pop_back();
     }
+
     std::set<std::int32_t> ids;
     for (const AzLayout& az : layout.azs)
         for (const BrokerLayout& broker : az.brokers) ids.insert(broker.id);
     if (ids.size() == layout.broker_count() && *ids.begin() >= 1 && *ids.rbegin() <= local_broker_id_limit)
         return;
+
     std::int32_t id = 0;
     for (AzLayout& az : layout.azs)
         for (BrokerLayout& broker : az.brokers) broker.id = ++id;
@@ -115,15 +121,18 @@ ClusterLayout closest_layout(const ResourcesResponse& dump, const std::string& n
                              std::vector<std::string>& notes) {
     ClusterLayout layout = dump.layout.value_or(ClusterLayout());
     layout.name = local_name(name, dump.layout ? dump.layout->name : "cluster");
+
     // These belong to one machine.
     layout.address_range = 0;
     layout.listeners.reach = ListenerReach::machine;
     layout.broker_config.erase("custom.advertised.listeners");
+
     if (!dump.layout) {
         layout.azs = local_azs(dump.azs, notes);
         fit_brokers(layout, notes);
     }
     follow_tiered_topics(layout, dump.resources);
+
     std::vector<std::string_view> omitted;
     for (const auto& setting : dump.broker_config) {
         if (is_portable_setting(setting.first))
@@ -135,6 +144,7 @@ ClusterLayout closest_layout(const ResourcesResponse& dump, const std::string& n
     }
     if (!omitted.empty())
         notes.push_back(fmt::format("These broker settings were left out: {}.", fmt::join(omitted, ", ")));
+
     return layout;
 }
 
@@ -147,6 +157,7 @@ void adapt_topics(const ResourcesResponse& dump, LocalDocument& clone) {
                                               brokers, topic.replication_factor));
             topic.replication_factor = brokers;
         }
+
         // These list the replicas of a reassignment in the source cluster.
         topic.config.erase("leader.replication.throttled.replicas");
         topic.config.erase("follower.replication.throttled.replicas");
@@ -156,6 +167,7 @@ void adapt_topics(const ResourcesResponse& dump, LocalDocument& clone) {
                 if (topic.config.erase(key) > 0) dropped.insert(key);
         }
     }
+
     if (!dropped.empty()) {
         clone.notes.push_back(
             fmt::format("These topic configs are not supported locally and were left out: {}.",
@@ -168,6 +180,7 @@ ComparedBrokers compared_brokers(const std::vector<AzLayout>& azs,
     ComparedBrokers brokers;
     brokers.is_document = is_document;
     for (const AzLayout& az : azs) brokers.count_by_az[local_name(az.name, "a")] += az.brokers.size();
+
     for (const auto& setting : config) {
         if (is_portable_setting(setting.first) ||
             (setting.first == remote_storage_system_key && setting.second == "true"))
@@ -190,6 +203,7 @@ ComparedBrokers brokers_of(const ClusterLayout& layout) {
 
 std::string drop_foreign_configs(ClusterResources& resources) {
     if (!resources.topics) return {};
+
     std::set<std::string> dropped;
     for (TopicSpec& topic : *resources.topics) {
         std::erase_if(topic.config, [&](const auto& setting) {
@@ -198,6 +212,7 @@ std::string drop_foreign_configs(ClusterResources& resources) {
             return true;
         });
     }
+
     if (dropped.empty()) return {};
     // The message has no location, but is made safe to print.
     return located_message(
@@ -209,6 +224,7 @@ LocalDocument document_of(const ResourcesResponse& dump, const std::string& name
     LocalDocument result;
     result.document.layout = closest_layout(dump, name, result.notes);
     result.document.resources = dump.resources;
+
     std::set<std::string> foreign;
     ClusterResources started = dump.resources;
     if (std::string ignored = drop_foreign_configs(started); !ignored.empty())
@@ -226,6 +242,7 @@ LocalDocument document_of(const ResourcesResponse& dump, const std::string& name
         result.notes.push_back(fmt::format("To start the file locally, remove these topic configs: {}.",
                                            fmt::join(foreign, ", ")));
     }
+
     return result;
 }
 
@@ -234,11 +251,13 @@ LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
     ClusterLayout& layout = clone.document.layout.emplace(closest_layout(dump, name, clone.notes));
     ClusterResources& resources = clone.document.resources = dump.resources;
     if (resources.topics) adapt_topics(dump, clone);
+
     if (layout.tiered_storage && !layout.tiered_storage->location.empty()) {
         layout.tiered_storage.emplace();
         clone.notes.push_back(
             "The clone keeps its remote segments in its data folder, not in the original's store.");
     }
+
     for (const ResourceList& list : resource_lists()) {
         if (list.clone_note.empty()) continue;
         if (list.size(resources) > 0) clone.notes.emplace_back(list.clone_note);
@@ -247,11 +266,13 @@ LocalDocument clone_of(const ResourcesResponse& dump, const std::string& name) {
     // Applying the schemas would give them new IDs, so the caller copies them if the clone has a registry.
     layout.features.set_enabled(schema_registry_setting, resources.schemas.has_value());
     resources.schemas.reset();
+
     if (has_pipelines(resources)) {
         clone.notes.push_back("The Lambda mappings and Firehose streams were left out, because they would "
                               "use the original's functions and buckets.");
     }
     for (const PipelineSection& section : pipeline_sections) (resources.*section.list).reset();
+
     if (!dump.layout && resources.acls && !resources.acls->empty()) {
         layout.broker_config["super.users"] = "User:ANONYMOUS";
         clone.notes.push_back("Plaintext clients are super users, so that the ACLs do not lock them out. To "

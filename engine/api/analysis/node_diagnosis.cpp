@@ -36,6 +36,7 @@ std::optional<NodeStatus> status_of(const RowStore& rows, const NodeRef& node) {
         const BrokerRow& row = found->second;
         return NodeStatus{row.az, row.state, row.frozen, row.state_since_ms};
     }
+
     const auto found = rows.controllers.find({node.id});
     if (found == rows.controllers.end()) return std::nullopt;
     const ControllerRow& row = found->second;
@@ -74,6 +75,7 @@ NodeDiagnosis diagnose_node(const RowStore& rows, const NodeRef& node) {
     diagnosis.node = node;
     const auto status = status_of(rows, node);
     if (!status) return diagnosis;
+
     diagnosis.since_ms = status->since_ms;
     if (const FaultRow* fault = fault_of_node(rows, node)) {
         diagnosis.condition = *condition_of_fault(fault->kind);
@@ -81,6 +83,7 @@ NodeDiagnosis diagnose_node(const RowStore& rows, const NodeRef& node) {
         diagnosis.fault = fault->key;
         if (diagnosis.condition != NodeCondition::disk_full) return diagnosis;
     }
+
     const auto az = rows.azs.find(status->az);
     const FaultRow* cut = find_az_isolation_fault(rows, status->az);
     if (cut || (az != rows.azs.end() && az->second.cut)) {
@@ -92,16 +95,19 @@ NodeDiagnosis diagnose_node(const RowStore& rows, const NodeRef& node) {
         return diagnosis;
     }
     if (diagnosis.condition == NodeCondition::disk_full) return diagnosis;
+
     if (status->frozen)
         diagnosis.condition = NodeCondition::frozen;
     else if (status->state == NodeState::fenced)
         diagnosis.condition = NodeCondition::fenced;
     else if (status->state == NodeState::offline)
         diagnosis.condition = NodeCondition::offline;
+
     const auto& maintenance = rows.cluster.maintenance;
     // Brokers and controllers share one range of IDs.
     if (diagnosis.condition == NodeCondition::offline && maintenance && node.id == maintenance->broker)
         diagnosis.condition = NodeCondition::maintenance;
+
     if (const auto broker = rows.brokers.find({node.id});
         diagnosis.condition == NodeCondition::fenced && broker != rows.brokers.end()) {
         diagnosis.reason = broker->second.state_reason;
@@ -109,11 +115,13 @@ NodeDiagnosis diagnose_node(const RowStore& rows, const NodeRef& node) {
         // A broker that cannot write requests fencing.
         if (diagnosis.reason == StateReason::unknown) attach_slow_disk_fault(rows, diagnosis);
     }
+
     return diagnosis;
 }
 
 std::string recovery_message(const BrokerRecovery& recovery) {
     const std::string broker = "Broker " + std::to_string(recovery.broker);
+
     switch (recovery.step) {
     case RecoveryStep::detected:
         return broker + " has failed, and will be replaced.";

@@ -26,12 +26,15 @@ std::optional<std::int32_t> replica_on_full_volume(const PartitionRow& row, cons
 
 PartitionState state_of(const PartitionRow& row, const Reach& reach) {
     if (row.leader < 0 || !reach.is_reachable(row.leader)) return PartitionState::offline;
+
     const auto in_sync = static_cast<std::int32_t>(row.isr.size());
     const std::optional<std::int32_t> needed = effective_min_isr(row);
     if ((needed && in_sync < *needed) || !reach.writes(row.leader)) return PartitionState::under_min_isr;
+
     // A record is committed only when the whole ISR has it, regardless of min.insync.replicas.
     const auto keeps_up = [&](std::int32_t id) { return id == row.leader || reach.follows(id, row.leader); };
     if (!std::ranges::all_of(row.isr, keeps_up)) return PartitionState::writes_wait;
+
     // A replica that a reassignment is still adding does not count as missing.
     const auto wanted = row.replicas.size() - row.adding.size();
     const bool is_full = replica_on_full_volume(row, reach).has_value();

@@ -22,13 +22,16 @@ public:
 
     void add(const PartitionRow& row) {
         if (partitions_.named.size() < PartitionSet::max_named) partitions_.named.push_back(row.key);
+
         const auto in_sync = static_cast<std::int32_t>(row.isr.size());
         const auto replicas = static_cast<std::int32_t>(row.replicas.size());
         keep_if_equal(partitions_.in_sync, in_sync);
         keep_if_equal(partitions_.replicas, replicas);
         keep_if_equal(partitions_.needed, effective_min_isr(row));
+
         ++partitions_.count;
         partitions_.internal += is_internal_topic(row.key.topic);
+
         for (const std::int32_t id : row.replicas)
             if (!contains(row.adding, id) && is_missing(row, id)) missing_brokers_.insert(id);
     }
@@ -42,6 +45,7 @@ public:
         result.kind = kind;
         result.severity = severity;
         result.partitions = partitions_;
+
         for (const std::int32_t id : missing_brokers_) {
             NodeDiagnosis cause = diagnose_node(rows, {NodeKind::broker, id});
             if (cause.condition == NodeCondition::none) {
@@ -51,6 +55,7 @@ public:
             }
             result.causes.push_back(cause);
         }
+
         return result;
     }
     std::optional<NodeRef> broker_in_most_isrs() const {
@@ -90,6 +95,7 @@ void add_network_problems(const RowStore& rows, std::vector<Problem>& problems) 
         const FaultRow* fault = find_az_isolation_fault(rows, name);
         if (!az.cut && !fault) continue;
         cut.insert(name);
+
         Problem result{.kind = ProblemKind::az_cut, .severity = Severity::bad, .az = name};
         if (fault) {
             result.fault = fault->key;
@@ -97,6 +103,7 @@ void add_network_problems(const RowStore& rows, std::vector<Problem>& problems) 
         }
         problems.push_back(std::move(result));
     }
+
     for (const auto& [key, fault] : rows.faults) {
         if (fault.kind != FaultKind::link || cut.contains(fault.az) || cut.contains(fault.to_az)) continue;
         problems.push_back({.kind = ProblemKind::link_impaired,
@@ -115,6 +122,7 @@ void add_node(const RowStore& rows, const NodeRef& node, ProblemKind kind, std::
     if (it.condition == NodeCondition::none || it.condition == NodeCondition::cut_off ||
         it.condition == NodeCondition::disk_full)
         return;
+
     problems.push_back({.kind = kind,
                         .severity = Severity::bad,
                         .node = node,
@@ -129,6 +137,7 @@ void add_disk_problem(const RowStore& rows, const NodeRef& node, DiskState state
                       std::vector<Problem>& problems) {
     const bool full = state == DiskState::full;
     if (state == DiskState::ok && used < nearly_full_ratio) return;
+
     Problem result{.kind = full                       ? ProblemKind::disk_full
                            : state == DiskState::slow ? ProblemKind::disk_slow
                                                       : ProblemKind::disk_nearly_full,
@@ -136,12 +145,14 @@ void add_disk_problem(const RowStore& rows, const NodeRef& node, DiskState state
                                : state == DiskState::slow ? Severity::info
                                                           : Severity::warning,
                    .node = node};
+
     for (const auto& [key, fault] : rows.faults) {
         if (fault.node != node) continue;
         if (fault.kind != (full ? FaultKind::disk_full : FaultKind::disk_slow)) continue;
         result.fault = key;
         result.since_ms = fault.since_ms;
     }
+
     problems.push_back(std::move(result));
 }
 
@@ -153,6 +164,7 @@ void add_nodes(const RowStore& rows, std::vector<Problem>& problems) {
             problems.push_back({.kind = ProblemKind::volume_full, .severity = Severity::bad, .node = node});
         add_disk_problem(rows, node, row.disk, row.volume_full ? 0 : disk_usage(row), problems);
     }
+
     for (const auto& [key, row] : rows.controllers) {
         const NodeRef node{NodeKind::controller, key.id};
         add_node(rows, node, ProblemKind::controller_lost, problems);
@@ -163,10 +175,12 @@ void add_nodes(const RowStore& rows, std::vector<Problem>& problems) {
 void add_quorum_problems(const RowStore& rows, std::vector<Problem>& problems) {
     const Quorum quorum = quorum_of(rows);
     if (quorum.total == 0) return;
+
     const auto report = [&](ProblemKind kind, Severity severity) {
         problems.push_back(
             {.kind = kind, .severity = severity, .alive = quorum.alive, .total = quorum.total});
     };
+
     // A leader still considers itself active for a moment after it has lost the quorum.
     if (!quorum.active || !quorum.elects())
         report(ProblemKind::no_active_controller, Severity::bad);
@@ -180,19 +194,23 @@ void add_partitions(const RowStore& rows, std::vector<Problem>& problems) {
     const auto in = [&](PartitionState state) -> PartitionCollector& {
         return gathered.try_emplace(state, reach).first->second;
     };
+
     for (const auto& [key, row] : rows.partitions) {
         const PartitionState state = state_of(row, reach);
         if (state == PartitionState::healthy) continue;
         in(state).add(row);
+
         if (state != PartitionState::at_min_isr) continue;
         in(state).count_isr_brokers(row);
         in(PartitionState::under_replicated).add(row);
     }
+
     const auto report = [&](PartitionState state, ProblemKind kind, Severity severity) {
         const auto at = gathered.find(state);
         if (at != gathered.end()) problems.push_back(at->second.problem(rows, kind, severity));
         return at == gathered.end() ? nullptr : &at->second;
     };
+
     report(PartitionState::offline, ProblemKind::partitions_offline, Severity::bad);
     report(PartitionState::under_min_isr, ProblemKind::writes_refused, Severity::bad);
     report(PartitionState::writes_wait, ProblemKind::writes_wait, Severity::bad);
@@ -209,15 +227,19 @@ void add_losses(const RowStore& rows, ProblemKind kind, Severity severity, std::
     for (const auto& [key, row] : rows.partitions) {
         const std::int64_t lost = row.lost.*records;
         if (lost == 0) continue;
+
         ++result.partitions.count;
         result.records += lost;
         result.since_ms = std::max(result.since_ms.value_or(0), row.lost.at_ms);
         result.losses.push_back({key, lost});
     }
+
     if (result.losses.empty()) return;
+
     std::ranges::stable_sort(result.losses, std::greater(), &PartitionLoss::records);
     if (result.losses.size() > PartitionSet::max_named) result.losses.resize(PartitionSet::max_named);
     for (const PartitionLoss& loss : result.losses) result.partitions.named.push_back(loss.key);
+
     problems.push_back(std::move(result));
 }
 
@@ -257,11 +279,13 @@ void add_remote_store_problems(const RowStore& rows, std::vector<Problem>& probl
                                 .fault = key,
                                 .total = fault.disk_delay_ms});
         }
+
         if (fault.kind != FaultKind::remote_store_unavailable) continue;
         failing.fault = key;
         failing.since_ms = fault.since_ms;
     }
     if (failing.fault || failing.partitions.count > 0) problems.push_back(std::move(failing));
+
     Problem damaged = remote_error_problem(rows, ProblemKind::remote_segment_damaged, Severity::bad,
                                            &RemoteLogState::segment_error);
     if (damaged.partitions.count > 0) problems.push_back(std::move(damaged));
@@ -274,6 +298,7 @@ void add_certificates(const SecurityRow& security, std::vector<Problem>& problem
             result = {.kind = ProblemKind::certificate_expired, .severity = Severity::bad};
         if (issue.kind == CertificateIssue::Kind::wrong_address)
             result = {.kind = ProblemKind::certificate_misplaced};
+
         if (issue.broker) result.node = NodeRef{NodeKind::broker, *issue.broker};
         result.since_ms = issue.until_ms;
         problems.push_back(std::move(result));
@@ -285,6 +310,7 @@ void add_restart_and_key_problems(const ClusterRow& cluster, std::vector<Problem
         problems.push_back(
             {.kind = ProblemKind::restart_due, .total = static_cast<std::int32_t>(cluster.outdated.size())});
     }
+
     if (!cluster.security.at_rest) return;
     for (const KeyRow& key : cluster.security.at_rest->keys) {
         if (key.use == KeyUse::disabled) {
@@ -328,6 +354,7 @@ bool is_planned(const RowStore& rows, const Problem& problem) {
     const auto restarts = [&](const NodeDiagnosis& it) {
         return it.condition != NodeCondition::apart && is_being_restarted(rows, it.node);
     };
+
     switch (problem.kind) {
     case ProblemKind::broker_lost:
     case ProblemKind::controller_lost:
@@ -344,6 +371,7 @@ bool is_planned(const RowStore& rows, const Problem& problem) {
             return restarted(it) ||
                    diagnose_node(rows, {NodeKind::controller, it.first.id}).condition == NodeCondition::none;
         };
+
         return std::ranges::any_of(rows.controllers, restarted) &&
                std::ranges::all_of(rows.controllers, works);
     }
@@ -360,6 +388,7 @@ void add_client_problems(std::span<const Client> clients, std::vector<Problem>& 
     std::ranges::stable_sort(unhealthy, std::greater(), [](const Client* it) {
         return std::pair(it->health.state, -it->health.since_ms);
     });
+
     const std::size_t listed = std::min(unhealthy.size(), max_client_problems);
     for (const Client* client : std::span(unhealthy).first(listed)) {
         problems.push_back(
@@ -376,6 +405,7 @@ void add_client_problems(std::span<const Client> clients, std::vector<Problem>& 
 std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> clients) {
     std::vector<Problem> problems;
     if (rows.cluster.state != ClusterState::running) return problems;
+
     add_client_problems(clients, problems);
     add_network_problems(rows, problems);
     add_nodes(rows, problems);
@@ -386,11 +416,13 @@ std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> c
     add_losses(rows, ProblemKind::records_truncated, Severity::info, &RecordLoss::uncommitted, problems);
     add_matching_partitions(rows, ProblemKind::coordinator_damaged, &PartitionRow::damaged, problems);
     add_matching_partitions(rows, ProblemKind::log_unreadable, &PartitionRow::unreadable, problems);
+
     const auto hangs = [&](const PartitionRow& row) {
         return row.last_stable_offset != row.high_watermark &&
                std::ranges::count(rows.cluster.hanging, std::pair(row.key.topic, row.key.partition)) > 0;
     };
     add_matching_partitions(rows, ProblemKind::hanging_transaction, hangs, problems);
+
     add_restart_and_key_problems(rows.cluster, problems);
     for (const ServiceStatus& service : rows.cluster.features.statuses())
         add_service_problems(service, problems);
@@ -401,10 +433,12 @@ std::vector<Problem> problems_of(const RowStore& rows, std::span<const Client> c
     }
     add_certificates(rows.cluster.security, problems);
     add_access_problems(rows.cluster, problems);
+
     for (Problem& problem : problems) {
         problem.planned = is_planned(rows, problem);
         if (problem.planned) problem.severity = Severity::info;
     }
+
     std::ranges::stable_sort(problems, {}, [](const Problem& it) {
         // A broker that is fenced without an injected fault is an effect of the controllers' state.
         const bool follows = it.condition == NodeCondition::fenced && !it.fault;

@@ -99,16 +99,19 @@ LagSum lag_of(const RowStore& rows, const Group& group, std::string_view topic) 
 std::optional<std::int64_t> lag_of(const RowStore& rows, const LoadGeneratorRow& generator) {
     const auto* plan = std::get_if<ConsumerPlan>(&generator.plan);
     if (!plan || generator.partitions.empty()) return std::nullopt;
+
     std::int64_t lag = 0;
     for (const AssignedPartition& assigned : generator.partitions) {
         const auto found = rows.partitions.find({assigned.topic, assigned.partition});
         if (found == rows.partitions.end()) continue;
         const PartitionRow& row = found->second;
         if (row.offsets_unknown) return std::nullopt;
+
         const std::int64_t first = plan->from_beginning ? row.log_start_offset : row.high_watermark;
         const std::int64_t next = assigned.position >= 0 ? assigned.position : first;
         lag += std::max<std::int64_t>(0, row.high_watermark - std::max(next, row.log_start_offset));
     }
+
     return lag;
 }
 

@@ -21,13 +21,16 @@ Reach::Reach(const RowStore& rows) {
         if (fault.kind == FaultKind::link && (fault.link.cut || fault.link.loss >= 1))
             dead_links_.insert({fault.az, fault.to_az});
     }
+
     // Without an active controller, no broker can register.
     const Quorum quorum = quorum_of(rows);
     const bool elects = quorum.elects() && (quorum.total == 0 || quorum.active);
+
     for (const auto& [key, row] : rows.brokers) {
         // A starting broker serves no clients until it has registered. With a working quorum, it gets
         // partitions only after that.
         const bool up = row.state != NodeState::offline && (row.state != NodeState::starting || elects);
+
         Broker& entry = brokers_[key.id];
         entry.az = row.az;
         entry.runs = up && !is_down(diagnose_node(rows, {NodeKind::broker, key.id}).condition);

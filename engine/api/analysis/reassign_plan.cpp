@@ -29,20 +29,24 @@ public:
             else
                 --load_[id];
         }
+
         while (to.size() < std::min(want, allowed_.size())) {
             const std::int32_t added = pick_target_broker(to);
             // The new replica takes the position of the one it replaces, to keep the preferred leader.
             const auto gap = std::find_if(row.replicas.begin(), row.replicas.end(), [&](std::int32_t id) {
                 return !contains(to, id) && !contains(replaced_, id);
             });
+
             std::size_t place = to.size();
             if (gap != row.replicas.end()) {
                 replaced_.push_back(*gap);
                 place = std::min(to.size(), static_cast<std::size_t>(gap - row.replicas.begin()));
             }
+
             to.insert(to.begin() + static_cast<std::ptrdiff_t>(place), added);
             ++load_[added];
         }
+
         replaced_.clear();
         return to;
     }
@@ -53,12 +57,14 @@ public:
         std::vector<std::int32_t> fullest_first = to;
         std::stable_sort(fullest_first.begin(), fullest_first.end(),
                          [&](std::int32_t a, std::int32_t b) { return load_[a] > load_[b]; });
+
         for (const std::int32_t full : fullest_first) {
             std::vector<std::int32_t> rest = to;
             std::erase(rest, full);
             const std::int32_t target = pick_target_broker(rest, &to);
             if (target < 0 || load_[target] + 1 >= load_[full]) continue;
             if (replicas_in_same_az(rest, target) > replicas_in_same_az(rest, full)) continue;
+
             --load_[full];
             ++load_[target];
             *std::find(to.begin(), to.end(), full) = target;
@@ -82,15 +88,19 @@ private:
                                     const std::vector<std::int32_t>* without = nullptr) {
         std::int32_t found = -1;
         std::tuple<int, int, std::int32_t, std::int32_t> best_cost;
+
         for (const std::int32_t id : allowed_) {
             if (contains(with, id) || (without && contains(*without, id))) continue;
+
             const auto row = rows_.brokers.find({id});
             const bool down = row == rows_.brokers.end() || row->second.state != NodeState::online;
             const std::tuple cost(replicas_in_same_az(with, id), down ? 1 : 0, load_[id], id);
             if (found >= 0 && cost >= best_cost) continue;
+
             found = id;
             best_cost = cost;
         }
+
         return found;
     }
 
@@ -113,29 +123,35 @@ ReassignPlan plan_moves(const RowStore& rows, const PlanRequest& request, bool s
     ReassignPlan plan;
     Planner planner(rows, request);
     plan.before = planner.load();
+
     const auto plan_partition = [&](const PartitionRow& row) {
         // Replicas that another reassignment is adding do not count toward the replication factor.
         const std::size_t now = row.replicas.size() - row.adding.size();
         const auto want = static_cast<std::size_t>(
             request.replication_factor > 0 ? request.replication_factor : static_cast<std::int32_t>(now));
+
         std::vector<std::int32_t> to = planner.assign(row, want);
         if (to.size() < want) ++plan.partitions_lacking_brokers;
         while (spread && planner.balance_one_replica(to)) {
         }
         if (to == row.replicas) return;
+
         PlannedMove move{row.key, row.replicas, std::move(to), 0, row.size_unknown};
         for (const std::int32_t id : move.to)
             if (!contains(move.from, id)) move.bytes += row.size;
+
         plan.bytes += move.bytes;
         plan.size_unknown |= move.size_unknown;
         plan.moves.push_back(std::move(move));
     };
+
     if (request.partitions.empty())
         for (const auto& [key, row] : rows.partitions) plan_partition(row);
     for (const PartitionKey& key : request.partitions) {
         if (const auto found = rows.partitions.find(key); found != rows.partitions.end())
             plan_partition(found->second);
     }
+
     plan.after = planner.load();
     return plan;
 }
@@ -146,6 +162,7 @@ ReassignPlan plan_drain(const RowStore& rows, std::int32_t broker) {
         if (key.id != broker) request.brokers.insert(key.id);
     for (const auto& [key, row] : rows.partitions)
         if (contains(row.replicas, broker)) request.partitions.push_back(key);
+
     if (request.partitions.empty() || request.brokers.empty()) {
         ReassignPlan none;
         none.partitions_lacking_brokers = static_cast<std::int32_t>(request.partitions.size());

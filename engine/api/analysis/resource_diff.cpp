@@ -29,6 +29,7 @@ std::string canonical_config_value(std::string_view value) {
     for (const std::string& part : base::split(value, ',')) {
         const std::string_view word = base::trimmed(part);
         const std::string lower = base::lower_case(word);
+
         if (const auto integer = whole_text_as<std::int64_t>(word))
             canonical += std::to_string(*integer);
         else if (const auto real = whole_text_as<double>(word))
@@ -37,6 +38,7 @@ std::string canonical_config_value(std::string_view value) {
             canonical += lower == "true" || lower == "false" ? std::string_view(lower) : word;
         canonical += ',';
     }
+
     return canonical;
 }
 
@@ -44,6 +46,7 @@ ResourceTable resource_table(const std::vector<TopicSpec>& topics) {
     ResourceTable table;
     for (const TopicSpec& topic : topics) {
         if (is_internal_topic(topic.name)) continue;
+
         ResourceFields& fields = table[topic.name];
         if (topic.partitions > 0) fields["partitions"] = std::to_string(topic.partitions);
         if (topic.replication_factor > 0)
@@ -51,6 +54,7 @@ ResourceTable resource_table(const std::vector<TopicSpec>& topics) {
         for (const auto& [key, value] : topic.config) fields[std::string(config_field_prefix) + key] = value;
         if (!topic.seed.empty()) fields["seed"] = topic.seed;
     }
+
     return table;
 }
 
@@ -95,12 +99,14 @@ std::vector<FieldChange> changed_fields(const ResourceFields& before, const Reso
             changes.push_back({field, old->second, value});
         }
     }
+
     if (mode != DiffMode::keep_undeclared) {
         for (const auto& [field, value] : before) {
             if (!after.contains(field) && !is_count_field(field))
                 changes.push_back({field, value, std::nullopt});
         }
     }
+
     // A seed is not a property of a cluster, and is never taken back.
     std::erase_if(changes, [mode](const FieldChange& change) {
         return change.field == "seed" && (mode == DiffMode::compare || !change.after);
@@ -139,14 +145,17 @@ void append_differences(ResourceType type, const ResourceTable& before, const Re
         } else {
             for (const auto& [field, value] : fields) change.fields.push_back({field, std::nullopt, value});
         }
+
         std::ranges::stable_partition(change.fields,
                                       [](const FieldChange& one) { return is_count_field(one.field); });
         changes.push_back(std::move(change));
     }
+
     const ChangeAction undeclared =
         mode == DiffMode::keep_undeclared ? ChangeAction::keep : ChangeAction::remove;
     for (const auto& [name, fields] : before) {
         if (after.contains(name)) continue;
+
         ResourceChange change{undeclared, type, name, {}, {}};
         if (mode == DiffMode::compare) // A comparison describes both sides alike.
             for (const auto& [field, value] : fields) change.fields.push_back({field, value, std::nullopt});
@@ -164,10 +173,12 @@ std::vector<ResourceChange> all_differences(const ClusterResources& before, cons
         if (old && wanted)
             append_differences(type, resource_table(*old), resource_table(*wanted), mode, changes);
     };
+
     append(ResourceType::topic, before.topics, after.topics);
     append(ResourceType::user, before.users, after.users);
     append(ResourceType::quota, before.quotas, after.quotas);
     append(ResourceType::acl, before.acls, after.acls);
+
     if (mode != DiffMode::compare) return changes; // Features make their own plans.
     for (const ComparedResource& resource : base::extensions<ComparedResource>()) {
         if (const auto old = resource.table(before), wanted = resource.table(after); old && wanted)
@@ -183,6 +194,7 @@ std::string why_impossible(const std::string& topic, const FieldChange& change) 
                            "its partitions first, or declare {}.",
                            topic, *change.before, *change.after, *change.before);
     }
+
     if (change.field == "partitions" &&
         whole_text_as<int>(*change.after) < whole_text_as<int>(*change.before)) {
         return fmt::format("Topic {0} has {1} partitions, and Kafka cannot reduce them to {2}. Declare {1}, "
@@ -233,6 +245,7 @@ std::span<const ResourceList> resource_lists() {
         resource_list<&ClusterResources::functions>(function, "function"),
         resource_list<&ClusterResources::mappings>(mapping, "mapping"),
         resource_list<&ClusterResources::firehose>(firehose, "firehose")};
+
     return lists;
 }
 
@@ -323,12 +336,15 @@ std::vector<ResourceChange> plan_changes(const ClusterResources& current, const 
                (it.action == ChangeAction::remove || it.action == ChangeAction::keep) &&
                std::ranges::binary_search(desired.retained_topics, it.name);
     });
+
     if (desired.users) name_password_variables(*desired.users, changes);
+
     for (ResourceChange& change : changes) {
         if (change.type != ResourceType::topic || change.action != ChangeAction::update) continue;
         for (const FieldChange& field : change.fields) {
             const std::string reason = why_impossible(change.name, field);
             if (reason.empty()) continue;
+
             change.action = ChangeAction::impossible;
             change.note = located_message(desired, change.type, change.name, field.field, reason);
             break;
@@ -351,6 +367,7 @@ std::vector<FieldChange> compare_brokers(const ComparedBrokers& left, const Comp
         }
         return fields;
     };
+
     return changed_fields(fields_of(left, right), fields_of(right, left), DiffMode::compare);
 }
 

@@ -14,6 +14,7 @@ bool quorum_is_complete(const RowStore& rows) {
     const auto leader =
         std::ranges::find_if(rows.controllers, [](const auto& it) { return it.second.active; });
     if (leader == rows.controllers.end()) return false;
+
     for (const auto& [key, row] : rows.controllers) {
         // A restarted voter reads its role from disk. Only a high watermark proves contact with the leader.
         const bool follows = row.role == QuorumRole::follower && row.high_watermark > 0;
@@ -27,10 +28,12 @@ bool quorum_is_complete(const RowStore& rows) {
 
 bool ready_for_restart(const RowStore& rows, std::optional<std::int32_t> except_broker) {
     if (!quorum_is_complete(rows)) return false;
+
     for (const auto& [name, az] : rows.azs)
         if (az.cut) return false;
     for (const auto& [key, link] : rows.links)
         if (link.state.cut) return false;
+
     for (const auto& [key, broker] : rows.brokers)
         if (key.id != except_broker && !node_is_working(broker)) return false;
     for (const auto& [key, partition] : rows.partitions) {

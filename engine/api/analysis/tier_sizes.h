@@ -16,16 +16,19 @@ constexpr std::int64_t local_retention(std::int64_t local, std::int64_t total) {
 /// Estimates the part of a topic that only the remote tier has, from its share of the remote offsets.
 inline std::int64_t remote_only_size(const RowStore& rows, const TopicRow& topic) {
     if (topic.remote_size == 0) return 0;
+
     double bytes = 0;
     for (auto at = rows.partitions.lower_bound({topic.name, 0});
          at != rows.partitions.end() && at->first.topic == topic.name; ++at) {
         const PartitionRow& row = at->second;
         if (!row.remote || row.remote->highest_remote_offset < row.log_start_offset) continue;
+
         const double share =
             static_cast<double>(row.remote->local_log_start_offset - row.log_start_offset) /
             (static_cast<double>(row.remote->highest_remote_offset - row.log_start_offset) + 1);
         bytes += static_cast<double>(row.remote->size) * std::clamp(share, 0.0, 1.0);
     }
+
     return static_cast<std::int64_t>(bytes);
 }
 

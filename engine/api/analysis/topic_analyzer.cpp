@@ -11,10 +11,12 @@ void TopicAnalyzer::SizeHistogram::add(const std::optional<base::Bytes>& bytes) 
         ++nulls_;
         return;
     }
+
     constexpr int significant_bits = 10;
     const auto size = static_cast<std::int64_t>(bytes->size());
     const int dropped_bits = std::max(0, static_cast<int>(std::bit_width(bytes->size())) - significant_bits);
     ++buckets_[size >> dropped_bits << dropped_bits];
+
     min_ = count_++ == 0 ? size : std::min(min_, size);
     max_ = std::max(max_, size);
     bytes_ += size;
@@ -25,6 +27,7 @@ SizeStatistics TopicAnalyzer::SizeHistogram::statistics() const {
     result.nulls = nulls_;
     result.bytes = bytes_;
     if (count_ == 0) return result;
+
     auto bucket = buckets_.begin();
     std::int64_t reached = bucket->second;
     for (const int quantile : size_quantiles) {
@@ -41,9 +44,11 @@ void TopicAnalyzer::add(std::int32_t partition, std::optional<base::Bytes> key,
     totals.partition = partition;
     ++totals.records;
     totals.bytes += static_cast<std::int64_t>((key ? key->size() : 0) + (value ? value->size() : 0));
+
     key_sizes_.add(key);
     value_sizes_.add(value);
     if (!key) return;
+
     // Keys are identified by a 64-bit hash. A collision among the keys that are kept is unlikely enough.
     const std::uint64_t hash = std::hash<std::string_view>()(base::as_text(*key));
     sample_key(hash);
@@ -82,12 +87,14 @@ std::vector<KeyStatistics> TopicAnalyzer::hot_keys() const {
     std::vector<const KeyStatistics*> candidates;
     for (const auto& [hash, key] : counted_keys_)
         if (key.records > decrements_) candidates.push_back(&key);
+
     const auto last =
         candidates.begin() + static_cast<std::ptrdiff_t>(std::min(candidates.size(), max_hot_keys));
     std::partial_sort(candidates.begin(), last, candidates.end(), [](const auto* a, const auto* b) {
         return a->records != b->records ? a->records > b->records
                                         : base::as_text(a->prefix) < base::as_text(b->prefix);
     });
+
     std::vector<KeyStatistics> keys;
     for (auto it = candidates.begin(); it != last; ++it) keys.push_back(**it);
     return keys;
@@ -105,8 +112,10 @@ TopicStatistics TopicAnalyzer::statistics() const {
         result.skew = static_cast<double>(largest) * static_cast<double>(partitions_.size()) /
                       static_cast<double>(result.records);
     }
+
     result.keys = key_sizes_.statistics();
     result.values = value_sizes_.statistics();
+
     result.distinct_keys = std::min(static_cast<std::int64_t>(sampled_keys_.size()) << sample_bits_,
                                     result.records - result.keys.nulls);
     result.distinct_keys_exact = sample_bits_ == 0;

@@ -42,6 +42,7 @@ Survivors find_survivors(const RowStore& rows, const Loss& loss, WhatIf& result)
             left.brokers.insert(key.id);
         }
     }
+
     for (const auto& [key, row] : rows.controllers) {
         const NodeRef node{NodeKind::controller, key.id};
         if (!is_alive_node(rows, node)) continue;
@@ -54,6 +55,7 @@ Survivors find_survivors(const RowStore& rows, const Loss& loss, WhatIf& result)
             ++result.controllers_left;
         }
     }
+
     result.controllers_needed = static_cast<std::int32_t>(rows.controllers.size() / 2 + 1);
     if (rows.controllers.empty()) result.controllers_needed = 0;
     left.quorum = result.quorum();
@@ -85,6 +87,7 @@ std::int32_t elect(const PartitionRow& row, const std::vector<std::int32_t>& isr
         }
         return -1;
     };
+
     const std::int32_t leader = pick(isr);
     return leader >= 0 ? leader : pick(row.eligible);
 }
@@ -163,9 +166,11 @@ std::int64_t WhatIf::without_survivor() const {
 WhatIf what_if(const RowStore& rows, const Loss& loss) {
     WhatIf result;
     const Survivors left = find_survivors(rows, loss, result);
+
     const Reach reach(rows);
     result.partitions.reserve(rows.partitions.size());
     for (const auto& [key, row] : rows.partitions) result.partitions.push_back(outcome_of(row, left, reach));
+
     std::stable_sort(result.partitions.begin(), result.partitions.end(),
                      [](const PartitionOutcome& a, const PartitionOutcome& b) {
                          // User topics come before internal topics.

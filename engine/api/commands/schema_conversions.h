@@ -13,6 +13,7 @@ inline serde::SchemaLookup to_lookup(const serde::SchemaId& id,
     using Status = serde::SchemaLookup::Status;
     if (response)
         return {id, Status::found, {}, response->schema.subject, response->schema.version, response->source};
+
     serde::SchemaLookup lookup{.id = id, .status = Status::unavailable, .error = response.error().detail};
     if (response.error().is(base::ErrorCategory::not_found)) lookup.status = Status::not_found;
     if (response.error().is(base::ErrorCategory::not_supported)) lookup.status = Status::no_registry;

@@ -18,11 +18,13 @@ std::vector<std::pair<std::string, std::string>> own_addresses(const ClusterRow&
         if (!addresses.empty())
             all.emplace_back(fmt::format("{}{}}}", address_placeholder_prefix, name), addresses);
     };
+
     if (cluster.features.get<SchemaRegistryRow>().kind == SchemaRegistryRow::Kind::confluent) {
         add("schema.registry.url", cluster.features.get<SchemaRegistryRow>().url);
         for (const std::string& url : cluster.features.get<SchemaRegistryRow>().other_urls)
             add("schema.registry.url", url);
     }
+
     // In the order of ListenerKind.
     constexpr std::array suffixes{"", ".tls", ".scram", ".sasl_plaintext", ".iam"};
     const std::string servers = "bootstrap.servers";
@@ -38,12 +40,14 @@ std::vector<std::pair<std::string, std::string>> own_addresses(const ClusterRow&
 std::vector<std::string> normalized_addresses(std::string_view list) {
     constexpr std::string_view loopback = "127.0.0.1:";
     std::vector<std::string> addresses = base::split(list, ',');
+
     for (std::string& address : addresses) {
         address = base::lower_case(base::trimmed(address));
         if (address.ends_with('/')) address.pop_back();
         if (const auto at = address.find(loopback); at != address.npos)
             address.replace(at, loopback.size(), "localhost:");
     }
+
     std::erase(addresses, "");
     return addresses;
 }
@@ -65,6 +69,7 @@ base::Result<std::string> resolve_address_placeholder(const ClusterRow& cluster,
     if (current != value && with_address_placeholder(cluster, current) == value) return current;
     for (const auto& [placeholder, addresses] : own_addresses(cluster))
         if (placeholder == value) return addresses;
+
     return base::Error(base::ErrorCategory::invalid_config,
                        fmt::format("This cluster has no address for {}. Enable that listener or the schema "
                                    "registry, or write the address.",

@@ -10,11 +10,13 @@ namespace {
 std::string pipeline_value_text(const base::Json& value) {
     if (value.is_string()) return std::string(value.get_string());
     if (!value.is_structured()) return base::json_text(value);
+
     std::vector<std::string> parts;
     if (value.is_array()) {
         for (const base::Json& item : value.get_array()) parts.push_back(pipeline_value_text(item));
         return fmt::format("[{}]", fmt::join(parts, ", "));
     }
+
     for (const auto& [path, text] : pipeline_fields(value.get_object())) parts.push_back(path + ": " + text);
     return fmt::format("{{{}}}", fmt::join(parts, ", "));
 }
@@ -48,6 +50,7 @@ std::map<std::string, std::string> pipeline_fields(const base::JsonObject& reque
         else
             fields[key] = pipeline_value_text(member.value());
     }
+
     return fields;
 }
 

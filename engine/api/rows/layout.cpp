@@ -33,11 +33,13 @@ bool is_layout_name_char(char c) {
 /// Returns why `name` is invalid, or an empty string. `subject` is "A cluster" or "An AZ".
 std::string name_problem(std::string_view subject, std::string_view name) {
     if (name.empty()) return fmt::format("{} needs a name.", subject);
+
     const auto bad = std::ranges::find_if_not(name, is_layout_name_char);
     if (bad == name.end()) {
         return name.size() <= max_name ? ""
                                        : fmt::format("{} name has at most {} letters.", subject, max_name);
     }
+
     // Include the UTF-8 continuation bytes, which begin with the bits 10.
     const auto next = std::find_if(bad + 1, name.end(), [](char c) { return (c & 0xC0) != 0x80; });
     const std::string letter = *bad == ' ' ? "a space" : fmt::format("“{}”", std::string_view(bad, next));
@@ -47,9 +49,11 @@ std::string name_problem(std::string_view subject, std::string_view name) {
 void add_az_problems(const ClusterLayout& layout, std::vector<LayoutProblem>& found) {
     std::set<std::string> az_names;
     std::set<std::int32_t> ids;
+
     for (std::size_t a = 0; a < layout.azs.size(); ++a) {
         const AzLayout& az = layout.azs[a];
         const std::string path = fmt::format("azs[{}]", a);
+
         if (auto error = name_problem("An AZ", az.name); !error.empty())
             found.push_back({path + ".name", std::move(error)});
         if (!az_names.insert(az.name).second)
@@ -58,6 +62,7 @@ void add_az_problems(const ClusterLayout& layout, std::vector<LayoutProblem>& fo
             found.push_back(
                 {path + ".brokers", fmt::format("AZ {} has no broker: add one or remove the AZ.", az.name)});
         }
+
         for (std::size_t b = 0; b < az.brokers.size(); ++b) {
             const BrokerLayout& broker = az.brokers[b];
             const std::string at = fmt::format("{}.brokers[{}]", path, b);
@@ -99,9 +104,11 @@ base::Result<ClusterLayout> preset(std::string_view name) {
             base::ErrorCategory::invalid_argument,
             fmt::format("There is no preset \"{}\". Presets: {}", name, fmt::join(preset_names(), ", "))};
     }
+
     ClusterLayout layout;
     layout.name = std::string(name);
     layout.azs.resize(static_cast<std::size_t>(found->azs));
+
     std::int32_t id = 1;
     for (std::size_t i = 0; i < layout.azs.size(); ++i)
         layout.azs[i].name = std::string(1, static_cast<char>('a' + i));
@@ -118,6 +125,7 @@ std::vector<LayoutProblem> problems_of(const ClusterLayout& layout) {
         found.push_back({"azs", fmt::format("A cluster has 1 to {} availability zones, this one {}.", max_azs,
                                             layout.azs.size())});
     }
+
     if (layout.plaintext_port == 0) found.push_back({"listeners.plaintext", "Port 0 cannot be listened on."});
     if (std::ranges::count(violated_listener_rules(layout.listeners), ListenerRule::nothing_open) > 0) {
         found.push_back(
@@ -130,6 +138,7 @@ std::vector<LayoutProblem> problems_of(const ClusterLayout& layout) {
              "Any client on the local network could read, write and delete records without authentication. "
              "Enable scram, or mtls without tls: only authenticated listeners are exposed to the network."});
     }
+
     if (layout.address_range < 0 || layout.address_range > last_range)
         found.push_back({"addresses", "The address range must be between 127.1.0.0/16 and 127.254.0.0/16."});
     if (layout.broker_count() > max_brokers)

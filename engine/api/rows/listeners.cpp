@@ -70,18 +70,21 @@ void ListenerPlan::open(ListenerKind kind, bool open) {
 std::vector<ListenerRule> violated_listener_rules(const ListenerPlan& plan, bool allow_without_acl) {
     std::vector<ListenerRule> broken;
     const bool certificates = plan.certificate != ClientCertificate::none;
+
     if (!plan.plaintext && !plan.tls && !plan.scram && !plan.iam && !plan.sasl_plaintext)
         broken.push_back(ListenerRule::nothing_open);
     if (lacks_authentication(plan)) broken.push_back(ListenerRule::network_needs_authentication);
     if (certificates && !plan.tls) broken.push_back(ListenerRule::certificates_need_tls_listener);
     if ((plan.scram || plan.iam || (certificates && plan.tls)) && !plan.in_cluster_tls)
         broken.push_back(ListenerRule::login_needs_in_cluster_tls);
+
     if (plan.reach == ListenerReach::network) {
         if (plan.allows_unauthenticated())
             broken.push_back(ListenerRule::public_access_excludes_unauthenticated);
         if (allow_without_acl && (plan.scram || (certificates && plan.tls)))
             broken.push_back(ListenerRule::public_access_needs_deny_by_default);
     }
+
     if (plan.sasl_plaintext) broken.push_back(ListenerRule::no_login_without_encryption);
     return broken;
 }
@@ -91,14 +94,17 @@ ListenerPlan nearest_msk_plan(ListenerPlan plan) {
         plan.sasl_plaintext = false;
         plan.scram = true; // Existing SASL users can still authenticate.
     }
+
     const bool certificates = plan.certificate != ClientCertificate::none;
     if (certificates) plan.tls = true;
     if (lacks_authentication(plan)) plan.scram = true;
+
     if (plan.reach == ListenerReach::network) {
         plan.plaintext = false;
         plan.tls = certificates;
         if (certificates) plan.certificate = ClientCertificate::required;
     }
+
     if (plan.scram || plan.iam || certificates) plan.in_cluster_tls = true;
     if (!plan.plaintext && !plan.tls && !plan.scram && !plan.iam) plan.tls = true; // MSK's default
     return plan;

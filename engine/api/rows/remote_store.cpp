@@ -19,11 +19,13 @@ std::optional<LayoutProblem> remote_store_problem(const RemoteStoreConfig& store
     const auto problem = [](const char* key, const char* message) {
         return LayoutProblem{fmt::format("tiered_storage.{}", key), message};
     };
+
     if (store.is_s3() ? store.location == "s3://"
                       : !store.location.empty() && !store.location.starts_with('/')) {
         return problem("location",
                        "The remote store must be s3://BUCKET/PREFIX or the absolute path of a folder.");
     }
+
     for (const auto& [key, text] : {std::pair("location", &store.location),
                                     {"s3_endpoint", &store.s3_endpoint},
                                     {"s3_region", &store.s3_region},
@@ -38,6 +40,7 @@ std::optional<LayoutProblem> remote_store_problem(const RemoteStoreConfig& store
         if (store.is_s3() && text != &store.aws_profile && text->find(' ') != std::string::npos)
             return problem(key, "The location, endpoint and region of an S3 store cannot contain spaces.");
     }
+
     const std::string& endpoint = store.s3_endpoint;
     const bool is_url = endpoint.starts_with("http://") || endpoint.starts_with("https://");
     if (!endpoint.empty() && (!is_url || endpoint.find_first_of("@?#") != std::string::npos)) {
@@ -73,6 +76,7 @@ std::optional<LayoutProblem> tiered_storage_problem(const ClusterLayout& layout)
                    : "remote.log.storage.system.enable requires a remote store. Enable tiered storage on the "
                      "Storage page, or run 'ripariumctl tiered-storage enable'."};
     }
+
     return tiered ? remote_store_problem(*layout.tiered_storage) : std::nullopt;
 }
 

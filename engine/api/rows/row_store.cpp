@@ -6,6 +6,7 @@ namespace api {
 
 void apply(RowStore& rows, const Batch& batch) {
     if (batch.full) rows = {.cluster = std::move(rows.cluster)};
+
     const auto forget = [](auto& store, const auto& gone) {
         for (const auto& key : gone) store.erase(key);
     };
@@ -16,6 +17,7 @@ void apply(RowStore& rows, const Batch& batch) {
     forget(rows.faults, batch.removed_faults);
     forget(rows.load_generators, batch.removed_load_generators);
     forget(rows.groups, batch.removed_groups);
+
     if (batch.cluster) rows.cluster = *batch.cluster;
     for (const auto& row : batch.azs) rows.azs[row.name] = row;
     for (const auto& row : batch.brokers) rows.brokers[{row.id}] = row;

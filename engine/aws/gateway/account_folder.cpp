@@ -19,6 +19,7 @@ void confine_clusters(MskStore& store, const fs::path& account) {
         std::erase(path, '\0');
         path = (account / folder / (fs::path(path).stem().string() + suffix)).string();
     };
+
     for (auto& [arn, cluster] : store.clusters) {
         if (cluster.adopted) continue;
         confine(cluster.document, "clusters", ".riparium");
@@ -30,12 +31,15 @@ void confine_clusters(MskStore& store, const fs::path& account) {
 void relocate_account(AccountStore& store, const fs::path& account) {
     const std::string before = std::exchange(store.journal.folder, account.string());
     if (before == account.string()) return;
+
     std::error_code error;
     const bool is_copy = exists(fs::path(before) / local::account_store_file, error) &&
                          !equivalent(fs::path(before), account, error);
+
     std::vector<std::string> of_original;
     for (auto& [arn, cluster] : store.msk.clusters) {
         if (cluster.adopted && is_copy) of_original.push_back(arn);
+
         // The log bucket is inside the account's folder, so delivery must be reconfigured.
         const msk::ClusterInfo& info = cluster.info;
         if (info.state == msk::ClusterState::active && info.provisioned &&
@@ -43,6 +47,7 @@ void relocate_account(AccountStore& store, const fs::path& account) {
              info.provisioned->authorizer_logs().to_s3 == true))
             cluster.work = PendingWork{.wanted = info.provisioned, .monitoring = true};
     }
+
     for (const std::string& arn : of_original) store.erase_cluster(arn);
 }
 
@@ -51,6 +56,7 @@ base::Result<AccountStore> load_account_store(const fs::path& account) {
     platform::PosixDisk disk;
     const auto bytes = platform::read_file(disk, file, 1U << 30U);
     if (!bytes) return bytes.error();
+
     auto document = base::parse_object(base::as_text(*bytes));
     if (document) {
         const auto supported = local::check_format_version(file, *document, local::account_store_version);
@@ -65,6 +71,7 @@ base::Result<AccountStore> load_account_store(const fs::path& account) {
                                        "the file, or open its clusters directly from the folder beside it.",
                                        file.string(), store.error().detail));
     }
+
     confine_clusters(store->msk, account);
     return store;
 }
@@ -116,23 +123,28 @@ base::Result<std::vector<api::ApprovalStatus>> scan_account(const fs::path& acco
     const local::ApprovalStore store;
     const auto links = local::find_symlinks(account, store);
     if (!links) return links.error();
+
     const auto stored = load_account_store(account);
     if (!stored) return stored.error();
+
     std::vector<api::ApprovalStatus> found;
     for (const api::Approval& link : *links) found.push_back(store.status_of(link));
     if (std::error_code error; exists(emulator_folder(account), error))
         found.push_back(store.status_of(emulator_approval(account)));
     if (!stored->connect.plugins.empty()) found.push_back(store.status_of(connectors_approval(account)));
+
     std::set<std::pair<std::string, std::string>> listed; // Functions with the same target share an approval.
     for (const auto& [name, function] : stored->lambda.local_functions) {
         if (listed.emplace(function.command, function.url).second)
             found.push_back(store.status_of(local_function_approval(account, function)));
     }
+
     for (const auto& [arn, member] : stored->msk.clusters) {
         if (member.adopted) {
             found.push_back(store.status_of(adoption_approval(account, member)));
             continue;
         }
+
         const auto own = local::scan_cluster(member.document, member.folder, store);
         if (!own) return own.error();
         std::ranges::copy_if(*own, std::back_inserter(found), [](const api::ApprovalStatus& status) {

@@ -35,6 +35,7 @@ iam::Scope valid_scope(const std::string& credential) {
         return text.size() <= 32 &&
                text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") == text.npos;
     };
+
     if (!scope || !is_name(scope->region) || !is_name(base::lower_case(scope->service))) {
         forbid(
             "IncompleteSignatureException",
@@ -65,6 +66,7 @@ Signature read_signature(const HttpRequest& request) {
         signature.session_token = iam::value_of(request.headers, "x-amz-security-token");
         return signature;
     }
+
     const iam::Pairs query = query_of(request);
     if (const std::string credential = iam::value_of(query, "X-Amz-Credential"); !credential.empty()) {
         signature.scope = valid_scope(credential);
@@ -76,6 +78,7 @@ Signature read_signature(const HttpRequest& request) {
                                presigned_seconds(query, "X-Amz-Expires", 7 * 86'400);
         return signature;
     }
+
     // boto3 still creates these by default.
     if (const std::string key = iam::value_of(query, "AWSAccessKeyId");
         !key.empty() && iam::value_of(query, "Action").empty()) {
@@ -85,6 +88,7 @@ Signature read_signature(const HttpRequest& request) {
         signature.is_version_2 = true;
         return signature;
     }
+
     forbid(is_query_protocol(request) ? "MissingAuthenticationToken" : "MissingAuthenticationTokenException",
            "Missing Authentication Token");
 }
@@ -97,11 +101,13 @@ iam::SignedRequest to_signed_request(const HttpRequest& request, const Signature
                             signature.scope};
     if (signature.expires_at)
         std::erase_if(part.query, [](const auto& one) { return one.first == "X-Amz-Signature"; });
+
     std::set<std::string> seen;
     for (const std::string& name : base::split(signature.signed_headers, ';')) {
         // Repeating the name of a large header would make a canonical request of many megabytes.
         if (!seen.insert(name).second)
             forbid("IncompleteSignatureException", "SignedHeaders must not repeat a header.");
+
         std::vector<std::string_view> values;
         for (const auto& header : request.headers)
             if (header.first == name) values.push_back(header.second);
@@ -125,6 +131,7 @@ void reject_web_pages(const HttpRequest& request, const Signature& signature) {
     if (!http::header_value(request.headers, "origin").empty() ||
         (!signature.secret && !site.empty() && site != "none"))
         forbid("ForbiddenException", "This endpoint does not accept requests from web pages.");
+
     if (!signature.secret && signature.expires_at &&
         !gets_fetch_metadata(http::header_value(request.headers, "host"))) {
         forbid("ForbiddenException",
@@ -145,6 +152,7 @@ void check_signing_time(const HttpRequest& request, const Signature& signature, 
         forbid("IncompleteSignatureException",
                "Authorization header requires existence of a 'X-Amz-Date' header.");
     }
+
     if (*at < now - skew && !signature.expires_at) {
         forbid(signature_error_type(request),
                fmt::format("Signature expired: {} is now earlier than {} ({} - 5 min.)", signature.time,
@@ -172,15 +180,18 @@ Signature identify_caller(const HttpRequest& request, Call& call) {
     // Prevents DNS rebinding: a web page could point its own host name at this machine.
     if (call.gateway.is_local() && !http::is_local_host_header(iam::value_of(request.headers, "host")))
         forbid("ForbiddenException", "Call this endpoint by its address, or as localhost.");
+
     Signature signature = read_signature(request);
     if (signature.expires_at && signature.scope.service != "s3") {
         forbid("ForbiddenException",
                "Presigned URLs are accepted only for S3. Sign the request in its Authorization header.");
     }
+
     call.service = find_service(signature.scope.service);
     call.region = signature.scope.region;
     call.host = http::header_value(request.headers, "host");
     call.from = net::source_address(request.remote);
+
     const auto principal = call.gateway.identity_store().find_principal(signature.scope.access_key,
                                                                         signature.session_token, call.now);
     if (!principal && principal.error() == iam::IdentityStore::AuthError::expired_token) {
@@ -201,9 +212,11 @@ Signature identify_caller(const HttpRequest& request, Call& call) {
                "from the operating-system user who owns the account, and not from connectors or functions. "
                "Use the key of an IAM user.");
     }
+
     signature.secret = principal->secret;
     reject_web_pages(request, signature);
     check_signing_time(request, signature, call.now);
+
     call.caller = principal->arn;
     call.has_session_token = principal->until.has_value();
     return signature;
@@ -217,6 +230,7 @@ void verify_signature(const HttpRequest& request, const Signature& signature, st
             "The authorization mechanism you have provided is not supported. Please use AWS4-HMAC-SHA256. "
             "In boto3, pass Config(signature_version=\"s3v4\").");
     }
+
     const iam::SignedRequest part = to_signed_request(request, signature, std::move(payload_hash));
     if (!iam::verify_signature(part, *signature.secret, signature.value)) {
         forbid(signature_error_type(request),
@@ -226,6 +240,7 @@ void verify_signature(const HttpRequest& request, const Signature& signature, st
                            "request should have been\n'{}'",
                            iam::canonical_request(part)));
     }
+
     if (signature.scope.service != "s3") return;
     // Otherwise the holder of a presigned URL could add a header such as x-amz-copy-source.
     for (const auto& [name, value] : request.headers) {

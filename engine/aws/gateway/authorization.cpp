@@ -82,6 +82,7 @@ void require_action(const Call& call, const std::string& action, const std::stri
     const std::optional<iam::Policy> policy =
         cluster ? cluster->policy : secret_or_key_policy(call, action, resource);
     const JsonObject tags = call.tags_of(call.text("clusterArn", resource));
+
     const iam::Decision decision =
         call.gateway.identity_store().decide({.caller = call.caller,
                                               .action = action,
@@ -146,6 +147,7 @@ std::string code_execution_denial(std::string_view action) {
 void authorize(const Call& call) {
     const Permission& permission = call.operation->permission;
     if (permission.kind == Permission::Kind::none) return;
+
     // As on AWS without MFA. Otherwise a session could outlive its expiry by creating an access key.
     if (call.service->name == "iam" && call.has_session_token &&
         iam::principal_arn(call.caller) == call.caller) {
@@ -156,8 +158,10 @@ void authorize(const Call& call) {
             "cannot call IAM: use an access key or a role.",
             {}};
     }
+
     if (permission.kind == Permission::Kind::topic_actions)
         return require_topic_actions(call, permission.topic_actions);
+
     const std::string action(permission.action);
     const bool is_glue = permission.resource.type == Resource::Type::glue_registry ||
                          permission.resource.type == Resource::Type::glue_schema;

@@ -57,10 +57,12 @@ AwsGateway::~AwsGateway() {
     if (firehose_) firehose_->request_stop();
     mappings_.reset();
     firehose_.reset();
+
     // Stop all clusters and the emulator in parallel.
     for (const auto& [arn, reconciler] : reconcilers_) reconciler->request_stop();
     if (!connectors_) return; // The account was never opened.
     connectors_.reset();      // This ends the downloads of plugins.
+
     local::ApprovalStore().pin(connectors_approval(options_.folder), connectors_fingerprint(options_.folder));
     step = platform::shutdown_step("the AWS emulator");
     upstream_->stop_component();
@@ -70,11 +72,13 @@ base::Result<> AwsGateway::open() {
     const auto upstream_url = parse_upstream_url(options_.upstream);
     if (!upstream_url) return upstream_url.error();
     options_.upstream = *upstream_url;
+
     std::error_code error;
     options_.folder = std::filesystem::absolute(options_.folder, error).lexically_normal();
     if (const auto safe = local::check_safe_to_write(options_.folder); !safe) return safe;
     if (const auto made = disk_.make_folder(options_.folder); !made) return made;
     platform::restrict_to_owner(options_.folder);
+
     auto lock = disk_.lock(options_.folder / ".lock");
     if (!lock) {
         return account_open_error(
@@ -83,11 +87,13 @@ base::Result<> AwsGateway::open() {
                         options_.folder.string()));
     }
     lock_ = std::move(*lock);
+
     connectors_use_ = local::ApprovalStore().begin_use(
         connectors_approval(options_.folder), connectors_fingerprint(options_.folder),
         {options_.folder / local::account_store_file, plugins_folder(options_.folder)});
     if (const auto read = load_store(); !read) return read;
     if (const auto ready = local::Secrets(options_.folder, clock_).prepare(); !ready) return ready;
+
     component_installs_ = std::make_unique<ComponentInstalls>();
     upstream_ = std::make_unique<Upstream>(*this);
     network_cache_ = std::make_unique<NetworkCache>(*this);
@@ -97,8 +103,10 @@ base::Result<> AwsGateway::open() {
     firehose_ = std::make_unique<FirehoseReconciler>(*this);
     connectors_ = std::make_unique<msk_connect::ConnectReconciler>(*this);
     cloudwatch_ = std::make_unique<CloudWatchMonitor>(*this);
+
     if (const auto listens = set_listening(options_.listen); !listens) return listens;
     if (const auto saved = save(); !saved) return saved;
+
     RIPARIUM_ASSERT(!store_.iam.root_keys.empty(), "load_store() gives the root a key");
     const auto& [key_id, secret_key] = *store_.iam.root_keys.begin();
     const std::string credentials =
@@ -113,10 +121,12 @@ base::Result<> AwsGateway::open() {
     if (const auto written = platform::write_private_file(options_.folder / "credentials", credentials);
         !written)
         return written;
+
     if (options_.listen && identity_store_.any_credentials) {
         base::log::info("gateway",
                         "unknown access keys from this operating-system user act as the account root");
     }
+
     loop_.post([this] { on_tick(); });
     loop_.start();
     return {};
@@ -129,9 +139,11 @@ base::Result<> AwsGateway::load_store() {
         if (!stored) return stored.error();
         store_ = std::move(*stored);
     }
+
     relocate_account(store_, options_.folder);
     if (store_.iam.root_keys.empty()) store_.iam.root_keys["AKIA" + random_id(16)] = random_id(40);
     if (store_.iam.session_key.empty()) store_.iam.session_key = random_id(52);
+
     if (const auto changed = store_.change_settings(options_.settings); !changed) return changed;
     if (!is_local() && store_.iam.any_credentials) {
         return account_open_error(
@@ -163,6 +175,7 @@ base::Result<> AwsGateway::listen() {
                                    .handler_timeout = std::chrono::minutes(16), // A function may run for 15.
                                    .is_streamed = &Forwarder::takes});
     };
+
     const std::uint16_t before = store_.journal.port;
     auto server = at(options_.port.value_or(before > 0 ? before : AccountOptions::default_port));
     if (!server && !options_.port) {
@@ -171,6 +184,7 @@ base::Result<> AwsGateway::listen() {
         server = at(0);
     }
     if (!server) return server.error();
+
     server_ = std::move(*server);
     store_.journal.port = server_->port();
     endpoint_ = "http://" + net::Endpoint(options_.address, server_->port()).text();
@@ -209,10 +223,12 @@ void AwsGateway::commit() {
 
 std::shared_ptr<const iam::ClusterAccess> AwsGateway::cluster_access(const std::string& arn) {
     if (const auto cached = cluster_access_.find(arn); cached != cluster_access_.end()) return cached->second;
+
     auto access =
         std::make_shared<iam::ClusterAccess>(iam::ClusterAccess{.directory = identity_store_, .arn = arn});
     const Cluster* cluster = find_in(store_.msk.clusters, arn);
     if (!cluster) return access;
+
     if (auto policy = iam::Policy::parse(cluster->policy, iam::Policy::Kind::resource))
         access->policy = std::move(*policy);
     access->tags = base::to_json(cluster->info.tags);
@@ -241,6 +257,7 @@ void AwsGateway::run(const std::shared_ptr<Call>& call, const std::function<Json
     std::optional<ApiError> error;
     call->is_deferred = false;
     call->now = now();
+
     try {
         if (!call->operation->is_read_only()) before = store_;
         out = step(*call);
@@ -251,13 +268,16 @@ void AwsGateway::run(const std::shared_ptr<Call>& call, const std::function<Json
     } catch (const std::exception& failure) {
         error = ApiError{500, "InternalServerErrorException", failure.what(), {}};
     }
+
     if (error && before) store_ = std::move(*before);
     if (error || !before) {
         if (!call->is_deferred) call->respond(out, error ? &*error : nullptr);
         return;
     }
+
     reconcile();
     if (call->is_deferred) return;
+
     // A caller may connect right after changing a policy or password, so respond only once every cluster has
     // applied the change.
     const std::shared_ptr<void> last(nullptr, [loop = &loop_, call, out](void*) {
@@ -268,6 +288,7 @@ void AwsGateway::run(const std::shared_ptr<Call>& call, const std::function<Json
 
 void AwsGateway::serve(http::Request request, http::Responder respond) {
     if (request.stream) return forwarder_->serve(std::move(request), std::move(respond));
+
     const auto call = std::make_shared<Call>(*this);
     HttpRequest head{request.method, request.target, request.headers};
     call->respond = [&it = *call, head = std::move(head),
@@ -276,6 +297,7 @@ void AwsGateway::serve(http::Request request, http::Responder respond) {
                          error ? error->message : "done");
         respond(build_http_response(head, it, out, error));
     };
+
     try {
         parse_call(request, *call);
     } catch (const ApiError& error) {
@@ -289,14 +311,17 @@ void AwsGateway::call_as_owner(const std::string& service, const std::string& op
     const auto call = std::make_shared<Call>(*this);
     call->caller = iam::root_arn;
     call->by_owner = true;
+
     call->respond = [then = std::move(then)](const JsonObject& out, const ApiError* error) {
         then(!error,
              base::json_text(error ? JsonObject{{"__type", error->type}, {"message", error->message}} : out));
     };
+
     try {
         call->service = &service_by_name(service);
         call->operation = &call->service->operation(operation);
         const JsonObject in = base::parse_object(json).value_or(JsonObject());
+
         // The owner has no signature to name a region, so the first ARN that has one decides.
         call->region = text_at(in, "region", call->region);
         for (const char* member : {"clusterArn", "MSKSourceConfiguration.MSKClusterARN", "EventSourceArn",
@@ -307,6 +332,7 @@ void AwsGateway::call_as_owner(const std::string& service, const std::string& op
                 break;
             }
         }
+
         call->in = validate_input(in, call->operation->model->input, call->service->invalid);
         check_unsupported_parameters(*call, *call->service, *call->operation, call->in);
     } catch (const ApiError& error) {
@@ -335,13 +361,17 @@ void AwsGateway::reconcile() {
         for (const auto& entry : section)
             if (auto& one = all[entry.first]; !one) one = std::make_shared<Follower>(*this, entry.first);
     };
+
     follow(reconcilers_, store_.msk.clusters);
     follow(replicators_, store_.msk.replicators);
+
     for (const auto& [arn, reconciler] : reconcilers_) reconciler->run_next_step();
     for (const auto& [arn, replicator] : replicators_) replicator->run_next_step();
+
     mappings_->reconcile();
     firehose_->reconcile();
     connectors_->reconcile();
+
     if (on_started_ &&
         std::ranges::none_of(reconcilers_, [](const auto& one) { return one.second->is_starting(); }))
         std::exchange(on_started_, {})();
@@ -355,6 +385,7 @@ void AwsGateway::on_tick() {
     for (const auto& [arn, replicator] : replicators_) replicator->on_tick();
     for (const auto& [arn, reconciler] : reconcilers_)
         reconciler->push_account_state(nullptr); // Retry failed updates.
+
     if (unsaved_) save_progress();
     reconcile();
     cloudwatch_->on_tick(); // The first reconcile() starts the clusters that alarms read.

@@ -62,19 +62,23 @@ bool Call::is_strict() const {
 JsonObject Call::tags_of(const std::string& arn) const {
     if (const Cluster* cluster = find_in(store().msk.clusters, arn)) return to_json(cluster->info.tags);
     if (const auto* replicator = find_in(store().msk.replicators, arn)) return to_json(replicator->tags);
+
     // The ARN selects the store, because CreateCluster adds a key or a CA for any ARN that it is given.
     const std::vector<std::string> parts = base::split(arn, ':');
     if (parts.size() < 6) return {};
+
     const auto tags_in = [](const auto& entries, const std::string& key) {
         const auto found = entries.find(key);
         return found == entries.end() ? JsonObject() : JsonObject(to_json(found->second.tags));
     };
+
     const std::string& owner = parts[2];
     if (const GlueResource* resource = store().glue.find(arn)) return to_json(resource->tags);
     if (const auto* resource = store().connect.find(arn)) return to_json(resource->tags);
     if (owner == "kms") return tags_in(store().kms.keys, arn);
     if (owner == "acm-pca") return tags_in(store().acm_pca.authorities, arn);
     if (owner == "logs" && parts.size() > 6) return tags_in(store().logs.groups, parts[6]);
+
     const std::string type = parts[5].substr(0, parts[5].find('/')), name = arn.substr(arn.rfind('/') + 1);
     if (owner == "cloudwatch") {
         return type == "dashboard" ? tags_in(store().cloudwatch.dashboards, name)
@@ -85,6 +89,7 @@ JsonObject Call::tags_of(const std::string& arn) const {
         if (type == "instance-profile") return tags_in(store().iam.instance_profiles, name);
         return tags_in(type == "role" ? store().iam.roles : store().iam.users, name);
     }
+
     JsonObject tags;
     if (const Secret* secret = find_in(store().secrets_manager.secrets, arn))
         for (const auto& tag : *secret->tags) tags[*tag.key] = *tag.value;
@@ -116,9 +121,11 @@ std::optional<std::size_t> index_from_page_token(std::string_view token, const J
     const std::size_t dash = token.find('-');
     if (dash == token.npos || std::from_chars(token.data(), &token[dash], place).ptr != &token[dash])
         return std::nullopt;
+
     const std::string_view mark = token.substr(dash + 1);
     std::vector<std::string> marks;
     for (const Json& item : all) marks.push_back(pagination_key(item));
+
     if (mark.empty() || (place < marks.size() && marks[place] == mark)) return std::min(place, all.size());
     auto found = std::ranges::find(marks, mark);
     if (found == marks.end() && std::ranges::is_sorted(marks))
@@ -135,10 +142,12 @@ JsonObject Call::page(std::string_view name, const JsonArray& all) const {
     const char* const key = capitals ? "NextToken" : "nextToken";
     const auto place = text(key).empty() ? 0 : index_from_page_token(text(key), all);
     if (!place) throw ApiError{400, std::string(service->invalid), "The nextToken is not valid.", key};
+
     const std::size_t first = *place;
     const auto page_size =
         static_cast<std::size_t>(number(capitals ? "MaxResults" : "maxResults", number("limit", 100)));
     const std::size_t end = std::min(all.size(), first + page_size);
+
     JsonObject out;
     out[name] = JsonArray(all.begin() + first, all.begin() + end);
     if (end < all.size()) out[key] = fmt::format("{}-{}", end, pagination_key(all[end]));
@@ -148,12 +157,14 @@ JsonObject Call::page(std::string_view name, const JsonArray& all) const {
 JsonObject Call::send_command(ClusterRequests requests,
                               std::function<JsonObject(Call&, const ClusterResponses&)> then) {
     if (requests.empty()) return then(*this, {});
+
     struct Gathered {
         ClusterResponses responses;
         std::size_t missing;
     };
     const auto gathered =
         std::make_shared<Gathered>(Gathered{ClusterResponses(requests.size()), requests.size()});
+
     for (std::size_t i = 0; i < requests.size(); ++i) {
         requests[i].first->send_command(
             std::move(requests[i].second),
@@ -163,6 +174,7 @@ JsonObject Call::send_command(ClusterRequests requests,
                     self->gateway.run(self, [&](Call& call) { return then(call, gathered->responses); });
             });
     }
+
     is_deferred = true;
     return {};
 }

@@ -132,10 +132,12 @@ void ClusterReconciler::set_session(std::unique_ptr<api::Session> session) {
 
 void ClusterReconciler::disconnect(const std::string& reason) {
     if (!session_) return;
+
     session_->set_wake({});
     session_.reset();
     rows_ = {};
     forget_pushed_state();
+
     for (auto& [request_id, then] : std::exchange(pending_callbacks_, {})) {
         gateway_.loop().post([callback = std::move(then), reason] {
             callback(api::Failed{base::ErrorCategory::unavailable, reason});
@@ -151,17 +153,21 @@ void ClusterReconciler::forget_pushed_state() {
 
 void ClusterReconciler::drain() {
     if (!session_) return;
+
     const api::Batch batch = session_->drain();
     api::apply(rows_, batch);
     has_run_ = has_run_ || is_running();
     if (!is_running()) forget_pushed_state();
+
     for (const api::Response& response : batch.responses) {
         const auto found = pending_callbacks_.find(response.request_id);
         if (found == pending_callbacks_.end()) continue;
+
         const Callback then = found->second;
         if (api::is_last(response.body)) pending_callbacks_.erase(found);
         then(response.body);
     }
+
     if (batch.cluster) push_account_state(nullptr);
     gateway_.schedule_reconcile();
 }
@@ -172,9 +178,11 @@ base::Result<> ClusterReconciler::join_account() {
     const auto certificate = platform::read_private_file(authority / "ca.pem"),
                key = platform::read_private_file(authority / "ca.key");
     if (!certificate || !key) return (certificate ? key : certificate).error();
+
     if (const auto joined = local::Secrets(folder, gateway_.clock()).join_account({*certificate, *key});
         !joined)
         return joined;
+
     // Log delivery into the account's own folder needs no approval from the user.
     const msk::Provisioned provisioned = entry().info.provisioned.value_or(msk::Provisioned());
     for (const msk::BrokerLogs& destinations : {provisioned.broker_logs(), provisioned.authorizer_logs()}) {
@@ -182,6 +190,7 @@ base::Result<> ClusterReconciler::join_account() {
             !logs.empty())
             local::ApprovalStore().grant({api::ApprovalKind::log_folder, folder, logs});
     }
+
     return local::write_account_file(folder, account_document());
 }
 
@@ -190,9 +199,11 @@ base::Result<> ClusterReconciler::create_files() {
     const std::filesystem::path document = entry().document, folder = entry().folder;
     platform::PosixDisk disk;
     if (disk.exists(document)) return {};
+
     for (const auto& each : {gateway_.options().folder / "keys", folder.parent_path(), folder})
         if (const auto made = platform::make_private_folder(each); !made) return made;
     if (const auto joined = join_account(); !joined) return joined;
+
     api::ClusterLayout layout = msk::layout_of(entry().info);
     layout.automatic_recovery = true;
     for (const auto& [key, value] : entry().settings) layout.broker_config[key] = value;
@@ -202,6 +213,7 @@ base::Result<> ClusterReconciler::create_files() {
 void ClusterReconciler::begin() {
     if (std::error_code error; entry().adopted && !std::filesystem::exists(entry().document, error))
         entry().info.state = msk::ClusterState::deleting; // The owner has deleted its files.
+
     const msk::ClusterState state = entry().info.state;
     const bool creates = state == msk::ClusterState::creating;
     const HostRequest host_request{HostRequest::start, entry().document, entry().master_key};
@@ -211,9 +223,11 @@ void ClusterReconciler::begin() {
         if (const auto joined = join_account(); !joined)
             base::log::warn("gateway", "{}", joined.error().detail);
     }
+
     const base::Result<> laid = creates ? create_files() : base::Result<>();
     const auto layout = laid ? local::load_document(entry().document) : laid.error();
     if (creates && !layout) finish(layout.error().detail);
+
     const bool should_run = layout && !entry().adopted && state != msk::ClusterState::deleting &&
                             state != msk::ClusterState::failed;
     runs_cluster_ = should_run && !gateway_.options().host;
@@ -225,9 +239,11 @@ void ClusterReconciler::begin() {
     } else {
         set_session(local::attach_to(folder, true));
     }
+
     deadline_ = gateway_.clock().now() + std::chrono::minutes(1);
     if (should_run && !runs_cluster_ && (gateway_.options().host_starts_all || entry().work))
         gateway_.options().host(host_request);
+
     if (!runs_cluster_) return;
     starting_ = true;
     send_command(api::StartCluster(), [weak = weak_from_this()](const api::ResponseBody&) {
@@ -247,33 +263,40 @@ bool ClusterReconciler::awaits_approval() const {
 void ClusterReconciler::run_next_step() {
     for (auto& then : std::exchange(update_callbacks_, {})) gateway_.loop().post(std::move(then));
     if (is_deleted()) return;
+
     if (awaits_approval()) {
         disconnect("The account's approval to manage this cluster was revoked.");
         if (entry().info.state == msk::ClusterState::deleting) delete_cluster(); // drops only the entry
         return;
     }
+
     if (busy_) return;
     if (restart_requested_ && starting_) return;
     if (std::exchange(restart_requested_, false)) {
         disconnect("The cluster is restarting.");
         has_run_ = false;
     }
+
     if (!session_) begin();
     const msk::ClusterState state = entry().info.state;
     if (state == msk::ClusterState::deleting) return delete_cluster();
+
     // The user stopped the cluster. Whichever process restarts it will run it.
     if (runs_cluster_ && has_run_ && rows_.cluster.state == api::ClusterState::stopped &&
         pending_callbacks_.empty()) {
         runs_cluster_ = false;
         set_session(local::attach_to(entry().folder, true));
     }
+
     if (!entry().work) {
         msk::ClusterInfo info = entry().info;
         merge_manual_changes(info);
         if (state != msk::ClusterState::active || info == entry().info) return;
+
         entry().info = std::move(info); // Kept for when the cluster is not running.
         return gateway_.save_progress();
     }
+
     if (is_running()) return advance_pending_work();
     if (rows_.cluster.state == api::ClusterState::failed && !starting_)
         finish(rows_.cluster.failure);
@@ -296,6 +319,7 @@ void ClusterReconciler::delete_cluster() {
             send_command(api::StopCluster(), [](const api::ResponseBody&) {});
         return;
     }
+
     if (!runs_cluster_ && rows_.cluster.state == api::ClusterState::starting)
         return; // It is not known yet whether the cluster is running.
     if (!entry().adopted) {
@@ -308,13 +332,16 @@ void ClusterReconciler::delete_cluster() {
         auto lock = local::DataDir(disk, folder).lock();
         if (!lock && platform::can_access(folder, platform::Access::write))
             return; // An offline operation is using the folder.
+
         if (gateway_.options().host) gateway_.options().host({HostRequest::close, document, {}});
         session_->set_wake({});
         session_.reset();
         runs_cluster_ = false;
+
         (void)disk.remove(document);
         return delete_data(lock ? std::make_shared<local::DataDirLock>(std::move(*lock)) : nullptr);
     }
+
     erase_entry();
 }
 
@@ -324,6 +351,7 @@ void ClusterReconciler::delete_data(std::shared_ptr<void> lock) {
         delete_cluster_data(folder, {});
         return erase_entry();
     }
+
     // A remote store needs requests for each object, and may not respond.
     busy_ = true;
     deletion_thread_ = std::jthread(
@@ -351,12 +379,14 @@ JsonObject ClusterReconciler::account_document() const {
                         {"tags", to_json(info.tags)},
                         {"serverless", info.serverless.has_value()},
                         {"threeCopies", msk::has_fixed_replication_factor(info)}};
+
     if (!entry().adopted) {
         document["ingress"] =
             to_json(ingress_policy(gateway_.store().ec2, info, gateway_.store().settings.strict));
     }
     if (!entry().adopted && info.provisioned)
         document["clientCertificates"] = trusted_client_serials(gateway_.store().acm_pca, *info.provisioned);
+
     if (gateway_.store().settings.enforce) {
         const msk::Throughput limits = msk::throughput_of(info);
         document["most"] = {{"in", limits.in},
@@ -393,6 +423,7 @@ void ClusterReconciler::push_account_state(const std::shared_ptr<void>& hold) {
 void ClusterReconciler::push_storage_limits(const std::shared_ptr<void>& hold) {
     const auto& provisioned = entry().info.provisioned;
     if (entry().adopted || !provisioned || provisioned->is_express()) return;
+
     const auto send = [&](std::optional<bool>& sent, api::Command command) {
         ++limits_in_flight_;
         send_command(std::move(command),
@@ -408,6 +439,7 @@ void ClusterReconciler::push_storage_limits(const std::shared_ptr<void>& hold) {
                strict = gateway_.store().settings.strict;
     if (std::exchange(sent_volume_limit_, enforce).value_or(layout.enforce_volume_size) != enforce)
         send(sent_volume_limit_, api::EnforceVolumeSize{enforce});
+
     // The request could be lost in a rolling restart.
     if (!layout.tiered_storage || busy_ || std::exchange(sent_tiered_limits_, strict) == strict) return;
     api::AlterConfig limits{.owner = {api::ConfigResource::all_brokers, {}}};
@@ -424,15 +456,18 @@ void ClusterReconciler::push_users(const std::shared_ptr<void>& hold) {
             secret && !secret->deleted)
             if (const auto login = secret->scram_credentials()) wanted[login->username] = login->password;
     }
+
     const auto send = [&](const std::string& name, const std::string& password, api::Command command) {
         if (const auto previous = sent_users_.find(name);
             previous != sent_users_.end() && previous->second == password)
             return;
         sent_users_[name] = password;
+
         send_command(std::move(command), [weak = weak_from_this(), hold, name,
                                           removes = password.empty()](const api::ResponseBody& response) {
             const auto self = weak.lock();
             if (!self || self->is_deleted()) return;
+
             const auto* failed = response.get_if<api::Failed>();
             if (failed && !failed->is(base::ErrorCategory::not_found))
                 self->sent_users_.erase(name);
@@ -440,9 +475,11 @@ void ClusterReconciler::push_users(const std::shared_ptr<void>& hold) {
                 self->gateway_.save_progress();
         });
     };
+
     bool more = false;
     for (const auto& [name, password] : wanted) more |= entry().scram_users.insert(name).second;
     if (more) gateway_.save_progress();
+
     for (const auto& [name, password] : wanted) send(name, password, api::SetUser{name, password});
     for (const std::string& user : entry().scram_users)
         if (!wanted.contains(user)) send(user, {}, api::RemoveUser{user});

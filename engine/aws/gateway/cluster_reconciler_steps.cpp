@@ -75,13 +75,16 @@ bool must_wait_for_health(const api::Command& command, const api::RowStore& rows
 std::deque<api::Command> ClusterReconciler::settings_commands(const msk::Properties& wanted) {
     const auto& now = rows_.cluster.layout->broker_config;
     api::AlterConfig roll{.owner = {api::ConfigResource::all_brokers, {}}, .at_start = true};
+
     for (const auto& [key, value] : entry().settings)
         if (now.contains(key) && !wanted.contains(key)) roll.changes[key] = std::nullopt;
     for (const auto& [key, value] : wanted)
         if (const auto is = now.find(key); is == now.end() || value != is->second) roll.changes[key] = value;
     if (roll.changes.empty()) return {};
+
     restarted_ = true;
     std::deque<api::Command> commands{roll};
+
     // This config has been in the metadata log since the first start, where it overrides the static value.
     constexpr const char* minimum = "min.insync.replicas";
     if (const auto changed = roll.changes.find(minimum); changed != roll.changes.end()) {
@@ -97,12 +100,14 @@ std::deque<api::Command> ClusterReconciler::commands_for_stage(Stage stage) {
     const PendingWork& work = *entry().work;
     const msk::Provisioned wanted = work.wanted.value_or(msk::Provisioned()); // Serverless has none.
     const api::ClusterLayout& layout = *rows_.cluster.layout;
+
     if (stage == Stage::brokers) {
         std::deque<api::Command> commands = add_broker_commands(layout, wanted);
         for (const std::int32_t id : work.leaving_brokers)
             if (rows_.brokers.contains({id})) commands.emplace_back(api::RemoveBroker{id});
         return commands;
     }
+
     if (stage == Stage::storage && work.storage) return storage_commands(layout, wanted);
     if (stage == Stage::listeners && work.listeners) {
         api::ListenerPlan plan = msk::listeners_of(wanted);
@@ -110,6 +115,7 @@ std::deque<api::Command> ClusterReconciler::commands_for_stage(Stage stage) {
         current.reach = rows_.cluster.security.plan.reach; // The layout's reach may be blocked.
         if (plan.reach == api::ListenerReach::machine && current.reach == api::ListenerReach::containers)
             plan.reach = current.reach; // MSK has no equivalent setting.
+
         // The cluster would treat this value as approved by the user. Only UpdateConnectivity grants that
         // approval; a value that was merely read from a file must not.
         if (plan.reach == api::ListenerReach::network &&
@@ -117,6 +123,7 @@ std::deque<api::Command> ClusterReconciler::commands_for_stage(Stage stage) {
             plan.reach = current.reach;
         if (plan != current) return {api::SwitchListeners{plan}};
     }
+
     if (stage == Stage::settings && work.settings) return settings_commands(*work.settings);
     if (stage == Stage::watch && work.monitoring) {
         return {api::SetOpenMonitoring{wanted.has_open_monitoring()},
@@ -124,11 +131,13 @@ std::deque<api::Command> ClusterReconciler::commands_for_stage(Stage stage) {
                 api::DeliverLogs{log_delivery_folder(gateway_.options().folder, wanted.authorizer_logs()),
                                  api::LogKind::authorizer}};
     }
+
     if (stage == Stage::restart && work.reboot_broker) {
         const api::NodeRef broker{api::NodeKind::broker, *work.reboot_broker};
         return {api::StopNode{broker}, api::StartNode{broker}};
     }
     if (stage == Stage::restart && work.rolling_restart && !restarted_) return {api::StartMaintenance()};
+
     if (stage == Stage::contents) {
         push_storage_limits(nullptr);
         return imported_resource_commands(rows_, work);
@@ -140,10 +149,12 @@ std::deque<api::Command> ClusterReconciler::commands_for_stage(Stage stage) {
 void ClusterReconciler::advance_pending_work() {
     if (advance_operation(entry())) gateway_.save_progress();
     if (!stage_ && !is_due()) return;
+
     while (commands_.empty() && stage_ != Stage::settle) {
         stage_ = stage_ ? static_cast<Stage>(static_cast<int>(*stage_) + 1) : Stage::brokers;
         commands_ = commands_for_stage(*stage_);
     }
+
     if (commands_.empty()) {
         const auto in_sync = [](const auto& one) {
             return one.second.isr.size() >= one.second.replicas.size();
@@ -154,14 +165,17 @@ void ClusterReconciler::advance_pending_work() {
         if (settled || gateway_.clock().now() > deadline_) finish({});
         return;
     }
+
     if (must_wait_for_health(commands_.front(), rows_)) return;
     busy_ = true;
+
     const auto* topic = commands_.front().get_if<api::CreateTopic>();
     const std::string what = topic ? "The topic " + topic->name : "An ACL";
     send_command(
         std::move(commands_.front()), [weak = weak_from_this(), what](const api::ResponseBody& response) {
             const auto self = weak.lock();
             if (!self) return;
+
             self->busy_ = false;
             const auto* failed = response.get_if<api::Failed>();
             if (failed && self->stage_ == Stage::watch && failed->is(base::ErrorCategory::network)) {
@@ -175,6 +189,7 @@ void ClusterReconciler::advance_pending_work() {
                                         fmt::format("{} was left out: {}", what, failed->detail));
             }
         });
+
     commands_.pop_front();
 }
 

@@ -15,6 +15,7 @@ bool matches_route(std::string_view route, std::string_view line, JsonObject& la
     const std::size_t open = route.find('{');
     if (open == route.npos) return route == line;
     if (!line.starts_with(route.substr(0, open))) return false;
+
     line.remove_prefix(open);
     std::size_t end = std::min(line.find('/'), line.size());
     if (line.starts_with("arn:") && line.substr(0, end).find("%2F") == line.npos) {
@@ -22,6 +23,7 @@ bool matches_route(std::string_view route, std::string_view line, JsonObject& la
              slashes > 0; --slashes)
             end = std::min(line.find('/', end + 1), line.size());
     }
+
     const std::size_t close = route.find('}');
     labels[route.substr(open + 1, close - open - 1)] =
         base::as_utf8(iam::percent_decoded(line.substr(0, end)));
@@ -57,6 +59,7 @@ std::string to_xml(const Json& value, std::string_view item) {
     } else {
         xml = value.is_double() ? fmt::format("{}", value.get_double()) : base::json_text(value);
     }
+
     return xml;
 }
 

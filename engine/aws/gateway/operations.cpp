@@ -48,6 +48,7 @@ aws::Timestamp stored_time(const std::string& text) {
 
 Cluster& cluster_by_arn(const Call& call, const std::string& arn, bool has_not_found) {
     if (Cluster* cluster = find_in(call.store().msk.clusters, arn)) return *cluster;
+
     const std::vector<std::string> parts = base::split(arn, ':');
     if (parts.size() != 6 || parts[0] != "arn" || parts[2] != "kafka" || !parts[5].starts_with("cluster/")) {
         throw_bad_request("clusterArn",
@@ -60,6 +61,7 @@ Cluster& cluster_by_arn(const Call& call, const std::string& arn, bool has_not_f
                                    call.caller, arn, iam::account_id),
                        {}};
     }
+
     const std::string message = fmt::format("The cluster {} does not exist.", arn);
     if (has_not_found) throw_not_found("clusterArn", message);
     throw_bad_request("clusterArn", message);
@@ -86,9 +88,11 @@ msk::ClusterInfo live_cluster_info(AwsGateway& gateway, const Cluster& cluster) 
             : fmt::format("Its brokers are not running: start {}.", cluster.document);
     if (reconciler && !reconciler->is_running() && !info.active_operation_arn.empty())
         info.state_info = {"Riparium.Stopped", stopped};
+
     if (!reconciler || info.state != ClusterState::active) return info;
     reconciler->merge_manual_changes(info);
     const api::RowStore& rows = reconciler->rows();
+
     const auto is = [&](ClusterState state, const char* code, std::string message) {
         info.state = state;
         info.state_info = {code, std::move(message)};
@@ -114,6 +118,7 @@ msk::ClusterInfo live_cluster_info(AwsGateway& gateway, const Cluster& cluster) 
 ClusterReconciler& running_reconciler(const Call& call, const Cluster& cluster) {
     const msk::ClusterInfo info = live_cluster_info(call.gateway, cluster);
     ClusterReconciler* reconciler = call.gateway.reconciler(info.arn);
+
     if (!reconciler || !reconciler->is_running() || info.state == ClusterState::creating ||
         info.state == ClusterState::deleting || info.state == ClusterState::failed) {
         throw_bad_request(
@@ -131,6 +136,7 @@ std::string begin_operation(Cluster& cluster, Change change, const std::string& 
     RIPARIUM_ASSERT(info.state == ClusterState::active && info.active_operation_arn.empty(),
                     "a cluster runs one operation at a time");
     RIPARIUM_ASSERT(info.provisioned && change.work.wanted, "an operation changes a provisioned cluster");
+
     if (cluster.operations.size() >= max_operations) cluster.operations.erase(cluster.operations.begin());
     ClusterOperation& operation = cluster.operations.emplace_back();
     operation.arn = info.arn + '/' + random_uuid();
@@ -144,6 +150,7 @@ std::string begin_operation(Cluster& cluster, Change change, const std::string& 
     operation.steps = {{"INITIALIZE_UPDATE", StepStatus::in_progress},
                        {std::move(change.step), StepStatus::pending},
                        {"FINALIZE_UPDATE", StepStatus::pending}};
+
     info.state = change.work.reboot_broker ? ClusterState::rebooting_broker : ClusterState::updating;
     info.active_operation_arn = operation.arn;
     change.work.since = now;
@@ -163,12 +170,15 @@ bool advance_operation(Cluster& cluster) {
 void end_operation(Cluster& cluster, const std::string& failure, base::TimestampMs now) {
     msk::ClusterInfo& info = cluster.info;
     RIPARIUM_ASSERT(info.state != ClusterState::deleting, "a deletion does not end in another state");
+
     ClusterOperation* operation = active_operation(cluster);
     const PendingWork work = std::exchange(cluster.work, std::nullopt).value_or(PendingWork());
     if (!failure.empty()) base::log::warn("gateway", "{}: {}", info.name, failure);
     if (failure.empty() && work.settings) cluster.settings = *work.settings;
+
     info.active_operation_arn.clear();
     info.state = ClusterState::active;
+
     if (!operation) { // The work was the cluster's creation.
         if (failure.empty()) return;
         info.state = ClusterState::failed;
@@ -182,8 +192,10 @@ void end_operation(Cluster& cluster, const std::string& failure, base::Timestamp
         operation->error_message = failure;
         return set_steps(*operation, {StepStatus::completed, StepStatus::failed, StepStatus::pending});
     }
+
     operation->state = work.reboot_broker ? OperationState::reboot_complete : OperationState::update_complete;
     set_steps(*operation, {StepStatus::completed, StepStatus::completed, StepStatus::completed});
+
     if (work.reboot_broker) return;
     info.provisioned = work.wanted;
     info.current_version = 'K' + random_id(13);
@@ -209,12 +221,14 @@ void scale_storage(AwsGateway& gateway) {
         Cluster* cluster = find_in(store.msk.clusters, arn);
         RIPARIUM_ASSERT(cluster, "a scalable target has outlived its cluster");
         const ClusterReconciler* reconciler = gateway.reconciler(arn);
+
         if (!scaling.policy || !reconciler ||
             flag_at(scaling.target.other_members, "SuspendedState.DynamicScalingOutSuspended") ||
             !storage_cooldown_elapsed(store.settings, *cluster, gateway.now()))
             continue;
         const msk::ClusterInfo info = live_cluster_info(gateway, *cluster);
         if (info.state != ClusterState::active || !info.provisioned) continue;
+
         const std::int64_t size = info.provisioned->volume_gib.value_or(0),
                            larger = std::min(scaling.target.max_gib.value_or(0),
                                              size + std::max<std::int64_t>(10, size / 10));
@@ -223,6 +237,7 @@ void scale_storage(AwsGateway& gateway) {
                    100 * double(broker.second.disk_used) >= percent * double(broker.second.disk_size);
         };
         if (larger <= size || std::ranges::none_of(reconciler->rows().brokers, is_full)) continue;
+
         cluster->storage_grown_at = gateway.now();
         msk::Provisioned wanted = *info.provisioned;
         wanted.volume_gib = larger;
@@ -244,6 +259,7 @@ msk::Properties broker_settings(msk::Properties defaults, const msk::Properties&
                                           key, version));
         }
     }
+
     if (!version.empty()) defaults[std::string(metadata::kafka_version_key)] = version;
     return defaults;
 }
@@ -301,6 +317,7 @@ void check_partitions(const Call& call, const Cluster& cluster, std::string_view
     const msk::BrokerType* type = msk::find_broker_type(instance_type);
     const ClusterReconciler* reconciler = call.gateway.reconciler(cluster.info.arn);
     if (!type || !reconciler) return;
+
     std::map<std::int32_t, int> replicas;
     for (const auto& [key, partition] : reconciler->rows().partitions)
         for (const std::int32_t broker : partition.replicas) ++replicas[broker];

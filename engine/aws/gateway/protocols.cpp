@@ -34,6 +34,7 @@ JsonObject parse_rest_request(const HttpRequest& request, Call& call) {
     for (const Operation& operation : call.service->operations) {
         JsonObject labels;
         if (!matches_route(operation.model->route, line, labels)) continue;
+
         call.operation = &operation;
         JsonObject given = json_body(request, call);
         for (const auto& [name, value] : query_of(request)) {
@@ -46,6 +47,7 @@ JsonObject parse_rest_request(const HttpRequest& request, Call& call) {
         base::merge(given, labels);
         return given;
     }
+
     throw ApiError{404,
                    "UnknownOperationException",
                    fmt::format("Riparium does not support the operation {} of {}.", base::as_utf8(line),
@@ -68,6 +70,7 @@ JsonObject parse_query_request(const HttpRequest& request, Call& call) {
 JsonObject read_parameters(const HttpRequest& request, Call& call) {
     if (is_cbor_protocol(request)) return parse_cbor_request(request, call);
     if (call.service->accepts(Protocols::rest_json)) return parse_rest_request(request, call);
+
     const std::string target = iam::value_of(request.headers, "x-amz-target");
     Protocols used = Protocols::aws_json;
     JsonObject given;
@@ -79,6 +82,7 @@ JsonObject read_parameters(const HttpRequest& request, Call& call) {
         call.operation = &call.service->operation(base::as_utf8(target.substr(target.rfind('.') + 1)));
         given = json_body(request, call);
     }
+
     if (!call.service->accepts(used)) {
         throw_api_error("UnknownOperationException",
                         fmt::format("{} uses AWS's {} protocol, but the request uses {}.",
@@ -99,6 +103,7 @@ std::string xml_response(const Call& call, JsonObject out, const ApiError* error
         make_at(whole, ec2 ? "Response.RequestID" : "ErrorResponse.RequestId") = call.id;
         return to_xml(whole, {});
     }
+
     const std::string name(call.operation->name);
     make_at(whole, ec2 ? name + "Response" : fmt::format("{0}Response.{0}Result", name)) = std::move(out);
     make_at(whole, name + (ec2 ? "Response.requestId" : "Response.ResponseMetadata.RequestId")) = call.id;
@@ -127,9 +132,11 @@ void parse_call(const HttpRequest& request, Call& call) {
                        fmt::format("Request must be smaller than {} bytes.", max_bytes),
                        {}};
     }
+
     authenticate(request, call);
     const JsonObject given = read_parameters(request, call);
     call.in = validate_input(given, call.operation->model->input, call.service->invalid);
+
     authorize(call);
     if (const Permission& needed = call.operation->permission;
         needed.runs_code && net::identify_peer(request.local, request.remote) != net::PeerKind::owner)
@@ -141,12 +148,14 @@ http::Response build_http_response(const HttpRequest& request, const Call& call,
                                    const ApiError* error) {
     http::Response page{error ? error->status : 200, "application/json", {}, {{"x-amzn-RequestId", call.id}}};
     if (error) page.headers.emplace_back("x-amzn-ErrorType", error->type);
+
     if (is_cbor_protocol(request)) return cbor_response(std::move(page), out, error);
     if (is_query_protocol(request)) {
         page.content_type = "text/xml";
         page.body = xml_response(call, out, error);
         return page;
     }
+
     if (call.numeric_times) page.content_type = "application/x-amz-json-1.1";
     if (!error) {
         page.status = call.operation->model->status;

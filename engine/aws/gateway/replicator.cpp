@@ -115,6 +115,7 @@ bool Replicator::is_copied(const api::TopicRow& topic) const {
         base::is_service_topic(name_at_target(topic.name)) ||
         topic.name.starts_with(entry().target_alias + '.'))
         return false;
+
     if (!denial_reason(Side::source, wire::ResourceType::topic, wire::AclOperation::describe, topic.name)
              .empty())
         return false; // A broker would hide this topic from the role.
@@ -143,9 +144,11 @@ bool Replicator::may_copy(const ClusterPair& both, const api::TopicRow& topic) {
     using Needed = wire::AclOperation;
     constexpr auto type = wire::ResourceType::topic;
     const std::string name = name_at_target(topic.name);
+
     if (!is_allowed(Side::source, type, {Needed::read}, topic.name) ||
         !is_allowed(Side::target, type, {Needed::describe, Needed::write}, name))
         return false;
+
     const auto copy = both.target->rows().topics.find({name});
     if (copy != both.target->rows().topics.end()) {
         return copy->second.partitions >= topic.partitions ||
@@ -188,6 +191,7 @@ void Replicator::begin(const ClusterReconciler& source) {
 void Replicator::run_next_step() {
     const auto both = ends();
     if (busy_ || !both || gateway_.clock().now() < backoff_until_) return;
+
     if (entry().state == ReplicatorState::creating) {
         // The latest offsets come from the rows, which lag slightly, so wait first.
         if (!starts_earliest(entry()) && !std::exchange(has_waited_, true)) {
@@ -196,6 +200,7 @@ void Replicator::run_next_step() {
         }
         begin(*both->source);
     }
+
     if (const auto admitted = check_replicator_ingress(gateway_, entry()); !admitted) {
         entry().last_error = admitted.error().detail;
         return;
@@ -203,16 +208,19 @@ void Replicator::run_next_step() {
     for (const Side side : {Side::source, Side::target}) // kafka-cluster:Connect
         if (!is_allowed(side, wire::ResourceType::cluster, {wire::AclOperation::unknown})) return;
     if (run_sync_task(*both)) return;
+
     const api::RowStore &source = both->source->rows(), &target = both->target->rows();
     const api::PartitionRow* next = nullptr; // Round robin over the partitions that are behind.
     for (const auto& [name, topic] : source.topics) {
         if (!is_copied(topic) || !may_copy(*both, topic)) continue;
+
         const auto copy = target.topics.find({name_at_target(topic.name)});
         if (copy == target.topics.end()) return create_target_topic(*both, topic);
         if (copy->second.partitions < topic.partitions) {
             return send_command(*both->target, api::AddPartitions{copy->second.name, topic.partitions},
                                 [](const api::ResponseBody&) {});
         }
+
         for (auto it = source.partitions.lower_bound({topic.name, 0});
              it != source.partitions.end() && it->first.topic == topic.name; ++it) {
             const api::PartitionRow& row = it->second;
@@ -226,6 +234,7 @@ void Replicator::run_next_step() {
                 next = &row;
         }
     }
+
     if (!next) return;
     last_partition_ = next->key;
     const std::string place =
@@ -279,11 +288,13 @@ void Replicator::check_truncation(const ClusterPair& both, const api::PartitionR
     const std::int32_t epoch = epochs_.at(place);
     const std::int64_t position = position_at(place),
                        from = std::max(row.log_start_offset, std::min(position, row.high_watermark) - step);
+
     const api::ScanRecords scan{.topic = row.key.topic,
                                 .partitions = {row.key.partition},
                                 .start = api::FromOffset{from},
                                 .limit = step + 1,
                                 .control = true};
+
     // The row may still hold the former leader's end offset, so rely on the records.
     send_command(*both.source, scan,
                  [=, this, at = position, agrees = from == row.log_start_offset,
@@ -294,6 +305,7 @@ void Replicator::check_truncation(const ClusterPair& both, const api::PartitionR
                          agrees = agrees || record.leader_epoch <= epoch;
                          end = record.offset + 1;
                      }
+
                      if (!page.finished) return;
                      positions_[place] = at;
                      if (at < position) {
@@ -310,6 +322,7 @@ void Replicator::check_truncation(const ClusterPair& both, const api::PartitionR
 
 void Replicator::create_target_topic(const ClusterPair& both, const api::TopicRow& topic) {
     const api::CreateTopic bare{name_at_target(topic.name), topic.partitions, -1, {}};
+
     send_command(*both.source, api::DescribeConfig{{api::ConfigResource::topic, topic.name}},
                  [this, bare](const api::ResponseBody& response) {
                      api::CreateTopic copy = bare;
@@ -327,9 +340,11 @@ void Replicator::read(const ClusterPair& both, const api::PartitionRow& partitio
                                 .start = api::FromOffset{from},
                                 .limit = 2000,
                                 .read_committed = true};
+
     const std::string name = name_at_target(scan.topic), here = entry().source_alias,
                       there = entry().target_alias;
     const std::int64_t end = partition.last_stable_offset.value_or(partition.high_watermark);
+
     send_command(*both.source, scan,
                  [=, this, copies = api::ProduceRecords(), offsets = std::vector<std::int64_t>(),
                   epochs = std::vector<std::int32_t>(), known = partition.leader_epoch,
@@ -342,11 +357,13 @@ void Replicator::read(const ClusterPair& both, const api::PartitionRow& partitio
                              backoff_until_ = gateway_.clock().now() + std::chrono::milliseconds(20);
                              return;
                          }
+
                          next = record.offset + 1;
                          const auto from_there = [&](const api::Header& it) {
                              return it.key == origin_header && it.value && base::as_text(*it.value) == there;
                          };
                          if (std::ranges::any_of(record.headers, from_there)) continue;
+
                          offsets.push_back(record.offset);
                          epochs.push_back(record.leader_epoch);
                          api::ProduceRecord& copy = copies.records.emplace_back(
@@ -358,6 +375,7 @@ void Replicator::read(const ClusterPair& both, const api::PartitionRow& partitio
                                  {origin_header, std::vector<base::Byte>(here.begin(), here.end())});
                          }
                      }
+
                      if (page.finished && known >= 0 && offsets.empty()) epochs_[place] = known;
                      // Transaction markers may follow the last record.
                      if (page.finished && known >= 0) {
@@ -377,6 +395,7 @@ void Replicator::write(api::ProduceRecords records, std::vector<std::int64_t> of
                       epochs = std::move(epochs)](const api::ResponseBody& response) {
                          const auto& written = response.get<api::ProduceResponse>();
                          const auto done = static_cast<std::size_t>(written.done);
+
                          positions_[place] = done < offsets.size() ? offsets[done] : next;
                          if (done > 0) epochs_[place] = epochs[done - 1];
                          syncs_[place].record_copied(std::span(offsets).first(done), written.offset);
@@ -389,10 +408,12 @@ void Replicator::send_command(ClusterReconciler& reconciler, api::Command comman
     busy_ = true;
     // Shared, because the reconciler copies the callback for each page.
     const auto shared = std::make_shared<decltype(then)>(std::move(then));
+
     reconciler.send_command(
         std::move(command), [this, weak = weak_from_this(), shared](const api::ResponseBody& response) {
             if (weak.expired() || is_deleted()) return;
             busy_ = !api::is_last(response);
+
             std::optional<api::Failed> failed;
             if (const auto* whole = response.get_if<api::Failed>()) failed = *whole;
             if (const auto* written = response.get_if<api::ProduceResponse>(); written && written->failure) {
@@ -402,6 +423,7 @@ void Replicator::send_command(ClusterReconciler& reconciler, api::Command comman
                 if (written->done > 0) (*shared)(response);
             }
             if (const auto* page = response.get_if<api::RecordsResponse>()) failed = page->failure;
+
             if (!failed) return (*shared)(response);
             // The rows lag slightly, so the change may already have been made.
             const bool done_already = failed->code == kafka::ErrorCode::topic_already_exists ||

@@ -37,18 +37,21 @@ bool Replicator::run_sync_task(const ClusterPair& both) {
             }
         }
     }
+
     while (!sync_tasks_.empty() && !busy_) {
         const auto task = std::move(sync_tasks_.front());
         sync_tasks_.pop_front();
         next_sync_ = gateway_.clock().now() + sync_interval;
         task(both);
     }
+
     return busy_;
 }
 
 std::map<std::string, std::string> Replicator::copied_settings(const api::ResponseBody& described) const {
     std::map<std::string, std::string> settings;
     if (!entry().replication.topics.copy_configs) return settings;
+
     metadata::KafkaRelease target;
     bool is_target_tiered = false;
     if (const auto both = ends()) {
@@ -56,6 +59,7 @@ std::map<std::string, std::string> Replicator::copied_settings(const api::Respon
         const auto& config = both->target->rows().cluster.layout->broker_config;
         target = metadata::release_of(metadata::StaticConfig(config.begin(), config.end()));
     }
+
     // The target would reject the whole topic for a key that its Kafka version lacks.
     for (const api::ConfigEntry& setting : described.get<api::ConfigResponse>().entries) {
         if (setting.source == api::ConfigSource::topic && setting.value &&
@@ -63,6 +67,7 @@ std::map<std::string, std::string> Replicator::copied_settings(const api::Respon
             metadata::find_config(target, metadata::ConfigResourceType::topic, setting.name))
             settings[setting.name] = *setting.value;
     }
+
     // Turning tiering off is not copied, because that would delete the target's remote records.
     std::erase_if(settings, [&](const auto& setting) {
         if (setting.first == "remote.storage.enable")
@@ -105,6 +110,7 @@ void Replicator::copy_settings(const ClusterPair& both, const std::string& topic
         return;
     if (!is_allowed(Side::source, wire::ResourceType::topic, {wire::AclOperation::describe_configs}, topic))
         return;
+
     send_command(*both.source, api::DescribeConfig{{api::ConfigResource::topic, topic}},
                  [this, topic, copy](const api::ResponseBody& original) {
                      api::AlterConfig alter{.owner = copy};
@@ -115,6 +121,7 @@ void Replicator::copy_settings(const ClusterPair& both, const std::string& topic
                              mark_own_write(items.back());
                          }
                      }
+
                      if (alter.changes.empty()) return mark_seen(topic, items);
                      if (!is_allowed(Side::target, wire::ResourceType::topic,
                                      {wire::AclOperation::alter_configs}, copy.name))
@@ -129,24 +136,29 @@ void Replicator::copy_settings(const ClusterPair& both, const std::string& topic
 
 void Replicator::copy_acls(const ClusterPair& both) {
     if (!is_allowed(Side::source, wire::ResourceType::cluster, {wire::AclOperation::describe})) return;
+
     send_command(*both.source, api::DescribeAcls(), [this](const api::ResponseBody& original) {
         const auto now = ends();
         if (!now) return;
+
         constexpr const char* subject = "/acls"; // Not a valid topic name.
         api::AddAcls add;
         std::vector<std::string> items;
         std::set<std::string> topics;
         for (const auto& [key, topic] : now->source->rows().topics)
             if (is_copied(topic)) topics.insert(topic.name);
+
         for (const api::Acl& at_source : original.get<api::AclsResponse>().acls) {
             auto mirrored = replication::mirrored_acl(at_source, topics);
             if (!mirrored || !is_new_at_source(subject, items.emplace_back(api::acl_list({&at_source, 1}))))
                 continue;
+
             api::Acl& acl = *mirrored;
             mark_own_write(api::acl_list({&acl, 1}));
             acl.resource.name = name_at_target(acl.resource.name);
             if (std::ranges::count(add.acls, acl) == 0) add.acls.push_back(std::move(acl));
         }
+
         if (add.acls.empty()) return mark_seen(subject, items);
         if (!is_allowed(Side::target, wire::ResourceType::cluster, {wire::AclOperation::alter})) return;
         send_command(*now->target, std::move(add),

@@ -22,6 +22,7 @@ std::string permission_error(const Permission& permission, const Shape& input) {
     if (permission.kind == Permission::Kind::api_action &&
         permission.action.find(':') == std::string_view::npos)
         return "declares no IAM action of the form service:Action";
+
     std::vector<std::string_view> members;
     if (permission.resource.type != Resource::Type::any) members.push_back(permission.resource.member);
     for (const TopicAction& action : permission.topic_actions) {
@@ -29,6 +30,7 @@ std::string permission_error(const Permission& permission, const Shape& input) {
              {std::string_view("topicName"), action.if_given, action.unless_given})
             if (!member.empty()) members.push_back(member);
     }
+
     for (const std::string_view member : members) {
         if (!input.member(member))
             return fmt::format("is authorized by the member \"{}\", which its input lacks", member);
@@ -57,10 +59,12 @@ struct ServiceRegistry {
             const std::string name = model->name;
             models[name] = std::move(*model);
         }
+
         for (Service& service : services) {
             const ServiceModel& model = models[std::string(service.name)];
             const std::vector<std::string> errors = declaration_errors(service, model);
             RIPARIUM_ASSERT(errors.empty(), errors[0].c_str());
+
             for (Operation& operation : service.operations)
                 operation.model = &model.operations.find(operation.name)->second;
             service.protocols = model.protocols;
@@ -90,6 +94,7 @@ std::vector<std::string> declaration_errors(const Service& service, const Servic
         if (const std::string error = row_error(operation, model); !error.empty())
             errors.push_back(fmt::format("{} {} {}.", service.name, operation.name, error));
     }
+
     for (const auto& entry : model.operations) {
         if (const auto rows = std::ranges::count(service.operations, entry.first, &Operation::name);
             rows != 1)

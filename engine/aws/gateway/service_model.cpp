@@ -25,10 +25,12 @@ base::Result<ServiceModel> ServiceModel::parse(std::string_view json) {
     const auto source = base::parse_object(json);
     if (!source)
         return base::Error(base::ErrorCategory::invalid_argument, "A service model is not a JSON object.");
+
     ServiceModel model{.name = base::text_at(*source, "service")};
     const std::vector<std::string> listed = base::texts_at(*source, "protocols");
     for (const auto& [protocol_name, protocol] : botocore_protocols)
         if (std::ranges::count(listed, protocol_name) > 0) model.protocols = model.protocols | protocol;
+
     const base::JsonObject& all = base::object_at(*source, "operations");
     for (const auto& entry : all) {
         const std::string operation_name = entry.key();
@@ -42,6 +44,7 @@ base::Result<ServiceModel> ServiceModel::parse(std::string_view json) {
                                             static_cast<int>(base::number_at(operation, "status", 200)),
                                             std::move(*input)};
     }
+
     return model;
 }
 
@@ -50,6 +53,7 @@ std::optional<WireFormat> wire_format_of(std::string_view service, std::string_v
         if (json.find(operation) == json.npos) continue; // Parsing compiles every pattern of a model.
         const auto model = ServiceModel::parse(json);
         if (!model || model->name != service) continue;
+
         if (const auto found = model->operations.find(operation); found != model->operations.end()) {
             return WireFormat{found->second.route,
                               includes(Protocols::aws_query | Protocols::ec2_query, model->protocols)};

@@ -23,6 +23,7 @@ base::Result<Shape> parse_shape(std::string_view name, const JsonObject& source)
         return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("The member {} {}.", name, what));
     };
+
     for (const auto& entry : source) {
         if (const std::string_view key = entry.key(); std::ranges::count(keys, key) == 0)
             return bad_shape(fmt::format("has the unknown key \"{}\"", key));
@@ -40,6 +41,7 @@ base::Result<Shape> parse_shape(std::string_view name, const JsonObject& source)
         if (!item) return item;
         shape.members.push_back(std::move(*item));
     }
+
     shape.name = name;
     shape.type = *type;
     shape.required = flag_at(source, "required");
@@ -47,6 +49,7 @@ base::Result<Shape> parse_shape(std::string_view name, const JsonObject& source)
     if (source.contains("max")) shape.max = number_at(source, "max");
     shape.enum_values = texts_at(source, "enum");
     shape.pattern_text = text_at(source, "pattern");
+
     if (!shape.pattern_text.empty()) {
         auto pattern = groups::TopicPattern::parse(shape.pattern_text);
         if (!pattern) return bad_shape("has a pattern that RE2 rejects");
@@ -69,6 +72,7 @@ public:
             else if (member.required)
                 fail(member, "is required");
         }
+
         return kept;
     }
 
@@ -98,6 +102,7 @@ private:
         } else if (value != "") { // Query writes an empty list as "Ids=".
             items.push_back(value);
         }
+
         check_range(std::ssize(items), shape, " items long");
         for (Json& item : items) item = converted(item, shape.members[0]);
         return items;
@@ -115,6 +120,7 @@ private:
             if (!bytes) fail(shape, "must be base64");
             return check_range(std::ssize(*bytes), shape, " bytes long");
         }
+
         const auto starts_character = [](unsigned char byte) { return (byte & 0xC0U) != 0x80U; };
         check_range(std::ranges::count_if(text, starts_character), shape, " characters long");
         if (!shape.enum_values.empty() && std::ranges::count(shape.enum_values, text) == 0)
@@ -129,22 +135,26 @@ private:
         if (const auto at =
                 is_time && given.is_string() ? base::parse_timestamp(given.get_string()) : std::nullopt)
             return *at;
+
         boost::json::error_code error;
         Json value = given.is_string() ? boost::json::parse(given.get_string(), error) : given;
         if (shape.type == Shape::Type::boolean) {
             if (!value.is_bool()) fail(shape, "must be true or false");
             return value;
         }
+
         if (!value.is_number() || !std::isfinite(value.to_number<double>()))
             fail(shape, is_time ? "must be a time" : "must be a number");
         if (is_time)
             return static_cast<std::int64_t>(std::clamp(value.to_number<double>(), 0.0, 1e11) * 1000);
+
         if (shape.type == Shape::Type::real) {
             const double real = std::clamp(value.to_number<double>(), -1e18, 1e18);
             check_range(static_cast<std::int64_t>(std::floor(real)), shape, "");
             check_range(static_cast<std::int64_t>(std::ceil(real)), shape, "");
             return value;
         }
+
         const auto whole = value.to_number<std::int64_t>(error);
         if (error) fail(shape, "must be a whole number");
         check_range(whole, shape, "");

@@ -127,10 +127,12 @@ bool is_settable(std::string_view key) {
 base::Result<Properties> parse_properties(std::string_view text) {
     Properties properties;
     int number = 0;
+
     for (const std::string& whole : base::split(text, '\n')) {
         ++number;
         const std::string_view line = base::trimmed(whole);
         if (line.empty() || line[0] == '#' || line[0] == '!') continue;
+
         const std::size_t equals = line.find_first_of("=:");
         if (equals == line.npos || equals == 0) {
             return base::Error(base::ErrorCategory::invalid_config,

@@ -69,9 +69,11 @@ void Provisioned::fields(base::JsonFields& f) {
     f(volume_size_path, volume_gib);
     f("brokerNodeGroupInfo.storageInfo.ebsStorageInfo.provisionedThroughput", throughput);
     f("brokerNodeGroupInfo.connectivityInfo", connectivity);
+
     f("storageMode", storage_mode);
     f.if_set("clientAuthentication", authentication);
     f("encryptionInfo", encryption);
+
     f("enhancedMonitoring", monitoring);
     f(jmx_exporter_path, jmx_exporter);
     f(node_exporter_path, node_exporter);
@@ -97,6 +99,7 @@ void StateInfo::fields(base::JsonFields& f) {
 
 void ClusterInfo::fields(base::JsonFields& f) {
     ClusterType derived_type = type();
+
     f("clusterArn", arn);
     f("clusterName", name);
     f("clusterType", derived_type);

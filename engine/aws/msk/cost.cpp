@@ -32,6 +32,7 @@ std::vector<CostLine> kinesis_monthly_cost(const Usage& usage, const Rates& rate
                  record_bytes = usage.record_bytes > 0 ? usage.record_bytes : kb;
     // The first day of retention is included. Extended retention lasts until the seventh.
     const double extended_s = std::clamp(usage.retention_s - day, 0.0, 6 * day);
+
     std::vector<CostLine> lines;
     if (on_demand) {
         lines = {{"kinesis-stream-hour", streams * hours_per_month},
@@ -47,6 +48,7 @@ std::vector<CostLine> kinesis_monthly_cost(const Usage& usage, const Rates& rate
                   records * std::ceil(record_bytes / (25 * kb)) * 3600 * hours_per_month / 1e6}};
         if (extended_s > 0) lines.push_back({"kinesis-extended-shard-hour", shards * hours_per_month});
     }
+
     if (usage.retention_s > 7 * day)
         lines.push_back({"kinesis-long-term-gb-month", usage.bytes_in * (usage.retention_s - 7 * day) / gb});
     return apply_rates(std::move(lines), rates);
@@ -136,12 +138,14 @@ Usage on_express_brokers(Usage usage) {
     const BrokerType* current = find_broker_type(usage.instance_type);
     const char* const family =
         usage.instance_type.find(".m8g.") == std::string::npos ? "express.m7g." : "express.m8g.";
+
     // The smallest type with as many vCPUs, or else the largest.
     for (const BrokerType& type : broker_types()) {
         if (!type.name.starts_with(family)) continue;
         usage.instance_type = type.name;
         if (!current || type.vcpus >= current->vcpus) break;
     }
+
     usage.azs = 3;
     usage.brokers = 3 * std::ceil(usage.brokers / 3);
     return usage;
@@ -158,6 +162,7 @@ std::vector<CostOption> compare_monthly_costs(const Usage& usage, const Rates& r
 std::vector<CostLine> provisioned_monthly_cost(const Usage& usage, const Rates& rates) {
     constexpr double included_mib = 250;
     std::vector<CostLine> lines{{usage.instance_type, usage.brokers * hours_per_month}};
+
     if (usage.instance_type.starts_with("express.")) {
         lines.push_back({"express-storage-gb-month", usage.stored_bytes / gb});
         lines.push_back({"express-in-gb", gb_per_month(usage.bytes_in)});
@@ -167,6 +172,7 @@ std::vector<CostLine> provisioned_monthly_cost(const Usage& usage, const Rates& 
             lines.push_back({"throughput-mib-month", usage.brokers * (usage.provisioned_mib - included_mib)});
         for (const CostLine& line : remote_tier_monthly_cost(usage, rates)) lines.push_back(line);
     }
+
     // The rate is for both ends of a transfer. AWS does not charge the end of an Express M8g broker.
     const double charged = usage.instance_type.starts_with("express.m8g.") ? 0.5 : 1,
                  crossing = charged * (usage.bytes_in + (usage.follower_fetching ? 0 : usage.bytes_out));
@@ -210,6 +216,7 @@ std::optional<double> total_of(const std::vector<CostLine>& lines) {
 
 std::optional<double> break_even(Usage usage, const Rates& rates) {
     const double reads = usage.bytes_in > 0 ? usage.bytes_out / usage.bytes_in : 1;
+
     const auto saving = [&](double bytes_in) -> std::optional<double> {
         usage.bytes_in = bytes_in;
         usage.bytes_out = bytes_in * reads;
@@ -217,6 +224,7 @@ std::optional<double> break_even(Usage usage, const Rates& rates) {
                    serverless = total_of(serverless_monthly_cost(usage, rates));
         return provisioned && serverless ? std::optional(*serverless - *provisioned) : std::nullopt;
     };
+
     // Both costs are linear in the traffic.
     const auto idle = saving(0), busy = saving(gb);
     if (!idle || !busy || *busy <= *idle) return std::nullopt;

@@ -27,6 +27,7 @@ JsonObject cost_comparison_json(const Usage& usage, const Rates& rates) {
     JsonObject out{{"breakEvenBytesIn", amount(break_even(standard, rates))},
                    {"bytesIn", usage.bytes_in},
                    {"bytesOut", usage.bytes_out}};
+
     for (const CostOption& option : compare_monthly_costs(usage, rates))
         out[option.name] = estimate_json(option.lines);
     for (const auto& [name, its] : {std::pair("provisioned", &standard), {"express", &express}}) {
@@ -80,12 +81,14 @@ double sum_of_samples(const std::vector<double>& values) {
 double traffic_share(const std::string& topic, const api::SeriesResponse& by_topic, double total,
                      double topic_count) {
     if (total <= 0) return 0;
+
     double rest = 1;
     for (const api::TimeSeries& listed : by_topic.timeseries) {
         const double share = std::min(1.0, sum_of_samples(listed.values) / total);
         if (listed.series.topic == topic) return share;
         rest -= share;
     }
+
     return std::max(0.0, rest) / std::max(1.0, topic_count - double(by_topic.timeseries.size()));
 }
 
@@ -131,6 +134,7 @@ base::Result<Usage> usage_of(const std::optional<Provisioned>& provisioned, cons
                  double(provisioned->subnets.size()), double(provisioned->volume_gib.value_or(1000))};
         if (const auto mib = provisioned->provisioned_mib()) usage.provisioned_mib = double(*mib);
     }
+
     if (!what_if.instance_type.empty()) usage.instance_type = what_if.instance_type;
     if (!find_broker_type(usage.instance_type)) {
         return base::Error(
@@ -144,6 +148,7 @@ base::Result<Usage> usage_of(const std::optional<Provisioned>& provisioned, cons
             double(what_if.replication_factor) / std::max(1, rows.cluster.default_replication_factor);
     }
     usage.follower_fetching = what_if.follower_fetching;
+
     for (const auto& [key, topic] : rows.topics) {
         if (topic.internal) continue;
         ++usage.topics;
@@ -151,6 +156,7 @@ base::Result<Usage> usage_of(const std::optional<Provisioned>& provisioned, cons
         usage.stored_bytes += double(api::unreplicated_size(rows, topic));
         if (topic.remote_storage) usage.tiered_topics.push_back(tiered_topic_of(rows, topic, what_if));
     }
+
     usage.connect_mcus = rows.cluster.features.get<api::ConnectRow>().billed_mcus;
     usage.retention_s = average_retention_seconds(rows);
     return usage;
@@ -161,6 +167,7 @@ std::vector<api::ReadSeries> traffic_queries(std::int64_t until_s, std::int32_t 
     for (const char* metric : {"BytesInPerSec", "BytesOutPerSec", "ReplicationBytesInPerSec",
                                "MessagesInPerSec", "RemoteFetchBytesPerSec"})
         queries.push_back({{metric, api::Dimension::none}, until_s, span_s, std::max(1, span_s / 120)});
+
     // Sums, because an average ignores the time before a topic existed.
     for (const api::Dimension by : {api::Dimension::none, api::Dimension::topic}) {
         queries.push_back(
@@ -175,9 +182,11 @@ JsonObject cost_report(Usage usage, const Rates& rates, const std::vector<api::S
     for (std::size_t i = 0; i < timeseries.size(); ++i)
         if (!responses[i].timeseries.empty()) timeseries[i] = responses[i].timeseries[0].values;
     const auto& [written, read, replicated, records, retrieved, written_sums] = timeseries;
+
     const api::SeriesResponse& first = responses[0];
     const double steps = double(until_s + 1 - first.from_s) / first.step_s,
                  passed = std::clamp(steps + 1 - double(written.size()), 0.001, 1.0);
+
     usage.bytes_in = mean_of(written, passed);
     usage.bytes_out = mean_of(read, passed);
     if (const double rate = mean_of(records, passed); rate > 0) usage.record_bytes = usage.bytes_in / rate;
@@ -187,8 +196,10 @@ JsonObject cost_report(Usage usage, const Rates& rates, const std::vector<api::S
         project_tiers(topic, usage.bytes_in * traffic_share(topic.name, responses.back(),
                                                             sum_of_samples(written_sums), usage.topics));
     }
+
     JsonObject out = cost_comparison_json(usage, rates);
     if (!usage.tiered_topics.empty()) out["tieredStorage"] = tiered_saving_json(usage, rates);
+
     for (std::size_t at = 0; at < std::min(written.size(), read.size()); ++at) {
         usage.bytes_in = written[at];
         usage.bytes_out = read[at];
@@ -198,6 +209,7 @@ JsonObject cost_report(Usage usage, const Rates& rates, const std::vector<api::S
                 .push_back(ran ? amount(total_of(option.lines)) : Json());
         }
     }
+
     base::merge(out, {{"replicationBytes", mean_of(replicated, passed)},
                       {"instanceType", usage.instance_type},
                       {"from", first.from_s},

@@ -44,6 +44,7 @@ std::optional<ValidationError> validate_brokers(const Provisioned& it) {
         return unsupported("kafkaVersion", "KafkaVersion", version, kafka_versions());
     const BrokerType* type = find_broker_type(it.instance_type);
     if (!type) return unsupported("instanceType", "InstanceType", it.instance_type, broker_types());
+
     const auto zones = std::ssize(it.subnets);
     if (zones < 2 || zones > 3)
         return ValidationError{"clientSubnets", "Specify either two or three client subnets."};
@@ -57,6 +58,7 @@ std::optional<ValidationError> validate_brokers(const Provisioned& it) {
         return ValidationError{"numberOfBrokerNodes",
                                fmt::format("A Riparium cluster can have at most {} brokers.", max_brokers)};
     }
+
     if (type->is_express() && (zones != 3 || version < "3.6" || it.volume_gib)) {
         return ValidationError{
             "instanceType",
@@ -69,6 +71,7 @@ std::optional<ValidationError> validate_brokers(const Provisioned& it) {
                         "broker such as express.m7g.large.",
                         version)};
     }
+
     if (const auto mib = it.provisioned_mib()) {
         if (type->write_mib <= 250) {
             return ValidationError{"provisionedThroughput",
@@ -82,6 +85,7 @@ std::optional<ValidationError> validate_brokers(const Provisioned& it) {
                                                type->write_mib)};
         }
     }
+
     if (it.storage_mode == StorageMode::tiered && (type->is_express() || type->name == "kafka.t3.small" ||
                                                    (version < "3.6" && version != "2.8.2.tiered"))) {
         return ValidationError{"storageMode",
@@ -115,6 +119,7 @@ ValidationError error_for_rule(api::ListenerRule rule) {
 std::optional<ValidationError> validate_security(const Provisioned& provisioned, bool allow_without_acl) {
     const ClientAuthentication& it = provisioned.authentication;
     const ClientBroker clients = provisioned.encryption.client_broker;
+
     if (!has_authentication(it) && !accepts_unauthenticated(it))
         return error_for_rule(api::ListenerRule::nothing_open);
     if (has_authentication(it) && clients == ClientBroker::plaintext)
@@ -124,6 +129,7 @@ std::optional<ValidationError> validate_security(const Provisioned& provisioned,
                                "You must enable unauthenticated traffic explicitly to use "
                                "client-authentication using SASL over TLS_PLAINTEXT."};
     }
+
     const auto broken = api::violated_listener_rules(listeners_of(provisioned), allow_without_acl);
     if (broken.empty()) return std::nullopt;
     return error_for_rule(broken.front());
@@ -135,10 +141,12 @@ void update_from_listener_plan(Provisioned& provisioned, const api::ListenerPlan
                                            : encrypted     ? ClientBroker::tls_plaintext
                                                            : ClientBroker::plaintext;
     provisioned.encryption.in_cluster = plan.in_cluster_tls || !plan.plaintext;
+
     provisioned.authentication.scram = plan.scram;
     provisioned.authentication.iam = plan.iam;
     provisioned.authentication.tls = plan.certificate != api::ClientCertificate::none;
     provisioned.authentication.unauthenticated = plan.allows_unauthenticated();
+
     provisioned.connectivity.public_access = plan.reach == api::ListenerReach::network
                                                  ? PublicAccess::service_provided_eips
                                                  : PublicAccess::disabled;
@@ -150,6 +158,7 @@ base::Result<Provisioned> provisioned_from_request(JsonObject request, std::stri
     Provisioned provisioned;
     base::make_at(provisioned.other_members, "brokerNodeGroupInfo.brokerAZDistribution") = "DEFAULT";
     provisioned.other_members["customerActionStatus"] = "NONE";
+
     // A request and a description differ in these two members.
     provisioned.software = {base::text_at(request, "kafkaVersion"),
                             {base::text_at(request, "configurationInfo.arn"),
@@ -157,8 +166,10 @@ base::Result<Provisioned> provisioned_from_request(JsonObject request, std::stri
     request.erase("kafkaVersion");
     request.erase("configurationInfo");
     if (const auto read = base::read_json(request, provisioned, "provisioned"); !read) return read.error();
+
     if (!provisioned.is_express() && !provisioned.volume_gib) provisioned.volume_gib = 1000;
     if (requests_client_certificates(provisioned.authentication)) provisioned.authentication.tls = true;
+
     provisioned.zone_ids.clear();
     for (std::size_t az = 0; az < provisioned.subnets.size(); ++az)
         provisioned.zone_ids.push_back(zone_id(region, az));
@@ -172,9 +183,11 @@ JsonObject request_of(const ClusterInfo& info) {
         request["serverless"] = base::to_json(*info.serverless);
         return request;
     }
+
     Provisioned provisioned = info.provisioned.value();
     provisioned.encryption.kms_key.clear(); // The key belongs to this account.
     const JsonObject is = base::to_json(provisioned);
+
     JsonObject wanted = base::only(is, {"numberOfBrokerNodes", "clientAuthentication", "encryptionInfo",
                                         "enhancedMonitoring", "loggingInfo", "storageMode"});
     wanted["kafkaVersion"] = provisioned.software.kafka_version;
@@ -182,6 +195,7 @@ JsonObject request_of(const ClusterInfo& info) {
         base::only(object_at(is, "brokerNodeGroupInfo"),
                    {"instanceType", "clientSubnets", "securityGroups", "storageInfo"});
     if (provisioned.has_open_monitoring()) wanted["openMonitoring"] = object_at(is, "openMonitoring");
+
     request["provisioned"] = std::move(wanted);
     return request;
 }
@@ -196,6 +210,7 @@ api::ListenerPlan listeners_of(const Provisioned& provisioned) {
     const ClientBroker clients = provisioned.encryption.client_broker;
     const bool unauthenticated = accepts_unauthenticated(authentication),
                certificates = requests_client_certificates(authentication);
+
     api::ListenerPlan plan;
     plan.plaintext = clients != ClientBroker::tls;
     plan.tls = clients != ClientBroker::plaintext && (unauthenticated || certificates);
@@ -203,6 +218,7 @@ api::ListenerPlan listeners_of(const Provisioned& provisioned) {
         plan.certificate =
             unauthenticated ? api::ClientCertificate::accepted : api::ClientCertificate::required;
     }
+
     plan.scram = authentication.scram == true;
     plan.iam = authentication.iam == true;
     plan.in_cluster_tls = provisioned.encryption.in_cluster;
@@ -233,6 +249,7 @@ api::ClusterLayout layout_of(const ClusterInfo& info) {
         provisioned.authentication.iam = true;
         provisioned.zone_ids = {"a", "b", "c"};
     }
+
     api::ClusterLayout layout;
     layout.name = info.name;
     for (const std::string& zone : provisioned.zone_ids) layout.azs.push_back({zone, {}});
@@ -241,6 +258,7 @@ api::ClusterLayout layout_of(const ClusterInfo& info) {
         layout.azs[std::size_t(i) % layout.azs.size()].brokers.push_back(
             {i + 1, storage_bytes_of(provisioned)});
     }
+
     layout.listeners = listeners_of(provisioned);
     layout.broker_config = default_settings(info);
     if (provisioned.storage_mode == StorageMode::tiered) layout.tiered_storage.emplace();
@@ -249,6 +267,7 @@ api::ClusterLayout layout_of(const ClusterInfo& info) {
 
 void update_from_layout(Provisioned& provisioned, const api::ClusterLayout& layout) {
     provisioned.broker_count = static_cast<std::int64_t>(layout.broker_count());
+
     std::int64_t largest = 0;
     for (const api::AzLayout& az : layout.azs)
         for (const api::BrokerLayout& broker : az.brokers) largest = std::max(largest, broker.storage_bytes);
@@ -256,6 +275,7 @@ void update_from_layout(Provisioned& provisioned, const api::ClusterLayout& layo
         provisioned.volume_gib = largest / gib;
         provisioned.storage_mode = layout.tiered_storage ? StorageMode::tiered : StorageMode::local;
     }
+
     if (listeners_of(provisioned) != layout.listeners)
         update_from_listener_plan(provisioned, layout.listeners);
 }
@@ -270,12 +290,14 @@ Throughput throughput_of(const ClusterInfo& info) {
     const Provisioned& provisioned = info.provisioned.value();
     const BrokerType* type = find_broker_type(provisioned.instance_type);
     if (!type) return {};
+
     double in = type->write_mib;
     // Volumes also store the replicas of what clients write in every other AZ.
     if (!type->is_express()) {
         in = std::min(in, double(provisioned.provisioned_mib().value_or(250))) /
              double(std::max<std::size_t>(1, provisioned.subnets.size()));
     }
+
     constexpr double mib = 1 << 20;
     return {static_cast<std::int64_t>(in * mib), static_cast<std::int64_t>(type->read_mib * mib),
             type->is_express() ? 15'000'000 : 0};

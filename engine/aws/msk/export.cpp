@@ -25,11 +25,13 @@ std::string replace_control_characters(std::string text) {
 std::string literal(const Json& value, bool python, std::size_t indent = 0) {
     if (const auto code = expression_code(value)) return *code;
     if (value.is_bool() && python) return value.get_bool() ? "True" : "False";
+
     std::vector<std::string> parts;
     if (value.is_array()) {
         for (const Json& one : value.get_array()) parts.push_back(literal(one, python, indent));
         return fmt::format("[{}]", fmt::join(parts, ", "));
     }
+
     if (!value.is_object() || value.get_object().empty()) return base::json_text(value);
     for (const auto& one : value.get_object()) {
         parts.push_back(fmt::format("{:{}}{}: {}", "", indent + 4, base::json_text(Json(one.key())),
@@ -54,6 +56,7 @@ std::string cli_text(const ExportModel& it) {
     const auto variable = [](std::string_view word) { return expression(fmt::format("\x02{}", word)); };
     base::JsonObject request = with_network_placeholders(
         it.request, variable("SUBNETS"), variable("SECURITY_GROUPS"), variable("AUTHORITIES"));
+
     std::string text =
         "#!/bin/sh\n# Lists are JSON: SUBNETS='[\"subnet-1\", \"subnet-2\", \"subnet-3\"]'\nset -eu\n"
         ": \"${SUBNETS:?one for each AZ}\" \"${SECURITY_GROUPS:?}\"\n\n";
@@ -66,6 +69,7 @@ std::string cli_text(const ExportModel& it) {
                                                                                       "configuration\"")},
                                                                    {"revision", 1}};
     }
+
     text += fmt::format("cat > cluster.json <<END\n{}\nEND\n"
                         "cluster=$(aws kafka create-cluster-v2 --cli-input-json file://cluster.json --query "
                         "ClusterArn --output text)\n"
@@ -82,6 +86,7 @@ std::string cli_text(const ExportModel& it) {
                                 : fmt::format(" \\\n    --configs \"$(printf %s {} | base64 -w0)\"",
                                               base::shell_quoted(print_properties(topic.configs))));
     }
+
     if (!it.users.empty()) text += "\nkey=$(aws kms create-key --query KeyMetadata.Arn --output text)\n";
     for (std::size_t i = 0; i < it.users.size(); ++i) {
         text +=
@@ -94,6 +99,7 @@ std::string cli_text(const ExportModel& it) {
                         base::shell_quoted(fmt::format(R"({{"username": {}, "password": ")",
                                                        base::json_text(Json(it.users[i])))));
     }
+
     if (!it.acls.empty()) text += "\n# From a machine that reaches the brokers:\n";
     for (const std::string& command : acl_commands(it)) text += "# " + command + '\n';
     return text;
@@ -107,6 +113,7 @@ std::string boto3_text(const ExportModel& it) {
     };
     base::JsonObject request = with_network_placeholders(it.request, listed("SUBNETS"),
                                                          listed("SECURITY_GROUPS"), listed("AUTHORITIES"));
+
     std::string text =
         "# SUBNETS (one for each AZ) and SECURITY_GROUPS come from the environment, with commas between.\n"
         "import base64, json, os, secrets, time\nimport boto3\n\nkafka = boto3.client(\"kafka\")\n";
@@ -117,6 +124,7 @@ std::string boto3_text(const ExportModel& it) {
         base::make_at(request, "provisioned.configurationInfo") = {{"arn", expression("configuration")},
                                                                    {"revision", 1}};
     }
+
     text += fmt::format(
         "cluster = kafka.create_cluster_v2(**{})[\"ClusterArn\"]\n"
         "while kafka.describe_cluster_v2(ClusterArn=cluster)[\"ClusterInfo\"][\"State\"] == \"CREATING\":\n"
@@ -132,6 +140,7 @@ std::string boto3_text(const ExportModel& it) {
                 : fmt::format(",\n                   Configs=base64.b64encode({}.encode()).decode()",
                               quoted(print_properties(topic.configs))));
     }
+
     if (!it.users.empty()) text += "\nkey = boto3.client(\"kms\").create_key()[\"KeyMetadata\"][\"Arn\"]\n";
     for (std::size_t i = 0; i < it.users.size(); ++i) {
         text += fmt::format(
@@ -141,6 +150,7 @@ std::string boto3_text(const ExportModel& it) {
             "kafka.batch_associate_scram_secret(ClusterArn=cluster, SecretArnList=[secret])\n",
             quoted(fmt::format("AmazonMSK_{}_{}", name, identifier(it.users[i], i))), quoted(it.users[i]));
     }
+
     if (!it.acls.empty()) text += "\n# From a machine that reaches the brokers:\n";
     for (const std::string& command : acl_commands(it)) text += "# " + command + '\n';
     return text;
@@ -159,9 +169,11 @@ base::JsonObject with_network_placeholders(base::JsonObject request, const Json&
         networks.push_back(base::JsonObject{{"subnetIds", subnets}, {"securityGroupIds", groups}});
         return request;
     }
+
     base::JsonObject& provisioned = base::make_object_at(request, "provisioned");
     base::make_at(provisioned, subnets_path) = subnets;
     base::make_at(provisioned, "brokerNodeGroupInfo.securityGroups") = groups;
+
     if (base::flag_at(provisioned, "clientAuthentication.tls.enabled"))
         base::make_at(provisioned, "clientAuthentication.tls.certificateAuthorityArnList") = authorities;
     else if (provisioned.contains("clientAuthentication"))
@@ -185,6 +197,7 @@ std::vector<std::string> acl_commands(const ExportModel& model) {
         std::erase(operation, '_');
         if (acl.resource.kind != api::ResourceKind::cluster)
             kind += ' ' + base::shell_quoted(acl.resource.name);
+
         std::string command =
             fmt::format("kafka-acls.sh --bootstrap-server \"$BOOTSTRAP\" --command-config client.properties "
                         "--add --{0}-principal {1} "
@@ -193,6 +206,7 @@ std::vector<std::string> acl_commands(const ExportModel& model) {
                         base::shell_quoted(acl.host), operation, kind, api::kafka_name(acl.resource.pattern));
         commands.push_back(replace_control_characters(std::move(command)));
     }
+
     return commands;
 }
 
@@ -200,6 +214,7 @@ std::string export_text(Tool tool, const ExportModel& model) {
     constexpr std::array writers{cloudformation_text, terraform_text, cli_text, boto3_text};
     ExportModel it = model;
     std::vector<std::string> remarks = it.remarks;
+
     const auto is_used = [](const auto& place) {
         return place.value().is_object() && base::flag_at(place.value().get_object(), "enabled");
     };
@@ -213,6 +228,7 @@ std::string export_text(Tool tool, const ExportModel& model) {
         remarks.emplace_back("The log group, bucket or stream that brokers deliver their logs to is not "
                              "created here. It must already exist.");
     }
+
     if (it.request.contains("serverless") && tool != Tool::terraform && !it.topics.empty()) {
         remarks.emplace_back("The MSK API cannot create topics on Serverless. Run this on a machine that can "
                              "connect to the brokers:");
@@ -225,6 +241,7 @@ std::string export_text(Tool tool, const ExportModel& model) {
                 command += " --config " + base::shell_quoted(key + '=' + value);
         }
     }
+
     std::string text = writers.at(static_cast<std::size_t>(tool))(it);
     if (!remarks.empty()) text += '\n';
     for (const std::string& remark : remarks) text += "# " + replace_control_characters(remark) + '\n';

@@ -51,6 +51,7 @@ JsonObject cluster_resource(const ExportModel& it) {
                                               intrinsic_function("ref", "Authorities")))
             .get_object();
     JsonObject properties = base::only(request, {"ClusterName", "Tags"});
+
     if (request.contains("Serverless")) {
         base::merge(properties, base::object_at(request, "Serverless"));
         JsonObject& network = base::make_array_at(properties, "VpcConfigs")[0].get_object();
@@ -58,6 +59,7 @@ JsonObject cluster_resource(const ExportModel& it) {
                    {"SecurityGroups", intrinsic_function("Ref", "SecurityGroups")}};
         return resource("AWS::MSK::ServerlessCluster", std::move(properties));
     }
+
     base::merge(properties, base::object_at(request, "Provisioned"));
     if (const Json* volume =
             base::value_at(request, "Provisioned.BrokerNodeGroupInfo.StorageInfo.EbsStorageInfo")) {
@@ -69,11 +71,13 @@ JsonObject cluster_resource(const ExportModel& it) {
             {"Arn", intrinsic_function("Ref", "Configuration")},
             {"Revision", intrinsic_function("Fn::GetAtt", "Configuration.LatestRevision.Revision")}};
     }
+
     return resource("AWS::MSK::Cluster", std::move(properties));
 }
 
 void add_secrets(JsonObject& resources, const ExportModel& it) {
     resources["SecretsKey"] = resource("AWS::KMS::Key", {{"Description", "Encrypts the SCRAM secrets"}});
+
     base::JsonArray secrets;
     for (std::size_t i = 0; i < it.users.size(); ++i) {
         const std::string id = identifier(it.users[i], i);
@@ -88,6 +92,7 @@ void add_secrets(JsonObject& resources, const ExportModel& it) {
                       {"GenerateSecretString", generated}});
         secrets.push_back(intrinsic_function("Ref", Json("User" + id)));
     }
+
     resources["Users"] =
         resource("AWS::MSK::BatchScramSecret",
                  {{"ClusterArn", intrinsic_function("Ref", "Cluster")}, {"SecretArnList", secrets}});
@@ -99,9 +104,11 @@ std::string cloudformation_text(const ExportModel& it) {
     JsonObject whole{{"AWSTemplateFormatVersion", "2010-09-09"}};
     if (!it.acls.empty())
         base::make_at(whole, "Metadata.AclsToMakeByHand") = base::array_of(acl_commands(it));
+
     base::make_at(whole, "Parameters.Subnets.Type") = "List<AWS::EC2::Subnet::Id>";
     base::make_at(whole, "Parameters.SecurityGroups.Type") = "List<AWS::EC2::SecurityGroup::Id>";
     if (uses_mutual_tls(it)) base::make_at(whole, "Parameters.Authorities.Type") = "CommaDelimitedList";
+
     JsonObject& resources = base::make_object_at(whole, "Resources");
     if (!it.settings.empty()) {
         resources["Configuration"] =
@@ -109,6 +116,7 @@ std::string cloudformation_text(const ExportModel& it) {
                                                  {"ServerProperties", print_properties(it.settings)}});
     }
     resources["Cluster"] = cluster_resource(it);
+
     for (std::size_t i = 0; i < it.topics.size(); ++i) {
         const ExportModel::Topic& topic = it.topics[i];
         JsonObject properties{{"ClusterArn", intrinsic_function("Ref", "Cluster")},
@@ -120,6 +128,7 @@ std::string cloudformation_text(const ExportModel& it) {
         resources["Topic" + identifier(topic.name, i)] = resource("AWS::MSK::Topic", std::move(properties));
     }
     if (!it.users.empty()) add_secrets(resources, it);
+
     YAML::Emitter out;
     emit(out, whole);
     return std::string(out.c_str()) + '\n';

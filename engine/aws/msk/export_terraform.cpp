@@ -28,13 +28,16 @@ std::string cluster_block(const ExportModel& it) {
     const base::Json subnets(expression("var.subnets")), groups(expression("var.security_groups"));
     const JsonObject request =
         with_network_placeholders(it.request, subnets, groups, expression("var.authorities"));
+
     JsonObject body{{"cluster_name", base::text_at(request, "clusterName")}};
     if (request.contains("tags")) body["tags"] = request.at("tags");
+
     if (request.contains("serverless")) {
         body["vpc_config"] = {{"subnet_ids", subnets}, {"security_group_ids", groups}};
         base::make_at(body, "client_authentication.sasl.iam.enabled") = true;
         return resource_block("aws_msk_serverless_cluster", "main", body);
     }
+
     base::merge(body, to_terraform(base::object_at(request, "provisioned")));
     if (!it.settings.empty()) {
         body["configuration_info"] = {{"arn", expression("aws_msk_configuration.main.arn")},
@@ -48,6 +51,7 @@ std::string user_blocks(const ExportModel& it) {
         resource_block("aws_kms_key", "secrets", {{"description", "Encrypts the SCRAM secrets"}});
     text += hcl_block(R"(variable "passwords")",
                       {{"description", "By user"}, {"type", expression("map(string)")}, {"sensitive", true}});
+
     base::JsonArray secrets;
     for (std::size_t i = 0; i < it.users.size(); ++i) {
         const std::string id = identifier(it.users[i], i), name = "user_" + id;
@@ -63,6 +67,7 @@ std::string user_blocks(const ExportModel& it) {
                                      hcl_value(base::Json(it.users[i]))))}});
         secrets.emplace_back(expression(fmt::format("aws_secretsmanager_secret_version.{}.arn", name)));
     }
+
     return text + resource_block("aws_msk_scram_secret_association", "main",
                                  {{"cluster_arn", expression("aws_msk_cluster.main.arn")},
                                   {"secret_arn_list", secrets}});
@@ -74,11 +79,13 @@ std::string terraform_topic_block(const ExportModel& it, std::size_t index) {
     const std::string name = "topic_" + identifier(topic.name, index);
     JsonObject body{{"name", topic.name}, {"replication_factor", topic.replication_factor}}, configs;
     for (const auto& [key, value] : topic.configs) configs[key] = value;
+
     if (it.request.contains("serverless")) {
         body["partitions"] = topic.partitions;
         if (!configs.empty()) body["config"] = configs;
         return resource_block("kafka_topic", name, body);
     }
+
     body["partition_count"] = topic.partitions;
     body["cluster_arn"] = expression("aws_msk_cluster.main.arn");
     if (!configs.empty()) body["configs"] = base::json_text(configs);
@@ -98,6 +105,7 @@ std::string terraform_text(const ExportModel& it) {
         if (name != "authorities" || uses_mutual_tls(it))
             text += hcl_block(fmt::format(R"(variable "{}")", name), {{"type", expression("list(string)")}});
     }
+
     if (!it.settings.empty()) {
         text += resource_block("aws_msk_configuration", "main",
                                {{"name", base::text_at(it.request, "clusterName")},
@@ -106,6 +114,7 @@ std::string terraform_text(const ExportModel& it) {
     text += cluster_block(it);
     if (!it.users.empty()) text += user_blocks(it);
     for (std::size_t i = 0; i < it.topics.size(); ++i) text += terraform_topic_block(it, i);
+
     for (std::size_t i = 0; i < it.acls.size(); ++i) {
         const api::Acl& acl = it.acls[i];
         text += resource_block(
@@ -118,6 +127,7 @@ std::string terraform_text(const ExportModel& it) {
              {"acl_operation", title_case(api::kafka_name(acl.operation))},
              {"acl_permission_type", acl.allow ? "Allow" : "Deny"}});
     }
+
     text.pop_back();
     return text;
 }

@@ -59,6 +59,7 @@ private:
             else if (remaining_[at] == '}' && within > 0)
                 --within;
         }
+
         return std::min(at + 1, remaining_.size());
     }
     std::string name() {
@@ -69,6 +70,7 @@ private:
             quoted ? end_of_text(0)
                    : std::size_t(std::ranges::find_if_not(remaining_, is_letter) - remaining_.begin());
         failed_ = failed_ || end < (quoted ? 2U : 1U) || end > max_template_key;
+
         std::string word(quoted && !failed_ ? remaining_.substr(1, end - 2) : remaining_.substr(0, end));
         skip(end);
         return word;
@@ -89,16 +91,19 @@ private:
         while (skip_blanks(), !failed_ && !remaining_.empty() && !remaining_.starts_with('}')) {
             SourceLines* within = &lines;
             Json* place = &members[key(within)];
+
             if (take('=') || take(':')) {
                 *place = value(depth, *within);
                 take(',');
                 continue;
             }
+
             for (int labels = 0; !failed_ && !take('{'); failed_ = failed_ || ++labels > 2)
                 place = &(place->is_object() ? place->get_object() : place->emplace_object())[key(within)];
             *place = body(depth + 1, *within);
             failed_ = failed_ || !take('}');
         }
+
         return members;
     }
 
@@ -107,6 +112,7 @@ private:
         const std::string_view mark =
             base::trimmed(remaining_.substr(0, first).substr(remaining_.starts_with("<<-") ? 3 : 2));
         skip(first + 1);
+
         std::string text;
         while (!remaining_.empty()) {
             const std::string_view line = base::trimmed(remaining_.substr(0, remaining_.find('\n')));
@@ -114,6 +120,7 @@ private:
             if (line == mark) return Json(text);
             text += fmt::format("{}\n", line);
         }
+
         failed_ = true;
         return {};
     }
@@ -126,6 +133,7 @@ private:
             if (open == 0 && (std::string_view("\n,]})#").find(c) != std::string_view::npos ||
                               remaining_.substr(at, 2) == "//"))
                 break;
+
             open += (c == '(' || c == '[' || c == '{') - (c == ')' || c == ']' || c == '}');
             at = c == '"' ? end_of_text(at) : at + 1;
         }
@@ -135,14 +143,17 @@ private:
     Json value(int depth, SourceLines& lines) {
         skip_blanks();
         if (remaining_.starts_with("<<")) return here_document();
+
         const std::size_t length = expression_length();
         const std::string_view code = base::trimmed(remaining_.substr(0, length));
+
         // Valid text is scanned once per nesting level. Input such as "a={}b={}..." would be rescanned for
         // each member, so the total is limited to prevent quadratic time.
         scanned_bytes_ += length;
         failed_ = failed_ || code.empty() || depth > max_nesting ||
                   scanned_bytes_ > (max_nesting + 2) * source_text_.size();
         if (failed_) return {};
+
         const bool computed = base::trimmed(code.substr(1)).starts_with("for ");
         if (code.starts_with('{') && code.ends_with('}') && !computed) {
             skip(1);
@@ -150,11 +161,13 @@ private:
             failed_ = failed_ || !take('}');
             return map;
         }
+
         if (code.starts_with('[') && code.ends_with(']') && !computed) {
             base::JsonArray list;
             for (skip(1); !failed_ && !take(']'); take(',')) list.push_back(value(depth + 1, lines));
             return list;
         }
+
         skip(code.size());
         boost::json::error_code error;
         Json literal = boost::json::parse(code, error);
@@ -171,6 +184,7 @@ private:
 
 std::string hcl_value(const Json& value) {
     if (const auto code = expression_code(value)) return *code;
+
     std::vector<std::string> parts;
     if (value.is_array()) {
         for (const Json& one : value.get_array()) parts.push_back(hcl_value(one));
@@ -181,6 +195,7 @@ std::string hcl_value(const Json& value) {
             parts.push_back(fmt::format("{} = {}", hcl_value(Json(one.key())), hcl_value(one.value())));
         return fmt::format("{{ {} }}", fmt::join(parts, ", "));
     }
+
     std::string text = base::json_text(value);
     for (std::size_t at = 1; (at = text.find('{', at)) != text.npos; ++at)
         if (text[at - 1] == '$' || text[at - 1] == '%') text.insert(at, 1, text[at - 1]), ++at;
@@ -193,9 +208,11 @@ std::string hcl_body(const base::JsonObject& body, std::size_t indent) {
     const auto is_block = [](const auto& it) {
         return it.value().is_object() && it.key() != "tags" && it.key() != "config";
     };
+
     std::size_t width = 0;
     for (const auto& member : body)
         if (!is_block(member)) width = std::max(width, member.key().size());
+
     const std::string pad(indent, ' ');
     std::string arguments, blocks;
     for (const auto& member : body) {

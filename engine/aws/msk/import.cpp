@@ -56,12 +56,14 @@ void import_topic(Imported& imported, std::string_view label, int line, const Js
         for (const std::string_view key : keys) found = count_at(it, key, found);
         return static_cast<std::int32_t>(std::clamp<std::int64_t>(found, -1, INT16_MAX));
     };
+
     ExportModel::Topic topic{text_at(it, "topicName", text_at(it, "name")),
                              count({"partitionCount", "partition_count", "partitions"}),
                              count({"replicationFactor", "replication_factor"}),
                              {}};
     if (topic.name.empty())
         return imported.warn(line, fmt::format("{} has no name: the topic was left out.", label));
+
     const std::optional<JsonObject> as_json = base::parse_object(text_at(it, "configs"));
     for (const auto& one : as_json ? *as_json : object_at(it, "config")) {
         topic.configs[one.key()] =
@@ -73,6 +75,7 @@ void import_topic(Imported& imported, std::string_view label, int line, const Js
         imported.warn(line, fmt::format("The settings of the topic {} were left out: {}", topic.name,
                                         lines.error().detail));
     }
+
     imported.topic_lines[topic.name] = line;
     imported.topics.push_back(std::move(topic));
 }
@@ -94,12 +97,14 @@ void import_terraform_acl(Imported& imported, std::string_view label, int line, 
     const auto word = [&it](std::string_view key, std::string_view otherwise = {}) {
         return to_upper_snake_case(text_at(it, key, otherwise));
     };
+
     const auto acls = api::parse_acl_list(
         fmt::format("Current ACLs for resource `ResourcePattern(resourceType={}, name={}, patternType={})`:\n"
                     "(principal={}, host={}, operation={}, permissionType={})",
                     word("resource_type"), text_at(it, "resource_name"),
                     word("resource_pattern_type_filter", "Literal"), text_at(it, "acl_principal"),
                     text_at(it, "acl_host"), word("acl_operation"), word("acl_permission_type")));
+
     const bool whole =
         it.contains("resource_name") && it.contains("acl_principal") && it.contains("acl_host");
     if (whole && acls && acls->size() == 1)
@@ -117,11 +122,13 @@ void import_v1_cluster(Imported& imported, const JsonObject& flat, const SourceL
         imported.request["serverless"] = JsonObject();
         return;
     }
+
     JsonObject& provisioned = base::make_object_at(imported.request, "provisioned");
     provisioned = base::only(flat, {"brokerNodeGroupInfo", "numberOfBrokerNodes", "clientAuthentication",
                                     "encryptionInfo", "enhancedMonitoring", "openMonitoring", "loggingInfo",
                                     "storageMode", "kafkaVersion"});
     if (const Json* version = base::value_at(flat, version_path)) provisioned["kafkaVersion"] = *version;
+
     const bool has_own_key = !base::text_at(provisioned, key_path).ends_with(default_key);
     if (provisioned.contains("encryptionInfo") &&
         base::make_object_at(provisioned, "encryptionInfo").erase("encryptionAtRest") > 0 && has_own_key) {
@@ -145,6 +152,7 @@ void import_acl_command(Imported& imported, int line, std::string_view command) 
         else
             words.back() += command[command[at] == '\\' && !quoted && at + 1 < command.size() ? ++at : at];
     }
+
     JsonObject acl;
     for (std::size_t i = 0; i + 1 < words.size(); ++i) {
         const std::string &option = words[i], &value = words[i + 1];
@@ -169,6 +177,7 @@ void import_acl_command(Imported& imported, int line, std::string_view command) 
                  {"resource_name", option == "--cluster" ? api::cluster_resource : std::string_view(value)}});
         }
     }
+
     import_terraform_acl(imported, command, line, acl);
 }
 
@@ -189,13 +198,16 @@ std::string import_cloudformation(Imported& imported, const JsonObject& root, co
     const auto resolve = [&](std::string_view label, const Json& properties) {
         return camel_case(resolver.resource(label, properties, resources[label]["Properties"])).as_object();
     };
+
     JsonObject configurations;
     std::string configuration;
     std::map<std::string, int> others;
+
     for (const auto& entry : object_at(root, "Resources")) {
         if (!entry.value().is_object()) continue;
         const std::string type = text_at(entry.value().get_object(), "Type");
         const JsonObject& properties = object_at(entry.value().get_object(), "Properties");
+
         if ((type == "AWS::MSK::Cluster" || type == "AWS::MSK::ServerlessCluster") &&
             imported.request.empty()) {
             import_v1_cluster(imported, resolve(entry.key(), properties), resources[entry.key()],
@@ -214,9 +226,11 @@ std::string import_cloudformation(Imported& imported, const JsonObject& root, co
             others.emplace(type, resources[entry.key()].line);
         }
     }
+
     for (const std::string& command : base::texts_at(root, "Metadata.AclsToMakeByHand"))
         import_acl_command(imported, lines["Metadata"]["AclsToMakeByHand"].line, command);
     warn_unsupported_types(imported, others);
+
     const auto* chosen = find_referenced_configuration(imported, configurations, configuration);
     if (!chosen) return {};
     imported.settings_line = resources[chosen->key()].line_of("ServerProperties");
@@ -228,6 +242,7 @@ std::string import_terraform(Imported& imported, const JsonObject& root, const S
     for (const auto& local : object_at(root, "locals"))
         known["local." + std::string(local.key())] = local.value();
     Resolver resolver(std::move(known), true, imported.warnings);
+
     std::map<std::string, int> others;
     const SourceLines& resources = lines["resource"];
     for (const auto& type : object_at(root, "resource"))
@@ -236,6 +251,7 @@ std::string import_terraform(Imported& imported, const JsonObject& root, const S
                               "aws_msk_topic", "kafka_topic", "kafka_acl"})
         others.erase(taken);
     warn_unsupported_types(imported, others);
+
     for (const std::string type : {"aws_msk_topic", "kafka_topic", "kafka_acl"}) {
         for (const auto& one : object_at(root, "resource." + type)) {
             const std::string label = type + '.' + std::string(one.key());
@@ -250,10 +266,12 @@ std::string import_terraform(Imported& imported, const JsonObject& root, const S
             }
         }
     }
+
     const bool serverless = object_at(root, "resource.aws_msk_cluster").empty();
     const std::string cluster_type = serverless ? "aws_msk_serverless_cluster" : "aws_msk_cluster";
     const JsonObject& clusters = object_at(root, "resource." + cluster_type);
     if (clusters.empty() || !clusters.begin()->value().is_object()) return {};
+
     const SourceLines& cluster_lines = resources[cluster_type][clusters.begin()->key()];
     const JsonObject cluster =
         resolver.resource(clusters.begin()->key(), clusters.begin()->value(), cluster_lines);
@@ -265,9 +283,11 @@ std::string import_terraform(Imported& imported, const JsonObject& root, const S
         warn_about_names(imported, "These cluster properties were not imported, so MSK's defaults apply",
                          unsupported_terraform_paths(written, cluster_lines));
     }
+
     flat["clusterName"] = text_at(cluster, "cluster_name");
     flat["tags"] = object_at(cluster, "tags");
     import_v1_cluster(imported, flat, cluster_lines, serverless);
+
     // "${aws_msk_configuration.main.arn}", or "main[0]"
     const auto parts =
         base::split(text_at(clusters.begin()->value().get_object(), "configuration_info.arn"), '.');
@@ -275,6 +295,7 @@ std::string import_terraform(Imported& imported, const JsonObject& root, const S
     const auto* chosen =
         find_referenced_configuration(imported, object_at(root, "resource.aws_msk_configuration"), label);
     if (!chosen) return {};
+
     const SourceLines& own = resources["aws_msk_configuration"][chosen->key()];
     imported.settings_line = own["server_properties"].line;
     return text_at(
@@ -287,6 +308,7 @@ void disable_unnamed_log_destinations(Imported& imported, JsonObject& logging) {
     constexpr std::pair<const char*, const char*> destinations[] = {
         {"cloudWatchLogs", "logGroup"}, {"firehose", "deliveryStream"}, {"s3", "bucket"}};
     base::make_object_at(logging, "brokerLogs"); // The API requires it.
+
     for (const char* kind : {"brokerLogs", "authorizerLogs"}) {
         for (const auto& [destination, name] : destinations) {
             const std::string path = fmt::format("{}.{}", kind, destination);
@@ -294,6 +316,7 @@ void disable_unnamed_log_destinations(Imported& imported, JsonObject& logging) {
             const bool is_enabled =
                 base::flag_at(settings, "enabled") || text_at(settings, "enabled") == "true";
             if (!is_enabled || settings.contains(name)) continue;
+
             base::make_at(logging, path + ".enabled") = false;
             imported.warn(imported.cluster_lines.line_of(kind),
                           fmt::format("{} is disabled, because its {} is not known.", path, name));
@@ -305,17 +328,20 @@ void disable_unnamed_log_destinations(Imported& imported, JsonObject& logging) {
 void fill_required_members(Imported& imported) {
     JsonObject& request = imported.request;
     if (text_at(request, "clusterName").empty()) request["clusterName"] = "imported";
+
     const auto subnets = [](std::size_t count) {
         base::JsonArray ids;
         while (ids.size() < count) ids.emplace_back(fmt::format("subnet-{:017}", ids.size() + 1));
         return ids;
     };
+
     if (request.contains("serverless")) {
         base::make_array_at(request, "serverless.vpcConfigs")
             .push_back(JsonObject{{"subnetIds", subnets(3)}});
         base::make_at(request, "serverless.clientAuthentication.sasl.iam.enabled") = true;
         return;
     }
+
     JsonObject& it = base::make_object_at(request, "provisioned");
     const std::int64_t brokers = count_at(it, "numberOfBrokerNodes", 3);
     const std::size_t named = base::array_at(it, subnets_path).size();
@@ -323,6 +349,7 @@ void fill_required_members(Imported& imported) {
         imported.warn(imported.cluster_lines.line_of("numberOfBrokerNodes"), "Three brokers are assumed.");
     it["numberOfBrokerNodes"] = brokers;
     base::make_at(it, subnets_path) = subnets(named > 0 ? named : brokers % 3 == 0 ? 3 : 2);
+
     if (std::ranges::any_of(
             base::array_at(it, "brokerNodeGroupInfo.securityGroups"),
             [](const base::Json& id) { return id.is_string() && id.get_string().starts_with("sg-"); })) {
@@ -332,6 +359,7 @@ void fill_required_members(Imported& imported) {
     base::make_object_at(it, "brokerNodeGroupInfo").erase("securityGroups");
     base::make_at(it, instance_type_path) = text_at(it, instance_type_path, "kafka.m5.large");
     it["kafkaVersion"] = text_at(it, "kafkaVersion", newest_standard_version);
+
     if (!base::flag_at(it, jmx_exporter_path) && !base::flag_at(it, node_exporter_path))
         it.erase("openMonitoring");
     if (it.contains("loggingInfo"))
@@ -343,6 +371,7 @@ void fill_required_members(Imported& imported) {
 base::Result<Imported> import_text(std::string_view text) {
     constexpr std::size_t max_template_bytes = 1 << 20; // CloudFormation's limit
     if (text.size() > max_template_bytes) return import_error("The template is larger than 1 MiB.");
+
     Imported imported;
     std::string properties;
     SourceLines lines;
@@ -364,22 +393,26 @@ base::Result<Imported> import_text(std::string_view text) {
             }
         }
     }
+
     if (imported.request.empty()) {
         return import_error(
             "The file contains no cluster. Expected ClusterInfo, AWS::MSK::Cluster or aws_msk_cluster.");
     }
+
     auto settings = parse_properties(properties);
     if (!settings) {
         return import_error(
             at_line(imported.settings_line, "Invalid server properties: " + settings.error().detail));
     }
     imported.settings = std::move(*settings);
+
     fill_required_members(imported);
     if (const std::size_t at = text.find("--create --topic");
         imported.request.contains("serverless") && at != text.npos) {
         imported.warn(1 + static_cast<int>(std::ranges::count(text.substr(0, at), '\n')),
                       "The topics appear only as commands in comments, so they were not created.");
     }
+
     const std::int64_t brokers =
         base::number_at(imported.request, "provisioned.numberOfBrokerNodes", INT16_MAX);
     std::erase_if(imported.topics, [&](const ExportModel::Topic& topic) {
@@ -389,6 +422,7 @@ base::Result<Imported> import_text(std::string_view text) {
                                   topic.name));
         return true;
     });
+
     return imported;
 }
 

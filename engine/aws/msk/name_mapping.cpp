@@ -14,6 +14,7 @@ base::Json convert_key_case(const base::Json& value, bool capital) {
         for (const base::Json& one : value.get_array()) array.push_back(convert_key_case(one, capital));
         return array;
     }
+
     if (!value.is_object()) return value;
     base::JsonObject object;
     for (const auto& member : value.get_object()) {
@@ -118,6 +119,7 @@ std::map<std::string, int> unsupported_terraform_paths(const base::JsonObject& r
         const std::string path = within + std::string(member.key());
         const auto is_it = [&](const auto& known) { return known.second == path; };
         const auto is_in_it = [&](const auto& known) { return known.second.starts_with(path + '.'); };
+
         if (path == legacy_volume_size_path || std::ranges::any_of(terraform_paths, is_it)) continue;
         if (member.value().is_object() &&
             (path == "dynamic" || std::ranges::any_of(terraform_paths, is_in_it))) {
@@ -127,6 +129,7 @@ std::map<std::string, int> unsupported_terraform_paths(const base::JsonObject& r
             unread.emplace(path, lines[member.key()].line);
         }
     }
+
     return unread;
 }
 

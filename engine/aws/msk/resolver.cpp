@@ -25,6 +25,7 @@ Json Resolver::value_of(std::string_view name, int depth) {
 Json Resolver::substituted(std::string_view text, int depth) {
     if (text.starts_with("${") && text.find('}') == text.size() - 1 && text[2] != '!')
         return value_of(text.substr(2, text.size() - 3), depth);
+
     std::string whole;
     for (std::size_t at = 0; (at = text.find("${")) != text.npos;) {
         const bool escaped = terraform_ ? at > 0 && text[at - 1] == '$' : text.substr(at).starts_with("${!");
@@ -34,12 +35,14 @@ Json Resolver::substituted(std::string_view text, int depth) {
             text.remove_prefix(at + (terraform_ ? 2 : 3));
             continue;
         }
+
         const std::size_t end = text.find('}', at);
         const Json part = end == text.npos ? Json() : value_of(text.substr(at + 2, end - at - 2), depth);
         if (part.is_null() || part.is_structured()) return {};
         whole += part.is_string() ? std::string(part.get_string()) : base::json_text(part);
         text.remove_prefix(end + 1);
     }
+
     whole += text;
     if (terraform_) boost::algorithm::replace_all(whole, "%%{", "%{");
     return Json(whole);
@@ -54,9 +57,11 @@ Json Resolver::resolved(const Json& value, std::string_view key, const SourceLin
         }
         return array;
     }
+
     const base::JsonObject* members = value.if_object();
     const std::string function = members && members->size() == 1 ? std::string(members->begin()->key()) : "";
     if (function == "Fn::Base64") return resolved(members->begin()->value(), key, lines, depth);
+
     Json known;
     if (function == "Ref") {
         known = value_of(base::text_at(*members, "Ref"), depth);
@@ -74,6 +79,7 @@ Json Resolver::resolved(const Json& value, std::string_view key, const SourceLin
                 object[member.key()] = one;
         }
     }
+
     constexpr std::size_t max_guesses = 1000;
     if (!known.is_null() || depth > 0 || warnings_.size() >= max_guesses) return known;
     // No warning for AWS resource IDs, which have no local meaning.

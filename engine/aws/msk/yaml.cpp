@@ -19,6 +19,7 @@ base::Result<> convert_template(const serde::DocumentNode& node, base::Json& val
     using enum serde::DocumentNode::Kind;
     if (node.key.size() > max_template_key)
         return template_error(node.line, "a key is longer than 255 bytes.");
+
     if (node.kind == map) {
         value.emplace_object();
     } else if (node.kind == list) {
@@ -33,6 +34,7 @@ base::Result<> convert_template(const serde::DocumentNode& node, base::Json& val
         value = node.kind == string ? base::Json() : boost::json::parse(node.text, ignored);
         if (!value.is_int64()) value = node.text;
     }
+
     for (const serde::DocumentNode& child : node.children) {
         base::Json& place =
             node.kind == map ? value.get_object()[child.key] : value.get_array().emplace_back(nullptr);

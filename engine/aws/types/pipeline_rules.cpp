@@ -45,6 +45,7 @@ void set_msk_source(firehose::CreateDeliveryStream& request, const std::string& 
 StreamProcessing StreamProcessing::of(const firehose::ProcessingConfiguration& configuration) {
     StreamProcessing found;
     if (!*configuration.enabled) return found;
+
     for (const firehose::Processor& processor : *configuration.processors) {
         if (*processor.type == newline_processor) found.newlines = true;
         for (const firehose::ProcessorParameter& parameter : *processor.parameters) {
@@ -59,6 +60,7 @@ firehose::ProcessingConfiguration
 StreamProcessing::configuration(const firehose::ProcessingConfiguration& current) const {
     std::vector<firehose::Processor> processors;
     if (*current.enabled) processors = *current.processors;
+
     // Both processors are added if they are missing, and then removed if they are not wanted.
     const StreamProcessing before = of(current);
     if (before.function_arn.empty()) {
@@ -67,10 +69,12 @@ StreamProcessing::configuration(const firehose::ProcessingConfiguration& current
             .push_back({.parameter_name = lambda_arn_parameter});
     }
     if (!before.newlines) processors.push_back({.type = newline_processor});
+
     std::erase_if(processors, [this](const firehose::Processor& it) {
         return (*it.type == lambda_processor && function_arn.empty()) ||
                (*it.type == newline_processor && !newlines);
     });
+
     for (firehose::Processor& processor : processors) {
         if (*processor.type == lambda_processor) {
             for (firehose::ProcessorParameter& parameter : processor.parameters.edit()) {

@@ -31,9 +31,11 @@ class Header:
         self.unwritten = shapes['structures']
         self.namespace = f'aws::{identifier(service)}'
         self.codecs = []
+
         self.lines = [NOTICE, '#pragma once',
                       *(f'#include "{file}"' for file in ['aws/types/member.h', *shapes.get('includes', ())]),
                       f'namespace {self.namespace} {{']
+
         model = json.loads((HERE.parent / 'gateway/models' / f'{service}.json').read_text())
         for name, operation in model['operations'].items():
             self.add_operation(service, name, operation, shapes['operations'].get(name, {}))

@@ -21,6 +21,7 @@ void erase_member_at(JsonObject& object, std::string_view path) {
 
 bool JsonFields::Location::require(bool holds, std::string_view expected) const {
     if (holds || error) return holds;
+
     constexpr std::size_t max_name_length = 200;
     std::string path;
     for (const Location* at = this; at; at = at->parent) {
@@ -29,6 +30,7 @@ bool JsonFields::Location::require(bool holds, std::string_view expected) const 
     }
     // The keys of a map are untrusted, and the message may be printed on a terminal.
     std::ranges::replace_if(path, [](char c) { return c < ' ' || c > '~'; }, '?');
+
     error = Error(ErrorCategory::invalid_argument,
                   fmt::format("{} must be {}.", path.empty() ? "The document" : path, expected));
     return false;
@@ -36,12 +38,14 @@ bool JsonFields::Location::require(bool holds, std::string_view expected) const 
 
 const Json* JsonFields::take(std::string_view path) {
     consumed_paths_.push_back(path);
+
     const JsonObject* object = source_;
     for (std::size_t begin = 0;;) {
         const std::size_t end = std::min(path.find('.', begin), path.size());
         const Json* value = object->if_contains(path.substr(begin, end - begin));
         if (!value || value->is_null()) return nullptr;
         if (end == path.size()) return value;
+
         if (!location_->child(path.substr(0, end)).require(value->is_object(), "an object")) return nullptr;
         object = &value->get_object();
         begin = end + 1;

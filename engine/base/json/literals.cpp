@@ -9,6 +9,7 @@ namespace base {
 
 void append_json_text(std::string& out, std::string_view text) {
     out += '"';
+
     while (!text.empty()) {
         const char32_t c = take_utf8(text);
         if (c == '"' || c == '\\') {
@@ -20,6 +21,7 @@ void append_json_text(std::string& out, std::string_view text) {
             append_utf8(out, c);
         }
     }
+
     out += '"';
 }
 

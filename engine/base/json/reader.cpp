@@ -20,6 +20,7 @@ const json::object& JsonReader::object(const json::value& value, const std::stri
         fail(path, "an object is expected here.");
         return none;
     }
+
     for (const auto& [key, member] : value.as_object()) {
         if (known.size() > 0 && std::ranges::find(known, std::string_view(key)) == known.end()) {
             fail(path == "document" ? std::string(key) : path + "." + std::string(key),
@@ -50,6 +51,7 @@ std::int64_t JsonReader::number(const json::object& object, const std::string& k
         fail(path, "a whole number is expected here.");
         return minimum;
     }
+
     const std::int64_t value = found->as_int64();
     if (value < minimum || value > maximum)
         fail(path, fmt::format("a number from {} to {} is expected here.", minimum, maximum));
@@ -69,10 +71,12 @@ json::value JsonReader::parse(std::string_view text) {
         fail("document", "it is larger than 4 MiB.");
         return {};
     }
+
     json::parser parser;
     json::error_code failed;
     const std::size_t read = parser.write(text, failed);
     if (!failed) return parser.release();
+
     fail(fmt::format("line {}", 1 + std::ranges::count(text.substr(0, read), '\n')),
          fmt::format("invalid JSON: {}.", failed.message()));
     return {};

@@ -62,9 +62,11 @@ std::string_view login_password(std::string_view text, char separator) {
     text = text.substr(reference_size(text), max_lookahead);
     const std::size_t start = text.find_first_of(":/@?; \n");
     if (start == npos || text[start] != separator) return {};
+
     text = up_to(text.substr(start + 1), " \t\r\n\"");
     const std::size_t digits = text.find_first_not_of("0123456789");
     const bool is_port = digits > 0 && digits == text.find_first_of("/?;,");
+
     const std::size_t at = text.find('@');
     if (is_port || at == npos) return {};
     return text.substr(0, text.rfind('@', text.find_first_of("/?;,", at)));
@@ -83,12 +85,15 @@ std::string_view option_value(std::string_view name, std::string_view rest) {
     const bool is_quoted_in_sql = rest.starts_with('\'') || rest.starts_with('`');
     const std::size_t sign = rest.find_first_not_of(' ', is_member || is_quoted_in_sql ? 1 : 0);
     if (sign == npos || (rest[sign] != '=' && rest[sign] != ':') || !is_secret_name(name)) return {};
+
     const bool is_authorization = base::lower_case(name).ends_with("authorization");
     // Prose has colons too: "(using password: YES)".
     if (rest[sign] == ':' && !is_member && !is_authorization && name.find('-') == npos) return {};
+
     rest.remove_prefix(std::min(rest.find_first_not_of(' ', sign + 1), rest.size()));
     if (rest.empty() || reference_size(rest) > 0) return {};
     if (rest.front() == '"' || rest.front() == '\'' || rest.front() == '{') return quoted_value(rest);
+
     if (!is_authorization) return up_to(rest, " \t\r\n&;");
     const std::string_view header = up_to(rest, "\r\n,|");
     return header.substr(header.find(' ') + 1);
@@ -124,6 +129,7 @@ std::string mask(std::string_view text, const std::vector<std::string_view>& par
     std::string hidden(text.size(), false);
     for (const std::string_view it : parts)
         std::fill_n(hidden.begin() + (it.data() - text.data()), it.size(), true);
+
     const auto in_word = [&](std::size_t at) { return at < text.size() && is_alphanumeric(text[at]); };
     for (const std::string_view secret : known) {
         for (std::size_t at = 0; !secret.empty() && at < text.size();) {
@@ -131,11 +137,13 @@ std::string mask(std::string_view text, const std::vector<std::string_view>& par
             const void* match = memmem(text.data() + at, text.size() - at, secret.data(), secret.size());
             if (!match) break;
             at = static_cast<std::size_t>(static_cast<const char*>(match) - text.data());
+
             const bool is_match = secret.size() >= 12 || (!in_word(at - 1) && !in_word(at + secret.size()));
             if (is_match) std::fill_n(&hidden[at], secret.size(), true);
             at += is_match ? secret.size() : 1;
         }
     }
+
     std::string masked;
     for (std::size_t at = 0; at < text.size(); ++at) {
         if (!hidden[at])
@@ -163,6 +171,7 @@ std::vector<std::string_view> embedded_credentials(std::string_view text) {
             text.remove_prefix(std::max({name.size(), secret_scan::reference_size(text), std::size_t{1}}));
             continue;
         }
+
         if (!is_config_provider_reference(credential)) found.push_back(credential);
         text = {credential.end(), text.end()};
     }

@@ -19,11 +19,13 @@ base::Result<std::shared_ptr<ConnectClient>> connect_client(const api::Context& 
             return contexts::config_error(
                 "connect.url and msk.connect.region are both set. Remove one of them.");
         }
+
         const auto aws = contexts::aws_service(context, "kafkaconnect", "msk.connect.");
         if (!aws) return aws.error();
         return ClientPtr(
             std::make_shared<MskConnectClient>(aws->endpoint, aws->credentials, context.bootstrap_servers));
     }
+
     if (!has_url) return ClientPtr();
     const auto prototype = contexts::http_prototype(context, "connect.");
     if (!prototype) return prototype.error();

@@ -38,6 +38,7 @@ std::vector<std::filesystem::path> config_topic_folders(local::ClusterContext& c
 std::string connectors_fingerprint(local::ClusterContext& cluster) {
     platform::Disk& disk = cluster.encrypted_disk;
     std::set<std::string> digests;
+
     for (const auto& folder : config_topic_folders(cluster)) {
         const auto files = disk.list(folder);
         if (!files) continue;
@@ -49,6 +50,7 @@ std::string connectors_fingerprint(local::ClusterContext& cluster) {
                       : local::files_fingerprint(folder / file.name));
         }
     }
+
     return fmt::format("{} [{}]", cluster.cluster_id.text(), fmt::join(digests, " "));
 }
 
@@ -67,6 +69,7 @@ void ConnectWorkerService::register_commands(router::CommandRouter& router) {
     const auto respond = [this](api::RequestId request_id, const base::Result<>& result) {
         after_plan([this, request_id, result] { cluster_.responder.respond(request_id, result); });
     };
+
     router.add<api::EnableConnect>({},
                                    [this, respond](api::RequestId request_id, api::EnableConnect command) {
                                        respond(request_id, enable(command.workers));
@@ -75,12 +78,14 @@ void ConnectWorkerService::register_commands(router::CommandRouter& router) {
                                     [this, respond](api::RequestId request_id, api::PutWorkerGroup command) {
                                         respond(request_id, put_group(std::move(command.spec)));
                                     });
+
     router.add<api::DeleteWorkerGroup>({}, std::bind_front(&ConnectWorkerService::delete_group, this));
     router.add<api::ListWorkerGroups>({}, [this](api::RequestId request_id, api::ListWorkerGroups) {
         after_plan([this, request_id] {
             cluster_.responder.respond(request_id, api::WorkerGroupsResponse{status_.groups});
         });
     });
+
     router.add_immediate<api::ReadWorkerLog>({}, [this](const api::ReadWorkerLog& query) {
         return api::ResponseBody(api::WorkerLogResponse{log_.read(query)});
     });
@@ -94,12 +99,15 @@ base::Result<> ConnectWorkerService::enable(std::int32_t workers) {
             base::ErrorCategory::invalid_argument,
             fmt::format("Kafka Connect runs with at most {} workers.", api::max_service_processes));
     }
+
     const auto saved = cluster_.change_layout([&](api::ClusterLayout& layout) {
         layout.features.set_count(api::connect_workers_setting, workers);
     });
     if (!saved) return saved;
+
     if (!cluster_.fleet) choice_for_next_start_ = workers;
     if (workers > 0) approvals_.approve(local::connectors_approval(cluster_.data_dir.path()));
+
     update_row();
     cluster_.publish_row();
     return {};
@@ -119,6 +127,7 @@ void ConnectWorkerService::delete_group(api::RequestId request_id, const api::De
             request_id, base::ErrorCategory::invalid_argument,
             "The default worker group cannot be deleted. Disable Kafka Connect instead.");
     }
+
     named_groups_.erase(command.name);
     const auto has_ended = [this, name = command.name, version = submit_plan()] {
         return status_.version >= version && (!status_.find(name) || named_groups_.contains(name));
@@ -143,6 +152,7 @@ void ConnectWorkerService::start() {
     choice_for_next_start_.reset();
     active_ = true;
     approved_ = false;
+
     // Without the topic, the folder holds no connectors that somebody else could have put there.
     if (wants_default_group() && !cluster_.state.topic_row(base::connect_config_topic) &&
         !has_config_topic_files(cluster_.data_dir.path()))
@@ -182,6 +192,7 @@ base::Result<> ConnectWorkerService::check_approval() {
         local::ApprovalStore().pin(approval,
                                    cluster_.cluster_id.text()); // This much still holds after a crash.
     }
+
     if (approved_) return {};
     return base::Error(
         base::ErrorCategory::refused,
@@ -192,11 +203,13 @@ base::Result<> ConnectWorkerService::check_approval() {
 api::WorkerGroupSpec ConnectWorkerService::default_spec(const base::JsonObject& account) const {
     api::WorkerGroupSpec spec = default_group(user_environment_);
     spec.workers = cluster_.layout.features.count(api::connect_workers_setting);
+
     if (!account.empty()) {
         std::erase_if(spec.environment,
                       [](const auto& variable) { return variable.first.starts_with("AWS_"); });
         spec.environment.merge(account_environment(account));
     }
+
     if (const api::SchemaRegistryRow& registry = cluster_.row.features.get<api::SchemaRegistryRow>();
         !registry.url.empty()) {
         spec.environment["SCHEMA_REGISTRY_URL"] = registry.url;
@@ -214,10 +227,12 @@ PoolPlan ConnectWorkerService::make_plan() {
     const auto safe = cluster_.public_host.empty()
                           ? base::Result<>()
                           : check_worker_exposure(cluster_.layout.listeners, account);
+
     const auto add = [&](api::WorkerGroupSpec spec, const base::Result<>& allowed) {
         spec.environment.merge(inherited_environment(user_environment_));
         plan.groups[spec.name] = {spec, allowed ? access_.access_for(spec.listener) : allowed.error()};
     };
+
     if (wants_default_group()) add(default_spec(account), safe ? check_approval() : safe);
     for (const auto& [name, spec] : named_groups_) add(spec, safe);
     return plan;
@@ -257,6 +272,7 @@ void ConnectWorkerService::update_row() {
         rest_.listen(row.url, row.other_urls, row.problem);
     else
         rest_.close();
+
     if (row.problem.empty() && row.state == api::ConnectRow::State::running)
         row.problem = declared_.problem();
     row.connectors = cluster_.row.features.get<api::ConnectRow>().connectors;
@@ -266,12 +282,14 @@ void ConnectWorkerService::update_row() {
 
 void ConnectWorkerService::publish() {
     if (!pool_) return;
+
     const PoolStatus previous = std::exchange(status_, pool_->status());
     for (const api::WorkerGroupStatus& group : status_.groups) {
         if (const auto* known = previous.find(group.name);
             !group.problem.empty() && (!known || known->problem != group.problem))
             base::log::warn("cluster", "{}", group.problem);
     }
+
     const api::ConnectRow before = cluster_.row.features.get<api::ConnectRow>();
     update_row();
     if (cluster_.row.features.get<api::ConnectRow>() != before) cluster_.publish_row();

@@ -12,6 +12,7 @@ namespace {
 api::ConnectorSpec read_connector(const local::DocumentField& item) {
     item.expect_keys({"name", "config", "config_env"});
     api::ConnectorSpec spec{item["name"].text(), item["config"].settings(), {}, {}};
+
     if (base::trimmed(spec.name) != spec.name ||
         std::ranges::any_of(spec.name, [](unsigned char c) { return c < ' '; }))
         item["name"].fail("a connector name cannot have control characters, or start or end with a space.");
@@ -24,6 +25,7 @@ api::ConnectorSpec read_connector(const local::DocumentField& item) {
                                      "variable for this key in config_env instead.");
         }
     }
+
     if (const auto variables = item["config_env"]) {
         for (const local::DocumentField& field : variables.members()) {
             if (spec.config.contains(field.key()))
@@ -45,13 +47,16 @@ void read_connectors(const local::DocumentField& section, api::ClusterResources&
 
 void write_connectors(const api::ClusterResources& resources, serde::DocumentNode& root) {
     if (!resources.connectors) return;
+
     serde::DocumentNode& list = root.add("connectors", serde::DocumentNode::Kind::list);
     for (const api::ConnectorSpec& spec : *resources.connectors) {
         serde::DocumentNode& item = list.add({}, serde::DocumentNode::Kind::map);
         item.add("name", serde::DocumentNode::Kind::string, spec.name);
+
         serde::DocumentNode& config = item.add("config", serde::DocumentNode::Kind::map);
         for (const auto& [key, value] : spec.config)
             config.add(key, serde::DocumentNode::Kind::string, value);
+
         if (spec.config_env.empty()) continue;
         serde::DocumentNode& variables = item.add("config_env", serde::DocumentNode::Kind::map);
         for (const auto& [key, variable] : spec.config_env)

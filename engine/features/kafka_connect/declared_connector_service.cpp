@@ -23,9 +23,11 @@ void DeclaredConnectorService::tick() {
     if (applying_ || pending_.empty() ||
         cluster_.row.features.get<api::ConnectRow>().state != api::ConnectRow::State::running)
         return;
+
     PendingConnector& next =
         std::ranges::min_element(pending_, {}, [](const auto& it) { return it.second.next_attempt; })->second;
     if (next.next_attempt > cluster_.control.turn_time()) return;
+
     next.next_attempt = cluster_.control.turn_time();
     if (local::ApprovalStore().contains(
             local::declared_connector_approval(cluster_.options.document, next.spec)))
@@ -39,6 +41,7 @@ void DeclaredConnectorService::apply(PendingConnector& connector) {
     const auto on_response = [this, name = connector.spec.name](const api::ResponseBody& body) {
         constexpr auto retry_backoff = std::chrono::seconds(15);
         applying_ = false;
+
         const auto found = pending_.find(name);
         if (found == pending_.end()) return;
         if (const auto* failed = body.get_if<api::Failed>()) {
@@ -47,8 +50,10 @@ void DeclaredConnectorService::apply(PendingConnector& connector) {
         }
         pending_.erase(found);
     };
+
     api::ApplyResources command;
     command.resources.connectors = std::vector{connector.spec};
+
     applying_ = true;
     cluster_.commands.dispatch(cluster_.responder.request_with_callback(on_response), std::move(command));
 }

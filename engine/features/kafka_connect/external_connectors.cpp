@@ -38,6 +38,7 @@ void ExternalConnectors::configure(const api::Context& context, const std::any& 
     const auto client = std::any_cast<base::Result<std::shared_ptr<ConnectClient>>>(settings);
     api::ConnectRow row;
     row.url = connect_url(context);
+
     if (client) {
         service_.connect(*client);
         if (*client) row.state = api::ConnectRow::State::starting;
@@ -46,6 +47,7 @@ void ExternalConnectors::configure(const api::Context& context, const std::any& 
         row.state = api::ConnectRow::State::failed;
         row.problem = client.error().detail;
     }
+
     model_.cluster.features.edit<api::ConnectRow>() = std::move(row);
 }
 

@@ -25,6 +25,7 @@ base::Result<> read_worker_certificates(local::Secrets& secrets, const std::stri
     const auto trusted = platform::read_private_file(secrets.trusted());
     if (!trusted) return trusted.error();
     access.trusted_pem = *trusted;
+
     if (principal.empty()) return {};
     const auto own = secrets.node(principal, {});
     if (!own) return own.error();
@@ -49,6 +50,7 @@ base::Result<> check_worker_exposure(const api::ListenerPlan& plan, const base::
     const bool accepts_any_key = plan.iam && base::flag_at(account, "iam.anyCredentials", true);
     if (plan.reach != api::ListenerReach::containers || !(plan.allows_unauthenticated() || accepts_any_key))
         return {};
+
     return base::Error(
         base::ErrorCategory::refused,
         "Kafka Connect does not run, because containers can reach this cluster without valid credentials "
@@ -62,6 +64,7 @@ api::ConnectProperties account_environment(const base::JsonObject& account) {
         variables = {{"AWS_REGION", arn[3]}, {"AWS_DEFAULT_REGION", arn[3]}};
     if (const std::string endpoint = base::text_at(account, "endpoint"); !endpoint.empty())
         variables["AWS_ENDPOINT_URL"] = endpoint;
+
     if (const base::JsonObject& keys = base::object_at(account, "iam.root.keys"); !keys.empty()) {
         const std::string key_id = keys.begin()->key();
         variables.insert(
@@ -92,6 +95,7 @@ base::Result<KafkaAccess> WorkerAccess::access_for(Listener listener) {
     const auto cached = cached_.find(listener);
     // During a rolling restart, only some brokers have the new listeners.
     if (cached != cached_.end() && cluster_.row.maintenance) return cached->second.access;
+
     const std::string_view name = broker_listener_for(listener, cluster_.layout);
     KafkaAccess access{local::bootstrap_of(cluster_.plan.brokers, name), {}, {}, listener == Listener::iam};
     access.cluster_id = cluster_.cluster_id.text();
@@ -105,6 +109,7 @@ base::Result<KafkaAccess> WorkerAccess::access_for(Listener listener) {
                            "The TLS listener requires a client certificate, which MSK Connect does not have. "
                            "Use IAM, or allow unauthenticated access.");
     }
+
     local::Secrets secrets(cluster_.data_dir.path(), cluster_.clock);
     std::error_code ignored;
     const auto secrets_time = last_write_time(secrets.folder(), ignored);
@@ -112,6 +117,7 @@ base::Result<KafkaAccess> WorkerAccess::access_for(Listener listener) {
         if (cached->second.secrets_time == secrets_time) return cached->second.access;
         access.bootstrap = cached->second.access.bootstrap;
     }
+
     if (name != node::plaintext_listener) {
         if (const auto read =
                 read_worker_certificates(secrets, listener == Listener::automatic ? principal_ : "", access);

@@ -37,12 +37,14 @@ void address_request(const UpstreamAddress& address, std::string_view service, c
     aws_sdk::ServiceRequest target;
     target.path = request.url.substr(0, mark);
     target.query = iam::parse_query_string(request.url.substr(std::min(mark + 1, request.url.size())));
+
     // Forwarded headers are not in canonical form, so they stay outside the signature.
     const http::Headers unsigned_headers = std::exchange(request.headers, {});
     aws_sdk::sign_request(request, {std::string(service), region, address.url, {}, {}}, target,
                           {.access_key_id = "test", .secret_access_key = "test"},
                           base::SystemClock().wall_ms(), payload_hash);
     request.headers.insert(request.headers.begin(), unsigned_headers.begin(), unsigned_headers.end());
+
     request.url.insert(0, address.url);
     request.unix_socket = address.unix_socket;
 }
@@ -54,16 +56,19 @@ AwsResult<http::ClientResponse> AwsClient::send(std::string_view service, http::
                                                 const std::stop_token& stop) const {
     const auto address = locator_(stop);
     if (!address) return AwsError{0, {}, address.error().detail};
+
     const std::string target = request.url,
                       hash = service == "s3" ? "UNSIGNED-PAYLOAD" : iam::sha256_hex(request.body);
     const http::Headers headers = request.headers;
     request.keep_connection = true;
+
     const auto send_to = [&](const std::string& region) {
         request.url = target;
         request.headers = headers;
         address_request(*address, service, region.empty() ? "us-east-1" : region, hash, request);
         return http::fetch(request, stop);
     };
+
     auto response = send_to(region_);
     // S3 names the bucket's region if the request went to another one.
     if (response && (response->status == 301 || response->status == 400)) {
@@ -71,6 +76,7 @@ AwsResult<http::ClientResponse> AwsClient::send(std::string_view service, http::
             !home.empty() && home != region_)
             response = send_to(home);
     }
+
     if (!response)
         return AwsError{0, {}, fmt::format("The AWS emulator is unavailable: {}.", response.error().detail)};
     if (response->status / 100 != 2) return error_of_upstream(*response);
@@ -100,9 +106,11 @@ AwsResult<> AwsClient::send_sqs_message(const std::string& queue_arn, const std:
         request.body = base::json_text(input);
         return regional.send("sqs", std::move(request), stop);
     };
+
     // Each emulator has its own form of queue URL.
     const auto queue = call("GetQueueUrl", {{"QueueName", upstream_arn_field(queue_arn, 5)}});
     if (!queue) return queue.error();
+
     const std::string url =
         base::text_at(base::parse_object(queue->body).value_or(base::JsonObject()), "QueueUrl");
     return without_response(call("SendMessage", {{"QueueUrl", url}, {"MessageBody", body}}));
@@ -120,11 +128,13 @@ AwsResult<std::string> AwsClient::call_sns(const std::string& action, const std:
                                            const std::stop_token& stop) const {
     parameters.insert(parameters.begin(),
                       {{"Action", action}, {"Version", "2010-03-31"}, {"TopicArn", topic_arn}});
+
     http::ClientRequest request;
     request.method = "POST";
     request.url = "/";
     request.headers = {{"content-type", "application/x-www-form-urlencoded"}};
     request.body = aws_sdk::query_string(parameters);
+
     auto response =
         AwsClient(locator_, upstream_arn_field(topic_arn, 3)).send("sns", std::move(request), stop);
     if (!response) return response.error();

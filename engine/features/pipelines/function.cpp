@@ -88,12 +88,15 @@ AwsResult<Invocation> invoke_command(const AwsClient& aws, const FunctionTarget&
                   [](const auto& variable) { return variable.first.starts_with("AWS_"); });
     for (const auto& [name, value] : target.environment) command.environment[name] = value;
     for (const auto& [name, value] : *placement) command.environment[name] = value;
+
     command.environment["AWS_REGION"] = function_arn_part(target.arn, 3);
     command.environment["AWS_DEFAULT_REGION"] = function_arn_part(target.arn, 3);
     command.environment["AWS_LAMBDA_FUNCTION_NAME"] = function_name(target.arn);
     command.environment["AWS_LAMBDA_FUNCTION_VERSION"] = "$LATEST";
+
     auto result = components::run_process(command, event, target.timeout, max_payload_bytes, stop);
     if (!result) return AwsError{0, {}, result.error().detail};
+
     invocation.log = function_log_tail(result->error_output);
     invocation.payload = std::move(result->output);
     if (result->timed_out) {
@@ -117,6 +120,7 @@ bool is_connect_failure(const base::Error& error) {
 AwsResult<Invocation> invoke_url(const FunctionTarget& target, std::string event,
                                  const std::stop_token& stop) {
     Invocation invocation{.request_id = new_request_id()};
+
     auto response = http::fetch({.method = "POST",
                                  .url = target.url,
                                  .headers = {{"Content-Type", "application/json"},
@@ -136,6 +140,7 @@ AwsResult<Invocation> invoke_url(const FunctionTarget& target, std::string event
             fail_invocation(invocation, "Runtime.ExitError", error.detail);
         return invocation;
     }
+
     invocation.payload = std::move(response->body);
     if (response->status / 100 != 2) {
         invocation.log = fmt::format("The handler responded with HTTP status {}.", response->status);
@@ -159,6 +164,7 @@ AwsResult<Invocation> invoke_in_emulator(const AwsClient& aws, const FunctionTar
                               .max_response_bytes = 8 * max_payload_bytes},
                              stop);
     if (!response) return response.error();
+
     Invocation invocation{.request_id =
                               base::as_utf8(http::header_value(response->headers, "x-amzn-requestid")),
                           .payload = std::move(response->body)};
@@ -190,6 +196,7 @@ AwsResult<Invocation> invoke_function(const AwsClient& aws, const FunctionTarget
                         fmt::format("Request must be smaller than {} bytes for the InvokeFunction operation.",
                                     max_payload_bytes)};
     }
+
     if (!target.command.empty()) return invoke_command(aws, target, event, stop);
     if (!target.url.empty()) return invoke_url(target, std::move(event), stop);
     return invoke_in_emulator(aws, target, std::move(event), stop);
@@ -202,6 +209,7 @@ AwsResult<FunctionConfiguration> get_function_configuration(const AwsClient& aws
     // The launcher of the component aws-emulator sets this header.
     if (const auto cause = http::header_value(response->headers, "x-riparium-cannot-run"); !cause.empty())
         return AwsError{400, "InvalidRuntimeException", base::as_utf8(iam::percent_decoded(cause))};
+
     const base::JsonObject found = base::parse_object(response->body).value_or(base::JsonObject());
     const std::int64_t seconds = std::clamp<std::int64_t>(base::number_at(found, "Timeout", 3), 1, 900);
     return FunctionConfiguration{base::text_at(found, "Role"), std::chrono::seconds(seconds)};

@@ -79,8 +79,10 @@ SourceRecord source_record(TopicPartition partition, const rd_kafka_message_t& m
                         .has_log_append_time = type == RD_KAFKA_TIMESTAMP_LOG_APPEND_TIME,
                         .key = nullable_bytes(message.key, message.key_len),
                         .value = nullable_bytes(message.payload, message.len)};
+
     rd_kafka_headers_t* headers = nullptr;
     if (rd_kafka_message_headers(&message, &headers)) return record;
+
     const char* name = nullptr;
     const void* value = nullptr;
     std::size_t size = 0;
@@ -138,8 +140,10 @@ public:
         if (!consumer_.get()) return;
         wait_until_losses_are_saved();
         send_commit();
+
         closing_ = true;
         if (unstarted_) rd_kafka_assign(consumer_.get(), nullptr);
+
         const KafkaPtr<rd_kafka_queue_t> group(rd_kafka_queue_get_consumer(consumer_.get()));
         rd_kafka_error_destroy(rd_kafka_consumer_close_queue(consumer_.get(), group.get()));
         const auto deadline = SourceClock::now() + group_close_timeout;
@@ -160,6 +164,7 @@ public:
                                                                {"topic.metadata.refresh.interval.ms", "2000"},
                                                                {"metadata.max.age.ms", "300000"}});
         if (!opened) return opened;
+
         records_.reset(rd_kafka_queue_new(consumer_.get()));
         return consumer_.subscribe(options_.topics);
     }
@@ -217,12 +222,14 @@ public:
                                                    {"message.max.bytes", "33554432"}});
             if (!opened) return opened;
         }
+
         const KafkaPtr<rd_kafka_topic_t> handle(rd_kafka_topic_new(producer_.get(), topic.c_str(), nullptr));
         delivery_.reset();
         if (!handle || rd_kafka_produce(handle.get(), RD_KAFKA_PARTITION_UA, RD_KAFKA_MSG_F_COPY,
                                         const_cast<char*>(value.data()), value.size(),
                                         key ? key->data() : nullptr, key ? key->size() : 0, nullptr) != 0)
             delivery_ = rd_kafka_last_error();
+
         while (!delivery_) rd_kafka_poll(producer_.get(), 100);
         if (!*delivery_) return {};
         return base::Error(base::ErrorCategory::other,
@@ -266,6 +273,7 @@ private:
         const auto found = lookup_.ids(topic_check_timeout);
         last_check_succeeded_ = found && found->has_value();
         if (!found) return;
+
         if (found->has_value()) {
             if (!topic_ids_) topic_ids_ = **found;
             topic_deleted_ = *topic_ids_ != **found;
@@ -414,12 +422,15 @@ private:
         if (SourceClock::now() < next_lookup_) return;
         if (topic_ids_ || (unstarted_ && !unstarted_->empty())) check_topics();
         if (unstarted_ && !topic_deleted_ && (topic_ids_ || unstarted_->empty())) start_partitions();
+
         commit_failed_ = false;
         send_commit();
+
         // Without fetches, neither the lag nor the return of an idle cluster would be noticed.
         const bool is_disconnected = problem_ && (problem_->kind == SourceProblem::Kind::connection ||
                                                   problem_->kind == SourceProblem::Kind::authentication);
         if ((is_paused || is_disconnected) && refresh_log_ends() && is_disconnected) problem_.reset();
+
         check_changed_partitions();
         next_lookup_ = SourceClock::now() + offset_lookup_interval;
     }
@@ -432,6 +443,7 @@ private:
         if (assigned.empty() ||
             rd_kafka_offsets_for_times(consumer_.get(), list.get(), offset_lookup_timeout_ms))
             return false;
+
         const Offsets ends = offsets_of(*list);
         for (const auto& [id, offset] : ends) partitions_.at(id).log_end = offset;
         return ends.size() == assigned.size();
@@ -564,6 +576,7 @@ private:
             next_lookup_ = {};
             return;
         }
+
         for (const auto& entry : partitions_) revoked_.push_back(entry.first);
         partitions_.clear();
         accepted_.clear();

@@ -17,7 +17,9 @@ api::ResponseBody await_account(const std::string& account, local::AccountReques
     request.respond = [result = std::move(promise)](api::ResponseBody body) {
         result->set_value(std::move(body));
     };
+
     local::send_to_account(account, std::move(request));
+
     try {
         while (!stop.stop_requested()) {
             if (response.wait_for(std::chrono::milliseconds(50)) == std::future_status::ready)
@@ -53,17 +55,21 @@ void PipelineResourceService::plan(const api::ClusterResources& resources, bool 
     if (account_.document().empty() ||
         !(api::has_pipelines(resources) || (prune && (resources.mappings || resources.firehose))))
         return callback(Plan());
+
     const auto shared = std::make_shared<const api::ClusterResources>(resources);
     ask_account(api::PlanResources{resources, prune}, [=, this](const api::ResponseBody& body) {
         if (const auto planned = check_account_response(body); !planned) return callback(planned.error());
+
         Plan result;
         result.takes_pipelines = true;
+
         for (const api::ResourceChange& change : body.get<api::PlanResponse>().changes) {
             const auto run_step = [=, this](const router::Responder::Callback& done) {
                 ask_account(api::ApplyResources{*shared, prune, std::vector{change}}, done);
             };
             result.steps.push_back({change, {}, check_account_response, run_step});
         }
+
         callback(std::move(result));
     });
 }
@@ -71,6 +77,7 @@ void PipelineResourceService::plan(const api::ClusterResources& resources, bool 
 void PipelineResourceService::add_to_dump(api::ResourcesResponse dump,
                                           const router::Responder::Callback& callback) {
     if (account_.document().empty()) return callback(std::move(dump));
+
     ask_account(api::DumpResources{}, [callback,
                                        extended = std::move(dump)](const api::ResponseBody& body) mutable {
         if (const auto* own = body.get_if<api::ResourcesResponse>()) {
@@ -82,6 +89,7 @@ void PipelineResourceService::add_to_dump(api::ResourcesResponse dump,
             api::add_unread_part(extended, api::DumpGap::Part::jobs, failed,
                                  "The Lambda mappings and Firehose streams cannot be read. " + failed.detail);
         }
+
         callback(std::move(extended));
     });
 }

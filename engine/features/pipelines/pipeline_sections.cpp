@@ -8,12 +8,15 @@ namespace {
 base::Json read_json_field(const local::DocumentField& field) {
     if (field.is(serde::DocumentNode::Kind::boolean)) return field.boolean();
     if (field.is(serde::DocumentNode::Kind::number)) return field.integer(-1, INT64_MAX);
+
     if (field.is(serde::DocumentNode::Kind::list)) {
         base::JsonArray items;
         for (const local::DocumentField& item : field.items()) items.push_back(read_json_field(item));
         return items;
     }
+
     if (!field.is(serde::DocumentNode::Kind::map)) return base::Json(field.text(true));
+
     base::JsonObject object;
     for (const local::DocumentField& member : field.members()) object[member.key()] = read_json_field(member);
     return object;
@@ -41,8 +44,10 @@ void read_pipelines(const api::PipelineSection& section, const local::DocumentFi
     auto& specs = (resources.*section.list).emplace();
     for (const local::DocumentField& item : field.items()) {
         if (!item.is(serde::DocumentNode::Kind::map)) return item.expect_keys({});
+
         if (item[section.name_member].text().starts_with("arn:"))
             item[section.name_member].fail("a name is expected here, not an ARN.");
+
         specs.push_back(api::pipeline_spec(section.type, read_json_field(item).as_object()));
         if (!local::record_locations(resources, section.type, specs.back().name, item, {}))
             item.fail("this is declared twice. Remove one of them.");

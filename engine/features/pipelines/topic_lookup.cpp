@@ -31,16 +31,20 @@ base::Result<client::ClusterOptions> lookup_options(const SourceConnection& conn
     api::Context context{.bootstrap_servers = connection.bootstrap_servers,
                          .properties = connection.properties};
     if (connection.iam_token) context.properties["security.protocol"] = "SSL"; // The login is added below.
+
     auto options = contexts::client_options(context);
     if (!options) return options;
+
     if (connection.iam_token)
         options->connection.login_provider = std::make_shared<SourceTokenProvider>(connection.iam_token);
     options->connection.cluster_id = connection.cluster_id;
     options->connection.client_id = client_id;
     options->connection.requires_own_server = connection.requires_own_server;
     options->connection.is_admitted = connection.is_admitted;
+
     options->operation_timeout = options->connection.request_timeout = std::chrono::seconds(5);
     options->missing_topic_timeout = std::chrono::milliseconds(200);
+
     return options;
 }
 
@@ -56,17 +60,21 @@ client::Awaitable<base::Result<StartOffsets>> list_start_offsets(client::Cluster
         if (!metadata && metadata.error().code != kafka::ErrorCode::unknown_topic_or_partition)
             co_return metadata.error();
         if (!metadata || metadata->topics.empty()) continue;
+
         // The ends are read next, so that a record that arrives between the two requests is not skipped.
         const auto ends = co_await cluster.list_offsets(topic, all_partitions, client::latest, true);
         if (!ends) co_return ends.error();
+
         std::vector<StartOffset>& offsets = starts[metadata->topics[0].id.text()];
         for (const client::PartitionOffset& end : *ends) offsets.push_back({end.offset, end.leader_epoch});
+
         if (!time) continue;
         const auto by_time = co_await cluster.list_offsets(topic, all_partitions, *time, true);
         if (!by_time) co_return by_time.error();
         for (std::size_t i = 0; i < std::min(offsets.size(), by_time->size()); ++i)
             if ((*by_time)[i].offset >= 0) offsets[i].offset = (*by_time)[i].offset;
     }
+
     co_return starts;
 }
 
@@ -88,6 +96,7 @@ struct TopicLookup::State {
     template <class T>
     Outcome<T> start(client::Awaitable<base::Result<T>> operation) {
         auto outcome = std::make_shared<std::optional<base::Result<T>>>();
+
         boost::asio::co_spawn(context, std::move(operation),
                               [outcome](const std::exception_ptr& thrown, base::Result<T> result) {
                                   if (thrown) {
@@ -96,6 +105,7 @@ struct TopicLookup::State {
                                   }
                                   outcome->emplace(std::move(result));
                               });
+
         return outcome;
     }
 
@@ -141,16 +151,20 @@ TopicLookup::~TopicLookup() {
 
 std::optional<base::Result<TopicIds>> TopicLookup::ids(base::Duration timeout) {
     if (!state_->cluster) return base::Result<TopicIds>(state_->invalid_settings);
+
     if (!state_->metadata) state_->metadata = state_->start(state_->cluster->metadata(state_->topics));
     if (!state_->wait(state_->metadata, timeout)) return std::nullopt;
+
     const auto metadata = std::move(**std::exchange(state_->metadata, {}));
     if (!metadata) return base::Result<TopicIds>(metadata.error());
+
     TopicIds found{metadata->cluster_id, {}};
     for (const client::Topic& topic : metadata->topics) {
         found.by_name[topic.name] = topic.id.text();
         for (const client::Partition& partition : topic.partitions)
             state_->leader_epochs[{topic.name, partition.index}] = partition.leader_epoch;
     }
+
     return base::Result<TopicIds>(std::move(found));
 }
 

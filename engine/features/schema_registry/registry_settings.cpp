@@ -44,6 +44,7 @@ api::SchemaRegistryRow describe_registry(const api::Context& context) {
     } else if (row.url = aws_sdk::setting(context.properties, "glue.registry.name"); !row.url.empty()) {
         row.kind = api::SchemaRegistryRow::Kind::glue;
     }
+
     return row;
 }
 

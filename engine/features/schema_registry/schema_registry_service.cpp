@@ -34,10 +34,12 @@ base::Result<> SchemaRegistryService::enable(bool enabled) {
         layout.features.set_enabled(api::schema_registry_setting, enabled);
     });
     if (!saved) return saved;
+
     if (!cluster_.fleet)
         choice_for_next_start_ = enabled;
     else if (enabled != previous)
         enabled ? start() : on_stopping();
+
     update_row();
     cluster_.publish_row();
     return {};
@@ -100,6 +102,7 @@ base::Result<> SchemaRegistryService::configure_access(const std::string& host) 
     access_ = {.network_rules = cluster_.network_rules};
     for (const local::PublishedListener& listener : cluster_.options.published)
         access_.published_hosts.push_back(listener.advertised.host);
+
     if (plan_.plaintext) return {};
     if (registry_needs_password(plan_))
         access_.users = std::bind_front(&SchemaRegistryService::credentials_of, this);
@@ -110,6 +113,7 @@ base::Result<> SchemaRegistryService::configure_access(const std::string& host) 
     identity.endpoint.host = host;
     identity.account = cluster_.plan.brokers.front().account;
     identity.settings = cluster_.plan.brokers.front().settings;
+
     identity.listeners.push_back({cluster_.public_host.empty() ? "SSL" : "SSL_PUBLIC",
                                   base::SecurityProtocol::ssl,
                                   {cluster_.public_host, 0},
@@ -118,6 +122,7 @@ base::Result<> SchemaRegistryService::configure_access(const std::string& host) 
         if (listener.advertised) // Only for the names in the certificate.
             identity.listeners.emplace_back(listener).protocol = base::SecurityProtocol::plaintext;
     }
+
     const auto certificates = accepts_only_certificates(plan_) ? net::ClientCertificate::required
                               : plan_.tls && access_.users     ? net::ClientCertificate::requested
                                                                : net::ClientCertificate::none;
@@ -154,22 +159,27 @@ security::ScramCredentials SchemaRegistryService::credentials_of(const std::stri
 
 void SchemaRegistryService::open_listeners() {
     for (const Listener& listener : std::exchange(listeners_, {})) server_->close(listener.requested);
+
     plan_ = cluster_.layout.listeners;
     public_host_ = cluster_.public_host;
     listener_problem_.clear();
     localhost_attempts_ = 0;
+
     const std::int32_t range = cluster_.addresses.plan.range;
     const std::string host = fmt::format("127.{}.0.1", std::max(range, 0)); // It belongs to no AZ.
     if (const auto configured = configure_access(host); !configured) {
         listener_problem_ = "The schema registry has no certificate: " + configured.error().detail;
         return;
     }
+
     if (const auto opened = listen({host, default_port}); !opened) {
         listener_problem_ = opened.error().detail;
         if (!listen({host, 0})) return;
         listener_problem_ += " The schema registry uses another port until that one is free at a start.";
     }
+
     follow_default_port();
+
     std::set<std::string> addresses;
     for (const local::PublishedListener& listener : cluster_.options.published) {
         // A registry without a login must not be reachable from where the brokers require one.
@@ -178,10 +188,12 @@ void SchemaRegistryService::open_listeners() {
         if (alone.allows_unauthenticated() || !plan_.allows_unauthenticated())
             addresses.insert(listener.addresses.begin(), listener.addresses.end());
     }
+
     for (const std::string& address : addresses) {
         if (const auto opened = listen({address, default_port}); !opened)
             listener_problem_ = opened.error().detail;
     }
+
     if (cluster_.public_host.empty() ||
         (plan_.reach == api::ListenerReach::network && plan_.allows_unauthenticated()))
         return;
@@ -203,10 +215,12 @@ base::Result<> SchemaRegistryService::listen(const net::Endpoint& endpoint) {
 
 void SchemaRegistryService::follow_default_port() {
     constexpr int max_attempts = 5; // The previous owner closes the port within a tick.
+
     const net::Endpoint localhost("127.0.0.1", default_port);
     const auto open = std::ranges::find(listeners_, localhost, &Listener::requested);
     if (!cluster_.options.published.empty()) return;
     if (open == listeners_.begin()) return; // There is no listener, or this is the main one.
+
     if (cluster_.row.default_port.listening && !access_.tls) {
         if (open != listeners_.end() || localhost_attempts_ == max_attempts) return;
         if (const auto opened = listen(localhost); !opened && ++localhost_attempts_ == max_attempts) {
@@ -215,8 +229,10 @@ void SchemaRegistryService::follow_default_port() {
         }
         return;
     }
+
     localhost_attempts_ = 0;
     if (open == listeners_.end()) return;
+
     server_->close(localhost);
     listeners_.erase(open);
 }
@@ -237,17 +253,21 @@ void SchemaRegistryService::update_row() {
     api::SchemaRegistryRow& row = cluster_.row.features.edit<api::SchemaRegistryRow>();
     row = {};
     if (!cluster_.layout.features.is_enabled(api::schema_registry_setting)) return;
+
     row.kind = api::SchemaRegistryRow::Kind::confluent;
     row.basic_auth = registry_needs_password(cluster_.layout.listeners);
     if (!server_) return;
+
     for (const Listener& listener : listeners_)
         (row.url.empty() ? row.url : row.other_urls.emplace_back()) = listener.url;
     if (!access_.published_hosts.empty() && listeners_.size() > 1) {
         row.other_urls.push_back(fmt::format("{}://{}:{}", access_.tls ? "https" : "http",
                                              access_.published_hosts.front(), default_port));
     }
+
     row.authentication = access_.users ? api::Authentication::password : api::Authentication::none;
     if (accepts_only_certificates(plan_)) row.authentication = api::Authentication::certificate;
+
     row.problem = current_problem();
     row.revision = server_->store().status().revision;
 }

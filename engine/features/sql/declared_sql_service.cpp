@@ -36,11 +36,14 @@ void DeclaredSqlService::tick() {
 
 void DeclaredSqlService::on_applied(const api::ResponseBody& body) {
     constexpr std::chrono::seconds retry_backoff{15};
+
     applying_ = false;
     const auto* failed = body.get_if<api::Failed>();
     if (!failed || !pending_.sql) return declare({});
+
     next_attempt_ = cluster_.control.turn_time() + retry_backoff;
     problem_ = "A SQL statement of the cluster file was not applied. " + failed->detail;
+
     // The user may correct the file meanwhile.
     if (const auto document = local::load_cluster_document(cluster_.options.document))
         pending_.sql = document->resources.sql;

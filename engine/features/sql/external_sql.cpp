@@ -19,12 +19,15 @@ void ExternalSql::register_commands(router::CommandRouter& session_router,
     servers_.register_commands(session_router);
     session_router.add_immediate<api::EnableSql>(
         {}, [this](api::EnableSql command) { return enable(command.servers); });
+
     client_.register_commands(cluster_router);
+
     const auto start_first = [this](api::RequestId request_id, api::Command command,
                                     const router::CommandRouter::Handler& next) {
         if (!std::exchange(is_needed_, true)) refresh();
         next(request_id, std::move(command));
     };
+
     cluster_router.decorate<api::ExecuteSql>({}, start_first);
     cluster_router.decorate<api::DescribeSqlCatalog>({}, start_first);
     cluster_router.decorate<api::DiagnoseSqlQuery>({}, start_first);
@@ -62,8 +65,10 @@ base::Result<> ExternalSql::enable(std::int32_t servers) {
                            "This context names a ksqlDB server, which Riparium does not start or stop. "
                            "Change that in the connection settings.");
     }
+
     chosen_servers_ = servers;
     is_needed_ = true;
+
     servers_.retry();
     refresh();
     return {};
@@ -90,6 +95,7 @@ base::Error ExternalSql::why_off() const {
                 "A SQL server creates topics and runs the stored queries, so none runs for a read-only "
                 "connection. Allow writes, or name a ksqlDB server in the context."};
     }
+
     return {base::ErrorCategory::not_supported,
             context.name.empty()
                 ? "This connection has no SQL server. Run one on this machine with -X sql.servers=1, or name "
@@ -111,6 +117,7 @@ void ExternalSql::publish() {
         if (row.state == api::SqlRow::State::off && options_.context.read_only)
             row.problem = why_off().detail;
     }
+
     if (std::exchange(model_.cluster.features.edit<api::SqlRow>(), row) != row) model_.publish_cluster_row();
 }
 

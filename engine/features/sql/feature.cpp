@@ -29,8 +29,10 @@ base::Result<> test_ksqldb(const api::Context& context) {
     const auto settings = sql_settings(context);
     if (!settings) return settings.error();
     if (!settings->ksqldb) return {};
+
     http::ClientRequest request = settings->ksqldb->prototype;
     request.url = settings->ksqldb->urls.front() + "/info";
+
     const auto response = http::fetch(request);
     if (!response) return response.error();
     if (response->status == 200) return {};

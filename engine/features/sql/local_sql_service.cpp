@@ -29,6 +29,7 @@ void LocalSqlService::register_commands(router::CommandRouter& router) {
     servers_.register_commands(router);
     router.add_immediate<api::EnableSql>({},
                                          [this](api::EnableSql command) { return enable(command.servers); });
+
     // The next statement may need the registry, so it must wait for the servers' restart.
     router.decorate<api::EnableSchemaRegistry>({}, [this](api::RequestId request_id,
                                                           api::EnableSchemaRegistry command,
@@ -40,10 +41,12 @@ void LocalSqlService::register_commands(router::CommandRouter& router) {
 
 base::Result<> LocalSqlService::enable(std::int32_t servers) {
     if (const auto valid = validate_server_count(servers); !valid) return valid;
+
     const auto saved = cluster_.change_layout(
         [&](api::ClusterLayout& layout) { layout.features.set_count(api::sql_servers_setting, servers); });
     if (!saved) return saved;
     if (!cluster_.fleet) choice_for_next_start_ = servers;
+
     servers_.retry();
     submit_plan();
     cluster_.publish_row();
@@ -81,16 +84,20 @@ void LocalSqlService::drain(std::function<void()> done) {
 ServerConfig LocalSqlService::make_config(const kafka_connect::KafkaAccess& access) const {
     ServerConfig config = user_config_;
     config.kill_with_parent = true;
+
     config.properties["bootstrap.servers"] = access.bootstrap;
     config.environment["RIPARIUM_HELPER_CLUSTER"] = access.bootstrap; // See ServerCheck.java.
     config.environment[components::cluster_id_variable] = access.cluster_id;
     config.properties.merge(kafka_connect::local_client_properties(access));
+
     const std::string key = access.identity_pem.substr(0, access.identity_pem.find("-----BEGIN CERTIFICATE"));
     const std::string certificates = access.identity_pem.substr(key.size());
     config.add_tls("", access.trusted_pem, certificates, key);
+
     config.properties.emplace("ksql.connect.url", "http://" + connect_relay_->endpoint().text());
     for (const char* part : {"topic", "stream"})
         config.properties.emplace(fmt::format("ksql.logging.processing.{}.auto.create", part), "true");
+
     // The credentials are only for the cluster's own registry.
     const api::SchemaRegistryRow& registry = cluster_.row.features.get<api::SchemaRegistryRow>();
     if (!registry.url.empty() && config.properties.emplace("ksql.schema.registry.url", registry.url).second) {
@@ -100,20 +107,24 @@ ServerConfig LocalSqlService::make_config(const kafka_connect::KafkaAccess& acce
                               registry_.helper_user_info(access_.principal()));
         }
     }
+
     return config;
 }
 
 base::Result<> LocalSqlService::open_connect_relay() {
     if (connect_relay_) return {};
+
     // The target is looked up for each connection, so turning Kafka Connect on restarts no server.
     const auto targets = [this] {
         const std::string& url = cluster_.row.features.get<api::ConnectRow>().url;
         const auto endpoint = net::Endpoint::parse(url.substr(url.rfind('/') + 1));
         return endpoint ? std::vector{*endpoint} : std::vector<net::Endpoint>();
     };
+
     auto opened = net::PortForwarder::open(cluster_.control, 0, targets,
                                            {.host = "127.0.0.1", .only = net::PeerKind::sql_server});
     if (!opened) return opened.error();
+
     connect_relay_ = std::move(*opened);
     return {};
 }
@@ -123,18 +134,22 @@ base::Result<PoolPlan> LocalSqlService::make_plan() {
         connect_relay_.reset();
         return PoolPlan();
     }
+
     if (const auto opened = open_connect_relay(); !opened) return opened.error();
     const auto access = access_.access_for(kafka_connect::WorkerAccess::Listener::automatic);
     if (!access) return access.error();
+
     PoolPlan plan{make_config(*access), {}};
     const auto zones = kafka_connect::worker_zones(
         cluster_.layout, std::max(cluster_.addresses.plan.range, 0), cluster_.faults.all());
+
     constexpr std::size_t first_host = 181; // Connect's workers follow from 201.
     for (std::size_t i = 0; std::cmp_less(i, cluster_.layout.features.count(api::sql_servers_setting)); ++i) {
         const kafka_connect::WorkerZone& zone = zones[i % zones.size()];
         const std::string host = zone.address_prefix + std::to_string(first_host + i / zones.size());
         plan.servers.push_back({{host, rest_port}, zone.name, zone.down});
     }
+
     return plan;
 }
 
@@ -154,9 +169,11 @@ void LocalSqlService::publish() {
     else
         relay_.close();
     declared_.amend(row);
+
     if (row == cluster_.row.features.get<api::SqlRow>()) return;
     if (!row.problem.empty() && row.problem != cluster_.row.features.get<api::SqlRow>().problem)
         base::log::warn("cluster", "{}", row.problem);
+
     cluster_.row.features.edit<api::SqlRow>() = std::move(row);
     cluster_.publish_row();
 }

@@ -14,6 +14,7 @@ void read_sql(const local::DocumentField& section, api::ClusterResources& resour
     auto& scripts = resources.sql.emplace();
     for (const local::DocumentField& item : section.items()) {
         local::record_locations(resources, api::ResourceType::sql, std::to_string(scripts.size()), item, {});
+
         api::SqlScriptSpec& script = scripts.emplace_back();
         if (item.is(serde::DocumentNode::Kind::map)) {
             item.expect_keys({"text"});
@@ -37,26 +38,33 @@ void write_sql(const api::ClusterResources& resources, serde::DocumentNode& root
 
 base::Result<> load_sql_scripts(const std::filesystem::path& document, api::ClusterResources& resources) {
     if (!resources.sql) return {};
+
     constexpr std::size_t max_total_bytes = 4 << 20;
     std::error_code error;
+
     for (std::size_t i = 0, bytes = 0; i < resources.sql->size(); ++i) {
         api::SqlScriptSpec& script = (*resources.sql)[i];
         if (script.file.empty()) continue;
+
         const auto invalid = [&](const std::string& why) {
             return base::Error(
                 base::ErrorCategory::invalid_argument,
                 api::located_message(resources, api::ResourceType::sql, std::to_string(i), {}, why));
         };
+
         const auto file = local::resolve_named_file(document, script.file, "a SQL file");
         if (!file) return invalid(file.error().detail);
         if (file->extension() != ".sql" || !std::filesystem::is_regular_file(*file, error))
             return invalid("a SQL file must be a regular file that ends in .sql.");
+
         const auto text = local::read_document_text(*file);
         if (!text) return invalid(text.error().detail);
+
         script = {*text, file->string()};
         bytes += text->size();
         if (bytes > max_total_bytes) return invalid("the SQL files add up to more than 4 MiB.");
     }
+
     const auto declared = api::sql_declarations(resources);
     return declared ? base::Result<>() : declared.error();
 }
@@ -86,6 +94,7 @@ api::ResourceTable compared_fields(const std::vector<api::SqlScriptSpec>& script
             }
         }
     }
+
     return table;
 }
 

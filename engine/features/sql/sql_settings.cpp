@@ -40,6 +40,7 @@ void add_sql_password(const contexts::PasswordLogin& login, const std::string& m
                          {{"username", login.user},
                           {"password", login.password},
                           {"tokenauth", login.delegation_token ? "true" : ""}});
+
     config.secrets.push_back(login.password);
 }
 
@@ -49,6 +50,7 @@ void add_sql_iam(const contexts::IamLogin& login, const Settings& user, ServerCo
     config.properties["sasl.mechanism"] = "AWS_MSK_IAM";
     config.properties["sasl.client.callback.handler.class"] =
         "software.amazon.msk.auth.iam.IAMClientCallbackHandler";
+
     // The library prefers awsProfileName to awsRoleArn, so the profile that assumes a role goes in
     // AWS_PROFILE.
     const bool names_identity = !source.profile.empty() || !source.role_arn.empty();
@@ -60,6 +62,7 @@ void add_sql_iam(const contexts::IamLogin& login, const Settings& user, ServerCo
                           {"awsRoleExternalId", source.external_id},
                           {"awsStsRegion", source.sts_region},
                           {"awsAddDefaultProviders", names_identity ? "false" : ""}});
+
     for (const auto& [name, value] : user)
         if (name.starts_with("AWS_")) config.environment[name] = value;
     if (!source.profile.empty()) {
@@ -67,6 +70,7 @@ void add_sql_iam(const contexts::IamLogin& login, const Settings& user, ServerCo
         for (const char* name : {"AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN"})
             config.environment.erase(name);
     }
+
     const std::string region = login.region.empty() ? aws_sdk::default_region(source.profile) : login.region;
     if (!region.empty()) config.environment["AWS_REGION"] = region;
 }
@@ -84,13 +88,16 @@ base::Result<> add_sql_tls(const contexts::TlsSettings& tls, ServerConfig& confi
 base::Result<> add_sql_registry(const api::Context& context, ServerConfig& config) {
     if (schema_registry::describe_registry(context).kind != api::SchemaRegistryRow::Kind::confluent)
         return {};
+
     const auto request = contexts::http_prototype(context, "schema.registry.");
     if (!request) return request.error();
+
     const std::string prefix = "ksql.schema.registry.";
     config.properties[prefix + "url"] = request->url;
     config.add_tls(prefix, request->ca_pem, request->certificate_pem, request->key_pem);
     for (const char* key : {"basic.auth.user.info", "bearer.auth.token"})
         config.add_secret(prefix + key, schema_registry::registry_credential(context, key));
+
     return {};
 }
 
@@ -106,20 +113,25 @@ std::string sql_service_id(const api::Context& context, const Settings& user) {
 base::Result<ServerConfig> sql_server_config(const api::Context& context, const Settings& user) {
     const auto client = contexts::client_settings(context);
     if (!client) return client.error();
+
     if (client->socks_proxy) return unsupported_by_sql_server("a SOCKS5 proxy", "Reach the brokers directly");
     if (std::holds_alternative<contexts::OAuthLogin>(client->login))
         return unsupported_by_sql_server("OAUTHBEARER", "Use SCRAM, PLAIN, IAM or mutual TLS");
+
     ServerConfig config = user_config(user);
     std::string bootstrap;
     for (const net::Endpoint& server : client->bootstrap)
         bootstrap += (bootstrap.empty() ? "" : ",") + server.text();
     config.properties["bootstrap.servers"] = bootstrap;
+
     config.properties["security.protocol"] = contexts::security_protocol_of(context);
     config.properties["ksql.service.id"] = sql_service_id(context, user);
+
     if (const auto* login = std::get_if<contexts::PasswordLogin>(&client->login))
         add_sql_password(*login, client->mechanism, config);
     if (const auto* login = std::get_if<contexts::IamLogin>(&client->login))
         add_sql_iam(*login, user, config);
+
     auto added = client->tls ? add_sql_tls(*client->tls, config) : base::Result<>();
     if (added) added = add_sql_registry(context, config);
     if (!added) return added.error();
@@ -130,6 +142,7 @@ base::Result<ServerConfig> sql_server_config(const api::Context& context, const 
 
 base::Result<SqlSettings> sql_settings(const api::Context& context) {
     SqlSettings settings;
+
     const std::string count = aws_sdk::setting(context.properties, "sql.servers");
     const char* const end = count.data() + count.size();
     if (count.size() > 2 || std::from_chars(count.data(), end, settings.servers).ptr != end ||
@@ -137,6 +150,7 @@ base::Result<SqlSettings> sql_settings(const api::Context& context) {
         return contexts::config_error(
             fmt::format("sql.servers must be a number from 0 to {}.", api::max_service_processes));
     }
+
     settings.url = contexts::url_without_credentials(aws_sdk::setting(context.properties, "ksql.url"));
     if (settings.url.empty()) {
         const Settings user = platform::current_environment();
@@ -144,14 +158,17 @@ base::Result<SqlSettings> sql_settings(const api::Context& context) {
             return contexts::config_error(
                 "sql.service.id must consist of letters, digits, '.', '_' and '-'.");
         }
+
         settings.config = sql_server_config(context, user);
         if (settings.servers > 0 && !settings.config) return settings.config.error();
         return settings;
     }
+
     if (settings.servers > 0)
         return contexts::config_error("ksql.url and sql.servers are both set. Remove one of them.");
     const auto prototype = contexts::http_prototype(context, "ksql.");
     if (!prototype) return prototype.error();
+
     settings.ksqldb = Servers{{}, false, *prototype};
     for (const std::string& url : base::split(prototype->url, ','))
         settings.ksqldb->urls.emplace_back(base::trimmed(url.substr(0, url.find_last_not_of("/ ") + 1)));

@@ -62,6 +62,7 @@ bool is_host_name(std::string_view name) {
 base::Result<> set_alt_names(X509& certificate, const CertificateSpec& wanted) {
     const Names names(GENERAL_NAMES_new());
     if (!names) return openssl_error("the names of a certificate");
+
     for (const std::string& name : wanted.names) {
         if (ASN1_OCTET_STRING* address = a2i_IPADDRESS(name.c_str())) {
             add_name(*names, GEN_IPADD, address);
@@ -71,6 +72,7 @@ base::Result<> set_alt_names(X509& certificate, const CertificateSpec& wanted) {
             return invalid_input(fmt::format("\"{}\" is neither a host name nor an IP address", name));
         add_text(*names, GEN_DNS, name);
     }
+
     if (wanted.usage == Usage::node) add_text(*names, GEN_URI, node_san_uri);
     if (sk_GENERAL_NAME_num(names.get()) == 0) return {};
     if (X509_add1_ext_i2d(&certificate, NID_subject_alt_name, names.get(), 0, 0) != 1)
@@ -99,6 +101,7 @@ void read_names(const X509& certificate, CertificateInfo& info) {
     for (int i = 0; names && i < sk_GENERAL_NAME_num(names.get()); ++i) {
         int type = 0;
         const void* value = GENERAL_NAME_get0_value(sk_GENERAL_NAME_value(names.get(), i), &type);
+
         if (type == GEN_DNS) info.names.push_back(text_of(*static_cast<const ASN1_STRING*>(value)));
         if (type == GEN_IPADD)
             info.names.push_back(address_of(*static_cast<const ASN1_OCTET_STRING*>(value)));
@@ -142,6 +145,7 @@ base::Result<Certificate> unsigned_certificate(std::string_view subject, EVP_PKE
         !set_random_serial(*certificate) || !set_validity(*certificate, period) ||
         X509_set_pubkey(certificate.get(), &key) != 1)
         return openssl_error("a certificate");
+
     if (const auto named = read_distinguished_name(subject, *X509_get_subject_name(certificate.get()));
         !named)
         return named.error();
@@ -162,11 +166,13 @@ base::Result<Signer> signer_of(const Identity& authority) {
     Signer signer;
     auto certificates = read_certificates(authority.certificates);
     signer.key = read_key(authority.key);
+
     if (certificates.empty() || !signer.key ||
         X509_check_private_key(certificates[0].get(), signer.key.get()) != 1)
         return invalid_input("The CA's certificate and key cannot be read or do not match");
     if (X509_check_ca(certificates[0].get()) == 0)
         return invalid_input("This is not a CA certificate, so it cannot sign other certificates");
+
     for (const Certificate& each : certificates)
         if (!is_self_signed(*each)) signer.chain += write_certificate(*each);
     signer.certificate = std::move(certificates[0]);
@@ -213,8 +219,10 @@ base::Result<CertificateInfo> describe(std::string_view pem) {
 base::Result<Identity> create_ca(const std::string& subject, Period period) {
     const Key key(EVP_EC_gen("P-256"));
     if (!key) return openssl_error("a key");
+
     auto certificate = unsigned_certificate(subject, *key, period);
     if (!certificate) return certificate.error();
+
     X509& root = **certificate;
     if (X509_set_issuer_name(&root, X509_get_subject_name(&root)) != 1 ||
         !add_x509_extension(root, root, NID_basic_constraints, "critical,CA:TRUE") ||
@@ -232,11 +240,14 @@ base::Result<std::string> certify(const Identity& authority, const CertificateSp
                                   const X509_NAME* subject = nullptr) {
     auto signer = signer_of(authority);
     if (!signer) return signer.error();
+
     auto certificate =
         unsigned_certificate(wanted.subject, key, clamp_to_ca_expiry(wanted.period, *signer->certificate));
     if (!certificate) return certificate.error();
+
     X509& made = **certificate;
     if (subject && X509_set_subject_name(&made, subject) != 1) return openssl_error("a certificate");
+
     const char* purposes = wanted.usage == Usage::node ? "serverAuth,clientAuth" : "clientAuth";
     if (const auto named = set_alt_names(made, wanted); !named) return named.error();
     if (!add_x509_extension(made, *signer->certificate, NID_basic_constraints, "critical,CA:FALSE") ||
@@ -244,6 +255,7 @@ base::Result<std::string> certify(const Identity& authority, const CertificateSp
         !add_x509_extension(made, *signer->certificate, NID_ext_key_usage, purposes) ||
         !add_x509_extension(made, *signer->certificate, NID_subject_key_identifier, "hash"))
         return openssl_error("a certificate");
+
     return sign(made, *signer);
 }
 
@@ -270,12 +282,15 @@ base::Result<std::string> issue_from_csr(const Identity& authority, std::string_
 base::Result<std::string> renewed(const Identity& authority, std::string_view certificate, Period period) {
     auto signer = signer_of(authority);
     if (!signer) return signer.error();
+
     const auto old = read_certificates(certificate);
     if (old.empty()) return invalid_input("This is not a PEM certificate");
+
     const Certificate copy(X509_dup(old[0].get()));
     if (!copy || !set_random_serial(*copy) ||
         !set_validity(*copy, clamp_to_ca_expiry(period, *signer->certificate)))
         return openssl_error("a certificate");
+
     if (const int at = X509_get_ext_by_NID(copy.get(), NID_authority_key_identifier, -1); at >= 0)
         X509_EXTENSION_free(X509_delete_ext(copy.get(), at)); // sign() adds it again.
     return sign(*copy, *signer);
@@ -284,12 +299,15 @@ base::Result<std::string> renewed(const Identity& authority, std::string_view ce
 base::Result<std::string> cross_certify_for_servers(const Identity& authority, std::string_view certificate) {
     auto signer = signer_of(authority);
     if (!signer) return signer.error();
+
     const auto roots = read_certificates(certificate);
     if (roots.empty()) return invalid_input("This is not a PEM certificate");
+
     const CertificateInfo root = describe(*roots[0]);
     const auto drafted = unsigned_certificate(root.subject, *X509_get0_pubkey(roots[0].get()),
                                               clamp_to_ca_expiry(root.period, *signer->certificate));
     if (!drafted) return drafted.error();
+
     X509& cross = **drafted;
     if (X509_set_subject_name(&cross, X509_get_subject_name(roots[0].get())) != 1 ||
         !add_x509_extension(cross, *signer->certificate, NID_basic_constraints,
@@ -311,12 +329,15 @@ bool revoke(X509_CRL& list, const std::string& serial, const ASN1_TIME& when) {
     const Number number(parsed);
     const Integer integer(
         read > 0 && read == static_cast<int>(serial.size()) ? BN_to_ASN1_INTEGER(parsed, nullptr) : nullptr);
+
     X509_REVOKED* entry = integer ? X509_REVOKED_new() : nullptr;
     if (entry == nullptr) return false;
+
     if (X509_REVOKED_set_serialNumber(entry, integer.get()) == 1 &&
         X509_REVOKED_set_revocationDate(entry, const_cast<ASN1_TIME*>(&when)) == 1 &&
         X509_CRL_add0_revoked(&list, entry) == 1)
         return true;
+
     X509_REVOKED_free(entry);
     return false;
 }
@@ -327,6 +348,7 @@ base::Result<std::string> revocation_list(const Identity& authority, std::span<c
                                           base::TimestampMs now) {
     auto signer = signer_of(authority);
     if (!signer) return signer.error();
+
     const RevocationList list(X509_CRL_new());
     const Time when(ASN1_TIME_set(nullptr, static_cast<std::time_t>(validity_period(now, 0).from / 1000)));
     const Integer number(ASN1_INTEGER_new());
@@ -337,13 +359,16 @@ base::Result<std::string> revocation_list(const Identity& authority, std::span<c
         X509_CRL_set1_nextUpdate(list.get(), X509_get0_notAfter(signer->certificate.get())) != 1 ||
         X509_CRL_add1_ext_i2d(list.get(), NID_crl_number, number.get(), 0, 0) != 1)
         return openssl_error("a revocation list");
+
     for (const std::string& serial : serials) {
         if (!revoke(*list, serial, *when))
             return invalid_input(fmt::format("\"{}\" is no serial number", serial));
     }
+
     X509_CRL_sort(list.get());
     if (X509_CRL_sign(list.get(), signer->key.get(), digest_for(*signer->key)) == 0)
         return openssl_error("a signature");
+
     const Stream stream(BIO_new(BIO_s_mem()));
     if (PEM_write_bio_X509_CRL(stream.get(), list.get()) != 1) return openssl_error("a revocation list");
     return stream_text(*stream);
@@ -364,11 +389,13 @@ base::Result<std::vector<std::string>> revoked_serials(std::string_view revocati
 base::Result<> check_identity(const Identity& identity, base::TimestampMs now) {
     const auto certificates = read_certificates(identity.certificates);
     if (certificates.empty()) return invalid_input("The certificate is not in PEM format");
+
     const Key key = read_key(identity.key);
     if (!key) {
         return invalid_input(
             "The key is not in PEM format or is encrypted (decrypt it with `openssl pkey -in FILE`)");
     }
+
     const CertificateInfo info = describe(*certificates[0]);
     if (X509_check_private_key(certificates[0].get(), key.get()) != 1)
         return invalid_input(fmt::format("The key does not match the certificate of {}", info.subject));
@@ -387,22 +414,26 @@ base::Result<> check_chain(std::string_view certificates, std::string_view autho
                            base::TimestampMs now) {
     const auto shown = read_certificates(certificates);
     if (shown.empty()) return invalid_input("The certificate is not in PEM format");
+
     const Owned<X509_STORE, X509_STORE_free> trusted(X509_STORE_new());
     const Chain chain = chain_of(shown);
     const Owned<X509_STORE_CTX, X509_STORE_CTX_free> check(X509_STORE_CTX_new());
     if (!trusted || !check ||
         X509_STORE_CTX_init(check.get(), trusted.get(), shown[0].get(), chain.get()) != 1)
         return openssl_error("a check");
+
     for (const Certificate& one : read_certificates(authorities))
         X509_STORE_add_cert(trusted.get(), one.get());
     if (authorities.empty()) {
         X509_STORE_add_cert(trusted.get(), shown.back().get());
         X509_STORE_CTX_set_flags(check.get(), X509_V_FLAG_PARTIAL_CHAIN);
     }
+
     X509_STORE_CTX_set_default(check.get(), side == Side::server ? "ssl_server" : "ssl_client");
     X509_STORE_CTX_set_time(check.get(), 0, static_cast<std::time_t>(now / 1000));
     X509_VERIFY_PARAM_set_auth_level(X509_STORE_CTX_get0_param(check.get()),
                                      2); // Security level 2 (112 bits), as Linux distributions require.
+
     if (X509_verify_cert(check.get()) == 1) return {};
     return invalid_input(X509_verify_cert_error_string(X509_STORE_CTX_get_error(check.get())));
 }

@@ -28,6 +28,7 @@ std::vector<base::Byte> digest_with(const EVP_MD* algorithm, base::Bytes message
 std::vector<base::Byte> sha256_without_provider(base::Bytes message) {
     std::vector<base::Byte> out(SHA256_DIGEST_LENGTH);
     SHA256_CTX context;
+
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wdeprecated-declarations"
     SHA256_Init(&context);
@@ -35,6 +36,7 @@ std::vector<base::Byte> sha256_without_provider(base::Bytes message) {
     SHA256_Final(out.data(), &context);
 #pragma GCC diagnostic pop
     OPENSSL_cleanse(&context, sizeof context);
+
     return out;
 }
 

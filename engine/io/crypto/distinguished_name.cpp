@@ -43,20 +43,25 @@ std::string der_as_hex(const ASN1_STRING& value) {
     ASN1_TYPE type;
     type.type = ASN1_STRING_type(&value);
     type.value.asn1_string = const_cast<ASN1_STRING*>(&value);
+
     unsigned char* bytes = nullptr;
     const int size = i2d_ASN1_TYPE(&type, &bytes);
+
     std::string text = "#";
     for (int i = 0; i < size; ++i) text += fmt::format("{:02x}", bytes[i]);
+
     OPENSSL_free(bytes);
     return text;
 }
 
 std::string escaped(std::string_view value) {
     constexpr std::string_view special = ",=+<>#;\"\\";
+
     const auto blank = [](char c) { return c == ' ' || c == '\r'; };
     const auto first = static_cast<std::size_t>(std::ranges::find_if_not(value, blank) - value.begin());
     std::size_t end = value.size();
     while (end > first && blank(value[end - 1])) --end;
+
     std::string text;
     for (std::size_t i = 0; i < value.size(); ++i) {
         const char c = value[i];
@@ -64,20 +69,25 @@ std::string escaped(std::string_view value) {
             text += "\\00";
             continue;
         }
+
         if (i < first || i >= end || special.find(c) != std::string_view::npos) text += '\\';
         text += c;
     }
+
     return text;
 }
 
 std::string text_of(const X509_NAME_ENTRY& entry) {
     const ASN1_OBJECT& type = *X509_NAME_ENTRY_get_object(&entry);
     const ASN1_STRING& value = *X509_NAME_ENTRY_get_data(&entry);
+
     const auto* known = std::ranges::find(keywords, OBJ_obj2nid(&type), &Keyword::nid);
     if (known == keywords.end()) return numeric_oid(type) + '=' + der_as_hex(value);
+
     unsigned char* bytes = nullptr;
     const int size = ASN1_STRING_to_UTF8(&bytes, &value);
     if (size < 0) return std::string(known->text) + '=' + der_as_hex(value);
+
     std::string text = std::string(known->text) + '=' +
                        escaped({reinterpret_cast<const char*>(bytes), static_cast<std::size_t>(size)});
     OPENSSL_free(bytes);
@@ -106,12 +116,15 @@ base::Error invalid_name(std::string_view text, std::string_view why) {
 std::optional<std::string> take_value(std::string_view& rest) {
     std::string value;
     std::size_t keep = 0; // The length without trailing unescaped spaces.
+
     while (!rest.empty() && rest.front() != ',' && rest.front() != '+') {
         char c = rest.front();
         rest.remove_prefix(1);
+
         const bool escape = c == '\\';
         if (escape) {
             if (rest.empty()) return std::nullopt;
+
             const int high = hex_digit_value(rest[0]), low = rest.size() > 1 ? hex_digit_value(rest[1]) : -1;
             const bool code = high >= 0 && low >= 0;
             c = code ? static_cast<char>(high * 16 + low) : rest[0];
@@ -119,10 +132,12 @@ std::optional<std::string> take_value(std::string_view& rest) {
         } else if (c == '"' || c == ';' || c == '<' || c == '>' || c == '\0' || (c == '#' && value.empty())) {
             return std::nullopt;
         }
+
         if (c == ' ' && !escape && value.empty()) continue;
         value += c;
         if (c != ' ' || escape) keep = value.size();
     }
+
     value.resize(keep);
     return value;
 }
@@ -131,9 +146,11 @@ std::optional<std::string> take_value(std::string_view& rest) {
 std::optional<Attribute> take_attribute(std::string_view& rest) {
     const auto equals = rest.find('=');
     if (equals == std::string_view::npos) return std::nullopt;
+
     std::string_view type = rest.substr(0, equals);
     while (!type.empty() && type.front() == ' ') type.remove_prefix(1);
     while (!type.empty() && type.back() == ' ') type.remove_suffix(1);
+
     rest.remove_prefix(equals + 1);
     auto value = take_value(rest);
     if (!value || value->empty() || type.empty()) return std::nullopt;
@@ -144,16 +161,20 @@ base::Result<std::vector<Attribute>> attributes_of(std::string_view text) {
     std::vector<Attribute> found;
     std::string_view rest = text;
     bool joined = false;
+
     do {
         if (!found.empty()) {
             joined = rest.front() == '+';
             rest.remove_prefix(1);
         }
+
         auto next = take_attribute(rest);
         if (!next) return invalid_name(text, fmt::format("part {} is not TYPE=VALUE", found.size() + 1));
+
         next->joined = joined;
         found.push_back(std::move(*next));
     } while (!rest.empty());
+
     return found;
 }
 
@@ -170,6 +191,7 @@ std::string openssl_attribute_type(std::string type) {
 std::string distinguished_name(const X509_name_st& name) {
     std::string text, group;
     int set = -1;
+
     for (int i = 0, count = X509_NAME_entry_count(&name); i < count; ++i) {
         const X509_NAME_ENTRY* entry = X509_NAME_get_entry(&name, i);
         const bool joined = i > 0 && X509_NAME_ENTRY_set(entry) == set;
@@ -178,20 +200,24 @@ std::string distinguished_name(const X509_name_st& name) {
             group += '+' + text_of(*entry);
             continue;
         }
+
         if (i > 0) text = text.empty() ? group : group + ',' + text;
         group = text_of(*entry);
     }
+
     return text.empty() ? group : group + ',' + text;
 }
 
 base::Result<> read_distinguished_name(std::string_view text, X509_name_st& into) {
     const auto attributes = attributes_of(text);
     if (!attributes) return attributes.error();
+
     // The text lists the most specific attribute first, but the certificate lists it last.
     auto end = attributes->end();
     while (end != attributes->begin()) {
         auto begin = end - 1;
         while (begin->joined) --begin;
+
         for (auto at = begin; at != end; ++at) {
             const std::string type = openssl_attribute_type(at->type);
             if (type.empty())
@@ -201,8 +227,10 @@ base::Result<> read_distinguished_name(std::string_view text, X509_name_st& into
                                            static_cast<int>(at->value.size()), -1, at == begin ? 0 : -1) != 1)
                 return invalid_name(text, fmt::format("{} cannot be \"{}\"", at->type, at->value));
         }
+
         end = begin;
     }
+
     return {};
 }
 

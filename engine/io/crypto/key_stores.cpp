@@ -56,10 +56,12 @@ private:
             OSSL_LIB_CTX* const created = OSSL_LIB_CTX_new();
             if (const auto modules = platform::bundled_path("lib/ossl-modules"))
                 OSSL_PROVIDER_set_default_search_path(created, modules->c_str());
+
             OSSL_PROVIDER_load(created, "default");
             OSSL_PROVIDER_load(created, "legacy");
             return created;
         }();
+
         return shared;
     }
     OSSL_LIB_CTX* previous_;
@@ -115,13 +117,16 @@ private:
 
     void add_algorithm(const X509_ALGOR* algorithm) {
         if (!algorithm) return;
+
         if (OBJ_obj2nid(algorithm->algorithm) != NID_pbes2) {
             if (const auto pbe = parameters<PBEPARAM, PBEPARAM_free>(*algorithm, ASN1_ITEM_rptr(PBEPARAM)))
                 total_ += count(pbe->iter);
             return;
         }
+
         const auto pbes2 = parameters<PBE2PARAM, PBE2PARAM_free>(*algorithm, ASN1_ITEM_rptr(PBE2PARAM));
         if (!pbes2) return;
+
         const X509_ALGOR& function = *pbes2->keyfunc;
         if (OBJ_obj2nid(function.algorithm) == NID_id_scrypt) {
             if (const auto scrypt =
@@ -146,15 +151,18 @@ private:
     /// An encrypted safe can hold encrypted keys, so it must be opened.
     void add_safe(PKCS7* safe, const std::string& password) {
         if (!safe->d.ptr) return;
+
         STACK_OF(PKCS12_SAFEBAG)* bags = nullptr;
         if (PKCS7_type_is_encrypted(safe)) {
             add_algorithm(safe->d.encrypted->enc_data->algorithm);
             if (exceeded() || !safe->d.encrypted->enc_data->enc_data) return;
+
             bags = PKCS12_unpack_p7encdata(safe, password.c_str(), -1);
             if (!bags && password.empty()) bags = PKCS12_unpack_p7encdata(safe, nullptr, 0);
         } else {
             bags = PKCS12_unpack_p7data(safe);
         }
+
         add_bags(bags);
         sk_PKCS12_SAFEBAG_pop_free(bags, PKCS12_SAFEBAG_free);
     }
@@ -164,29 +172,35 @@ private:
 
 base::Result<Identity> read_pkcs12(std::string_view bytes, const std::string& password) {
     const auto store = from_der<PKCS12, PKCS12_free, d2i_PKCS12>(bytes);
+
     EVP_PKEY* raw_key = nullptr;
     X509* raw_leaf = nullptr;
     STACK_OF(X509)* others = nullptr;
     const auto parse = [&](const char* with) {
         return PKCS12_parse(store.get(), with, &raw_key, &raw_leaf, &others) == 1;
     };
+
     // The cacerts file of Java 18 and later has no password, but its users still configure one.
     const bool has_password = PKCS12_mac_present(store.get()) == 1;
     IterationBudget budget;
     budget.add_store(*store, has_password ? password : "");
     if (budget.exceeded()) return IterationBudget::error();
+
     if (!parse(has_password ? password.c_str() : "")) {
         if (has_password && PKCS12_verify_mac(store.get(), password.c_str(), -1) != 1)
             return store_password_error(password);
         return unreadable_store("its content is damaged, or is encrypted with another password or an "
                                 "unsupported algorithm");
     }
+
     const Key key(raw_key);
     const Certificate leaf(raw_leaf);
+
     Identity content;
     if (key) content.key = unencrypted_pem(*key);
     if (leaf) content.certificates = write_certificate(*leaf);
     while (const Certificate next{sk_X509_shift(others)}) content.certificates += write_certificate(*next);
+
     sk_X509_free(others);
     ERR_clear_error();
     return content;
@@ -225,20 +239,25 @@ struct JksContent {
 
 base::Result<JksContent> parse_jks(std::string_view bytes) {
     constexpr std::size_t key_entry = 1, certificate_entry = 2;
+
     JksReader reader(bytes);
     reader.bytes(4); // The magic number.
     const std::size_t version = reader.number(4);
+
     JksContent content;
     for (std::size_t entries = reader.number(4); entries > 0 && !reader.failed(); --entries) {
         const std::size_t tag = reader.number(4);
         if (reader.failed()) break;
         if (tag != key_entry && tag != certificate_entry)
             return unreadable_store("it has an entry that is neither a certificate nor a private key");
+
         reader.sized(2); // The alias.
         reader.bytes(8); // The creation time.
+
         const std::string_view key = tag == key_entry ? reader.sized(4) : std::string_view();
         const bool is_first_key = !key.empty() && content.protected_key.empty();
         if (is_first_key) content.protected_key = key;
+
         const std::size_t count = tag == key_entry ? reader.number(4) : 1;
         for (std::size_t i = 0; i < count && !reader.failed(); ++i) {
             if (version >= 2) reader.sized(2); // "X.509"
@@ -248,6 +267,7 @@ base::Result<JksContent> parse_jks(std::string_view bytes) {
             if (is_first_key) content.chain += pem;
         }
     }
+
     if (reader.failed()) return unreadable_store("it is truncated");
     return content;
 }
@@ -255,15 +275,18 @@ base::Result<JksContent> parse_jks(std::string_view bytes) {
 /// The SHA-1 hash of the password in UTF-16BE, followed by `data`.
 std::string jks_digest(std::string_view password, std::string_view data) {
     std::string message;
+
     const auto append = [&message](char32_t unit) {
         message += {static_cast<char>(unit >> 8U), static_cast<char>(unit & 0xffU)};
     };
+
     while (!password.empty()) {
         const char32_t c = base::take_utf8(password);
         if (c > 0xffff) append(0xd800U + ((c - 0x10000U) >> 10U));
         append(c > 0xffff ? 0xdc00U + (c & 0x3ffU) : c);
     }
     message += data;
+
     std::string digest(SHA_DIGEST_LENGTH, '\0');
     EVP_Digest(message.data(), message.size(), reinterpret_cast<unsigned char*>(digest.data()), nullptr,
                EVP_sha1(), nullptr);
@@ -274,11 +297,13 @@ std::string jks_digest(std::string_view password, std::string_view data) {
 /// and the digest of the plain key. OpenSSL does not have this cipher.
 base::Result<std::string> recover_jks_key(std::string_view der, const std::string& password) {
     constexpr std::size_t block = SHA_DIGEST_LENGTH;
+
     const auto info = from_der<X509_SIG, X509_SIG_free, d2i_X509_SIG>(der);
     const ASN1_OCTET_STRING* octets = nullptr;
     if (info) X509_SIG_get0(info.get(), nullptr, &octets);
     const auto size = static_cast<std::size_t>(octets ? ASN1_STRING_length(octets) : 0);
     if (size <= 2 * block) return unreadable_store("its private key is damaged");
+
     const std::string_view data(reinterpret_cast<const char*>(ASN1_STRING_get0_data(octets)), size);
     std::string stream(data.substr(0, block)), plain(data.substr(block, size - 2 * block));
     for (std::size_t i = 0; i < plain.size(); ++i) {
@@ -286,6 +311,7 @@ base::Result<std::string> recover_jks_key(std::string_view der, const std::strin
         plain[i] = static_cast<char>(plain[i] ^ stream[i % block]);
     }
     if (jks_digest(password, plain) != data.substr(size - block)) return store_password_error(password);
+
     const auto key = from_der<EVP_PKEY, EVP_PKEY_free, d2i_AutoPrivateKey>(plain);
     OPENSSL_cleanse(plain.data(), plain.size());
     if (!key) return unreadable_store("its private key is damaged");
@@ -295,6 +321,7 @@ base::Result<std::string> recover_jks_key(std::string_view der, const std::strin
 /// Returns a PEM block with the line breaks that OpenSSL requires.
 std::string rewrapped_pem(std::string_view label, std::string_view body) {
     constexpr std::size_t line_length = 64;
+
     std::string lines;
     if (body.find("Proc-Type:") != std::string_view::npos) {
         lines = body; // The headers of a traditional encrypted key depend on their line breaks.
@@ -311,6 +338,7 @@ std::string rewrapped_pem(std::string_view label, std::string_view body) {
         }
         if (!lines.ends_with('\n')) lines += '\n';
     }
+
     return fmt::format("{0}{1}{2}{3}{4}{1}{2}\n", pem_begin, label, pem_dashes, lines, pem_end);
 }
 
@@ -327,6 +355,7 @@ Key decode_pem_key(const std::string& block, const std::string& password) {
     const Owned<OSSL_DECODER_CTX, OSSL_DECODER_CTX_free> decoder(
         OSSL_DECODER_CTX_new_for_pkey(&key, "PEM", nullptr, nullptr, EVP_PKEY_KEYPAIR, nullptr, nullptr));
     if (!decoder) return {};
+
     OSSL_DECODER_CTX_set_passphrase(decoder.get(), reinterpret_cast<const unsigned char*>(password.data()),
                                     password.size());
     OSSL_DECODER_from_bio(decoder.get(), input_stream(block).get());
@@ -340,19 +369,24 @@ base::Result<Identity> read_pem_store(std::string_view text, const std::string& 
         const std::size_t label_at = at + pem_begin.size();
         const std::size_t label_end = text.find(pem_dashes, label_at);
         if (label_end == std::string_view::npos) return unreadable_store("a PEM block is incomplete");
+
         const std::size_t body_at = label_end + pem_dashes.size();
         at = text.find(pem_end, body_at);
         if (at == std::string_view::npos) return unreadable_store("a PEM block has no END line");
+
         const std::string_view label = text.substr(label_at, label_end - label_at);
         const std::string block = rewrapped_pem(label, text.substr(body_at, at - body_at));
         if (label.ends_with("CERTIFICATE")) content.certificates += block;
+
         if (!label.ends_with("PRIVATE KEY") || !content.key.empty()) continue;
         const Owned<X509_SIG, X509_SIG_free> encrypted(PEM_read_bio_PKCS8(
             input_stream(block).get(), nullptr, supply_password, const_cast<std::string*>(&password)));
         ERR_clear_error();
+
         IterationBudget budget;
         budget.add_key(encrypted.get());
         if (budget.exceeded()) return IterationBudget::error();
+
         if (const Key key = decode_pem_key(block, password))
             content.key = unencrypted_pem(*key);
         else if (block.find("ENCRYPTED") != std::string::npos)
@@ -360,6 +394,7 @@ base::Result<Identity> read_pem_store(std::string_view text, const std::string& 
         else
             return unreadable_store("its private key is damaged");
     }
+
     return content;
 }
 
@@ -378,13 +413,16 @@ base::Result<Identity> read_store(std::string_view store, const std::string& pas
     const StoreFormat format = store_format(store);
     if (format == StoreFormat::unknown) return unreadable_store("it is not in PEM, PKCS #12 or JKS format");
     if (format == StoreFormat::der_certificate) return Identity{pem_of_der_certificate(store), {}};
+
     if (format == StoreFormat::jks || format == StoreFormat::jceks) {
         const auto content = parse_jks(store);
         if (!content) return content.error();
         return Identity{content->trusted, {}};
     }
+
     const auto read = format == StoreFormat::pem ? read_pem_store : read_pkcs12;
     if (auto content = read(store, password)) return content;
+
     const LegacyAlgorithms legacy;
     return read(store, password);
 }

@@ -89,11 +89,13 @@ std::string SecretKey::text() const {
 base::Result<SecretKey> SecretKey::parse(std::string_view text) {
     while (!text.empty() && (text.back() == '\n' || text.back() == '\r' || text.back() == ' '))
         text.remove_suffix(1);
+
     auto bytes = parse_hex_bytes(text);
     if (!bytes || bytes->size() != size) {
         return base::Error(ErrorCategory::invalid_argument,
                            "Invalid master key: expected 64 hexadecimal digits");
     }
+
     SecretKey key;
     std::ranges::copy(*bytes, key.bytes_.begin());
     OPENSSL_cleanse(bytes->data(), bytes->size());
@@ -104,6 +106,7 @@ std::vector<Byte> seal(const SecretKey& key, Bytes plain, std::string_view conte
     Sealed sealed(nonce_size + plain.size() + tag_size);
     Byte* const body = sealed.data() + nonce_size;
     int size = 0;
+
     const Cipher cipher(EVP_CIPHER_CTX_new());
     const bool done =
         cipher && RAND_bytes(sealed.data(), nonce_size) == 1 &&
@@ -122,10 +125,12 @@ std::vector<Byte> seal(const SecretKey& key, Bytes plain, std::string_view conte
 base::Result<std::vector<Byte>> unseal(const SecretKey& key, Bytes sealed, std::string_view context) {
     const base::Error refused(ErrorCategory::corruption, "Decryption failed: wrong key or modified data");
     if (sealed.size() < nonce_size + tag_size) return refused;
+
     const Bytes body = sealed.subspan(nonce_size, sealed.size() - nonce_size - tag_size);
     Sealed plain(body.size());
     Sealed tag(sealed.end() - tag_size, sealed.end());
     int size = 0;
+
     const Cipher cipher(EVP_CIPHER_CTX_new());
     const bool done = cipher &&
                       EVP_DecryptInit_ex(cipher.get(), EVP_aes_256_gcm(), nullptr, key.bytes().data(),
@@ -150,6 +155,7 @@ std::string Keyring::text() const {
     json::array keys;
     for (const auto& [id, entry] : keys_) {
         const Sealed sealed = seal(master_, entry.key->bytes(), associated_data(id, enforced_));
+
         json::object one{{"id", id},
                          {"created_ms", entry.metadata.created_ms},
                          {"state", states[static_cast<std::size_t>(entry.metadata.state)]},
@@ -158,6 +164,7 @@ std::string Keyring::text() const {
             one["delete_at_ms"] = entry.metadata.delete_at_ms;
         keys.push_back(std::move(one));
     }
+
     return json::serialize(json::object{{"version", keyring_version},
                                         {"master", master_fingerprint(master_)},
                                         {"current", current_},
@@ -171,6 +178,7 @@ namespace {
 /// Parses one key's metadata and its encrypted bytes.
 std::optional<std::pair<KeyMetadata, Sealed>> read_entry(const json::value& value) {
     if (!value.is_object()) return std::nullopt;
+
     const json::object& one = value.as_object();
     const json::value *id = one.if_contains("id"), *created = one.if_contains("created_ms"),
                       *state = one.if_contains("state"), *key = one.if_contains("key"),
@@ -179,10 +187,12 @@ std::optional<std::pair<KeyMetadata, Sealed>> read_entry(const json::value& valu
         !key->is_string() || id->as_int64() <= 0 ||
         id->as_int64() > std::numeric_limits<std::uint32_t>::max())
         return std::nullopt;
+
     const auto at = std::ranges::find(states, std::string_view(state->as_string()),
                                       [](const char* word) { return std::string_view(word); });
     auto sealed = parse_hex_bytes(key->as_string());
     if (at == states.end() || !sealed) return std::nullopt;
+
     KeyMetadata metadata;
     metadata.id = static_cast<std::uint32_t>(id->as_int64());
     metadata.created_ms = created->as_int64();
@@ -191,6 +201,7 @@ std::optional<std::pair<KeyMetadata, Sealed>> read_entry(const json::value& valu
         if (!due || !due->is_int64()) return std::nullopt;
         metadata.delete_at_ms = due->as_int64();
     }
+
     return std::pair(metadata, std::move(*sealed));
 }
 
@@ -200,6 +211,7 @@ base::Result<Keyring> Keyring::parse(std::string_view text, const SecretKey& mas
     boost::system::error_code error;
     const json::value whole = json::parse(json::string_view(text), error);
     if (error || !whole.is_object()) return corrupt_keyring();
+
     const json::object& object = whole.as_object();
     if (const json::value* version = object.if_contains("version"); version && *version != keyring_version) {
         return base::Error(
@@ -217,19 +229,24 @@ base::Result<Keyring> Keyring::parse(std::string_view text, const SecretKey& mas
             fmt::format("This master key ({}) does not match the keyring's ({}). Nothing was changed",
                         master_fingerprint(master), std::string_view(name->as_string())));
     }
+
     Keyring ring(master);
     const json::value* enforced = object.if_contains("enforced");
     ring.enforced_ = enforced && *enforced == true;
+
     for (const json::value& each : keys->as_array()) {
         auto entry = read_entry(each);
         if (!entry) return corrupt_keyring();
+
         auto bytes = unseal(master, entry->second, associated_data(entry->first.id, ring.enforced_));
         if (!bytes || bytes->size() != SecretKey::size) return corrupt_keyring();
+
         auto key = std::make_shared<SecretKey>();
         std::ranges::copy(*bytes, key->bytes().begin());
         OPENSSL_cleanse(bytes->data(), bytes->size());
         ring.keys_[entry->first.id] = {entry->first, std::move(key)};
     }
+
     const auto at = ring.keys_.find(static_cast<std::uint32_t>(current->as_int64()));
     if (at == ring.keys_.end() || at->second.metadata.state != KeyState::enabled) return corrupt_keyring();
     ring.current_ = at->first;
@@ -258,10 +275,12 @@ base::Result<std::shared_ptr<const SecretKey>> Keyring::key(std::uint32_t id) co
 std::uint32_t Keyring::rotate(base::TimestampMs now) {
     // Ids are never reused, because the newest key is the current one and cannot be deleted.
     const std::uint32_t id = keys_.empty() ? 1 : keys_.rbegin()->first + 1;
+
     Entry entry;
     entry.metadata.id = id;
     entry.metadata.created_ms = now;
     entry.key = std::make_shared<const SecretKey>(SecretKey::random());
+
     keys_[id] = std::move(entry);
     current_ = id;
     return id;
@@ -293,13 +312,16 @@ base::Result<> Keyring::enable(std::uint32_t id) {
 base::Result<> Keyring::schedule_deletion(std::uint32_t id, base::TimestampMs now, int days) {
     constexpr int min_days = 7, max_days = 30;
     constexpr base::TimestampMs day = 86'400'000;
+
     if (days < min_days || days > max_days) {
         return base::Error(
             ErrorCategory::invalid_argument,
             fmt::format("The waiting period must be {} to {} days, not {}", min_days, max_days, days));
     }
+
     const auto entry = find_non_current(id);
     if (!entry) return entry.error();
+
     (*entry)->metadata.state = KeyState::pending_deletion;
     (*entry)->metadata.delete_at_ms = now + days * day;
     return {};

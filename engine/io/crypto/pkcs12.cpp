@@ -53,6 +53,7 @@ base::Result<std::vector<base::Byte>> key_store(const Identity& identity, const 
         return base::Error(base::ErrorCategory::invalid_argument,
                            "The certificate or its key is not in PEM format");
     }
+
     const Chain chain = chain_of(certificates);
     const Store store(PKCS12_create(password.c_str(), alias.c_str(), key.get(), certificates[0].get(),
                                     chain.get(), NID_aes_256_cbc, NID_aes_256_cbc, store_iterations,
@@ -66,6 +67,7 @@ base::Result<std::vector<base::Byte>> trust_store(std::string_view authorities, 
         return base::Error(base::ErrorCategory::invalid_argument,
                            "No PEM certificate was found for the truststore");
     }
+
     STACK_OF(PKCS12_SAFEBAG)* bags = nullptr;
     int number = 0;
     for (const Certificate& certificate : certificates) {
@@ -78,9 +80,11 @@ base::Result<std::vector<base::Byte>> trust_store(std::string_view authorities, 
             return store_error();
         }
     }
+
     STACK_OF(PKCS7)* safes = nullptr;
     const int added = PKCS12_add_safe(&safes, bags, NID_aes_256_cbc, store_iterations, password.c_str());
     free_bags(bags);
+
     const Store store(added == 1 ? PKCS12_add_safes(safes, 0) : nullptr);
     free_safes(safes);
     if (!store ||

@@ -117,26 +117,32 @@ base::Buffer SealedBlocks::seal(std::uint64_t number, std::span<const Bytes> par
     std::size_t left = 0;
     for (const Bytes part : parts) left += part.size();
     if (left == 0) return {};
+
     auto stored = base::Buffer::uninitialised(stored_size(page_start(number) + left) - number * page);
     Byte* out = stored.writable().data();
     if (number == 0) out = std::copy(head_.begin(), head_.end(), out);
     EVP_CIPHER_CTX* const cipher = keyed_cipher();
+
     // Generate the nonces together, because each call for random bytes costs as much as a page.
     std::vector<Byte> nonces((left / page_capacity(0) + 1) * page_nonce);
     bool good = RAND_bytes(nonces.data(), static_cast<int>(nonces.size())) == 1;
+
     auto next = parts.begin();
     Bytes part;
     for (const Byte* nonce = nonces.data(); left > 0; ++number, nonce += page_nonce) {
         const std::size_t length = std::min(left, page_capacity(number));
         left -= length;
+
         Byte* const block = std::exchange(out, out + block_head);
         std::copy_n(nonce, page_nonce, block);
         base::store_be<std::uint32_t>(block + page_nonce + page_tag, static_cast<std::uint32_t>(length));
+
         std::array<Byte, 8> place{};
         base::store_be<std::uint64_t>(place.data(), number);
         int size = 0;
         good = good && EVP_EncryptInit_ex(cipher, nullptr, nullptr, nullptr, block) == 1 &&
                EVP_EncryptUpdate(cipher, nullptr, &size, place.data(), static_cast<int>(place.size())) == 1;
+
         for (const Byte* const end = out + length; out != end;) {
             while (part.empty()) part = *next++;
             const std::size_t count = std::min(part.size(), static_cast<std::size_t>(end - out));
@@ -144,9 +150,11 @@ base::Buffer SealedBlocks::seal(std::uint64_t number, std::span<const Bytes> par
             part = part.subspan(count);
             out += count;
         }
+
         good = good && EVP_EncryptFinal_ex(cipher, out, &size) == 1 &&
                EVP_CIPHER_CTX_ctrl(cipher, EVP_CTRL_AEAD_GET_TAG, page_tag, block + page_nonce) == 1;
     }
+
     if (!good) std::abort(); // Never write unencrypted data.
     return stored;
 }
@@ -154,14 +162,17 @@ base::Buffer SealedBlocks::seal(std::uint64_t number, std::span<const Bytes> par
 SealedBlocks::Opened SealedBlocks::unseal(std::uint64_t number, Bytes stored, std::span<Byte> into) const {
     if (number == 0) stored = stored.subspan(std::min(stored.size(), head));
     if (stored.size() < block_head) return {Verdict::empty};
+
     const auto length = base::load_be<std::uint32_t>(stored.data() + page_nonce + page_tag);
     if (length == 0) return {Verdict::empty};
     if (length > stored.size() - block_head || length > into.size()) return {Verdict::wrong};
+
     EVP_CIPHER_CTX* const cipher = keyed_cipher();
     std::array<Byte, 8> place{};
     base::store_be<std::uint64_t>(place.data(), number);
     std::array<Byte, page_tag> tag{};
     std::copy_n(stored.data() + page_nonce, page_tag, tag.begin());
+
     int size = 0;
     const bool good =
         EVP_DecryptInit_ex(cipher, nullptr, nullptr, nullptr, stored.data()) == 1 &&

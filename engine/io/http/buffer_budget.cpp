@@ -53,12 +53,14 @@ void BufferReservation::record_progress() {
 
 std::shared_ptr<void> reserve_for_handler(std::size_t bytes) {
     if (bytes < min_budgeted_bytes) bytes = 0;
+
     BufferBudget& budget = buffer_budget();
     {
         const std::lock_guard lock(budget.mutex);
         if (budget.handler_bytes + bytes > buffer_budget_bytes / 2) return nullptr;
         budget.handler_bytes += bytes;
     }
+
     return {&budget, [bytes](BufferBudget* owner) {
                 const std::lock_guard lock(owner->mutex);
                 owner->handler_bytes -= bytes;

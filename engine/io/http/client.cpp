@@ -41,6 +41,7 @@ std::pair<std::string, std::string> scheme_and_authority(const std::string& url)
     const std::unique_ptr<CURLU, void (*)(CURLU*)> parsed(curl_url(), curl_url_cleanup);
     if (has_line_break(url) || curl_url_set(parsed.get(), CURLUPART_URL, url.c_str(), 0) != CURLUE_OK)
         return {};
+
     const auto part = [&](CURLUPart which) {
         char* text = nullptr;
         curl_url_get(parsed.get(), which, &text, CURLU_DEFAULT_PORT);
@@ -48,6 +49,7 @@ std::pair<std::string, std::string> scheme_and_authority(const std::string& url)
         curl_free(text);
         return copy;
     };
+
     return {part(CURLUPART_SCHEME), part(CURLUPART_HOST) + ':' + part(CURLUPART_PORT)};
 }
 
@@ -93,6 +95,7 @@ public:
                 return has_line_break(header.first) || has_line_break(header.second);
             }))
             return failure("was not called: the method or a header contains a line break");
+
         set(CURLOPT_URL, request_.url.c_str());
         set(CURLOPT_PATH_AS_IS, 1L); // An S3 key can contain "/./".
         if (!request_.unix_socket.empty()) set(CURLOPT_UNIX_SOCKET_PATH, request_.unix_socket.c_str());
@@ -101,36 +104,45 @@ public:
             // A streamed body cannot be sent again, so avoid connections that the server is about to close.
             set(CURLOPT_MAXAGE_CONN, 2L);
         }
+
         set(CURLOPT_PROTOCOLS_STR, "http,https");
         set(CURLOPT_REDIR_PROTOCOLS_STR, scheme == "https" ? "https" : "http,https");
         set(CURLOPT_FOLLOWLOCATION, long{request_.max_redirects > 0});
         set(CURLOPT_MAXREDIRS, long{request_.max_redirects});
+
         set(CURLOPT_PROXY, request_.proxy.c_str());
         set(CURLOPT_NOPROXY, "");
+
         const long timeout_ms = std::chrono::ceil<std::chrono::milliseconds>(request_.timeout).count();
         set(CURLOPT_TIMEOUT_MS, std::max(1L, timeout_ms)); // 0 would mean no timeout.
         set(CURLOPT_NOSIGNAL, 1L);
         set(CURLOPT_QUICK_EXIT, 1L); // A timeout or cancellation does not wait for a hanging name lookup.
+
         set_authority(shares_connections);
+
         set(CURLOPT_HEADERFUNCTION, &on_header);
         set(CURLOPT_HEADERDATA, this);
         set(CURLOPT_WRITEFUNCTION, &on_body);
         set(CURLOPT_WRITEDATA, this);
+
         set_trusted_cas();
         set_client_certificate();
         set_message();
+
         if (option_error_ != CURLE_OK) return result(option_error_).error();
         return {};
     }
 
     base::Result<ClientResponse> result(CURLcode code) {
         if (too_large_) return failure("sent a response that exceeds the size limit");
+
         if (code == CURLE_OK || (code == CURLE_WRITE_ERROR && request_.discard_body)) {
             long status = 0;
             curl_easy_getinfo(handle(), CURLINFO_RESPONSE_CODE, &status);
             response_.status = static_cast<int>(status);
             return std::move(response_);
         }
+
         if (code == CURLE_OPERATION_TIMEDOUT)
             return base::Error(base::ErrorCategory::timed_out, failure("did not respond in time").detail);
         if (code == CURLE_ABORTED_BY_CALLBACK)
@@ -178,6 +190,7 @@ private:
             set_pem(CURLOPT_CAINFO_BLOB, request_.ca_pem);
             return set(CURLOPT_CAPATH, static_cast<const char*>(nullptr));
         }
+
         if (!request_.ca_file.empty()) {
             set(CURLOPT_CAINFO, request_.ca_file.c_str());
             return set(CURLOPT_CAPATH, static_cast<const char*>(nullptr));
@@ -202,10 +215,12 @@ private:
             set(CURLOPT_POSTFIELDS, request_.body.data());
             if (request_.method != "POST") set(CURLOPT_CUSTOMREQUEST, request_.method.c_str());
         }
+
         // "Name:" removes a header that libcurl would add, and "Name;" sends an empty value.
         const auto add = [this](const std::string& line) {
             headers_.reset(curl_slist_append(headers_.release(), line.c_str()));
         };
+
         for (const auto& [name, value] : request_.headers)
             add(value.empty() ? name + ';' : name + ": " + value);
         add("Expect:");
@@ -254,8 +269,10 @@ private:
     // In these two callbacks, returning less than `size` ends the transfer.
     static std::size_t on_header(char* data, std::size_t, std::size_t size, void* transfer) {
         Transfer& self = *static_cast<Transfer*>(transfer);
+
         self.header_bytes_ += size;
         self.too_large_ = self.header_bytes_ > max_response_header_bytes;
+
         const std::string_view line(data, size);
         if (line.starts_with("HTTP/")) {
             self.response_.headers.clear(); // They belonged to a redirect or a 1xx response.
@@ -263,6 +280,7 @@ private:
             self.response_.headers.emplace_back(base::lower_case(line.substr(0, colon)),
                                                 base::trimmed(line.substr(colon + 1)));
         }
+
         long status = 0;
         curl_easy_getinfo(self.handle(), CURLINFO_RESPONSE_CODE, &status);
         const bool is_final = status >= 200 && (status / 100 != 3 || self.request_.max_redirects == 0);
@@ -271,6 +289,7 @@ private:
             self.pipe_->header = ClientResponse{static_cast<int>(status), self.response_.headers, {}};
             self.pipe_->changed();
         }
+
         return self.too_large_ || (self.request_.discard_body && is_final && base::trimmed(line).empty())
                    ? 0
                    : size;
@@ -341,8 +360,10 @@ public:
     void poll() {
         // wake() has no effect if libcurl could not create its socket pair, so the wait is limited.
         curl_multi_poll(multi_, nullptr, 0, 10'000, nullptr);
+
         int count = 0;
         curl_multi_perform(multi_, &count);
+
         while (const CURLMsg* message = curl_multi_info_read(multi_, &count)) {
             const auto found = std::ranges::find(transfers_, message->easy_handle,
                                                  [](const auto& entry) { return entry.second->handle(); });
@@ -405,6 +426,7 @@ TransferSet::Finished post_to_callback(net::Loop& loop,
 Response response_of(ClientResponse header) {
     Response response{.status = header.status};
     const bool is_chunked = !header_value(header.headers, "transfer-encoding").empty();
+
     for (auto& [name, value] : header.headers) {
         if (name == "content-type")
             response.content_type = value;
@@ -414,6 +436,7 @@ Response response_of(ClientResponse header) {
                  name != "keep-alive")
             response.headers.emplace_back(std::move(name), std::move(value));
     }
+
     return response;
 }
 
@@ -461,6 +484,7 @@ private:
     void run(const std::stop_token& stop) {
         platform::set_thread_name("http-client");
         const std::stop_callback on_stop(stop, [this] { transfers_.wake(); });
+
         while (!stop.stop_requested()) {
             for (Task& task : take_queue()) {
                 if (task.kind == Task::start)
@@ -539,28 +563,33 @@ private:
                                 ? base::Error(base::ErrorCategory::network, "the response has no header")
                                 : outcome_->error());
         }
+
         Response response = response_of(std::move(*header));
         response.stream = [self = shared_from_this()](ChunkCallback reader) {
             self->reader_ = std::move(reader);
             self->advance();
         };
+
         callback(std::move(response));
     }
 
     void on_body(base::Result<std::string> chunk) {
         awaits_body_ = false;
         if (!chunk || chunk->empty()) body_ = nullptr;
+
         if (chunk) {
             std::unique_lock lock(pipe->mutex);
             pipe->upload += *chunk;
             pipe->upload_ended = chunk->empty();
             const bool must_resume = std::exchange(pipe->upload_paused, false);
             lock.unlock();
+
             if (must_resume) submit(Worker::Task::resume);
         } else if (!outcome_) {
             outcome_ = base::Result<>(chunk.error());
             submit(Worker::Task::cancel);
         }
+
         advance();
     }
 
@@ -603,11 +632,13 @@ void Client::send_streamed(ClientRequest request, StreamedBody body,
         (*callbacks_)[++last_id_] = [callback](const auto& failed) { callback(failed.error()); };
         return post_to_callback(loop_, callbacks_)(last_id_, loaded.error());
     }
+
     Worker& started = worker();
     const TransferId id = ++last_id_;
     const bool has_upload = body.stream != nullptr;
     const auto stream = std::make_shared<Stream>(*this, id, std::move(body.stream), std::move(callback));
     streams_[id] = stream;
+
     Pipe& pipe = *stream->pipe;
     pipe.has_upload = has_upload;
     pipe.upload_length = body.length;
@@ -616,6 +647,7 @@ void Client::send_streamed(ClientRequest request, StreamedBody body,
             if (const auto self = weak.lock()) self->advance();
         });
     };
+
     if (has_upload) pipe.notify();
     started.submit({Worker::Task::start, id, std::move(request), stream->pipe});
 }

@@ -18,9 +18,11 @@ std::string percent_decoded(std::string_view text) {
         std::uint8_t byte = 0;
         const bool escaped = *here == '%' && at + 2 < text.size() &&
                              std::from_chars(here + 1, here + 3, byte, 16).ptr == here + 3;
+
         decoded += escaped ? static_cast<char>(byte) : *here;
         if (escaped) at += 2;
     }
+
     return decoded;
 }
 
@@ -28,12 +30,14 @@ std::string percent_decoded(std::string_view text) {
 std::optional<std::map<std::string, std::string>> match_segments(const std::vector<std::string>& pattern,
                                                                  const std::vector<std::string>& path) {
     if (pattern.size() != path.size()) return std::nullopt;
+
     std::map<std::string, std::string> parameters;
     for (std::size_t i = 0; i < path.size(); ++i) {
         const bool is_parameter = pattern[i].starts_with('{');
         if (is_parameter ? path[i].empty() : path[i] != pattern[i]) return std::nullopt;
         if (is_parameter) parameters[pattern[i].substr(1, pattern[i].size() - 2)] = percent_decoded(path[i]);
     }
+
     return parameters;
 }
 
@@ -43,12 +47,14 @@ std::map<std::string, std::string> query_parameters(std::string_view target) {
     std::map<std::string, std::string> parameters;
     const std::size_t mark = target.find('?');
     if (mark == std::string_view::npos) return parameters;
+
     for (std::string& pair : base::split(target.substr(mark + 1), '&')) {
         std::ranges::replace(pair, '+', ' ');
         const std::size_t equals = pair.find('=');
         parameters.emplace(percent_decoded(pair.substr(0, equals)),
                            equals == std::string::npos ? "" : percent_decoded(pair.substr(equals + 1)));
     }
+
     return parameters;
 }
 
@@ -68,12 +74,15 @@ Router::Match Router::match(std::string_view method, std::string_view path) cons
     for (const Route& route : routes_) {
         auto parameters = match_segments(route.segments, segments);
         if (!parameters) continue;
+
         if (route.method == method || (route.method == "GET" && method == "HEAD"))
             return {&route.handler, route.mode, std::move(*parameters), {}};
         allowed.insert(route.method);
     }
+
     if (fallback_handler_) return {.handler = &fallback_handler_};
     if (allowed.empty()) return {.error = {404, "text/plain", "Nothing is served at this path.\n"}};
+
     if (allowed.contains("GET")) allowed.insert("HEAD");
     const std::string methods = fmt::format("{}", fmt::join(allowed, ", "));
     return {

@@ -74,6 +74,7 @@ std::optional<Response> header_error(const Headers& headers, bool local_hosts_on
         if (name == "expect" && base::lower_case(value) != "100-continue")
             return plain_response(417, "Only the expectation 100-continue is supported.");
     }
+
     return std::nullopt;
 }
 
@@ -121,14 +122,17 @@ public:
 
     void close() {
         if (!socket_.is_open()) return;
+
         const auto self = shared_from_this();
         error_code ignored;
         socket_.close(ignored);
         timer_.cancel();
+
         // Closing has cancelled the pending write, so its buffer is no longer read.
         for (std::string* buffer : {&output_, &sending_, &exchange_->parser.get().body()})
             std::string().swap(*buffer);
         reservation_->resize(0);
+
         listener_->connections.erase(position_);
         exchange_->response_stream = nullptr;
         if (const ChunkCallback reader = std::exchange(exchange_->reader, {});
@@ -177,20 +181,25 @@ private:
     void advance() {
         must_step_ = true;
         if (std::exchange(advancing_, true)) return; // A handler called back synchronously.
+
         while (socket_.is_open() && std::exchange(must_step_, false)) step();
         advancing_ = false;
+
         if (!socket_.is_open()) return;
         send();
         receive();
         update_timer();
+
         reservation_->resize(exchange_->parser.get().body().size() + output_.size() + sending_.size());
     }
 
     void step() {
         if (exchange_->reader) read_chunk();
         if (!socket_.is_open()) return;
+
         // After a TLS error, the alert is sent before the connection is closed.
         if (tls_ && tls_->problem() != net::TlsProblem::none) return has_output() ? void() : close();
+
         switch (exchange_->phase) {
         case Phase::header:
             return read_header();
@@ -215,8 +224,10 @@ private:
         std::size_t used = 0;
         while (!error && used < input_.size() && !(header_only ? parser.is_header_done() : parser.is_done()))
             used += parser.put(boost::asio::buffer(input_) + used, error);
+
         input_.erase(0, used);
         if (header_only) exchange_->header_bytes += used;
+
         // The size line of a chunk and the trailer must also fit into the input buffer.
         return !error || (error == beast_http::error::need_more && (header_only || has_input_room()));
     }
@@ -224,6 +235,7 @@ private:
     void read_header() {
         Exchange& exchange = *exchange_;
         if (!parse(true)) return start_response(plain_response(400, "Malformed HTTP request."));
+
         const bool done = exchange.parser.is_header_done();
         if (exchange.header_bytes + (done ? 0 : input_.size()) > options_.max_header_bytes) {
             return start_response(plain_response(
@@ -237,10 +249,12 @@ private:
         request.target = message.target();
         for (const auto& field : message)
             request.headers.emplace_back(base::lower_case(field.name_string()), field.value());
+
         // A client that uses this server as its proxy sends the absolute form (RFC 9112, section 3.2.2).
         if (const std::string origin = fmt::format("http://{}/", header_value(request.headers, "host"));
             request.target.starts_with(origin))
             request.target.erase(0, origin.size() - 1);
+
         error_code ignored;
         const tcp::endpoint remote = socket_.remote_endpoint(ignored),
                             local = socket_.local_endpoint(ignored);
@@ -248,13 +262,16 @@ private:
         request.local = {local.address().to_string(), local.port()};
         if (tls_ && tls_->peer().principal != net::TlsPeer().principal)
             request.client_principal = tls_->peer().principal.name;
+
         exchange.is_head = request.method == "HEAD";
         if (options_.admit && !options_.admit(request)) return close();
         if (auto error = header_error(request.headers, options_.local_hosts_only))
             return start_response(std::move(*error));
+
         exchange.keep_alive = message.version() == 11 && exchange.parser.keep_alive();
         exchange.expects_continue =
             message.version() == 11 && !header_value(request.headers, "expect").empty();
+
         route();
     }
 
@@ -262,29 +279,36 @@ private:
         Exchange& exchange = *exchange_;
         Router::Match match = listener_->router.match(exchange.request.method, exchange.request.path());
         if (!match.handler) return start_response(std::move(match.error));
+
         exchange.handler = match.handler;
         exchange.request.path_parameters = std::move(match.path_parameters);
+
         if (options_.is_streamed && options_.is_streamed(exchange.request)) match.mode = BodyMode::streamed;
         if (match.mode == BodyMode::buffered) {
             exchange.phase = Phase::body;
             return read_body();
         }
+
         if (exchange.parser.content_length().value_or(0) > options_.max_streamed_body_bytes)
             return start_response(too_large_response(options_.max_streamed_body_bytes));
+
         exchange.request.stream = [weak = weak_from_this(),
                                    own = std::weak_ptr(exchange_)](ChunkCallback reader) {
             const auto self = weak.lock();
             if (!self || !self->socket_.is_open() || own.lock() != self->exchange_)
                 return reader(stream_error("The connection was closed, or the response has been sent."));
+
             self->exchange_->reader = std::move(reader);
             self->advance();
         };
+
         call_handler();
     }
 
     void read_body() {
         Exchange& exchange = *exchange_;
         std::string& body = exchange.parser.get().body();
+
         bool too_large = exchange.parser.content_length().value_or(0) > options_.max_body_bytes;
         if (!too_large && !parse(false))
             return start_response(plain_response(400, "Malformed HTTP request."));
@@ -292,6 +316,7 @@ private:
         if (too_large && !options_.handle_too_large)
             return start_response(too_large_response(options_.max_body_bytes));
         if (!too_large && !exchange.parser.is_done()) return input_ended_ ? close() : send_continue();
+
         exchange.request.too_large = too_large;
         if (!too_large) exchange.request.body = std::move(body);
         call_handler();
@@ -323,6 +348,7 @@ private:
 
     void call_handler() {
         Request request = std::move(exchange_->request);
+
         // The responder owns the reservation, because a handler keeps the body even if the client has left.
         const auto reserved =
             std::make_shared<std::shared_ptr<void>>(reserve_for_handler(request.body.size()));
@@ -330,12 +356,14 @@ private:
             return start_response(
                 plain_response(503, "Too many large requests are waiting. Try again later."));
         }
+
         exchange_->phase = Phase::handler;
         const auto responder =
             [reserved, deliver = during_exchange(&Connection::respond)](std::optional<Response> response) {
                 reserved->reset();
                 deliver(std::move(response));
             };
+
         (*exchange_->handler)(std::move(request), responder);
     }
 
@@ -348,13 +376,16 @@ private:
     void start_response(Response response) {
         Exchange& exchange = *exchange_;
         exchange.phase = Phase::response;
+
         // An unread body would be misparsed as the next request.
         exchange.keep_alive &= exchange.parser.is_done() && !exchange.read_error;
         if (response.stream && !exchange.parser.is_done()) send_continue(); // The stream may read the body.
         exchange.expects_continue = false;
+
         const bool has_body = response.status != 204 && response.status != 304;
         exchange.chunked_response =
             response.stream && !response.content_length && exchange.parser.get().version() == 11;
+
         output_ += fmt::format("HTTP/1.1 {} {}\r\n", response.status,
                                std::string_view(beast_http::obsolete_reason(
                                    beast_http::int_to_status(static_cast<unsigned>(response.status)))));
@@ -367,6 +398,7 @@ private:
         if (!exchange.keep_alive) append_header(output_, "Connection", "close");
         for (const auto& [name, value] : response.headers) append_header(output_, name, value);
         output_ += "\r\n";
+
         if (!has_body || exchange.is_head) return;
         if (response.stream)
             exchange.response_stream = std::move(response.stream);
@@ -379,6 +411,7 @@ private:
         Exchange& exchange = *exchange_;
         if (has_output()) return;
         if (exchange.chunk_requested) return input_ended_ && !exchange.reader ? close() : void();
+
         if (exchange.response_stream) {
             exchange.chunk_requested = must_step_ = true;
             // The stream may end or be closed during its own call, so this function owns it meanwhile.
@@ -387,13 +420,16 @@ private:
             if (exchange.response_stream) exchange.response_stream = std::move(stream);
             return;
         }
+
         if (const ChunkCallback reader = std::exchange(exchange.reader, {}))
             reader(stream_error("The response has been sent."));
         if (!socket_.is_open()) return;
+
         const bool keep_alive = exchange.keep_alive;
         next_request();
         must_step_ = true;
         if (keep_alive) return;
+
         // Closing with unread input would reset the connection, and the client could lose the response.
         exchange_->phase = Phase::draining;
         error_code ignored;
@@ -442,21 +478,26 @@ private:
     void send_from(std::size_t offset) {
         const auto on_sent = [self = shared_from_this(), offset](error_code error, std::size_t size) {
             if (error || !self->socket_.is_open()) return self->close();
+
             self->reservation_->record_progress();
             if (offset + size < self->sending_.size()) return self->send_from(offset + size);
+
             std::string().swap(self->sending_);
             self->restart_timer_ = true;
             self->advance();
         };
+
         socket_.async_write_some(boost::asio::buffer(sending_) + offset, on_sent);
     }
 
     /// Also reads while a handler runs, to notice a client that disconnects.
     void receive() {
         if (input_ended_ || !has_input_room() || std::exchange(receiving_, true)) return;
+
         socket_.async_read_some(boost::asio::buffer(receive_buffer_),
                                 [self = shared_from_this()](error_code error, std::size_t size) {
                                     if (error && error != boost::asio::error::eof) return self->close();
+
                                     self->receiving_ = false;
                                     self->input_ended_ = error.failed();
                                     self->append_input({self->receive_buffer_.data(), size});
@@ -477,12 +518,15 @@ private:
     void update_timer() {
         const Wait wait = current_wait();
         if (!std::exchange(restart_timer_, false) && wait == wait_) return;
+
         wait_ = wait;
         listener_->connections.splice(listener_->connections.end(), listener_->connections, position_);
+
         if (wait == Wait::stream) {
             timer_.expires_at(boost::asio::steady_timer::time_point::max());
             return;
         }
+
         timer_.expires_after(wait == Wait::idle     ? options_.idle_timeout
                              : wait == Wait::client ? options_.client_timeout
                                                     : options_.handler_timeout);
@@ -518,6 +562,7 @@ bool Server::Listener::make_room() {
 void Server::Listener::accept(tcp::acceptor& acceptor) {
     acceptor.async_accept([self = shared_from_this(), &acceptor](error_code error, tcp::socket socket) {
         if (!acceptor.is_open()) return;
+
         if (error) { // Usually the process is out of file descriptors.
             // Setting a running timer would wake the other acceptor, and the two would spin.
             if (self->retry_timer.expiry() <= std::chrono::steady_clock::now())
@@ -531,6 +576,7 @@ void Server::Listener::accept(tcp::acceptor& acceptor) {
         socket.set_option(tcp::no_delay(true), error);
         if (self->make_room() && acceptor.is_open())
             std::make_shared<Connection>(std::move(socket), self)->start();
+
         self->accept(acceptor);
     });
 }
@@ -538,14 +584,17 @@ void Server::Listener::accept(tcp::acceptor& acceptor) {
 base::Result<std::unique_ptr<Server>> Server::open(net::Loop& loop, const net::Endpoint& at, Router router,
                                                    ServerOptions options) {
     RIPARIUM_ASSERT(options.max_header_bytes <= 32 << 10, "Beast throws on a header field of 64 KiB");
+
     std::unique_ptr<Server> server(new Server);
     server->listener_ = std::make_shared<Listener>(loop, std::move(router), std::move(options));
+
     error_code error;
     server->listener_->acceptors = net::open_acceptors(loop.context(), at, error);
     if (error) {
         return base::Error(base::ErrorCategory::network,
                            fmt::format("{} cannot be opened: {}.", at.text(), error.message()));
     }
+
     for (tcp::acceptor& acceptor : server->listener_->acceptors) server->listener_->accept(acceptor);
     return server;
 }

@@ -33,6 +33,7 @@ AddressPlan plan_port_blocks(const std::vector<AddressRequest>& requests, std::u
             node.emplace_back("127.0.0.1", static_cast<std::uint16_t>(block + i));
         block += block_size;
     }
+
     plan.note =
         fmt::format("Addresses of the form 127.10.1.1 are not available on this machine: every node listens "
                     "on 127.0.0.1, with its own block of {} ports from {} on.",
@@ -50,14 +51,17 @@ std::string Endpoint::text() const {
 base::Result<Endpoint> Endpoint::parse(std::string_view text) {
     const auto colon = text.rfind(':');
     if (colon == std::string_view::npos) return invalid_address(text, "it has no port");
+
     std::string_view host = text.substr(0, colon);
     const std::string_view digits = text.substr(colon + 1);
     if (host.size() >= 2 && host.front() == '[' && host.back() == ']') host = host.substr(1, host.size() - 2);
     if (host.empty()) return invalid_address(text, "it has no host");
+
     unsigned port = 0;
     const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), port);
     if (error != std::errc{} || end != digits.data() + digits.size() || port == 0 || port > 65535)
         return invalid_address(text, "the port must be a number from 1 to 65535");
+
     return Endpoint(std::string(host), static_cast<std::uint16_t>(port));
 }
 
@@ -68,10 +72,12 @@ base::Result<std::vector<Endpoint>> parse_bootstrap(std::string_view text) {
         const std::string_view entry = trimmed(text.substr(0, comma));
         text = comma == std::string_view::npos ? std::string_view{} : text.substr(comma + 1);
         if (entry.empty()) continue;
+
         auto parsed = Endpoint::parse(entry);
         if (!parsed) return parsed.error();
         endpoints.push_back(std::move(*parsed));
     }
+
     if (endpoints.empty()) return invalid_address("", "the server list is empty");
     return endpoints;
 }
@@ -114,11 +120,13 @@ base::Result<AddressPlan> plan_addresses(const std::vector<AddressRequest>& requ
         AddressPlan plan = plan_in_range(requests, range);
         if (!first_endpoint_in_use(plan, can_bind_there)) return plan;
     }
+
     const auto span = static_cast<std::uint32_t>(requests.size()) * block_size;
     for (std::uint32_t first = first_block; first + span < last_block; first += 1000) {
         AddressPlan plan = plan_port_blocks(requests, first);
         if (!first_endpoint_in_use(plan, can_bind_there)) return plan;
     }
+
     return base::Error(
         base::ErrorCategory::other,
         "No free addresses for the cluster: all ranges from 127.10.0.0/16 up and all port blocks "

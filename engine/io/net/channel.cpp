@@ -40,6 +40,7 @@ Channel::Channel(Listener::State& owner, boost::asio::ip::tcp::socket socket, En
     const bool logs_in = base::requires_sasl(owner.config.protocol);
     if (logs_in) received_.allow(std::min(owner.config.max_frame, owner.config.max_frame_before_login));
     if (owner.config.tls) tls_ = std::make_shared<TlsSession>(owner.config.tls, local.host);
+
     id_ = next_id.fetch_add(1, std::memory_order_relaxed);
     remote_ = std::move(remote);
     caller.host = remote_.host;
@@ -47,6 +48,7 @@ Channel::Channel(Listener::State& owner, boost::asio::ip::tcp::socket socket, En
     local_ = std::move(local);
     listener_ = owner.config.name;
     az_ = az;
+
     last_active_at_ = last_write_progress_at_ = owner.loop.turn_time();
     opened_at_ = owner.loop.liveness_time();
     admitted_ = !tls_ && !logs_in;
@@ -65,9 +67,11 @@ void Channel::close(std::string_view reason) {
 
 void Channel::close_with(CloseKind kind, std::string_view reason) {
     if (!open_) return;
+
     const auto self = shared_from_this();
     open_ = false;
     base::log::debug("net", "{} {} from {} closed: {}", listener_, local_.text(), remote_.text(), reason);
+
     boost::system::error_code ignored;
     if (kind == CloseKind::graceful) {
         if (!suspended() && !waiting_writable_) flush_before_close();
@@ -76,17 +80,21 @@ void Channel::close_with(CloseKind kind, std::string_view reason) {
     }
     socket_->close(ignored);
     socket_.reset();
+
     handshake_step_.reset();
     tls_.reset();
     out_.clear();
     out_bytes_ = out_head_ = 0;
+
     abort_pending_requests();
     slots_.clear();
     delayed_responses_.clear();
     delay_timer_.reset();
+
     received_.clear();
     coalesce_buffer_ = {};
     unmute_timer_.reset();
+
     owner_->remove(*this);
     owner_->handler.on_close(*this);
     owner_ = nullptr;
@@ -122,9 +130,11 @@ std::string_view Channel::timeout_reason(base::Instant now) const {
     const ListenerConfig& config = owner_->config;
     if (out_bytes_ > config.max_unsent_bytes && now - last_write_progress_at_ > config.slow_reader_timeout)
         return "the client is not reading its responses";
+
     if (!admitted_ && config.login_timeout.count() > 0 &&
         owner_->loop.liveness_time() - opened_at_ > config.login_timeout)
         return login_timeout_reason;
+
     if (config.max_idle.count() > 0 && first_sequence_ == next_sequence_ &&
         now - last_active_at_ > config.max_idle)
         return "it was idle";
@@ -149,7 +159,9 @@ void Channel::read() {
         blocked_ = true;
         return;
     }
+
     if (tls_) return read_encrypted();
+
     const std::span<base::Byte> room = received_.room();
     reading_ = true;
     socket_->async_read_some(
@@ -165,13 +177,16 @@ void Channel::on_read(const boost::system::error_code& error, std::size_t bytes)
         ended_while_paused_ = error; // Handled in resume_io().
         return;
     }
+
     if (error == boost::asio::error::eof) {
         eof_ = true;
         dispatch_frames();
         if (open_) finish_if_drained();
         return;
     }
+
     if (error) return close_with(CloseKind::graceful, error.message());
+
     count_received(bytes);
     received_.received(bytes);
     dispatch_frames();
@@ -195,11 +210,14 @@ void Channel::admit_if_authenticated() {
 
 void Channel::dispatch_frames() {
     if (dispatching_) return; // Prevents reentry from the handler.
+
     if (!admitted_) admit_if_authenticated();
     dispatching_ = true;
     blocked_ = false;
+
     base::Instant now = std::chrono::steady_clock::now();
     const base::Instant yield_at = now + max_pipeline_time;
+
     while (open_ && received_.complete()) {
         if (now > yield_at) mute_for(base::Duration::zero());
         const bool concurrent = owner_->handler.is_concurrent(*this, received_.peek());
@@ -208,15 +226,19 @@ void Channel::dispatch_frames() {
             blocked_ = true;
             break;
         }
+
         next_waits_ = false;
         last_is_concurrent_ = concurrent;
+
         base::Buffer frame = received_.take();
         const std::uint64_t sequence = new_slot(frame.size());
         slot(sequence).timing.started = now;
         owner_->handler.on_frame(Exchange(shared_from_this(), sequence), std::move(frame));
+
         now = std::chrono::steady_clock::now();
         if (open_ && slot(sequence).state == SlotState::waiting) slot(sequence).timing.handled = now;
     }
+
     dispatching_ = false;
     if (open_ && received_.refused()) reject_invalid_frame();
 }
@@ -230,6 +252,7 @@ void Channel::reject_invalid_frame() {
         return close(fmt::format("it announced a request of {} bytes (at most {})",
                                  base::load_be<std::int32_t>(bytes.data()), max_size));
     }
+
     const RefusalKind kind =
         bytes[0] == tls_handshake ? RefusalKind::tls_to_plaintext : RefusalKind::foreign_protocol;
     const std::string why =
@@ -240,10 +263,12 @@ void Channel::reject_invalid_frame() {
 
 void Channel::resume_later() {
     if (resuming_) return;
+
     resuming_ = true;
     boost::asio::post(owner_->loop.context(), [self = shared_from_this()] {
         self->resuming_ = false;
         if (!self->open_) return;
+
         if (self->tls_)
             self->decrypt_input();
         else
@@ -262,20 +287,24 @@ std::uint64_t Channel::new_slot(std::size_t request_bytes) {
             larger[i & (larger.size() - 1)] = std::move(slot(i));
         slots_ = std::move(larger);
     }
+
     Slot& added = slot(next_sequence_);
     added.timing = {.received = last_read_at_, .request_bytes = request_bytes};
     added.state = SlotState::waiting;
+
     in_flight_bytes_ += request_bytes;
     return next_sequence_++;
 }
 
 void Channel::send_response(std::uint64_t sequence, base::Buffers&& response, bool none) {
     if (!open_) return;
+
     RIPARIUM_ASSERT(owner_->loop.is_safe_to_access(), "exchanges end on their loop");
     Slot& entry = slot(sequence);
     entry.state = none ? SlotState::none : SlotState::ready;
     entry.response = std::move(response);
     held_bytes_ += base::total_size(entry.response);
+
     const base::Instant now = entry.timing.responded = std::chrono::steady_clock::now();
     if (entry.timing.handled == base::Instant()) entry.timing.handled = now;
     if (sequence == first_sequence_) release_responses(now);
@@ -288,20 +317,24 @@ void Channel::release_responses(base::Instant now) {
         timing.released = timing.sent = now;
         timing.response_bytes = base::total_size(entry.response);
         held_bytes_ -= timing.response_bytes;
+
         if (entry.state == SlotState::ready) released_bytes_ += length_size + timing.response_bytes;
         if (entry.state == SlotState::ready && delayed())
             queue_delayed(std::move(entry.response), timing.request_bytes);
         else if (entry.state == SlotState::ready)
             queue(entry.response);
         entry.response.clear();
+
         in_flight_bytes_ -= timing.request_bytes;
         ++first_sequence_;
+
         if (timing.kind < 0) continue;
         if (entry.state == SlotState::ready)
             sending_.emplace_back(released_bytes_, std::move(timing));
         else
             owner_->handler.on_done(*this, timing);
     }
+
     mark_dirty();
 }
 
@@ -320,6 +353,7 @@ void Channel::abort_pending_requests() {
     const base::Instant now = std::chrono::steady_clock::now();
     for (std::uint64_t sequence = first_sequence_; sequence != next_sequence_; ++sequence)
         sending_.emplace_back(0, std::move(slot(sequence).timing));
+
     for (auto& [end, timing] : std::exchange(sending_, {})) {
         for (base::Instant* point : {&timing.handled, &timing.responded, &timing.released})
             if (*point == base::Instant()) *point = now;
@@ -332,13 +366,16 @@ void Channel::abort_pending_requests() {
 void Channel::queue(const base::Buffers& response) {
     base::Byte length[length_size];
     base::store_be(length, static_cast<std::int32_t>(base::total_size(response)));
+
     if (out_bytes_ == 0) last_write_progress_at_ = owner_->loop.turn_time();
     queue_copy({length, length_size});
+
     for (const base::Buffer& buffer : response) {
         if (buffer.size() < copy_threshold_bytes && !buffer.is_in_file()) {
             queue_copy(buffer.bytes());
             continue;
         }
+
         const std::uint64_t position = buffer.is_in_file() ? buffer.file().position : 0;
         out_.push_back({buffer, buffer.data(), buffer.size(), position});
         out_bytes_ += buffer.size();
@@ -347,14 +384,17 @@ void Channel::queue(const base::Buffers& response) {
 
 void Channel::queue_copy(base::Bytes bytes) {
     if (bytes.empty()) return;
+
     if (coalesced_bytes_ + bytes.size() > coalesce_buffer_.size) {
         coalesce_buffer_ = take_slab(coalesce_buffer_ ? default_slab_size : min_slab_size);
         coalesced_bytes_ = 0;
     }
+
     base::Byte* const to = coalesce_buffer_.data + coalesced_bytes_;
     std::memcpy(to, bytes.data(), bytes.size());
     coalesced_bytes_ += bytes.size();
     out_bytes_ += bytes.size();
+
     const bool goes_on = to != coalesce_buffer_.data && out_head_ < out_.size();
     if (goes_on && !out_.back().in_file() && out_.back().data + out_.back().size == to)
         out_.back().size += bytes.size();
@@ -377,12 +417,14 @@ void Channel::turn_end() {
 
 void Channel::flush() {
     if (suspended()) return;
+
     if (!waiting_writable_) {
         while (open_ && send_once()) {
         }
         if (!open_) return;
         if (has_output()) wait_writable();
     }
+
     if (blocked_ && can_dispatch()) resume_later();
     finish_if_drained();
 }
@@ -390,12 +432,14 @@ void Channel::flush() {
 /// Makes one system call. Returns false if nothing is left or the socket buffer is full.
 bool Channel::send_once() {
     if (!has_output()) return false;
+
     std::size_t attempted = 0;
     const std::ptrdiff_t n = tls_                        ? send_encrypted(attempted)
                              : out_[out_head_].in_file() ? send_file(attempted)
                                                          : send_memory(attempted);
     if (n < 0 && errno == EINTR) return true;
     if (n < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) return false;
+
     if (n <= 0) {
         out_.clear();
         out_bytes_ = out_head_ = 0; // Otherwise close_with() would try to send again.
@@ -403,6 +447,7 @@ bool Channel::send_once() {
         close_with(CloseKind::graceful, "its responses could not be sent");
         return false;
     }
+
     on_bytes_sent(static_cast<std::size_t>(n));
     return static_cast<std::size_t>(n) == attempted && has_output();
 }
@@ -412,12 +457,14 @@ std::ptrdiff_t Channel::send_memory(std::size_t& attempted) {
     platform::SendPart vectors[platform::max_send_parts];
     std::size_t count = 0;
     const std::size_t waiting = out_.size() - out_head_;
+
     for (; count < std::min(platform::max_send_parts, waiting); ++count) {
         const Segment& segment = out_[out_head_ + count];
         if (segment.in_file()) break;
         vectors[count] = {segment.data, segment.size};
         attempted += segment.size;
     }
+
     const bool file_data_follows = count < waiting;
     return platform::send_parts(socket_->native_handle(), {vectors, count}, file_data_follows);
 }
@@ -444,10 +491,12 @@ void Channel::on_bytes_sent(std::size_t bytes) {
 void Channel::drop_output(std::size_t bytes) {
     out_bytes_ -= bytes;
     sent_bytes_ += bytes;
+
     while (bytes > 0 && bytes >= out_[out_head_].size) {
         bytes -= out_[out_head_].size;
         out_[out_head_++] = {};
     }
+
     if (bytes > 0) {
         Segment& segment = out_[out_head_];
         if (segment.in_file())
@@ -456,6 +505,7 @@ void Channel::drop_output(std::size_t bytes) {
             segment.data += bytes;
         segment.size -= bytes;
     }
+
     if (out_bytes_ == 0) {
         out_.clear();
         out_head_ = 0;

@@ -12,15 +12,18 @@ void CloseLog::write(std::string_view listener, const Endpoint& remote, std::str
         window_end_ = now + window;
         written_ = 0;
     }
+
     if (written_ == max_lines_per_window) {
         ++suppressed_;
         return;
     }
+
     const std::string skipped =
         suppressed_ == 0 ? ""
                          : fmt::format(" ({} earlier closes were logged at debug level only)", suppressed_);
     base::log::info("net", "{}: closing the connection from {}: {}{}", listener, remote.text(), reason,
                     skipped);
+
     ++written_;
     suppressed_ = 0;
 }

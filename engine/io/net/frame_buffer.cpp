@@ -45,6 +45,7 @@ void FrameBuffer::clear() {
 /// A large frame is read only up to its end, so that the next frame starts in a new slab.
 std::span<base::Byte> FrameBuffer::room() {
     make_room();
+
     std::size_t until = slab_.size;
     if (buffered_size() >= length_size) {
         const std::size_t need = length_size + static_cast<std::size_t>(length());
@@ -52,6 +53,7 @@ std::span<base::Byte> FrameBuffer::room() {
     } else if (buffered_size() == 0 && next_slab_size_ > default_slab_size) {
         until = std::min(until, begin_ + next_slab_size_);
     }
+
     if (until <= end_) until = slab_.size;
     return {slab_.data + end_, until - end_};
 }
@@ -59,17 +61,21 @@ std::span<base::Byte> FrameBuffer::room() {
 /// Makes space after `end_`, moving a partial frame to a larger slab if necessary.
 void FrameBuffer::make_room() {
     if (buffered_size() == 0 && slab_ && slab_.unique()) begin_ = end_ = 0;
+
     std::size_t need = length_size;
     if (buffered_size() >= length_size) need += static_cast<std::size_t>(length());
     const std::size_t free = slab_.size - end_;
     const bool fits = slab_ && begin_ + need <= slab_.size;
     if (fits && free > 0 && (buffered_size() >= length_size || free >= slab_.size / 8)) return;
     if (slab_ && begin_ == 0 && free > 0 && buffered_size() > 0) return; // Fill this slab first.
+
     if (buffered_size() == 0 && largest_frame_ < next_slab_size_ / 2 && next_slab_size_ > default_slab_size)
         next_slab_size_ = std::max(default_slab_size, next_slab_size_ / 2);
+
     const std::size_t kept = buffered_size();
     Slab next = take_slab(slab_size_for(need));
     if (kept > 0) std::memcpy(next.data, slab_.data + begin_, kept);
+
     slab_ = std::move(next);
     begin_ = 0;
     end_ = kept;

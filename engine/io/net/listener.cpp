@@ -31,6 +31,7 @@ base::Error cannot_listen(const Endpoint& endpoint, const boost::system::error_c
         remedy = "this user may not listen there: choose a port above 1023";
     else if (error.value() == EMFILE || error.value() == ENFILE)
         remedy = "too many files are open: raise the limit (ulimit -n)";
+
     // The error code tells the caller whether the address is merely in use or can never be bound.
     const bool taken = error == boost::asio::error::address_in_use;
     return {taken ? base::ErrorCategory::network : base::ErrorCategory::other,
@@ -62,8 +63,10 @@ base::Result<std::unique_ptr<Listener>> Listener::open(Loop& loop, ListenerConfi
     boost::system::error_code error;
     const auto address = boost::asio::ip::make_address(config.endpoint.host, error);
     if (error) return cannot_listen(config.endpoint, error);
+
     auto state = std::make_shared<State>(loop, std::move(config), handler);
     const tcp::endpoint endpoint(address, state->config.endpoint.port);
+
     state->acceptor.open(endpoint.protocol(), error);
     if (!error) platform::close_on_exec(state->acceptor.native_handle());
     if (!error) state->acceptor.set_option(boost::asio::socket_base::reuse_address(true), error);
@@ -72,9 +75,11 @@ base::Result<std::unique_ptr<Listener>> Listener::open(Loop& loop, ListenerConfi
     if (!error) state->acceptor.non_blocking(true, error);
     if (!error) state->config.endpoint = endpoint_of(state->acceptor.local_endpoint(error));
     if (error) return cannot_listen(state->config.endpoint, error);
+
     if (Links* const links = state->config.links)
         links->set_tls(state->config.endpoint, state->config.tls != nullptr);
     state->watch_links();
+
     boost::asio::post(loop.context(), [state] {
         state->report_dropped_attempts(0);
         state->accept();
@@ -116,11 +121,13 @@ ListenerCounters Listener::counters() const {
 void Listener::State::accept() {
     // Connections to a frozen node wait in the kernel's backlog, as with a stopped process.
     if (closed || paused || accepting) return;
+
     accepting = true;
     acceptor.async_wait(boost::asio::socket_base::wait_read,
                         [self = shared_from_this()](const boost::system::error_code& error) {
                             self->accepting = false;
                             if (self->closed || self->paused) return;
+
                             boost::system::error_code failed = error;
                             tcp::socket socket(self->acceptor.get_executor());
                             if (!failed) self->acceptor.accept(socket, failed);
@@ -135,14 +142,17 @@ void Listener::State::on_accepted(const boost::system::error_code& error, tcp::s
             return accept();
         return back_off();
     }
+
     retry_delay = {};
     platform::close_on_exec(socket.native_handle());
     accept();
+
     boost::system::error_code gone;
     const tcp::endpoint remote = socket.remote_endpoint(gone);
     if (gone) return;
     const tcp::endpoint local = socket.local_endpoint(gone);
     if (gone) return;
+
     const std::optional<Az> origin =
         config.links ? config.links->origin_of(endpoint_of(remote), endpoint_of(local)) : std::nullopt;
     const Az peer = origin.value_or(outside);
@@ -158,6 +168,7 @@ void Listener::State::on_accepted(const boost::system::error_code& error, tcp::s
         socket.set_option(boost::asio::socket_base::send_buffer_size(config.send_buffer), gone);
     if (config.receive_buffer > 0)
         socket.set_option(boost::asio::socket_base::receive_buffer_size(config.receive_buffer), gone);
+
     ++counters.accepted;
     auto channel =
         std::make_shared<Channel>(*this, std::move(socket), endpoint_of(remote), endpoint_of(local), peer);
@@ -165,8 +176,10 @@ void Listener::State::on_accepted(const boost::system::error_code& error, tcp::s
     channel->caller.node =
         peer_is_in_cluster && !config.tls; // Over TLS only the certificate identifies a node.
     channel->counted = !peer_is_in_cluster && config.caps;
+
     channels.push_back(channel);
     if (channels.size() == 1) schedule_sweep();
+
     handler.on_open(channel);
     channel->start();
 }
@@ -213,12 +226,15 @@ bool Listener::State::block_by_security_groups(tcp::socket& socket, const Endpoi
                                                const Endpoint& remote) {
     constexpr std::size_t max_blocked = 64;
     if (!config.rules) return false;
+
     std::string missing =
         config.rules->security_groups.missing_rule(local, remote, config.security_group_port);
     if (missing.empty()) return false;
+
     report_refusal({remote, config.name, RefusalKind::security_group, {}, std::move(missing)});
     std::erase_if(blocked, [](const auto& it) { return it.expired(); });
     if (blocked.size() >= max_blocked) return true;
+
     const auto held = std::make_shared<tcp::socket>(std::move(socket));
     blocked.push_back(held);
     discard_input(held);
@@ -243,6 +259,7 @@ void Listener::State::report_dropped_attempts(std::uint32_t dropped_before) {
                 {{"127.0.0.1", 0}, config.name, RefusalKind::security_group, {}, std::move(missing)});
         }
     }
+
     drop_check.set_after(std::chrono::seconds(1), [this, dropped] { report_dropped_attempts(dropped); });
 }
 
@@ -275,29 +292,36 @@ void Listener::State::schedule_sweep() {
 void Listener::State::sweep() {
     const auto self = shared_from_this();
     const base::Instant now = loop.turn_time();
+
     const auto all = channels;
     for (const auto& channel : all) {
         if (!channel->open() || channel->suspended()) continue;
+
         const std::string_view why = channel->timeout_reason(now);
         if (why == login_timeout_reason)
             report_refusal({channel->remote(), config.name, RefusalKind::too_slow, {}, std::string(why)});
         if (!why.empty()) channel->close(why);
     }
+
     if (!closed && !channels.empty()) schedule_sweep();
 }
 
 void Listener::State::close(CloseKind kind) {
     if (closed) return;
+
     closed = true;
     link_watch.reset();
     boost::system::error_code ignored;
     acceptor.close(ignored);
+
     retry.cancel();
     sweeper.cancel();
     drop_check.cancel();
     deferral.cancel();
+
     deferred.clear();
     release_blocked();
+
     const auto all = std::move(channels);
     channels.clear();
     for (const auto& channel : all) channel->close_with(kind, "the listener closed");

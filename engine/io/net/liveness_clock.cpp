@@ -22,6 +22,7 @@ Instant LivenessClock::advance() const {
         stalled_ += real - last_reading_ - counted;
         probe_until_ = real + probe_period;
     }
+
     last_reading_ = real;
     return real;
 }
@@ -73,11 +74,14 @@ LivenessClock::Participant::CpuTime LivenessClock::Participant::cpu_time_of_this
 Instant LivenessClock::Participant::check_in(Instant next_wake) {
     const std::lock_guard lock(clock_.mutex_);
     const Instant real = clock_.advance();
+
     // A longer gap between check-ins is time in which no participant ran.
     const Duration ran = std::min(real - std::exchange(clock_.last_check_in_, real), 2 * tolerance);
+
     if (real < clock_.probe_until_) next_wake = std::min(next_wake, real + tolerance);
     check_in_deadline_ = next_wake == Instant::max() ? next_wake : std::max(next_wake, real) + tolerance;
     cpu_when_overdue_.reset();
+
     for (Participant* other : clock_.participants_)
         if (other->check_in_deadline_ < real) other->record_overdue(ran);
     clock_.update_earliest_deadline();

@@ -97,6 +97,7 @@ void Loop::State::thread_main() {
     init_loop_thread(name);
     std::optional<LivenessClock::Participant> participant;
     if (liveness_role == LivenessRole::participant) participant.emplace(*liveness);
+
     base::Instant probe_at = base::Instant::max();
     while (!stopping) {
         turn_timed = false; // The turn begins when run_one() calls its first handler.
@@ -104,9 +105,11 @@ void Loop::State::thread_main() {
             context.run_one_until(probe_at);
         else if (context.run_one() == 0)
             break;
+
         const bool drained = run_ready_handlers();
         fire_timers_with_slack();
         end_turn();
+
         if (participant) probe_at = check_in(*participant, drained);
     }
 }
@@ -138,6 +141,7 @@ void Loop::State::end_turn() {
             ++kind;
             continue;
         }
+
         running_tasks.swap(turn_end[kind]);
         for (const auto& task : running_tasks) task->turn_end();
         running_tasks.clear();
@@ -181,12 +185,14 @@ void Loop::State::fire_timers_with_slack() {
 void Loop::State::fire_due_timers(base::Instant now) {
     const std::uint64_t last = next_timer;
     auto due = timers.begin();
+
     while (due != timers.end() && due->second->at_ <= now) {
         Timer& timer = *due->second;
         if (due->first.second >= last) {
             ++due; // Set during this pass, so it fires in the next one.
             continue;
         }
+
         timers.erase(due);
         if (timer.gate_ && !timer.gate_->is_open()) {
             timer.held_ = true;
@@ -194,11 +200,13 @@ void Loop::State::fire_due_timers(base::Instant now) {
             due = timers.begin();
             continue;
         }
+
         timer.armed_ = false;
         const std::function<void()> fn = std::move(timer.fn_);
         const std::shared_ptr<Gate> gate = timer.gate_;
         const base::log::NodeScope node(gate ? gate->node() : std::string_view());
         fn();
+
         due = timers.begin();
     }
 }
@@ -214,8 +222,10 @@ Loop::~Loop() {
 
 void Loop::start() {
     RIPARIUM_ASSERT(!state_->thread.joinable(), "a loop starts once");
+
     state_->stopping = false;
     state_->work.emplace(state_->context.get_executor());
+
     // Set the thread ID before any handler runs, so that on_loop() is always correct.
     std::promise<void> known;
     state_->thread =
@@ -224,6 +234,7 @@ void Loop::start() {
             ready.wait();
             state_->thread_main();
         });
+
     state_->thread_id = state_->thread.get_id();
     known.set_value();
 }

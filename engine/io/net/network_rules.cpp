@@ -41,14 +41,17 @@ Result<NetworkRule> parse_network_rule(std::string_view text) {
         from = text.substr(0, text.find(':'));
         ports = text.substr(text.find(':'));
     }
+
     rule.from = std::string(from);
     if (ports.empty()) return rule;
+
     ports.remove_prefix(1);
     const std::size_t dash = ports.find('-');
     const auto first = parse_rule_number<std::uint16_t>(ports.substr(0, dash));
     const auto last =
         dash == std::string_view::npos ? first : parse_rule_number<std::uint16_t>(ports.substr(dash + 1));
     if (!first || !last) return invalid_rule(text, "has an invalid port range");
+
     rule.first_port = *first;
     rule.last_port = *last;
     return rule;
@@ -79,6 +82,7 @@ Result<NetworkRules::Entry> NetworkRules::entry_of(const NetworkRule& rule) {
     const std::string host = rule.from.substr(0, slash);
     const auto address = address_of(host);
     if (!address) return invalid_rule(text, "has no valid IP address");
+
     const unsigned bits = host.find(':') == std::string::npos ? bits_of_v4 : bits_of_v6;
     const auto prefix = slash == std::string::npos
                             ? bits
@@ -87,6 +91,7 @@ Result<NetworkRules::Entry> NetworkRules::entry_of(const NetworkRule& rule) {
         return invalid_rule(text, fmt::format("has a prefix length outside 0 to {}", bits));
     if (rule.first_port > rule.last_port)
         return invalid_rule(text, "has a first port greater than its last port");
+
     Entry entry;
     entry.count.rule = rule;
     entry.network = *address;
@@ -101,6 +106,7 @@ Result<> NetworkRules::set(const std::optional<std::vector<NetworkRule>>& rules)
         if (!entry) return entry.error();
         entries.push_back(std::move(*entry));
     }
+
     const std::lock_guard lock(mutex_);
     for (Entry& entry : entries) { // Unchanged rules keep their counters.
         if (entries_) {
@@ -108,6 +114,7 @@ Result<> NetworkRules::set(const std::optional<std::vector<NetworkRule>>& rules)
                 if (before.count.rule == entry.count.rule) entry.count.admitted = before.count.admitted;
         }
     }
+
     if (rules)
         entries_ = std::move(entries);
     else
@@ -117,8 +124,10 @@ Result<> NetworkRules::set(const std::optional<std::vector<NetworkRule>>& rules)
 
 bool NetworkRules::admit(const std::string& text, std::uint16_t port) {
     const auto address = address_of(text);
+
     const auto within = [&](const Entry& entry) {
         if (port < entry.count.rule.first_port || port > entry.count.rule.last_port) return false;
+
         constexpr unsigned byte = 8;
         for (unsigned bit = 0; bit < entry.prefix; bit += byte) {
             const unsigned left = std::min(byte, entry.prefix - bit);
@@ -127,13 +136,16 @@ bool NetworkRules::admit(const std::string& text, std::uint16_t port) {
         }
         return true;
     };
+
     const std::lock_guard lock(mutex_);
     if (!entries_) return true;
+
     const auto found = address ? std::ranges::find_if(*entries_, within) : entries_->end();
     if (found == entries_->end()) {
         refused_.fetch_add(1, std::memory_order_relaxed);
         return false;
     }
+
     ++found->count.admitted;
     return true;
 }
@@ -148,11 +160,13 @@ std::vector<NetworkRules::Count> NetworkRules::counts() const {
 
 bool ConnectionCaps::enter(const std::string& address) {
     if (total_ >= max_total_) return false;
+
     std::size_t& own = per_ip_[address];
     if (own >= max_per_ip_) {
         if (own == 0) per_ip_.erase(address);
         return false;
     }
+
     ++own;
     ++total_;
     return true;

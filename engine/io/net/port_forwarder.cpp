@@ -39,18 +39,22 @@ public:
 
     void connect(std::size_t index) {
         if (index == targets_.size() || !client_.is_open()) return close();
+
         error_code error;
         const tcp::endpoint to(boost::asio::ip::make_address(targets_[index].host, error),
                                targets_[index].port);
         if (error || !open_target_socket()) return close();
+
         timeout_.expires_after(relay_connect_timeout);
         timeout_.async_wait([self = shared_from_this()](error_code cancelled) {
             if (!cancelled && !self->connected_) self->target_.cancel(cancelled);
         });
+
         target_.async_connect(to, [self = shared_from_this(), index](const error_code& failed) {
             self->timeout_.cancel();
             if (failed) return self->connect(index + 1);
             if (!platform::reaches_own_server(self->target_.native_handle())) return self->connect(index + 1);
+
             self->connected_ = true;
             self->pump(self->client_, self->target_, self->requests_);
             self->pump(self->target_, self->client_, self->responses_);
@@ -75,6 +79,7 @@ private:
         platform::close_on_exec(target_.native_handle());
         target_.set_option(tcp::no_delay(true), error);
         client_.set_option(tcp::no_delay(true), error);
+
         if (source.is_v4()) target_.bind({source, 0}, error);
         return !error;
     }
@@ -85,9 +90,11 @@ private:
             if (error) return self->close();
             self->pump(from, to, chunk);
         };
+
         from.async_read_some(boost::asio::buffer(chunk), [this, on_written, &from, &to,
                                                           &chunk](error_code error, std::size_t size) {
             if (!error) return boost::asio::async_write(to, boost::asio::buffer(chunk, size), on_written);
+
             // A client that has finished sending may still wait for responses.
             if (error != boost::asio::error::eof || &from == &target_) return close();
             to.shutdown(tcp::socket::shutdown_send, error);
@@ -113,6 +120,7 @@ struct PortForwarder::State : std::enable_shared_from_this<State> {
 
     void accept(Port& port) {
         if (!port.acceptor.is_open()) return;
+
         port.acceptor.async_accept(
             [self = shared_from_this(), &port](const error_code& error, tcp::socket client) {
                 if (!port.acceptor.is_open()) return;
@@ -120,6 +128,7 @@ struct PortForwarder::State : std::enable_shared_from_this<State> {
                     self->relay(std::move(client));
                     return self->accept(port);
                 }
+
                 port.retry.expires_after(
                     forwarder_accept_retry_delay); // Such as EMFILE, which would repeat at once.
                 port.retry.async_wait([self, &port](const error_code&) { self->accept(port); });
@@ -158,6 +167,7 @@ PortForwarder::open(Loop& loop, std::uint16_t port, Targets targets, const Forwa
     auto state = std::make_shared<State>();
     state->targets = std::move(targets);
     state->only = options.only;
+
     const bool on_localhost = options.host.empty();
     error_code error;
     for (auto& acceptor :
@@ -169,6 +179,7 @@ PortForwarder::open(Loop& loop, std::uint16_t port, Targets targets, const Forwa
                            fmt::format("Cannot listen on {}:{} ({}).",
                                        on_localhost ? "localhost" : options.host, port, error.message()));
     }
+
     for (State::Port& each : state->ports) state->accept(each);
     return std::unique_ptr<PortForwarder>(new PortForwarder(std::move(state)));
 }

@@ -10,8 +10,10 @@ namespace net {
 
 RangeClaim::RangeClaim(std::int32_t range) {
     if (range <= 0) return;
+
     socket_ = platform::open_udp_socket().release();
     if (socket_ < 0) return;
+
     // The bound socket is only a lock and carries no traffic. 127.N.255.1 is outside every AZ's subnet.
     constexpr std::uint32_t loopback = 127, claims = 255, first = 1;
     constexpr std::uint16_t port = 9093;

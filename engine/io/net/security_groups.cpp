@@ -35,21 +35,25 @@ bool rule_has_port(const IngressRule& rule, std::uint16_t port) {
 /// Applies the variables with which the process was started. Returns whether it has one.
 bool read_placement(int pid, Placement& placement) {
     constexpr std::size_t max_value_bytes = 512;
+
     bool found = false;
     for (const std::string& entry : platform::environment_of(pid)) {
         const std::string_view name = std::string_view(entry).substr(0, entry.find('='));
         if (name.size() == entry.size() || (name != subnet_variable && name != security_groups_variable))
             continue;
+
         const std::string value = base::as_utf8(entry.substr(name.size() + 1, max_value_bytes));
         found = true;
         if (name == subnet_variable) {
             placement.subnet = value;
             continue;
         }
+
         placement.groups.clear();
         for (const std::string& id : base::split(value, ','))
             if (!base::trimmed(id).empty()) placement.groups.emplace_back(base::trimmed(id));
     }
+
     return found;
 }
 
@@ -83,18 +87,21 @@ std::string IngressPolicy::missing_rule(const std::string& address, const Placem
                                         std::uint16_t port) const {
     const auto subnet = subnets.find(client.subnet);
     const std::string vpc_address = subnet == subnets.end() ? "" : last_usable_address(subnet->second);
+
     const auto allows = [&](const IngressRule& rule) {
         return rule_has_port(rule, port) &&
                (std::ranges::count(client.groups, rule.source) > 0 || cidr_contains(rule.source, address) ||
                 cidr_contains(rule.source, vpc_address));
     };
     if (groups.empty() || std::ranges::any_of(rules, allows)) return {};
+
     std::string source = address;
     if (!vpc_address.empty())
         source = fmt::format("{} in {}", vpc_address, client.subnet);
     else if (!client.subnet.empty() && client.subnet != local_client.subnet)
         source += fmt::format(" ({} is not a subnet of the cluster's VPC)", client.subnet);
     for (const std::string& group : client.groups) source += " or from " + group;
+
     return fmt::format("no inbound rule of {} allows TCP port {} from {}", fmt::join(groups, " or "), port,
                        source);
 }

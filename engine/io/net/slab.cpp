@@ -46,6 +46,7 @@ struct Pool {
                 return memory;
             }
         }
+
         void* memory = std::malloc(wanted.bytes);
         if (memory == nullptr) throw std::bad_alloc();
         return memory;
@@ -59,6 +60,7 @@ struct Pool {
                 return;
             }
         }
+
         std::free(memory);
     }
 };

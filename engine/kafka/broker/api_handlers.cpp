@@ -103,10 +103,12 @@ BrokerApis restricted_to(const ReleaseApis& release) {
     for (node::ApiHandler<BrokerContext> api : broker_table) {
         const auto key = static_cast<std::size_t>(api.key);
         if (key >= digits.size() || digits[key] == '-') continue;
+
         const int highest = digits[key] <= '9' ? digits[key] - '0' : digits[key] - 'a' + 10;
         api.versions.max = std::min(api.versions.max, static_cast<std::int16_t>(highest));
         if (api.versions.max >= api.versions.min) apis.push_back(api);
     }
+
     return apis;
 }
 
@@ -115,19 +117,23 @@ BrokerApis restricted_to(const ReleaseApis& release) {
 void add_features(const metadata::ClusterImage& image, metadata::KafkaRelease release, std::int16_t version,
                   wire::ApiVersionsResponse& response) {
     constexpr std::int16_t first_version_with_min_zero = 4; // Older clients reject a minimum of 0.
+
     for (const auto& [name, range] : metadata::supported_features(release)) {
         auto& supported = response.supported_features.emplace_back();
         supported.name = name;
         supported.min_version =
             version >= first_version_with_min_zero ? range.min : std::max<std::int16_t>(range.min, 1);
         supported.max_version = range.max;
+
         const std::int16_t level = metadata::finalized_level(image, release, name);
         if (level == 0) continue;
+
         auto& finalised = response.finalized_features.emplace_back();
         finalised.name = name;
         finalised.min_version_level = level;
         finalised.max_version_level = level;
     }
+
     response.finalized_features_epoch = image.last_offset().value;
 }
 
@@ -139,11 +145,13 @@ std::span<const node::ApiHandler<BrokerContext>> broker_apis() {
 
 std::span<const node::ApiHandler<BrokerContext>> broker_apis(const metadata::KafkaRelease& release) {
     if (release.is_native()) return broker_table;
+
     static const std::vector<BrokerApis> tables = [] {
         std::vector<BrokerApis> all;
         for (const ReleaseApis& each : api_history()) all.push_back(restricted_to(each));
         return all;
     }();
+
     const auto found = std::ranges::find_if(api_history(), [&](const ReleaseApis& each) {
         return each.release == release.number && each.kraft == release.kraft;
     });
@@ -157,6 +165,7 @@ void handle_api_versions(BrokerContext& broker, node::Request request) {
                                                : metadata::release_of(broker.config().settings);
     auto result = node::build_api_versions(broker_apis(release), request);
     if (result.handled) return;
+
     if (result.response.error_code == 0) {
         broker.accounting().clients().record_software(request.connection(), request.header(),
                                                       result.request_body.client_software_name,
@@ -164,6 +173,7 @@ void handle_api_versions(BrokerContext& broker, node::Request request) {
     }
     if (result.response.error_code == 0)
         add_features(broker.image(), release, request.version(), result.response);
+
     request.reply(result.response);
 }
 

@@ -48,6 +48,7 @@ BackgroundWork::~BackgroundWork() {
 BackgroundWork::Task BackgroundWork::store(Task done) {
     const std::uint64_t id = next_id_++;
     callbacks_.emplace(id, std::move(done));
+
     return [mailbox = mailbox_, id] {
         const std::lock_guard lock(mailbox->mutex);
         if (!mailbox->owner) return;
@@ -76,14 +77,17 @@ void BackgroundWork::for_each(std::size_t count, Step step, Task done) {
 
 void BackgroundWork::run_slice(const std::shared_ptr<Iteration>& iteration) {
     const auto resume = [this, iteration] { run_slice(iteration); };
+
     const base::Instant end = std::chrono::steady_clock::now() + time_slice;
     while (iteration->next < iteration->count) {
         Next next = iteration->step(iteration->next);
         if (next.stop) return;
         if (next.retry_after) return run(std::move(next.retry_after), resume);
+
         if (++iteration->next < iteration->count && std::chrono::steady_clock::now() > end)
             return yield(resume);
     }
+
     iteration->done();
 }
 

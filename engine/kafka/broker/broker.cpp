@@ -66,20 +66,25 @@ Broker::~Broker() {
 
 base::Result<> Broker::open() {
     const base::log::NodeScope node(config_.name);
+
     auto dir = storage::LogDir::open(services_.disk, services_.clock, rng_, config_.folder,
                                      {config_.cluster_id.text(), config_.id});
     if (!dir) return dir.error();
     log_dir_ = std::move(*dir);
+
     channel_ = std::make_shared<ControllerChannel>(config_, services_, *log_dir_,
                                                    static_cast<MetadataListener&>(*this));
     if (const auto opened = channel_->open(); !opened) return opened;
+
     for (const auto& found : log_dir_->found()) {
         if (found.partition.topic == metadata::cluster_metadata_topic) continue;
+
         const base::TopicId id = found.topic_id.value_or(base::TopicId());
         auto log = log_dir_->open_log(found);
         if (!log) return log.error();
         found_logs_.emplace(found.partition, FoundLog{id, std::move(*log)});
     }
+
     opened_ = true;
     return {};
 }
@@ -91,26 +96,31 @@ base::Result<> Broker::start() {
         if (reporter_ && !sample.frozen) reporter_->flush_groups();
         services_.observer.measured(std::move(sample));
     });
+
     const auto resume = [this](net::Exchange exchange, base::Buffer frame) {
         if (begins_login(exchange, frame) && !logins_->admit_request(exchange, frame)) return;
         dispatch(std::move(exchange), std::move(frame));
     };
     interceptor_.emplace(*this, services_.observer.request_capture(), resume);
+
     background_ = std::make_unique<BackgroundWork>(services_.loop);
     if (config_.remote_store) {
         remote_pools_ = std::make_unique<RemoteThreadPools>(services_);
         remote_log_manager_ = std::make_unique<RemoteLogManager>(*this, *remote_pools_);
     }
+
     produce_ = std::make_unique<ProduceHandler>(*this);
     fetch_ = std::make_unique<FetchHandler>(*this);
     remote_reads_ = std::make_unique<RemoteReads>(*this);
     share_fetch_ = std::make_unique<ShareFetchHandler>(*this);
     delete_records_ = std::make_unique<DeleteRecordsHandler>(*this);
     delayed_metadata_ = std::make_unique<DelayedMetadata>(*this);
+
     coordinators_ = std::make_unique<Coordinators>(*this);
     reporter_ = std::make_unique<Reporter>(*this, services_.observer);
     alter_partition_manager_ = std::make_unique<AlterPartitionManager>(*this, *meter_);
     fetchers_ = std::make_unique<ReplicaFetchers>(*this);
+
     log_creator_ = std::make_unique<LogCreator>(services_.loop, services_.disk_pool,
                                                 [this](Partition& p) { on_directory_created(p); });
     log_manager_ = std::make_unique<LogManager>(
@@ -126,20 +136,25 @@ base::Result<> Broker::start() {
     disk_watch_ = std::make_unique<DiskWatch>(services_, *log_dir_, [this] { on_disk_changed(); });
 
     if (const auto opened = listeners_.open(config_, services_, *this); !opened) return opened;
+
     metadata::ClusterImage empty;
     const auto layers = metadata::config_layers(empty, config_.id, config_.settings);
     const auto integer = [&](std::string_view key) { return metadata::broker_integer(key, layers); };
+
     log_manager_->start(milliseconds(integer("log.retention.check.interval.ms")));
     apply_cleaner_settings();
     apply_producer_settings();
     apply_cordon();
+
     replication_.wait_max_ms = static_cast<std::int32_t>(integer("replica.fetch.wait.max.ms"));
     replication_.max_bytes = static_cast<std::int32_t>(integer("replica.fetch.max.bytes"));
     replication_.response_max_bytes = static_cast<std::int32_t>(integer("replica.fetch.response.max.bytes"));
     replication_.lag_max = milliseconds(integer("replica.lag.time.max.ms"));
+
     context_.emplace(PartitionContext{config_.id, *log_dir_, services_.clock, active_brokers_,
                                       replication_.lag_max, log_creator_.get(),
                                       *services_.loop.liveness_clock()});
+
     alter_partition_manager_->start(replication_.lag_max);
     reporter_->flush();
     channel_->start();
@@ -150,12 +165,15 @@ void Broker::stop(std::function<void()> stopped) {
     const base::log::NodeScope node(config_.name);
     thaw();
     if (state_ != api::NodeState::online) return close(std::move(stopped));
+
     state_ = api::NodeState::stopping;
     reporter_->flush();
+
     on_stopped_ = std::move(stopped);
     const auto finish = [this, alive = std::weak_ptr(alive_)] {
         if (!alive.expired() && on_stopped_) close(std::exchange(on_stopped_, nullptr));
     };
+
     // Without a controller no leadership can move, so to clients the shutdown looks like a crash.
     stop_timer_.set_after(controlled_shutdown_timeout, finish);
     channel_->shut_down(finish);
@@ -165,18 +183,22 @@ void Broker::close(std::function<void()> stopped) {
     const base::log::NodeScope node(config_.name);
     stop_timer_.cancel();
     state_ = api::NodeState::offline;
+
     if (fetchers_) fetchers_->stop();
     if (produce_) produce_->send_queued_results();
     listeners_.close();
     if (channel_) channel_->stop();
+
     for (const auto& [key, partition] : partitions_) {
         if (log_creator_) log_creator_->cancel_job(*partition);
         // A log that has no folder yet is written when it is closed, on the disk pool.
         if (partition->has_staged() && !partition->log()->wants_folder()) produce_->flush(*partition);
     }
+
     if (reporter_) reporter_->flush();
     if (reporter_ && fetch_ && produce_) meter_->read(); // Report the final partial second.
     destroy_components();
+
     auto closing = std::make_shared<std::vector<ClosingLog>>();
     for (auto& [name, found] : std::exchange(found_logs_, {}))
         closing->push_back({std::move(found.log), log_dir_->checkpointed_high_watermark(name)});
@@ -185,12 +207,15 @@ void Broker::close(std::function<void()> stopped) {
         const base::Offset high_watermark = partition->high_watermark();
         closing->push_back({partition->release_log(), high_watermark});
     }
+
     partitions_.clear();
     leaderless_.clear();
+
     services_.disk_pool.run([this, closing, stopped = std::move(stopped)] {
         const base::log::NodeScope scope(config_.name);
         // Do not mark a clean shutdown unless every log was opened.
         if (log_dir_ && opened_) close_log_dir(std::move(log_dir_), *channel_, std::move(*closing));
+
         // A flush may still be running on another thread, or be delayed by a slow-disk fault.
         services_.disk_pool.drop([&loop = services_.loop, stopped] { loop.post(stopped); });
     });
@@ -202,22 +227,27 @@ void Broker::destroy_components() {
     background_.reset();
     remote_log_manager_.reset();
     if (fetchers_) fetchers_->stop();
+
     reporter_.reset();
     alter_partition_manager_.reset();
     fetchers_.reset();
+
     if (context_) context_->creator = nullptr;
     log_creator_.reset();
     cleaner_.reset();
     log_manager_.reset();
     disk_watch_.reset();
+
     share_fetch_.reset();
     fetch_.reset();
     remote_reads_.reset();
     delete_records_.reset();
+
     logins_.reset();
     coordinators_.reset();
     delayed_metadata_.reset();
     produce_.reset();
+
     interceptor_.reset();
     meter_.reset();
 }
@@ -260,6 +290,7 @@ void Broker::serve(net::Exchange exchange, base::Buffer frame) {
     if (begins_login(exchange, frame) && exchange.timing() && !interceptor_->is_idle())
         return interceptor_->intercept(std::move(exchange), std::move(frame));
     if (base::requires_sasl(caller.protocol) && !logins_->admit_request(exchange, frame)) return;
+
     net::RequestTiming* const timing = exchange.timing();
     if (timing && frame.size() >= 2 * sizeof(std::int16_t)) {
         // An unsupported API key aborts the request.
@@ -267,6 +298,7 @@ void Broker::serve(net::Exchange exchange, base::Buffer frame) {
         clients_.record_request(exchange.connection(), frame);
         if (!interceptor_->is_idle()) return interceptor_->intercept(std::move(exchange), std::move(frame));
     }
+
     dispatch(std::move(exchange), std::move(frame));
 }
 
@@ -305,6 +337,7 @@ void Broker::dispatch_timed(net::Exchange exchange, base::Buffer frame) {
 std::int32_t Broker::charge_quota(net::Connection& connection, const std::optional<std::string>& client_id,
                                   std::string_view kind, double amount, base::Duration at_least) {
     if (!quotas_ || connection.az() != net::outside) return 0;
+
     const base::Instant now = services_.loop.turn_time();
     base::Duration wait = std::max(
         at_least, quotas_->use(kind, connection.caller.principal.name, client_id.value_or(""), amount, now));
@@ -314,9 +347,11 @@ std::int32_t Broker::charge_quota(net::Connection& connection, const std::option
                                             static_cast<std::int64_t>(amount), now));
     }
     if (wait <= base::Duration::zero()) return 0;
+
     connection.mute_for(wait);
     Clients::record_throttle(connection, kind, wait, now);
     if (reporter_) reporter_->mark_dirty();
+
     const auto wait_ms = static_cast<std::int32_t>(std::chrono::ceil<milliseconds>(wait).count());
     if (meter_) meter_->record_throttle(kind, amount, wait_ms);
     return wait_ms;
@@ -389,9 +424,11 @@ base::Result<Partition*> Broker::leader_in(const metadata::TopicInfo& topic, std
 void Broker::forward(node::Request request) {
     // An oversized Envelope would make the controller close the connection that carries the heartbeats.
     if (!request.check_size()) return;
+
     const auto waiting = std::make_shared<node::Request>(std::move(request));
     channel_->forward(waiting->frame(), *waiting, [waiting](base::Result<base::Buffers> response) {
         if (!response) return waiting->reply_error(response.error());
+
         const base::Duration throttle_time = throttle_time_of(*response, waiting->header());
         if (throttle_time > base::Duration::zero()) waiting->connection().mute_for(throttle_time);
         waiting->reply_encoded(std::move(*response));

@@ -51,19 +51,23 @@ BrokerCalls::Awaitable<void> BrokerCalls::connect(base::BrokerId to) {
     const auto* at = peer ? node::in_cluster_endpoint(*peer) : nullptr;
     base::Result<std::shared_ptr<client::Connection>> connected = base::Error(
         kafka::ErrorCode::network_exception, fmt::format("broker {} is not registered", to.value));
+
     if (at) {
         client::ConnectionOptions options;
         options.client_id = broker_.config().name;
         options.connect_timeout = peer_connect_timeout;
         options.from = broker_.connection_origin();
         options.tls = broker_.config().in_cluster_tls;
+
         net::Endpoint endpoint(at->host, at->port);
         connected = co_await client::Connection::connect(broker_.loop().context(), endpoint, options);
     }
     if (stopped_) co_return;
+
     Peer& here = peers_[to];
     here.connecting = false;
     if (connected) here.connection = *connected;
+
     for (Call& call : std::exchange(here.waiting, {})) {
         if (connected)
             spawn(send(*connected, std::move(call)));

@@ -14,7 +14,9 @@ using base::BrokerId;
 
 void Broker::state_changed(api::NodeState state) {
     if (state_ == api::NodeState::stopping) return; // Being fenced is part of a controlled shutdown.
+
     state_ = state;
+
     // Report the led partitions again, because the observer ranks an online broker's reports higher.
     if (state == api::NodeState::online) {
         for (const auto& [key, partition] : partitions_)
@@ -22,36 +24,44 @@ void Broker::state_changed(api::NodeState state) {
     }
     reporter_->flush();
     serve_early_requests();
+
     if (state != api::NodeState::online) return;
     for (auto at = found_logs_.begin(); at != found_logs_.end();) {
         if (at->second.topic_id.is_zero()) {
             ++at;
             continue;
         }
+
         mark_stray(at->first, std::move(at->second));
         at = found_logs_.erase(at);
     }
+
     if (auto work = log_dir_->pending_deletions_job()) services_.disk_pool.run_idle(std::move(work));
 }
 
 void Broker::metadata_changed(const metadata::ImageDelta& delta) {
     const base::log::NodeScope node(config_.name);
+
     access_.apply_acls(image(), delta.changed_acls);
     if (!delta.changed_acls.empty()) coordinators_->acls_changed();
+
     apply_brokers(delta.changed_brokers);
     for (const auto& removed : delta.removed_topics) {
         drop_topic(removed);
         coordinators_->topic_deleted(removed.name, removed.id);
     }
+
     for (const auto& [id, indexes] : delta.changed_partitions) {
         if (const metadata::TopicInfo* topic = image().topic(id))
             for (const base::PartitionIndex index : indexes) apply_partition(*topic, index.value);
     }
     for (const auto& resource : delta.changed_configs) apply_config(resource);
     topic_configs_.clear();
+
     delayed_metadata_->metadata_changed();
     coordinators_->metadata_changed();
     if (remote_log_manager_) remote_log_manager_->on_metadata_changed(delta);
+
     reporter_->mark_dirty();
     serve_early_requests();
 }
@@ -65,6 +75,7 @@ void Broker::apply_brokers(const std::set<BrokerId>& changed) {
             active_brokers_.erase(id);
         if (broker) fetchers_->leader_changed(id);
     }
+
     if (changed.empty()) return;
     alter_partition_manager_->brokers_changed();
     delete_records_->brokers_changed();
@@ -90,8 +101,10 @@ void Broker::apply_config(const metadata::ConfigResource& resource) {
         apply_cleaner_settings();
         apply_producer_settings();
         apply_cordon();
+
         logins_->configure();
         if (remote_log_manager_) remote_log_manager_->configure();
+
         for (const auto& [key, partition] : partitions_)
             apply_effects(*partition, partition->configure(config_of(partition->name().topic)));
     }
@@ -100,9 +113,11 @@ void Broker::apply_config(const metadata::ConfigResource& resource) {
 void Broker::configure(const metadata::TopicInfo& topic) {
     const metadata::EffectiveTopicConfig& config = config_of(topic.name);
     const auto& own = image().configs_of(metadata::ConfigResourceType::topic, topic.name);
+
     for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
         Partition* replica = partition(topic.id, static_cast<std::int32_t>(i));
         if (!replica) continue;
+
         apply_effects(*replica, replica->configure(config));
         if (replica->log() && replica->log()->has_remote_part()) log_manager_->apply_retention(*replica);
         throttle_.configure(replica->key(), own, config_.id);
@@ -153,18 +168,21 @@ void Broker::apply_partition(const metadata::TopicInfo& topic, std::int32_t inde
         if (const auto found = partitions_.find(key); found != partitions_.end()) drop_partition(found);
         return;
     }
+
     Partition& partition = ensure_replica(topic, index);
     replica::Assignment assignment = assignment_of(info);
     // Until this process has seen its own registration, the metadata refers to its previous incarnation. The
     // log may have lost records since, so resuming that epoch would store a wrong start offset.
     if (info.leader == config_.id && !caught_up_ && !channel_->caught_up())
         assignment.leader = base::no_broker;
+
     if (assignment.leader == config_.id)
         lead(partition, assignment);
     else
         follow(partition, assignment);
     reporter_->on_assignment(partition, info);
     if (remote_log_manager_) remote_log_manager_->on_replica_changed(partition);
+
     if (metadata::needs_log_info(info)) {
         leaderless_.insert(key);
         channel_->send_heartbeat_now();
@@ -175,6 +193,7 @@ void Broker::apply_partition(const metadata::TopicInfo& topic, std::int32_t inde
 
 std::vector<metadata::ReplicaLogInfo> Broker::leaderless_logs() {
     static const std::vector<storage::EpochCache::Entry> no_epochs;
+
     std::vector<metadata::ReplicaLogInfo> logs;
     for (const replica::TopicPartitionId& key : leaderless_) {
         const Partition& replica = *partitions_.at(key);
@@ -189,14 +208,17 @@ std::vector<metadata::ReplicaLogInfo> Broker::leaderless_logs() {
 Partition& Broker::ensure_replica(const metadata::TopicInfo& topic, std::int32_t index) {
     auto& slot = partitions_[{topic.id, index}];
     if (slot) return *slot;
+
     const storage::TopicPartition name{topic.name, base::PartitionIndex(index)};
     slot = std::make_unique<Partition>(name, topic.id, *context_);
     if (auto found = found_logs_.extract(name); !found.empty()) adopt(*slot, std::move(found.mapped()));
     (void)slot->configure(config_of(topic.name)); // No request is waiting yet, so there are no effects.
+
     // Data that a killed broker had not synced is still only in the page cache. Sync it even if no write
     // follows.
     if (const auto* log = slot->log(); log && log->recovery_point() < log->log_end_offset())
         on_appended(*slot);
+
     throttle_.configure(slot->key(), image().configs_of(metadata::ConfigResourceType::topic, topic.name),
                         config_.id);
     return *slot;
@@ -220,8 +242,10 @@ void Broker::follow(Partition& partition, const replica::Assignment& assignment)
         --leader_count_;
         delete_records_->on_leadership_lost(partition.key());
     }
+
     apply_effects(partition, partition.follow(assignment));
     coordinators_->on_role_changed(partition);
+
     if (same) return;
     notify_fetches(partition.key());
     fetchers_->follow(partition, assignment.leader);
@@ -235,6 +259,7 @@ void Broker::adopt(Partition& partition, FoundLog found) {
         if (!claimed) base::log::warn("storage", "{}: {}", partition.name().text(), claimed.error().detail);
         found.topic_id = partition.topic_id();
     }
+
     if (found.topic_id == partition.topic_id()) return partition.adopt(std::move(found.log));
     // The folder belongs to a topic that was deleted and recreated while this broker was down.
     mark_stray(partition.name(), std::move(found));
@@ -256,26 +281,31 @@ void Broker::drop_topic(const metadata::ImageDelta::RemovedTopic& topic) {
 
 void Broker::drop_partition(Partitions::iterator at) {
     Partition& partition = *at->second;
+
     if (partition.leads()) --leader_count_;
     leaderless_.erase(at->first);
     throttle_.forget(at->first);
     capacity_.forget(at->first);
+
     coordinators_->on_replica_removed(at->first);
     delete_records_->on_leadership_lost(at->first);
     log_creator_->cancel_job(partition);
     produce_->respond(partition.resign().completed);
     fetchers_->unfollow(at->first);
+
     produce_->forget(partition);
     log_manager_->forget(partition);
     cleaner_->forget(partition);
     if (remote_log_manager_) remote_log_manager_->forget(partition);
     meter_->forget(partition);
     reporter_->forget(partition);
+
     if (partition.log()) {
         const bool written = !partition.log()->wants_folder();
         partition.release_log().reset();
         if (written) remove_folder(partition.name());
     }
+
     const auto key = at->first;
     partitions_.erase(at);
     notify_fetches(key);

@@ -52,9 +52,11 @@ base::Instant Broker::append_fetched(Partition& partition, const replica::FetchS
         fetchers_->restart_from_remote(partition, done.truncated_to);
         return base::Instant::max();
     }
+
     meter_->count(metrics::Counter::replication_in, done.bytes);
     if (done.bytes > 0) on_appended(partition);
     if (done.high_watermark_moved) fetch_->on_committed(partition.key(), done.readable_bytes);
+
     if (done.code == ErrorCode::kafka_storage_error && !done.detail.empty()) {
         on_write_failed(partition.log(), base::Error(done.code, done.detail));
         return base::Instant::max(); // on_disk_changed() resumes fetching.
@@ -64,16 +66,19 @@ base::Instant Broker::append_fetched(Partition& partition, const replica::FetchS
                         partition.assignment().leader.value, done.detail);
     }
     if (partition.awaits_sync() && !done.truncated) return base::Instant::max(); // See sync_before_commit().
+
     const base::Instant throttled = throttled_until(*this, partition, done.bytes);
     // The truncation may have removed only an empty epoch, in which case no records were lost.
     if (!done.truncated || done.truncated_to == end)
         return std::max(throttled, partition.follower()->fetch_at());
+
     if (held_records) {
         services_.observer.event(
             api::ReplicaTruncated{partition.name().topic, partition.name().partition.value, config_.id.value,
                                   end.value, done.truncated_to.value, partition.leader_epoch().value});
     }
     fetch_->on_partition_changed(partition.key());
+
     if (truncated_partitions_.empty()) {
         services_.loop.at_turn_end(net::TurnEnd::publish, [this, alive = std::weak_ptr(alive_)] {
             if (!alive.expired() && log_manager_) checkpoint_truncated();

@@ -46,12 +46,14 @@ void Clients::record_software(net::Connection& connection, const wire::RequestHe
 void Clients::connect(net::Connection& connection, api::ClientName name) {
     name.listener = connection.listener();
     name.principal = connection.caller.principal.text();
+
     std::shared_ptr<Client>& client = clients_[name];
     if (!client) {
         client = std::make_shared<Client>(Client{.name = std::move(name),
                                                  .principal = connection.caller.principal,
                                                  .reading = {.since = std::chrono::steady_clock::now()}});
     }
+
     record_close(connection);
     connection.user = client;
     if (connection.open()) client->connections.insert(&connection);
@@ -69,14 +71,17 @@ void Clients::record_request(net::Connection& connection, const base::Buffer& fr
     const auto key = base::load_be<std::int16_t>(frame.data()),
                version = base::load_be<std::int16_t>(frame.data() + sizeof key);
     if (connection.az() != net::outside || key == wire::ApiVersionsRequest::api.key) return;
+
     if (!connection.user) {
         const auto parsed = wire::parse_request(frame);
         if (!parsed) return;
         client_for(connection, parsed->header);
     }
+
     // The client sent ApiVersions before it authenticated, so its principal has changed since.
     if (find_client(connection)->principal != connection.caller.principal)
         connect(connection, find_client(connection)->name);
+
     metrics::ClientSample& reading = find_client(connection)->reading;
     ++reading.requests;
     if (key == wire::ProduceRequest::api.key) reading.produce_version = version;
@@ -118,19 +123,23 @@ void Clients::record_flow(const net::Connection& connection, Direction direction
     const auto code = static_cast<kafka::ErrorCode>(error_code);
     Client* client = find_client(connection);
     if (!client || !topic || (bytes == 0 && error_code == 0)) return;
+
     if (is_stale_metadata(code)) {
         ++client->reading.misdirected;
         return;
     }
+
     auto& flows = direction == Direction::produced ? client->reading.produced : client->reading.fetched;
     if (flows_ >= max_flows_per_second && !flows.contains(topic->name)) {
         client->reading.topics_truncated = true;
         return;
     }
+
     const auto [at, is_new] = flows.try_emplace(topic->name);
     if (is_new) ++flows_;
     at->second.records += records;
     at->second.bytes += bytes;
+
     if (error_code == 0) return;
     ++at->second.errors;
     at->second.last_error = code;
@@ -144,16 +153,19 @@ void Clients::read(base::Instant now, const std::function<void(const Client&)>& 
             reading.connections += !peer.closed;
             (peer.closed ? reading.gave_up : reading.waits) |= peer.has_request;
         }
+
         if (client->wait_until + throttle_gap_tolerance > now) {
             reading.throttle_ms =
                 static_cast<std::int32_t>(std::chrono::ceil<std::chrono::milliseconds>(client->wait).count());
         }
         const bool logs_in = name.listener.starts_with("SASL") && client->principal == base::Principal();
         if (!logs_in && (reading.connections > 0 || reading.requests > 0 || reading.gave_up)) visit(*client);
+
         reading = {.since = reading.since};
         std::erase_if(client->commits,
                       [&](const auto& commit) { return now - commit.second > std::chrono::seconds(10); });
     }
+
     flows_ = 0;
     std::erase_if(clients_, [](const auto& entry) { return entry.second.use_count() == 1; });
 }
@@ -177,20 +189,24 @@ std::vector<api::ClientTraffic> Clients::report(base::Instant now) {
     std::vector<api::ClientTraffic> all;
     for (const auto& [name, client] : clients_) {
         if (client->connections.empty()) continue;
+
         api::ClientTraffic& use = all.emplace_back();
         use.client_id = name.id;
         use.software = name.software;
         use.software_version = name.version;
         use.connections = static_cast<std::int32_t>(client->connections.size());
+
         use.bytes_in_rate = client->bytes_in.rate(now);
         use.records_in_rate = client->records_in.rate(now);
         use.bytes_out_rate = client->bytes_out.rate(now);
+
         // A client still counts as throttled in the short gap between two throttle periods.
         if (client->wait_until + throttle_gap_tolerance <= now) continue;
         use.throttle_ms =
             static_cast<std::int32_t>(std::chrono::ceil<std::chrono::milliseconds>(client->wait).count());
         use.throttled_by = client->throttling_quota;
     }
+
     // The services have so many clients that they would leave no room for a user's idle one.
     std::ranges::stable_sort(all, std::greater(), [](const api::ClientTraffic& use) {
         return std::pair(!api::is_internal_client(use.client_id), use.bytes_in_rate + use.bytes_out_rate);

@@ -21,6 +21,7 @@ void Broker::kill(std::function<void()> stopped) {
     state_ = api::NodeState::offline;
     listeners_.close(net::CloseKind::reset);
     if (reporter_) reporter_->flush();
+
     runtime_.kill([this, stopped = std::move(stopped)] {
         // No disk job uses these members any more. The directory lock is released last.
         if (channel_) channel_->drop_log();
@@ -28,9 +29,11 @@ void Broker::kill(std::function<void()> stopped) {
         log_dir_.reset();
         stopped();
     });
+
     on_stopped_ = nullptr;
     if (channel_) channel_->stop();
     destroy_components();
+
     found_logs_.clear();
     partitions_.clear();
     leaderless_.clear();

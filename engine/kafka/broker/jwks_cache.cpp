@@ -37,8 +37,10 @@ base::Result<std::string> jwks_from_response(const base::Result<http::ClientResp
 
 void JwksCache::get(const std::string& url, KeysCallback callback) {
     if (loop_.turn_time() < expires_at_) return callback(keys_);
+
     waiting_.push_back(std::move(callback));
     if (waiting_.size() > 1) return;
+
     if (!url.starts_with("file:")) {
         client_.send({.url = url,
                       .timeout = std::chrono::seconds(3),
@@ -49,6 +51,7 @@ void JwksCache::get(const std::string& url, KeysCallback callback) {
                      });
         return;
     }
+
     // Idle jobs run one at a time in the whole cluster, so a hanging read cannot occupy every disk thread.
     pool_.run_idle([this, url, alive = std::weak_ptr(alive_), &loop = loop_] {
         loop.post([this, alive, keys = read_jwks_file(url)] {

@@ -71,6 +71,7 @@ api::AccessRefused login_failure(const net::Connection& connection, api::Refusal
     event.cause = cause;
     event.listener = node::listener_kind(connection.listener());
     event.host = connection.remote().host;
+
     if (const Clients::Client* client = Clients::find_client(connection))
         event.client_id = sanitize_client_text(client->name.id);
     if (!user.empty())
@@ -93,15 +94,19 @@ void Logins::configure() {
     const auto ms = [&](std::string_view key) {
         return std::chrono::milliseconds(std::max<std::int64_t>(0, metadata::broker_integer(key, layers)));
     };
+
     rules_.mechanisms = enabled_sasl_mechanisms(layers);
     rules_.max_session = ms("connections.max.reauth.ms");
+
     jwks_url_ = text_setting("sasl.oauthbearer.jwks.endpoint.url", layers);
     rules_.tokens.user_claim = text_setting("sasl.oauthbearer.sub.claim.name", layers);
     rules_.tokens.issuer = text_setting("sasl.oauthbearer.expected.issuer", layers);
+
     rules_.tokens.audiences.clear();
     std::istringstream audiences(text_setting("sasl.oauthbearer.expected.audience", layers));
     for (std::string audience; std::getline(audiences >> std::ws, audience, ',');)
         rules_.tokens.audiences.push_back(audience);
+
     rules_.tokens.clock_skew =
         std::chrono::seconds(metadata::broker_integer("sasl.oauthbearer.clock.skew.seconds", layers));
     initial_failure_delay_ = ms("connection.failed.authentication.delay.ms");
@@ -111,6 +116,7 @@ std::unique_ptr<Logins::Session> Logins::session_for(const net::Connection& conn
     security::Accounts& accounts = *this;
     auto session = std::make_unique<Session>(accounts, rules_, broker_.loop());
     if (!requests_iam(connection)) return session;
+
     session->dialog.use(
         [this, here = connection.local(), there = connection.remote()](const std::string& mechanism) {
             const auto access = broker_.config().account->access();
@@ -121,23 +127,28 @@ std::unique_ptr<Logins::Session> Logins::session_for(const net::Connection& conn
                                                 access->directory.any_credentials &&
                                                     net::identify_peer(here, there) == net::PeerKind::owner});
         });
+
     return session;
 }
 
 bool Logins::admit_request(net::Exchange& exchange, base::Buffer& frame) {
     net::Connection& connection = exchange.connection();
     if (!connection.open()) return false; // It closed while the request waited for the broker to catch up.
+
     std::unique_ptr<Session>& known = sessions_[connection.id()];
     if (!known) known = session_for(connection);
     Session& session = *known;
+
     if (session.dialog.expects_raw_tokens()) {
         step_raw_token(session, std::move(exchange), frame);
         return false;
     }
+
     const std::int16_t key =
         frame.size() < sizeof(std::int16_t) ? std::int16_t{-1} : base::load_be<std::int16_t>(frame.data());
     const SaslAuthenticator::Turn turn = session.dialog.classify_request(key, broker_.loop().turn_time());
     if (turn == SaslAuthenticator::Turn::serve) return true;
+
     if (turn == SaslAuthenticator::Turn::refuse) {
         const security::Login* was = session.dialog.login();
         broker_.refusals().publish(
@@ -146,11 +157,13 @@ bool Logins::admit_request(net::Exchange& exchange, base::Buffer& frame) {
         exchange.close_connection("SASL authentication is required");
         return false;
     }
+
     auto parsed = wire::parse_request(frame);
     if (!parsed) {
         exchange.close_connection(parsed.error().detail);
         return false;
     }
+
     node::Request request(std::move(exchange), parsed->header, frame, std::move(parsed->body));
     if (turn == SaslAuthenticator::Turn::begin)
         begin(session, std::move(request));
@@ -163,10 +176,13 @@ void Logins::begin(Session& session, node::Request request) {
     const wire::Versions versions = wire::SaslHandshakeRequest::api.versions;
     if (!versions.contain(request.version()))
         return request.close_connection("unsupported SaslHandshake version");
+
     wire::SaslHandshakeRequest body;
     if (!request.read(body)) return;
+
     if (body.mechanism != security::oauthbearer || jwks_url_.empty() || requests_iam(request.connection()))
         return finish_handshake(session, std::move(request), body.mechanism);
+
     const std::uint64_t id = request.connection().id();
     jwks_cache_.get(jwks_url_, [this, id, waiting = std::make_shared<node::Request>(std::move(request))](
                                    const std::string& keys) {
@@ -179,12 +195,14 @@ void Logins::begin(Session& session, node::Request request) {
 void Logins::finish_handshake(Session& session, node::Request request, const std::string& mechanism) {
     const auto code =
         session.dialog.begin(mechanism, request.version(), net::secure_nonce(), broker_.loop().turn_time());
+
     wire::SaslHandshakeResponse response;
     response.error_code = node::to_wire(code);
     response.mechanisms = rules_.mechanisms;
     if (requests_iam(request.connection()))
         response.mechanisms = {std::string(security::oauthbearer), std::string(iam::msk_iam)};
     if (code == kafka::ErrorCode::none) return request.reply(response);
+
     net::Connection& connection = request.connection();
     const auto waiting = std::make_shared<node::Request>(std::move(request));
     refuse(session, connection, {security::LoginProblem::unknown_mechanism, {}, mechanism},
@@ -198,18 +216,23 @@ void Logins::step(Session& session, node::Request request) {
     const wire::Versions versions = wire::SaslAuthenticateRequest::api.versions;
     if (!versions.contain(request.version()))
         return request.close_connection("unsupported SaslAuthenticate version");
+
     wire::SaslAuthenticateRequest body;
     if (!request.read(body)) return;
+
     net::Connection& connection = request.connection();
     auto step = evaluate_token(session, connection, body.auth_bytes);
+
     wire::SaslAuthenticateResponse response;
     if (!step.refusal) {
         response.auth_bytes = std::move(step.reply);
         response.session_lifetime_ms = step.session_ms;
         return request.reply(response);
     }
+
     response.error_code = node::to_wire(kafka::ErrorCode::sasl_authentication_failed);
     response.error_message = step.refusal->client_message;
+
     const auto waiting = std::make_shared<node::Request>(std::move(request));
     refuse(session, connection, *step.refusal, [waiting, response, &connection] {
         waiting->reply(response);
@@ -246,6 +269,7 @@ void Logins::refuse(Session& session, net::Connection& connection, const securit
     const base::Duration wait = constant ? initial_failure_delay_
                                          : failed_logins_.wait(host, refusal.user, initial_failure_delay_,
                                                                broker_.loop().turn_time());
+
     base::log::debug("security", "{} on {}: a login as '{}' failed: {}", host, connection.listener(),
                      refusal.user, refusal.client_message);
     api::AccessRefused event = login_failure(connection, login_failure_cause(refusal.problem), refusal.user,
@@ -257,6 +281,7 @@ void Logins::refuse(Session& session, net::Connection& connection, const securit
         }
     }
     broker_.refusals().publish(std::move(event));
+
     constexpr auto extra_mute_time = std::chrono::seconds(10); // Read nothing more from this connection.
     connection.mute_for(wait + extra_mute_time);
     session.refusal.set_after(wait, std::move(end));
@@ -280,9 +305,11 @@ std::optional<security::TokenAccount> Logins::token(ScramMechanism mechanism, co
     const auto& tokens = broker_.image().tokens();
     const auto found = tokens.find(id);
     if (found == tokens.end() || !token_secret_of_) return std::nullopt;
+
     const auto owner = base::parse_principal(found->second.owner);
     // Other principal types bypass ACLs, so a token must never log in as one.
     if (!owner || owner->type != "User") return std::nullopt;
+
     std::erase_if(token_credentials_,
                   [&](const auto& entry) { return !tokens.contains(entry.first.second); });
     const auto [at, fresh] = token_credentials_.try_emplace({mechanism, id});
@@ -292,6 +319,7 @@ std::optional<security::TokenAccount> Logins::token(ScramMechanism mechanism, co
             security::scram_credential(mechanism, base::to_base64(token_secret_of_(id)),
                                        net::secure_random(salt_size), security::min_scram_iterations);
     }
+
     return security::TokenAccount{*owner, found->second.expiration_timestamp, at->second};
 }
 
@@ -303,6 +331,7 @@ ScramCredential Logins::decoy_credential(ScramMechanism mechanism, const std::st
         return entry.second.mechanism == static_cast<std::int8_t>(mechanism);
     });
     if (model != all.end()) return security::scram_decoy(mechanism, name, to_scram_credential(model->second));
+
     ScramCredential unknown;
     unknown.salt.resize(16);
     unknown.keys.server_key.assign(1, 0);

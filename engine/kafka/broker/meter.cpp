@@ -70,6 +70,7 @@ void Meter::on_request_done(const net::Connection& connection, const net::Reques
                fetches = timing.kind == wire::FetchRequest::api.key;
     // Writes of remote log metadata wait for disk syncs, and would pass for the latency of producers.
     if (!of_client && timing.kind == wire::ProduceRequest::api.key) return;
+
     metrics::RequestTimes*& times = fetches && !of_client
                                         ? request_times_.back()
                                         : request_times_.at(static_cast<std::size_t>(timing.kind));
@@ -78,11 +79,13 @@ void Meter::on_request_done(const net::Connection& connection, const net::Reques
                                   : of_client ? "FetchConsumer"
                                               : "FetchFollower"];
     }
+
     const api::LatencySplit split = latency_split_of(timing);
     metrics::Histogram* part = times->parts.data();
     for (const std::int64_t ns :
          {split.queue, split.handling, split.waiting, split.behind, split.sending, split.total()})
         part++->add(ns);
+
     count(Counter::network_in, static_cast<std::int64_t>(timing.request_bytes));
     count(Counter::network_out, static_cast<std::int64_t>(timing.response_bytes));
     if (of_client) {
@@ -110,11 +113,13 @@ void Meter::schedule_sample() {
 void Meter::sample_while_frozen() {
     frozen_timer_.set_after(time_to_next_sample(), [this] {
         if (!broker_.frozen()) return;
+
         metrics::Sample sample{.broker = broker_.config().id.value, .frozen = true};
         broker_.clients().read(std::chrono::steady_clock::now(), [&](const Clients::Client& client) {
             sample.clients.emplace_back(client.name, client.reading);
         });
         on_sample_(std::move(sample));
+
         sample_while_frozen();
     });
 }
@@ -123,6 +128,7 @@ void Meter::read_resources() {
     const auto usage = platform::thread_cpu_usage().value_or(platform::CpuUsage());
     count(Counter::cpu_user_us, usage.user_us - std::exchange(user_us_, usage.user_us));
     count(Counter::cpu_system_us, usage.system_us - std::exchange(system_us_, usage.system_us));
+
     count(Counter::read_bytes, disk_.reads.bytes.exchange(0));
     count(Counter::reads, disk_.reads.operations.exchange(0));
     count(Counter::read_ns, disk_.reads.ns.exchange(0));
@@ -135,6 +141,7 @@ void Meter::read_resources() {
 
 void Meter::read() {
     const base::Instant now = std::chrono::steady_clock::now();
+
     sample_.broker = broker_.config().id.value;
     sample_.seconds = std::max(
         1, static_cast<std::int32_t>(
@@ -144,9 +151,11 @@ void Meter::read() {
     sample_.waiting_fetches = static_cast<std::int32_t>(broker_.fetch().waiting());
     sample_.waiting_produces = static_cast<std::int32_t>(broker_.produce().waiting());
     sample_.log_dir_offline = static_cast<bool>(broker_.log_dir().offline());
+
     read_resources();
     RemoteLogManager* remote = broker_.remote_log_manager();
     if (remote) sample_.remote_threads = remote->sample_threads();
+
     for (Partition* partition : std::exchange(changed_, {}))
         sample_.replicas.emplace_back(row_key(*partition), replica_sample_of(*partition, remote));
     broker_.clients().read(now, [this](const Clients::Client& client) {
@@ -154,6 +163,7 @@ void Meter::read() {
         if (client.reading.throttle_ms > 0)
             ++sample_.throttling[kind_of_quota(client.throttling_quota)].clients;
     });
+
     request_times_ = {};
     on_sample_(std::exchange(sample_, {}));
     schedule_sample();

@@ -20,15 +20,18 @@ node::PartitionReport describe(Partition& partition, base::Instant now, base::In
     report.topic = partition.name().topic;
     report.topic_id = partition.topic_id();
     report.partition = partition.name().partition.value;
+
     report.log_start_offset = partition.log_start().value;
     report.high_watermark = partition.high_watermark().value;
     report.last_stable_offset = partition.last_stable_offset().value;
     report.log_end_offset = partition.log_end().value;
     report.size = partition.size();
     report.unreadable = partition.unreadable();
+
     report.bytes_in_rate = partition.bytes_in().rate(now);
     report.records_in_rate = partition.records_in().rate(now);
     if (partition.last_record_ms() >= 0) report.last_record_ms = partition.last_record_ms();
+
     report.leader_epoch = partition.leader_epoch().value;
     report.epoch_start = partition.leader()->epoch_start().value;
     if (const storage::Log* log = partition.log()) {
@@ -39,6 +42,7 @@ node::PartitionReport describe(Partition& partition, base::Instant now, base::In
 
     for (const replica::Progress& follower : partition.leader()->progress(liveness_now)) {
         if (follower.leader) continue;
+
         api::ReplicaProgress& progress_row = report.progress.emplace_back();
         progress_row.broker = follower.id.value;
         progress_row.log_end_offset = follower.log_end ? follower.log_end->value : -1;
@@ -47,6 +51,7 @@ node::PartitionReport describe(Partition& partition, base::Instant now, base::In
                                      follower.out_of_sync_for.value_or(base::Duration::zero()))
                                      .count();
     }
+
     return report;
 }
 
@@ -72,6 +77,7 @@ api::LeaderChangeReason leader_change_reason(const metadata::ClusterImage& image
     using Why = api::LeaderChangeReason;
     if (info.recovering) return Why::unclean_election;
     if (from == base::no_broker) return Why::broker_returned;
+
     const metadata::BrokerRegistration* old = image.broker(from);
     // A controlled shutdown ends with fencing, which can arrive in the same batch of metadata.
     if (old && old->in_controlled_shutdown) return Why::broker_shutdown;
@@ -123,9 +129,11 @@ void Reporter::mark_dirty(Partition& partition) {
 
 void Reporter::on_assignment(Partition& partition, const metadata::PartitionInfo& info) {
     mark_dirty(partition);
+
     const auto [at, fresh] = last_leader_and_isr_.try_emplace(&partition);
     const LeaderAndIsr before = std::exchange(at->second, {info.leader, info.isr, info.elr});
     const base::BrokerId id = broker_.config().id;
+
     if (!fresh && before.leader == id && info.leader != id) {
         // A starting broker replays the changes of its previous run, and does not know what it acknowledged.
         const bool serves =
@@ -133,17 +141,22 @@ void Reporter::on_assignment(Partition& partition, const metadata::PartitionInfo
         if (serves && is_planned_handover(broker_.image(), id, info))
             observer_.handed_over(describe_handover(partition, id, info.leader_epoch.value));
     }
+
     // An earlier leader may have acknowledged any record that a new leader starts with.
     if (info.leader == id && (fresh || before.leader != id)) partition.weak_acks_end = partition.log_end();
+
     if (fresh || info.leader != id) return;
     const metadata::BrokerRegistration* self = broker_.image().broker(id);
     if (!self || !self->active()) return; // The broker is replaying old metadata.
+
     // A sole replica stays "recovering" permanently. If it was in the ELR, this election was clean.
     metadata::PartitionInfo adjusted = info;
     adjusted.recovering = info.recovering && !contains(before.elr, info.leader);
+
     // After kill -9 of the process, every replica has shut down uncleanly, but none has fallen behind.
     const api::PartitionKey key{partition.name().topic, partition.name().partition.value};
     if (adjusted.recovering && observer_.resumes_after_crash(key, id)) adjusted.recovering = false;
+
     if (before.leader != info.leader) publish_leader_change(partition, before.leader, adjusted);
     if (!same_members(before.isr, info.isr)) publish_isr_change(partition, before.isr, adjusted);
 }
@@ -163,6 +176,7 @@ void Reporter::publish_isr_change(const Partition& partition, const metadata::Re
         if (!info.recovering && !contains(info.isr, id))
             reason = isr_shrink_reason(broker_.image(), id, info);
     }
+
     broker_.meter().count(info.isr.size() < before.size() ? metrics::Counter::isr_shrinks
                                                           : metrics::Counter::isr_expands);
     observer_.event(api::IsrChanged{partition.name().topic, partition.name().partition.value,
@@ -177,11 +191,13 @@ void Reporter::mark_dirty() {
 void Reporter::forget(Partition& partition) {
     changed_.erase(&partition);
     active_partitions_.erase(&partition);
+
     // A reassignment removes the leader's replica in the change that elects the next leader.
     const base::BrokerId id = broker_.config().id;
     const auto last = last_leader_and_isr_.extract(&partition);
     if (last && last.mapped().leader == id && broker_.state() == api::NodeState::online)
         observer_.handed_over(describe_handover(partition, id, partition.leader_epoch().value + 1));
+
     volume_.forget(partition);
     mark_dirty();
 }
@@ -234,6 +250,7 @@ void Reporter::report_partition(Partition& partition, base::Instant now, node::B
     broker_.meter().mark_dirty(partition); // The meter may have sampled it since the first of these changes.
     volume_.measure(partition);
     if (!partition.leads()) return; // Only the leader reports a partition.
+
     node::PartitionReport& row =
         report.partitions.emplace_back(describe(partition, now, broker_.loop().liveness_time()));
     row.damaged = broker_.coordinators().is_damaged(partition.key());

@@ -15,6 +15,7 @@ void RequestInterceptor::intercept(net::Exchange exchange, base::Buffer frame) {
     auto parsed = wire::parse_request(frame);
     if (!parsed || !wire::api_info(parsed->header.request_api_key) || parsed->header.request_api_version < 0)
         return dispatch_(std::move(exchange), std::move(frame));
+
     net::Connection& connection = exchange.connection();
     api::Exchange captured{.broker = broker_.config().id.value,
                            .client = {std::move(parsed->header.client_id).value_or("")},
@@ -24,6 +25,7 @@ void RequestInterceptor::intercept(net::Exchange exchange, base::Buffer frame) {
     const auto rule = captured.of_node || !parsed->known ? nullptr : rule_for(captured, frame);
     if (!rule && captured.api == wire::SaslHandshakeRequest::api.key) // Logins are not captured.
         return dispatch_(std::move(exchange), std::move(frame));
+
     const bool in_scope = std::ranges::any_of(capture_config_->scopes, [&](const api::CaptureScope& scope) {
         return capture::scope_matches(scope, captured.broker, captured.client.id, captured.of_node);
     });
@@ -34,6 +36,7 @@ void RequestInterceptor::intercept(net::Exchange exchange, base::Buffer frame) {
         note->loop = &broker_.loop();
         exchange.timing()->handler_data = std::move(note);
     }
+
     if (!rule) return dispatch_(std::move(exchange), std::move(frame));
     if (rule->rule.delay_ms == 0) return inject_fault(rule->rule, std::move(exchange), std::move(frame));
     hold(delayed_.emplace(delayed_.end(), broker_.loop(), std::move(exchange), std::move(frame)), rule,
@@ -44,16 +47,19 @@ void RequestInterceptor::hold(std::list<Delayed>::iterator it, std::shared_ptr<c
                               base::Instant until) {
     constexpr base::Duration poll_interval = std::chrono::milliseconds(100);
     const base::Duration left = until - std::chrono::steady_clock::now();
+
     it->timer.set_after(std::min(left, poll_interval), [this, it, rule, until] {
         const bool open = it->exchange.connection().open(),
                    lifted = is_idle() || std::ranges::count(capture_config_->rules, rule) == 0;
         if (open && !lifted && std::chrono::steady_clock::now() < until) return hold(it, rule, until);
+
         if (open) {
             inject_fault(lifted ? api::FaultRule() : rule->rule, std::move(it->exchange),
                          std::move(it->frame));
         }
         delayed_.erase(it);
     });
+
     // Keep later requests from overtaking it.
     it->exchange.connection().mute_for(std::min(left, 2 * poll_interval));
 }
@@ -67,12 +73,14 @@ std::shared_ptr<capture::RequestTrace> RequestInterceptor::make_trace(api::Excha
         note = std::move(trace_pool_.back());
         trace_pool_.pop_back();
     }
+
     api::Exchange& entry = *note->exchange;
     entry.broker = captured.broker;
     entry.client.id = std::move(captured.client.id);
     entry.of_node = captured.of_node;
     entry.api = captured.api;
     entry.version = captured.version;
+
     // Copy the frame now, because the leader modifies produced batches in place.
     entry.request = capture::capture_request_frame(frame, std::move(entry.request.bytes));
     entry.response = {};
@@ -85,12 +93,14 @@ std::shared_ptr<const capture::ArmedRule> RequestInterceptor::rule_for(api::Exch
         const metadata::TopicInfo* topic = broker_.image().topic(id);
         return topic ? topic->name : std::string();
     };
+
     std::vector<std::string> topics;
     for (const auto& armed : capture_config_->rules) {
         const api::FaultRule& rule = armed->rule;
         if (rule.api != captured.api || (rule.broker != 0 && rule.broker != captured.broker) ||
             (!rule.client.empty() && rule.client != captured.client.id))
             continue;
+
         if (!rule.topic.empty() && captured.request.size == 0) {
             captured.request = capture::capture_request_frame(frame);
             capture::add_topics(capture::inspect_request(captured), names, 1000, topics);
@@ -99,6 +109,7 @@ std::shared_ptr<const capture::ArmedRule> RequestInterceptor::rule_for(api::Exch
             armed->should_trigger(broker_.rng()))
             return armed;
     }
+
     return nullptr;
 }
 
@@ -110,8 +121,10 @@ void RequestInterceptor::inject_fault(const api::FaultRule& rule, net::Exchange 
     if (rule.error == kafka::ErrorCode::none || rule.api == wire::ProduceRequest::api.key ||
         rule.api == wire::FetchRequest::api.key)
         return dispatch_(std::move(exchange), std::move(frame));
+
     const auto parsed = wire::parse_request(frame);
     node::Request request(std::move(exchange), parsed->header, frame, parsed->body);
+
     const wire::Inspection body =
         wire::inspect(parsed->body, request.version(), *wire::make_request(rule.api));
     if (body.error) return request.close_connection(body.error->detail);
@@ -122,11 +135,13 @@ void RequestInterceptor::on_request_done(const net::Connection& connection,
                                          const net::RequestTiming& timing) {
     auto& note = *static_cast<capture::RequestTrace*>(timing.handler_data.get());
     if (!note.exchange) return;
+
     api::Exchange& entry = *note.exchange;
     using namespace std::chrono;
     entry.time_us = duration_cast<microseconds>(system_clock::now().time_since_epoch() -
                                                 (steady_clock::now() - timing.received))
                         .count();
+
     if (std::exchange(note.connection, connection.id()) != connection.id()) {
         entry.client = {.id = std::move(entry.client.id), .listener = connection.listener()};
         entry.from = connection.remote().text();
@@ -136,11 +151,13 @@ void RequestInterceptor::on_request_done(const net::Connection& connection,
         entry.client.software = client->name.software;
         entry.client.version = client->name.version;
     }
+
     entry.client.principal = connection.caller.principal.text();
     entry.latency = latency_split_of(timing);
     entry.broken_off = timing.aborted;
     entry.rule = note.rule ? note.rule->key.id : 0;
     request_capture_->keep(entry);
+
     // The handler of an aborted request may still write to its trace, so that trace is not reused.
     constexpr std::size_t max_spare_traces = 1024, max_spare_bytes = 4096;
     if (!timing.aborted && trace_pool_.size() < max_spare_traces &&

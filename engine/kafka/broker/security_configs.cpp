@@ -29,13 +29,16 @@ void add_sasl_configs(metadata::StaticConfig& settings, const node::Config& conf
     const std::string enabled =
         comma_separated(enabled_sasl_mechanisms(metadata::config_layers(image, config.id, config.settings)));
     const std::string of_iam = fmt::format("{},OAUTHBEARER", iam::msk_iam);
+
     bool has_iam = false, has_other = false;
     for (const node::Listener& listener : node::listeners_of(config)) {
         if (!base::requires_sasl(listener.protocol)) continue;
+
         const bool is_iam = node::listener_kind(listener.name) == api::ListenerKind::iam;
         (is_iam ? has_iam : has_other) = true;
         settings[listener_scoped_key(listener.name, mechanisms_key)] = is_iam ? of_iam : enabled;
     }
+
     // A value that the user has set is reported unchanged; the listeners' keys above take precedence over it.
     settings.try_emplace(mechanisms_key,
                          has_iam && !has_other ? of_iam : comma_separated(enabled_sasl_mechanisms({})));
@@ -43,8 +46,10 @@ void add_sasl_configs(metadata::StaticConfig& settings, const node::Config& conf
 
 void add_tls_configs(metadata::StaticConfig& settings, const node::Config& config) {
     constexpr const char* client_auth_names[] = {"none", "requested", "required"};
+
     for (const node::Listener& listener : node::listeners_of(config)) {
         if (!listener.tls) continue;
+
         const char* client_auth = client_auth_names[static_cast<std::size_t>(listener.tls->client_auth())];
         settings[listener_scoped_key(listener.name, "ssl.client.auth")] = client_auth;
         if (listener.name == config.in_cluster_listener)
@@ -71,11 +76,13 @@ void add_security_configs(metadata::StaticConfig& settings, const node::Config& 
                           const metadata::ClusterImage& image) {
     // The authorizer is always enabled and behaves like the Kafka class named here.
     settings["authorizer.class.name"] = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+
     // Kafka lists these two only when they are set. Their defaults here are MSK's.
     for (const char* key : {"allow.everyone.if.no.acl.found", "super.users"}) {
         const auto* definition = metadata::find_config(metadata::ConfigResourceType::broker, key);
         settings.try_emplace(key, definition->default_value.value_or(""));
     }
+
     add_sasl_configs(settings, config, image);
     add_tls_configs(settings, config);
 }

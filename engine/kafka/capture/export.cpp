@@ -61,6 +61,7 @@ TcpEndpoint parse_tcp_endpoint(const std::string& text) {
 std::string json_line(const api::Exchange& it) {
     std::vector<std::string> topics;
     for (const std::string& topic : it.topics) topics.push_back(in_quotes(topic));
+
     const api::LatencySplit& time = it.latency;
     return fmt::format(R"({{"number":{},"time_us":{},"broker":{},"api":"{}","version":{},"topics":[{}],)",
                        it.number, it.time_us, it.broker, wire::api_name(it.api), it.version,
@@ -83,6 +84,7 @@ std::string pcap(const std::vector<api::Exchange>& exchanges) {
         TcpEndpoint from, to;
         const api::Frame* frame;
     };
+
     std::vector<TimedFrame> all;
     for (const api::Exchange& it : exchanges) {
         const TcpEndpoint client = parse_tcp_endpoint(it.from), broker{parse_tcp_endpoint(it.to).first, 9092};
@@ -91,28 +93,34 @@ std::string pcap(const std::vector<api::Exchange>& exchanges) {
             all.push_back({it.time_us + it.latency.total() / 1000, broker, client, &it.response});
     }
     std::ranges::stable_sort(all, {}, &TimedFrame::time_us);
+
     constexpr std::size_t headers = 40, longest_segment = 60'000;
     std::string out;
     put_be<std::uint32_t>(
         out, {0xa1b2c3d4, 0x0002'0004, 0, 0, 0xffff, 101}); // magic, version, zone, accuracy, snaplen, raw IP
+
     std::map<std::pair<TcpEndpoint, TcpEndpoint>, std::uint64_t> sequences;
     for (const auto& [time_us, from, to, frame] : all) {
         std::string stream;
         put_be<std::uint32_t>(stream, {frame->bytes.size()});
         stream += base::as_text(frame->bytes);
+
         for (std::size_t at = 0; at < stream.size(); at += longest_segment) {
             const std::string_view segment = std::string_view(stream).substr(at, longest_segment);
             const std::uint64_t size = headers + segment.size(), time = static_cast<std::uint64_t>(time_us);
             put_be<std::uint32_t>(out, {time / 1'000'000, time % 1'000'000, size, size});
+
             put_be<std::uint16_t>(out, {0x4500, size, 0, 0x4000, 0x4006, 0}); // IPv4, not fragmented, TCP
             put_be<std::uint32_t>(out, {from.first, to.first});
             put_be<std::uint16_t>(out, {from.second, to.second});
             put_be<std::uint32_t>(out, {1 + sequences[{from, to}], 1 + sequences[{to, from}]});
             put_be<std::uint16_t>(out, {0x5018, 0xffff, 0, 0}); // TCP flags PSH and ACK, window size
+
             out += segment;
             sequences[{from, to}] += segment.size();
         }
     }
+
     return out;
 }
 

@@ -40,6 +40,7 @@ std::vector<base::Byte> copy_first_bytes(std::span<const base::Buffer> parts, st
                 bytes.resize(at);
         }
     }
+
     return bytes;
 }
 
@@ -69,6 +70,7 @@ void inspect_first_batch(wire::Field& records, base::Bytes frame, bool flexible)
         std::size_t size;
         const char* about;
     };
+
     // clang-format off
     constexpr Part parts[] = {
         {"base_offset", 8, "Offset of the batch's first record, assigned by the leader."},
@@ -85,12 +87,15 @@ void inspect_first_batch(wire::Field& records, base::Bytes frame, bool flexible)
         {"base_sequence", 4, "Sequence number of the first record, used to detect duplicates."},
         {"record_count", 4, "Records in this batch."},
     };
+
     // clang-format on
     constexpr std::size_t header = 61;
     if (records.end - records.begin < header + sizeof(std::int32_t) + 1) return;
+
     std::size_t at = records.begin + (flexible ? 0 : sizeof(std::int32_t));
     while (flexible && frame[at++] >= 0x80 && at <= records.begin + sizeof(std::int32_t))
         continue; // Skip the varint length.
+
     records.kind = wire::FieldKind::structure;
     for (const auto& [name, size, about] : parts) {
         const std::int64_t value =
@@ -100,6 +105,7 @@ void inspect_first_batch(wire::Field& records, base::Bytes frame, bool flexible)
              std::to_string(std::string_view(name) == "crc" ? value & 0xffffffff : value)});
         at += size;
     }
+
     records.children.push_back({"rest", wire::FieldKind::records, at, records.end,
                                 "The records (possibly compressed) and any further batches.", "..."});
 }
@@ -116,12 +122,15 @@ wire::Field inspect_frame(const api::Frame& frame, wire::Message& header, std::i
                           std::unique_ptr<wire::Message> body, std::int16_t version) {
     wire::Field whole;
     if (frame.bytes.empty()) return whole;
+
     const auto bytes = base::Buffer::copy_of(frame.bytes);
     whole.children.emplace_back(wire::inspect(bytes, header_version, header).root).name = "header";
     if (!body || !body->info().versions.contain(version)) return whole;
+
     const std::size_t at = whole.children[0].end;
     wire::Field& read = whole.children.emplace_back(wire::inspect(bytes.slice(at), version, *body).root);
     read.name = "body";
+
     // The field at the truncation point has no value.
     if (frame.kept == Kept::header)
         std::erase_if(read.children, [](const wire::Field& one) { return one.value.empty(); });
@@ -162,16 +171,19 @@ api::Frame capture_request_frame(const base::Buffer& frame, std::vector<base::By
             static_cast<std::int64_t>(frame.size()), Kept::header,
             copy_first_bytes({&frame, 1}, parsed && parsed->known ? frame.size() - parsed->body.size() : 8)};
     }
+
     if (frame.size() <= max_untruncated_bytes) {
         reusable_buffer.assign(frame.bytes().begin(), frame.bytes().end());
         return {static_cast<std::int64_t>(frame.size()), Kept::whole, std::move(reusable_buffer)};
     }
     if (api != wire::ProduceRequest::api.key) return frame_of(frame.size(), {frame});
+
     const auto parsed = wire::parse_request(frame);
     wire::ProduceRequest request;
     if (!parsed || !parsed->known ||
         !wire::decode_prefix(parsed->body, parsed->header.request_api_version, request, wire::client_limits))
         return frame_of(frame.size(), {frame});
+
     for (auto& topic : request.topic_data)
         for (auto& partition : topic.partition_data) truncate_record_bytes(partition.records);
     const wire::RequestHeader& header = parsed->header;
@@ -186,6 +198,7 @@ api::Frame capture_response_frame(const api::Exchange& exchange, const base::Buf
         const std::size_t harmless = sizeof(std::int32_t) + is_flexible(exchange) + sizeof(kafka::ErrorCode);
         return {static_cast<std::int64_t>(size), Kept::header, copy_first_bytes(frame, harmless)};
     }
+
     if (size <= max_untruncated_bytes) return frame_of(size, frame);
     if (const auto* fetch = dynamic_cast<const wire::FetchResponse*>(message))
         return frame_of(size, encode_with_truncated_records(*fetch, frame, exchange.version));

@@ -28,15 +28,18 @@ std::map<TopicAndIndex, const wire::Field*> partitions_in(const wire::Field& fra
     const wire::Field* body = child(frame, "body");
     const wire::Field* topics = body ? child(*body, list) : nullptr;
     if (!topics) return found;
+
     for (const wire::Field& topic : topics->children) {
         std::vector<std::string> name;
         add_topics({.name = "topics", .kind = wire::FieldKind::array, .children = {topic}}, names, 1, name);
         if (name.empty()) continue;
+
         for (const wire::Field& partition : topic.children.back().children) {
             if (!partition.children.empty())
                 found[{name[0], integer_child(partition, partition.children[0].name)}] = &partition;
         }
     }
+
     return found;
 }
 
@@ -88,6 +91,7 @@ void RequestCapture::expire(base::Instant now) {
 void RequestCapture::arm(const std::vector<api::FaultRow>& faults) {
     const std::lock_guard lock(mutex_);
     const auto before = std::exchange(rules_, {});
+
     for (const api::FaultRow& fault : faults) {
         if (fault.kind != api::FaultKind::rule) continue;
         const auto known = std::ranges::find(before, fault.key, &ArmedRule::key);
@@ -95,6 +99,7 @@ void RequestCapture::arm(const std::vector<api::FaultRow>& faults) {
                              ? *known
                              : std::shared_ptr<ArmedRule>(new ArmedRule{fault.key, fault.rule}));
     }
+
     publish();
 }
 
@@ -108,6 +113,7 @@ std::vector<api::RuleStatus> RequestCapture::rules() const {
 api::WireResponse RequestCapture::read(const api::ReadWire& query, const TopicNames& names) {
     auto kept = ring_.since(query.after);
     if (kept.empty()) return {{}, query.after, 0};
+
     api::WireResponse result{
         {}, kept.back().unpack_summary().number, kept.front().unpack_summary().number - query.after - 1};
     if (query.newest) std::ranges::reverse(kept);
@@ -116,13 +122,16 @@ api::WireResponse RequestCapture::read(const api::ReadWire& query, const TopicNa
         if (!scope_matches(query.scope, it.broker, it.client.id, it.of_node) ||
             (query.api >= 0 && query.api != it.api))
             continue;
+
         fill_summary(it = packed.unpack(), names);
         if (!matches_query(query, it)) continue;
+
         api::Exchange& added = result.exchanges.emplace_back(std::move(it));
         if (std::ssize(result.exchanges) < query.limit) continue;
         if (!query.newest) result.last = added.number;
         break;
     }
+
     if (query.newest) std::ranges::reverse(result.exchanges);
     return result;
 }
@@ -130,16 +139,20 @@ api::WireResponse RequestCapture::read(const api::ReadWire& query, const TopicNa
 api::WireResponse RequestCapture::follow(std::uint64_t number, const TopicNames& names) {
     constexpr std::int16_t produce = 0, fetch = 1;
     constexpr std::uint64_t near = 2000;
+
     const auto kept = ring_.since(number - std::min(number, near));
     const auto found =
         std::ranges::find(kept, number, [](const Ring::Packed& it) { return it.unpack_summary().number; });
     if (found == kept.end()) return {};
+
     api::Exchange first = found->unpack();
     fill_summary(first, names);
     api::WireResponse result{{first}};
+
     const wire::Field response = inspect_response(first);
     const auto written = partitions_in(response, "responses", names);
     if (first.api != produce || written.empty()) return result;
+
     const TopicAndIndex& place = written.begin()->first;
     const std::int64_t offset = integer_child(*written.begin()->second, "base_offset");
     if (offset < 0) return result;
@@ -150,6 +163,7 @@ api::WireResponse RequestCapture::follow(std::uint64_t number, const TopicNames&
         const api::Exchange one = packed.unpack();
         if (one.number > number + near) break;
         if (one.api != fetch || one.time_us + one.latency.total() / 1000 < first.time_us) continue;
+
         const wire::Field request = inspect_request(one);
         const auto requested = partitions_in(request, "topics", names);
         if (requested.contains(place) && integer_child(*requested.at(place), "fetch_offset") > offset) {
@@ -161,6 +175,7 @@ api::WireResponse RequestCapture::follow(std::uint64_t number, const TopicNames&
             carriers[one.from] = one;
         }
     }
+
     for (api::Exchange& one : result.exchanges) fill_summary(one, names);
     return result;
 }

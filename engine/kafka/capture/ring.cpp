@@ -75,6 +75,7 @@ void Ring::keep(api::Exchange& exchange) {
         else
             size += sizeof(std::uint32_t) + part.size();
     });
+
     const std::lock_guard lock(mutex_);
     if (blocks_.empty() || blocks_.back().used + sizeof size + size > blocks_.back().bytes.size()) {
         const std::size_t wanted = std::max(block_bytes, sizeof size + size);
@@ -82,8 +83,10 @@ void Ring::keep(api::Exchange& exchange) {
             size_ -= blocks_.front().bytes.size();
         blocks_.push_back({base::Buffer::uninitialised(wanted)});
     }
+
     Block& block = blocks_.back();
     block.last = exchange.number = ++last_number_;
+
     base::Byte* at = &block.bytes.writable()[block.used];
     pack_field(at, size);
     for_each_stored_field(exchange, true, [&](const auto& part) { pack_field(at, part); });
@@ -100,6 +103,7 @@ std::vector<Ring::Packed> Ring::since(std::uint64_t after) const {
     const std::vector<Block> blocks(std::ranges::upper_bound(blocks_, after, {}, &Block::last),
                                     blocks_.end());
     lock.unlock();
+
     std::vector<Packed> found;
     for (const Block& block : blocks) {
         for (std::size_t at = 0, size = 0; at < block.used; at += sizeof size + size) {
@@ -110,6 +114,7 @@ std::vector<Ring::Packed> Ring::since(std::uint64_t after) const {
             if (number > after) found.push_back({block.bytes.slice(at + sizeof size, size)});
         }
     }
+
     return found;
 }
 

@@ -46,6 +46,7 @@ public:
             child(*request_, std::string_view(name) == "coordinators" ? "coordinator_keys" : name);
         if (!list && std::string_view(name) == "partitions") list = child(*request_, "partition_indexes");
         if (!list || std::string_view(name) == "configs") return;
+
         const wire::Field* const around = request_;
         v.start(list->children.size());
         for (const wire::Field& element : list->children) {
@@ -82,12 +83,15 @@ bool request_has_topics(std::int16_t api) {
         const auto request = wire::make_request(api);
         const std::int16_t version = request->info().versions.max;
         wire::sample(*request, version, rng);
+
         api::Exchange sample{.api = api, .version = version};
         for (const base::Buffer& part : wire::encode_request(0, {}, *request, version))
             sample.request.bytes.insert(sample.request.bytes.end(), part.data(), part.data() + part.size());
+
         fill_summary(sample, [](const base::Uuid& id) { return id.text(); });
         if (!sample.topics.empty()) return true;
     }
+
     return false;
 }
 
@@ -140,6 +144,7 @@ bool supports_error_injection(std::int16_t api) {
 std::string problem_of(const api::FaultRule& rule) {
     const bool refuses = rule.error != kafka::ErrorCode::none;
     const bool closes = rule.close != api::FaultRule::Close::never;
+
     if (!wire::make_request(rule.api)) return "Brokers do not serve this API.";
     if (!refuses && !closes && rule.delay_ms == 0)
         return "A rule needs an action: a delay, an error, closing the connection or dropping the response.";
@@ -150,6 +155,7 @@ std::string problem_of(const api::FaultRule& rule) {
     }
     if (!rule.topic.empty() && !request_has_topics(rule.api))
         return fmt::format("{} requests have no topic to filter by.", wire::api_name(rule.api));
+
     if (rule.delay_ms < 0 || rule.delay_ms > 600'000) return "The delay must be at most ten minutes.";
     if (rule.amount < 1) return "The rule's frequency must be a positive integer.";
     if (rule.when == api::FaultRule::When::percent && rule.amount > 100)
@@ -159,15 +165,18 @@ std::string problem_of(const api::FaultRule& rule) {
 
 std::string describe_rule(const api::FaultRule& rule) {
     using enum api::FaultRule::When;
+
     std::string text(wire::api_name(rule.api));
     if (!rule.topic.empty()) text += " of " + rule.topic;
     if (!rule.client.empty()) text += " by " + rule.client;
     if (rule.broker != 0) text += fmt::format(" at broker {}", rule.broker);
+
     text += ':';
     if (rule.delay_ms > 0) text += fmt::format(" {} ms late,", rule.delay_ms);
     if (rule.error != kafka::ErrorCode::none) text += fmt::format(" {},", kafka::name(rule.error));
     if (rule.close == api::FaultRule::Close::before_handling) text += " connection closed,";
     if (rule.close == api::FaultRule::Close::after_handling) text += " response dropped,";
+
     if (rule.when == percent) return text + fmt::format(" {} %", rule.amount);
     if (rule.amount == 1) return text + (rule.when == every ? " always" : " once");
     return text + (rule.when == every ? " every " : " number ") + std::to_string(rule.amount);

@@ -31,12 +31,14 @@ Awaitable<base::Result<>> send_admin_request(std::shared_ptr<ClusterClient::Stat
     if (!node && is_controller_request(request.info())) {
         const auto any = co_await state->any_connection();
         if (!any) co_return any.error();
+
         // KRaft brokers, which have DescribeQuorum, forward these requests to the controller (KIP-590).
         if (!(*any)->version_for(wire::DescribeQuorumRequest::api) &&
             (*any)->version_for(wire::MetadataRequest::api)) {
             const std::vector<std::string> no_topics;
             const auto metadata = co_await state->refresh_metadata(no_topics);
             if (!metadata) co_return metadata.error();
+
             if (const auto endpoint = state->endpoint_of(metadata->controller)) {
                 const auto controller = co_await state->connection_to(*endpoint);
                 if (!controller) co_return controller.error();
@@ -44,6 +46,7 @@ Awaitable<base::Result<>> send_admin_request(std::shared_ptr<ClusterClient::Stat
             }
         }
     }
+
     was_sent = true;
     co_return co_await state->send_request(node, request, response);
 }

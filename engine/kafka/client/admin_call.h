@@ -27,10 +27,12 @@ call_with_retries(std::shared_ptr<ClusterClient::State> state, Request request, 
                   base::Duration topic_timeout, std::optional<std::int32_t> node = {}) {
     Retry retry(state->context, state->options, topic_timeout);
     bool sent_before = false;
+
     for (;;) {
         bool was_sent = false;
         Response response;
         base::Error error;
+
         const auto done = co_await send_admin_request(state, node, request, response, was_sent);
         if (done) {
             // An attempt whose response was lost may have succeeded, so `error_of` needs to know whether this
@@ -40,6 +42,7 @@ call_with_retries(std::shared_ptr<ClusterClient::State> state, Request request, 
         } else {
             error = done.error();
         }
+
         sent_before |= was_sent;
         if (state->closed || !retry.allows(error)) co_return error;
         co_await retry.pause();

@@ -22,11 +22,13 @@ std::vector<Node> nodes_of(const wire::MetadataResponse& response) {
     for (const auto& broker : response.brokers) {
         const bool valid_port = broker.port > 0 && broker.port <= std::numeric_limits<std::uint16_t>::max();
         if (broker.node_id < 0 || !valid_port || !ids.insert(broker.node_id).second) continue;
+
         Node& node = nodes.emplace_back();
         node.id = broker.node_id;
         node.endpoint = net::Endpoint(printable(broker.host), static_cast<std::uint16_t>(broker.port));
         if (broker.rack) node.rack = printable(*broker.rack);
     }
+
     return nodes;
 }
 
@@ -37,9 +39,11 @@ Topic topic_of(const wire::MetadataResponse::MetadataResponseTopic& from) {
     topic.name = from.name.value_or("");
     topic.id = from.topic_id;
     topic.internal = from.is_internal;
+
     topic.partitions.resize(from.partitions.size());
     for (std::size_t i = 0; i < topic.partitions.size(); ++i)
         topic.partitions[i].index = static_cast<std::int32_t>(i);
+
     for (const auto& p : from.partitions) {
         if (static_cast<std::size_t>(p.partition_index) >= topic.partitions.size()) continue;
         Partition& partition = topic.partitions[static_cast<std::size_t>(p.partition_index)];
@@ -49,6 +53,7 @@ Topic topic_of(const wire::MetadataResponse::MetadataResponseTopic& from) {
         partition.isr = p.isr_nodes;
         partition.offline = p.offline_replicas;
     }
+
     return topic;
 }
 
@@ -57,6 +62,7 @@ wire::MetadataRequest metadata_request(const std::optional<std::vector<std::stri
     wire::MetadataRequest request;
     request.allow_auto_topic_creation = may_create;
     if (!topics) return request;
+
     request.topics.emplace();
     for (const std::string& name : *topics) {
         wire::MetadataRequest::MetadataRequestTopic topic;
@@ -77,6 +83,7 @@ wire::ListOffsetsRequest offsets_request(const std::string& topic,
         requested.timestamp = timestamp;
         in_topic.partitions.push_back(requested);
     }
+
     wire::ListOffsetsRequest request;
     request.isolation_level = read_committed ? 1 : 0;
     request.timeout_ms = 30'000;
@@ -139,10 +146,12 @@ Awaitable<base::Result<>> ClusterClient::State::send_request(std::optional<std::
                                                              wire::Message& response) {
     const auto self = shared_from_this();
     if (!node) co_return co_await send_to_any_broker(request, response);
+
     if (!nodes.contains(*node)) {
         const std::vector<std::string> no_topics;
         (void)co_await refresh_metadata(no_topics);
     }
+
     if (const auto endpoint = endpoint_of(*node)) {
         const auto connection = co_await connection_to(*endpoint);
         if (connection) co_return co_await (*connection)->call(request, response);
@@ -155,6 +164,7 @@ Awaitable<base::Result<>> ClusterClient::State::send_request(std::optional<std::
 Awaitable<base::Result<Metadata>>
 ClusterClient::State::refresh_metadata(std::optional<std::vector<std::string>> names, bool may_create) {
     const auto self = shared_from_this();
+
     const wire::MetadataRequest request = metadata_request(names, may_create);
     wire::MetadataResponse response;
     const auto done = co_await send_to_any_broker(request, response, options.metadata_timeout);
@@ -164,16 +174,20 @@ ClusterClient::State::refresh_metadata(std::optional<std::vector<std::string>> n
         co_return base::Error(kafka::ErrorCode::unknown_server_error,
                               fmt::format("the cluster lists more than {} brokers", max_brokers));
     }
+
     Metadata found;
     found.cluster_id = printable(response.cluster_id.value_or(""));
     if (options.connection.cluster_id.empty()) options.connection.cluster_id = found.cluster_id;
     found.controller = response.controller_id;
     found.nodes = nodes_of(response);
+
     nodes.clear();
     for (const Node& node : found.nodes) nodes[node.id] = node;
+
     std::set<std::string> requested, seen;
     if (names) requested.insert(names->begin(), names->end());
     if (!names) topics.clear();
+
     std::optional<base::Error> bad;
     for (const auto& entry : response.topics) {
         const std::string name = entry.name.value_or("");
@@ -181,6 +195,7 @@ ClusterClient::State::refresh_metadata(std::optional<std::vector<std::string>> n
             names ? requested.contains(name)
                   : !name.empty() && name.size() <= max_topic_name_length && name == printable(name);
         if (!plausible || !seen.insert(name).second) continue;
+
         const auto code = static_cast<kafka::ErrorCode>(entry.error_code);
         // A topic without a leader is still cached. The missing leader is reported when it is needed.
         if (code == kafka::ErrorCode::none || code == kafka::ErrorCode::leader_not_available) {
@@ -191,6 +206,7 @@ ClusterClient::State::refresh_metadata(std::optional<std::vector<std::string>> n
             if (names) bad = base::Error(code, fmt::format("topic {}: {}", name, kafka::message(code)));
         }
     }
+
     if (bad) co_return *bad;
     co_return found;
 }
@@ -199,11 +215,14 @@ Awaitable<base::Result<Topic>> ClusterClient::State::topic(std::string name) {
     const auto self = shared_from_this();
     Retry retrying = retry();
     const std::vector<std::string> requested(1, name);
+
     for (;;) {
         const auto known = topics.find(name);
         if (known != topics.end()) co_return known->second;
+
         const auto refreshed = co_await refresh_metadata(requested);
         if (refreshed && topics.contains(name)) continue;
+
         const base::Error error = refreshed ? missing_in_response("topic " + name) : refreshed.error();
         if (closed || !retrying.allows(error)) co_return error;
         co_await retrying.pause();
@@ -225,6 +244,7 @@ Awaitable<base::Result<Leader>> ClusterClient::State::find_leader(std::string to
         if (!fetched) co_return fetched.error();
         topics[topic_name] = *fetched;
     }
+
     auto found = leader_in(topics[topic_name], partition);
     if (!found) invalidate_topic(topic_name);
     co_return found;
@@ -235,11 +255,13 @@ base::Result<Leader> ClusterClient::State::leader_in(const Topic& known, std::in
         return base::Error(kafka::ErrorCode::unknown_topic_or_partition,
                            fmt::format("topic {} has no partition {}", known.name, partition));
     }
+
     const auto endpoint = endpoint_of(known.partitions[static_cast<std::size_t>(partition)].leader);
     if (!endpoint) {
         return base::Error(kafka::ErrorCode::leader_not_available,
                            fmt::format("partition {}-{} has no leader now", known.name, partition));
     }
+
     Leader found;
     found.endpoint = *endpoint;
     return found;
@@ -250,11 +272,13 @@ ClusterClient::State::connect_to_leader(Connections& all, std::string topic_name
     const auto self = shared_from_this();
     auto found = co_await find_leader(topic_name, partition);
     if (!found) co_return found.error();
+
     auto connection = co_await pooled_connection(all, found->endpoint);
     if (!connection) {
         invalidate_topic(topic_name);
         co_return connection.error();
     }
+
     found->connection = std::move(*connection);
     co_return std::move(*found);
 }
@@ -295,6 +319,7 @@ Awaitable<base::Result<>> request_offsets(std::shared_ptr<ClusterClient::State> 
                                           const wire::ListOffsetsRequest& request, Offsets& found) {
     const auto connection = co_await state->connection_to(std::move(endpoint));
     if (!connection) co_return connection.error();
+
     // Older brokers take max_timestamp for a time, and return their first record (KIP-734).
     constexpr std::int16_t first_version_with_max_timestamp = 7;
     const auto version = (*connection)->version_for(wire::ListOffsetsRequest::api);
@@ -303,9 +328,11 @@ Awaitable<base::Result<>> request_offsets(std::shared_ptr<ClusterClient::State> 
         co_return base::Error(kafka::ErrorCode::unsupported_version,
                               "looking up the largest timestamp needs Kafka 3.0 or later");
     }
+
     wire::ListOffsetsResponse response;
     const auto done = co_await (*connection)->call(request, response);
     if (!done) co_return done.error();
+
     base::Result<> outcome;
     for (const auto& topic : response.topics) {
         for (const auto& entry : topic.partitions) {
@@ -314,6 +341,7 @@ Awaitable<base::Result<>> request_offsets(std::shared_ptr<ClusterClient::State> 
                 continue;
             }
             if (entry.offset < -1 || entry.offset > max_plausible_offset) continue;
+
             PartitionOffset& offset = found[entry.partition_index];
             offset.partition = entry.partition_index;
             offset.offset = entry.offset;
@@ -321,6 +349,7 @@ Awaitable<base::Result<>> request_offsets(std::shared_ptr<ClusterClient::State> 
             offset.leader_epoch = entry.leader_epoch;
         }
     }
+
     co_return outcome;
 }
 
@@ -336,21 +365,25 @@ ClusterClient::State::list_offsets(std::string topic_name, std::vector<std::int3
         if (!known) co_return known.error();
         for (const Partition& partition : known->partitions) partitions.push_back(partition.index);
     }
+
     const base::Instant elected =
         std::chrono::steady_clock::now() + std::chrono::seconds(2); // Allow time for leader election.
     Offsets found;
     Retry retrying = retry();
+
     for (;;) {
         base::Error error = missing_in_response("every partition of " + topic_name);
         std::map<net::Endpoint, std::vector<std::int32_t>> by_leader;
         const auto current = co_await topic(topic_name);
         if (!current) co_return current.error();
+
         for (const std::int32_t partition : partitions) {
             if (found.contains(partition)) continue;
             const auto leader = leader_in(*current, partition);
             if (leader) by_leader[leader->endpoint].push_back(partition);
             if (!leader) error = leader.error();
         }
+
         for (const auto& [endpoint, requested] : by_leader) {
             const wire::ListOffsetsRequest request =
                 offsets_request(topic_name, requested, timestamp, read_committed);
@@ -359,16 +392,19 @@ ClusterClient::State::list_offsets(std::string topic_name, std::vector<std::int3
             for (const std::int32_t partition : requested) found.insert(answered.extract(partition));
             if (!done) error = done.error();
         }
+
         const auto known = [&](std::int32_t partition) { return found.contains(partition); };
         if (std::all_of(partitions.begin(), partitions.end(), known)) break;
         if (offline && !found.empty() && by_leader.empty() &&
             error.code == kafka::ErrorCode::leader_not_available &&
             std::chrono::steady_clock::now() > elected)
             break;
+
         invalidate_topic(topic_name);
         if (closed || !retrying.allows(error)) co_return error;
         co_await retrying.pause();
     }
+
     std::vector<PartitionOffset> offsets;
     for (const std::int32_t partition : partitions) {
         if (found.contains(partition))

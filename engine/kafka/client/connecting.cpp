@@ -63,9 +63,11 @@ std::shared_ptr<ConnectionAttempt> join_attempt(ClusterClient::State& state, con
                                                 const std::shared_ptr<boost::asio::steady_timer>& waiter) {
     const auto [at, is_new] = state.attempts.try_emplace(std::make_pair(pool, endpoint));
     if (is_new) at->second = std::make_shared<ConnectionAttempt>();
+
     const auto attempt = at->second;
     attempt->endpoint = endpoint;
     attempt->waiters.push_back(waiter);
+
     if (is_new) {
         boost::asio::co_spawn(state.context, run_attempt(state.shared_from_this(), attempt, pool),
                               boost::asio::detached);
@@ -122,17 +124,20 @@ Awaitable<base::Result<std::shared_ptr<Connection>>>
 ClusterClient::State::dedicated_connection(net::Endpoint endpoint) {
     const auto self = shared_from_this();
     if (closed) co_return client_closed();
+
     auto connection = Connection::create(context, std::move(endpoint), options.connection);
     connecting.insert(connection);
     auto ready = co_await connection->establish();
     if (ready) ready = co_await connection->negotiate();
     connecting.erase(connection);
+
     if (closed) co_return client_closed();
     if (ready) {
         reached_broker = true;
         options.bootstrap_timeout = base::Duration();
         co_return connection;
     }
+
     base::Error error = ready.error();
     const ConnectionSetup& setup = connection->setup();
     if (!reached_broker && !options.connection.tls && setup.stage == SetupStage::api_versions &&
@@ -149,10 +154,12 @@ ClusterClient::State::pooled_connection(Connections& all, net::Endpoint endpoint
     const auto self = shared_from_this();
     const auto known = all.find(endpoint);
     if (known != all.end() && is_reusable(*known->second)) co_return known->second;
+
     const auto timer = std::make_shared<boost::asio::steady_timer>(context, base::Instant::max());
     const auto attempt = join_attempt(*this, &all, endpoint, timer);
     while (!attempt->outcome) co_await timer->async_wait(net::awaiting);
     if (closed) co_return client_closed();
+
     std::erase_if(all, [](const auto& entry) { return !entry.second->open(); });
     if (*attempt->outcome) all[endpoint] = **attempt->outcome;
     co_return *attempt->outcome;
@@ -162,16 +169,19 @@ Awaitable<base::Result<std::shared_ptr<Connection>>> ClusterClient::State::any_c
     const auto self = shared_from_this();
     for (const auto& entry : connections)
         if (is_reusable(*entry.second)) co_return entry.second;
+
     const std::vector<net::Endpoint> candidates = candidates_of(*this);
     const auto timer = std::make_shared<boost::asio::steady_timer>(context);
     const auto is_running = [](const auto& attempt) { return !attempt->outcome; };
     Attempts started;
+
     for (;;) {
         if (closed) co_return client_closed();
         if (const ConnectionAttempt* decisive = decisive_attempt(started)) {
             if (*decisive->outcome) connections[decisive->endpoint] = **decisive->outcome;
             co_return *decisive->outcome;
         }
+
         if (started.size() < candidates.size()) {
             started.push_back(join_attempt(*this, &connections, candidates[started.size()], timer));
             timer->expires_after(next_candidate_delay);

@@ -67,10 +67,12 @@ Awaitable<base::Result<>> verify_cluster_id(Connection::State& connection) {
 base::Result<> Connection::State::send(std::int32_t correlation, const wire::Message& request,
                                        std::int16_t version) {
     if (!open) return base::Error(kafka::ErrorCode::network_exception, close_reason);
+
     base::Buffers frame = wire::encode_request(correlation, options.client_id, request, version);
     base::Buffer length = base::Buffer::uninitialised(4);
     base::store_be(length.writable().data(), static_cast<std::int32_t>(base::total_size(frame)));
     frame.insert(frame.begin(), std::move(length));
+
     if (must_hold(request))
         held_frames.push_back(std::move(frame));
     else
@@ -96,12 +98,15 @@ void Connection::State::queue(base::Buffers&& frame) {
 
 void Connection::State::write() {
     if (writing || unsent.empty() || frozen() || !open) return;
+
     write_immediately();
     if (unsent.empty()) return;
+
     writing = true;
     in_flight.swap(unsent);
     std::vector<boost::asio::const_buffer> parts;
     for (const base::Buffer& part : in_flight) parts.emplace_back(part.data(), part.size());
+
     const auto done = [self = shared_from_this()](const boost::system::error_code& error, std::size_t n) {
         self->writing = false;
         self->in_flight.clear();
@@ -111,6 +116,7 @@ void Connection::State::write() {
         if (error) return self->fail(self->setup_error(SetupProblem::closed, error.message()));
         self->write();
     };
+
     boost::asio::async_write(socket, parts, done);
 }
 
@@ -125,6 +131,7 @@ void Connection::State::write_immediately() {
         const std::ptrdiff_t sent = platform::send_parts(socket.native_handle(), {parts, count});
         if (sent <= 0) return;
         on_written(static_cast<std::size_t>(sent));
+
         std::size_t left = static_cast<std::size_t>(sent);
         auto part = unsent.begin();
         for (; part != unsent.end() && left >= part->size(); ++part) left -= part->size();
@@ -142,6 +149,7 @@ void Connection::State::read() {
     if (!open || reading || ended_reading || frozen()) return;
     reading_scratch = tls || !incoming.bypassed();
     if (reading_scratch && (incoming.cut() || incoming.bytes() > max_delayed_bytes)) return;
+
     std::span<base::Byte> room;
     if (reading_scratch) {
         if (scratch.empty()) scratch = base::Buffer::uninitialised(scratch_size);
@@ -149,6 +157,7 @@ void Connection::State::read() {
     } else {
         room = received.room();
     }
+
     reading = true;
     const auto done = [self = shared_from_this(), room](const boost::system::error_code& error,
                                                         std::size_t n) {
@@ -164,8 +173,10 @@ void Connection::State::on_read(std::span<base::Byte> bytes, const boost::system
         read_while_frozen.emplace(bytes, error);
         return;
     }
+
     bytes_in += bytes.size();
     if (received_counter) received_counter->fetch_add(bytes.size(), std::memory_order_relaxed);
+
     if (!incoming.bypassed()) {
         Arrival arrival;
         if (!bytes.empty()) arrival.bytes = base::Buffer::copy_of(bytes);
@@ -174,6 +185,7 @@ void Connection::State::on_read(std::span<base::Byte> bytes, const boost::system
         ended_reading = bool(error);
         return forward_due_data(); // forward_due_data() continues reading.
     }
+
     if (error) return on_stream_ended(error);
     if (reading_scratch) {
         deliver(bytes);
@@ -198,16 +210,19 @@ void Connection::State::dispatch_responses() {
                 {kafka::ErrorCode::corrupt_message, "the response is shorter than its header"});
             return;
         }
+
         const auto call = pending.find(base::load_be<std::int32_t>(frame.data()));
         if (call == pending.end()) {
             fail_corrupt_response(
                 {kafka::ErrorCode::corrupt_message, "the response has an unknown correlation id"});
             return;
         }
+
         call->second->outcome = std::move(frame);
         call->second->timer.cancel();
         pending.erase(call);
     }
+
     if (!received.refused()) return;
     const auto [problem, why] = explain_invalid_length(base::as_text(received.waiting()));
     fail({kafka::ErrorCode::corrupt_message, setup_error(problem, why).detail});
@@ -227,12 +242,15 @@ base::Error Connection::State::setup_error(SetupProblem problem, std::string_vie
 
 void Connection::State::fail(const base::Error& error) {
     if (!open) return;
+
     open = false;
     close_reason = error.detail;
     base::log::debug("client", "connection closed: {}", error.detail);
+
     close_socket();
     unsent.clear();
     held_frames.clear();
+
     const auto calls = std::move(pending);
     pending.clear();
     for (const auto& [correlation, call] : calls) {
@@ -268,6 +286,7 @@ Awaitable<base::Result<base::Buffer>> Connection::State::await_response(std::int
     const base::Instant deadline = timeout_now() + timeout;
     const auto call = std::make_shared<PendingCall>(context, timeout);
     pending.emplace(correlation, call);
+
     for (;;) {
         co_await call->timer.async_wait(net::awaiting);
         if (call->outcome) co_return std::move(*call->outcome);
@@ -275,11 +294,13 @@ Awaitable<base::Result<base::Buffer>> Connection::State::await_response(std::int
             call->timer.expires_at(real_time_of(deadline));
             continue;
         }
+
         // A late timer means that this thread was stalled, so the response may be unread in the socket.
         const base::Duration missed = std::chrono::steady_clock::now() - call->timer.expiry();
         if (missed < min_stall_duration) break;
         call->timer.expires_after(std::min(missed, timeout));
     }
+
     // Responses are ordered, so later requests would be stuck behind this one. Close the connection.
     base::Error late(kafka::ErrorCode::request_timed_out,
                      setup_error(SetupProblem::timed_out, "no answer within the time allowed").detail);
@@ -329,10 +350,13 @@ Awaitable<base::Result<>> Connection::State::exchange(const wire::Message& reque
     const auto state = shared_from_this(); // The caller may drop the connection meanwhile.
     const std::int32_t correlation = state->new_correlation();
     if (timeout.count() <= 0) timeout = state->options.request_timeout;
+
     const auto sent = state->send(correlation, request, version);
     if (!sent) co_return sent.error();
+
     auto frame = co_await state->await_response(correlation, timeout);
     if (!frame) co_return frame.error();
+
     auto parsed = wire::parse_response(std::move(*frame), request.info(), version);
     if (parsed) {
         const auto decoded = wire::decode_prefix(std::move(parsed->body), version, response, response_limits);
@@ -357,11 +381,13 @@ base::Result<std::int16_t> Connection::State::version_for(const wire::Api& api) 
     std::int16_t highest = api.versions.max;
     if (api.unstable_since <= highest) highest = static_cast<std::int16_t>(api.unstable_since - 1);
     if (versions.empty()) return highest;
+
     const auto theirs = versions.find(api.key);
     if (theirs != versions.end()) {
         highest = std::min(highest, theirs->second.max);
         if (highest >= std::max(api.versions.min, theirs->second.min)) return highest;
     }
+
     return base::Error(
         kafka::ErrorCode::unsupported_version,
         fmt::format("{} supports no compatible version of {}", endpoint.text(), wire::api_name(api.key)));
@@ -371,18 +397,22 @@ Awaitable<base::Result<>> Connection::State::fetch_api_versions() {
     wire::ApiVersionsRequest request;
     request.client_software_name = "riparium";
     request.client_software_version = RIPARIUM_VERSION;
+
     const wire::Api& api = wire::ApiVersionsRequest::api;
     std::int16_t version = api.versions.max;
+
     // A broker that does not support this version responds in version 0 with its supported versions
     // (KIP-511).
     for (int attempt = 0; attempt < 2; ++attempt) {
         const std::int32_t correlation = new_correlation();
         const auto sent = send(correlation, request, version);
         if (!sent) co_return sent.error();
+
         auto frame = co_await await_response(correlation, options.connect_timeout);
         if (!frame) co_return frame.error();
         auto parsed = wire::parse_response(*frame, api, version);
         if (!parsed) co_return fail_corrupt_response(parsed.error());
+
         wire::ApiVersionsResponse response;
         const base::Bytes body = parsed->body.bytes();
         const bool refused =
@@ -391,17 +421,20 @@ Awaitable<base::Result<>> Connection::State::fetch_api_versions() {
         const std::int16_t response_version = refused ? std::int16_t{0} : version;
         const auto decoded = wire::decode(parsed->body, response_version, response);
         if (!decoded) co_return fail_corrupt_response(decoded.error());
+
         for (const auto& key : response.api_keys) {
             wire::Versions range;
             range.min = key.min_version;
             range.max = key.max_version;
             versions[key.api_key] = range;
         }
+
         if (!refused) co_return base::Result<>();
         const auto known = versions.find(api.key);
         version = known == versions.end() ? std::int16_t{0}
                                           : std::clamp(known->second.max, std::int16_t{0}, version);
     }
+
     co_return base::Error(kafka::ErrorCode::unsupported_version,
                           endpoint.text() + " refuses every version of ApiVersions");
 }

@@ -41,6 +41,7 @@ HostLookup look_up_host(const net::Endpoint& peer) {
         if (invalid) continue;
         if (std::ranges::count(found.addresses, address) == 0) found.addresses.push_back(address);
     }
+
     // As in Java, IPv4 comes first.
     std::ranges::stable_partition(found.addresses,
                                   [](const tcp::endpoint& a) { return a.address().is_v4(); });
@@ -61,6 +62,7 @@ bool start_lookup(const net::Endpoint& peer, const std::function<void(HostLookup
 
 std::string socks_connect_request(const net::Endpoint& target) {
     std::string request{socks_version, socks_connect, 0};
+
     boost::system::error_code is_name;
     const auto address = boost::asio::ip::make_address(target.host, is_name);
     if (is_name) {
@@ -74,6 +76,7 @@ std::string socks_connect_request(const net::Endpoint& target) {
         request += socks_ipv6;
         for (const unsigned char byte : address.to_v6().to_bytes()) request += static_cast<char>(byte);
     }
+
     request += static_cast<char>(target.port >> 8U);
     request += static_cast<char>(target.port & 0xFFU);
     return request;
@@ -111,9 +114,11 @@ Awaitable<base::Result<std::vector<tcp::endpoint>>> Connection::State::resolve(b
     const net::Endpoint peer = options.socks_proxy.value_or(endpoint);
     if (peer.host.empty() || peer.host.size() > max_host_name_length)
         co_return dial_error(SetupProblem::unknown_host, "the host name is invalid");
+
     boost::system::error_code is_name;
     const auto address = boost::asio::ip::make_address(peer.host, is_name);
     if (!is_name) co_return std::vector<tcp::endpoint>(1, tcp::endpoint(address, peer.port));
+
     Handoff<HostLookup> lookup(setup_timer);
     if (!start_lookup(peer, lookup.sender()))
         co_return dial_error(SetupProblem::other, "no thread could be started for the name lookup");
@@ -122,6 +127,7 @@ Awaitable<base::Result<std::vector<tcp::endpoint>>> Connection::State::resolve(b
         co_await setup_timer.async_wait(net::awaiting);
     }
     if (!lookup.ready()) co_return dial_error(SetupProblem::timed_out, "the name lookup timed out");
+
     HostLookup found = lookup.take();
     if (!found.addresses.empty()) co_return std::move(found.addresses);
     if (found.failure.empty()) co_return dial_error(SetupProblem::unknown_host, "the host name is unknown");
@@ -139,6 +145,7 @@ Awaitable<base::Result<>> Connection::State::connect_to_any(const std::vector<tc
             platform::close_on_exec(socket.native_handle());
             if (options.is_admitted) platform::mark_as_admitted(socket.native_handle());
             bind_source();
+
             // A silent address leaves time for the remaining ones.
             const base::Instant now = timeout_now();
             abort_connect_at(now + (deadline - now) / static_cast<int>(addresses.size() - i));
@@ -146,8 +153,10 @@ Awaitable<base::Result<>> Connection::State::connect_to_any(const std::vector<tc
             if (!result && socket.is_open()) co_return base::Result<>();
             error = result;
         }
+
         if (!first_error) first_error = error;
     }
+
     if (!first_error || first_error == boost::asio::error::operation_aborted)
         co_return dial_error(SetupProblem::timed_out, "the connection attempt timed out");
     const bool refused = first_error == boost::asio::error::connection_refused;

@@ -78,13 +78,16 @@ void Connection::State::bind_source() {
     const std::string host =
         options.from.host.empty() && options.observed_links ? "127.0.0.1" : options.from.host;
     if (host.empty()) return;
+
     release_source(); // Of the attempt at the previous address.
     boost::system::error_code error;
     const auto address = boost::asio::ip::make_address(host, error);
     if (!error) socket.bind({address, 0}, error);
+
     const auto bound = socket.local_endpoint(error);
     net::Links* const known_to = links ? links : options.observed_links.get();
     if (error || !known_to || bound.port() == 0) return;
+
     source.emplace(bound.address().to_string(), bound.port());
     known_to->register_source(*source, local_az, socket.native_handle());
 }
@@ -105,11 +108,13 @@ Awaitable<void> Connection::State::await_link_up(base::Instant deadline) {
         line_timer.expires_at(real_time_of(deadline));
         co_await line_timer.async_wait(net::awaiting); // on_links_changed() cancels it
     }
+
     const base::Instant now = steady_clock::now();
     const base::Instant syn_arrival = links->arrival(local_az, remote_az, handshake_packet_bytes, now);
     const base::Instant reply_arrival =
         links->arrival(remote_az, local_az, handshake_packet_bytes, syn_arrival);
     if (reply_arrival == now) co_return;
+
     line_timer.expires_at(std::min(reply_arrival, real_time_of(deadline)));
     co_await line_timer.async_wait(net::awaiting);
 }
@@ -127,28 +132,35 @@ void Connection::State::abort_connect_at(base::Instant deadline) {
 
 Awaitable<base::Result<>> Connection::State::run_connect_stages(base::Instant deadline) {
     if (const auto unreachable = known_unreachable()) co_return *unreachable;
+
     const auto addresses = co_await resolve(deadline);
     if (!addresses) co_return addresses.error();
     for (const tcp::endpoint& address : *addresses) setup.addresses.push_back(address.address().to_string());
+
     enter_stage(SetupStage::tcp);
     if (links && links->faulty()) co_await await_link_up(deadline);
     base::Result<> done = co_await connect_to_any(*addresses, deadline);
     if (!done) co_return done;
+
     abort_connect_at(deadline);
     boost::system::error_code ignored;
     socket.set_option(tcp::no_delay(true), ignored);
+
     // Another user can listen on the address of a dead node, and would supply records or metadata.
     if ((links || options.observed_links || options.requires_own_server) && !wants_tls() &&
         !platform::reaches_own_server(socket.native_handle()))
         co_return setup_error(SetupProblem::closed, "it closed the connection, or is another user's program");
+
     if (options.socks_proxy) {
         enter_stage(SetupStage::proxy);
         done = co_await open_tunnel();
     }
+
     if (done && wants_tls()) {
         enter_stage(SetupStage::tls);
         done = co_await do_handshake();
     }
+
     if (!socket.is_open()) co_return setup_error(SetupProblem::timed_out, "the connection attempt timed out");
     co_return done;
 }
@@ -156,12 +168,15 @@ Awaitable<base::Result<>> Connection::State::run_connect_stages(base::Instant de
 Awaitable<base::Result<>> Connection::State::connect() {
     const auto self = shared_from_this();
     if (!open) co_return base::Error(kafka::ErrorCode::network_exception, close_reason);
+
     watch_links_and_gate();
     const auto done = co_await run_connect_stages(timeout_now() + options.connect_timeout);
     if (!done) fail(done.error());
+
     connecting = false;
     line_timer.cancel();
     if (!open) co_return base::Error(kafka::ErrorCode::network_exception, close_reason);
+
     enter_stage(SetupStage::api_versions);
     read();
     co_return base::Result<>();
@@ -193,10 +208,12 @@ void Connection::State::on_links_changed() {
     if (!open) return;
     if (const auto unreachable = known_unreachable()) return fail(*unreachable);
     if (!links) return;
+
     if (connecting && !socket.is_open()) {
         line_timer.cancel(); // Wakes await_link_up().
         return;
     }
+
     const base::Instant now = steady_clock::now();
     outgoing.recompute_arrivals(now);
     incoming.recompute_arrivals(now);
@@ -216,20 +233,25 @@ void Connection::State::on_gate_changed(net::Gate::State state) {
 
 void Connection::State::forward_due_data() {
     if (!open || connecting || frozen()) return;
+
     const auto self = shared_from_this();
     const base::Instant now = steady_clock::now();
     while (auto frame = outgoing.take(now)) queue(std::move(*frame));
     write();
+
     while (open) {
         const auto arrival = incoming.take(now);
         if (!arrival) break;
         deliver(arrival->bytes.bytes());
         if (arrival->end && open) return on_stream_ended(arrival->end);
     }
+
     if (!open) return;
     read();
+
     const base::Instant next = std::min(outgoing.next(), incoming.next());
     if (next == base::Instant::max() || next == line_due) return;
+
     line_due = next;
     line_timer.expires_at(next);
     line_timer.async_wait([self](const boost::system::error_code& cancelled) {
@@ -244,11 +266,13 @@ void Connection::State::deliver(base::Bytes bytes) {
         tls->feed(bytes);
         return decrypt_input();
     }
+
     while (open && !bytes.empty()) {
         const std::span<base::Byte> room = received.room();
         const std::size_t n = std::min(room.size(), bytes.size());
         std::copy_n(bytes.begin(), n, room.begin());
         received.received(n);
+
         bytes = bytes.subspan(n);
         dispatch_responses();
     }
@@ -259,10 +283,13 @@ void Connection::State::close_socket() {
     link_watch.reset();
     outgoing.clear();
     incoming.clear();
+
     setup_timer.cancel();
     line_timer.cancel();
+
     boost::system::error_code ignored;
     if (killed && socket.is_open()) socket.set_option(boost::asio::socket_base::linger(true, 0), ignored);
+
     if (links && socket.is_open() && !connecting && links->cut(local_az, remote_az)) {
         socket.cancel(ignored);
         std::make_shared<DeferredClose>(context, std::move(socket), options.from, remote_az,
@@ -270,6 +297,7 @@ void Connection::State::close_socket() {
             ->start(context);
         return;
     }
+
     socket.close(ignored);
     release_source();
 }

@@ -50,13 +50,16 @@ Awaitable<SaslClientResult> Connection::State::begin_login() {
         if (!sasl) co_return base::Error(kafka::ErrorCode::unsupported_sasl_mechanism);
         co_return sasl;
     }
+
     Handoff<SaslClientResult> result(setup_timer);
     options.login_provider->begin_login(endpoint, result.sender());
+
     const base::Instant deadline = std::chrono::steady_clock::now() + credentials_timeout;
     while (open && !result.ready() && std::chrono::steady_clock::now() < deadline) {
         setup_timer.expires_at(deadline);
         co_await setup_timer.async_wait(net::awaiting);
     }
+
     if (result.ready()) co_return result.take();
     if (!open) co_return base::Error(kafka::ErrorCode::network_exception, close_reason);
     co_return setup_error(SetupProblem::timed_out, "the credentials were not obtained in time");
@@ -65,14 +68,17 @@ Awaitable<SaslClientResult> Connection::State::begin_login() {
 Awaitable<base::Result<>> Connection::State::select_mechanism(std::string mechanism, base::Duration timeout) {
     wire::SaslHandshakeRequest handshake;
     handshake.mechanism = mechanism;
+
     wire::SaslHandshakeResponse offer;
     const auto shaken = co_await exchange(handshake, offer, handshake_with_headers, timeout);
     if (!shaken) co_return shaken.error();
+
     setup.offered_mechanisms.clear();
     for (const std::string& name : offer.mechanisms) {
         if (setup.offered_mechanisms.size() < max_offered_mechanisms)
             setup.offered_mechanisms.push_back(printable(name));
     }
+
     const auto code = static_cast<kafka::ErrorCode>(offer.error_code);
     if (code == kafka::ErrorCode::unsupported_sasl_mechanism) {
         co_return base::Error(code,
@@ -89,16 +95,19 @@ Awaitable<base::Result<>> Connection::State::authenticate(security::SaslClient& 
                                                           base::Duration timeout) {
     const auto version = version_for(wire::SaslAuthenticateRequest::api);
     if (!version) co_return version.error();
+
     std::optional<std::vector<base::Byte>> message = sasl.begin();
     renew_session_at.reset();
     while (message) {
         wire::SaslAuthenticateRequest request;
         request.auth_bytes = std::move(*message);
+
         wire::SaslAuthenticateResponse response;
         const auto called = co_await exchange(request, response, *version, timeout);
         if (!called) co_return called.error();
         if (response.error_code != 0) co_return broker_error(response.error_code, response.error_message);
         if (response.session_lifetime_ms > 0) renew_session_at = renewal_time(response.session_lifetime_ms);
+
         auto next = sasl.respond(response.auth_bytes);
         if (!next) {
             const base::Error error(next.error().code, printable(next.error().detail));
@@ -107,6 +116,7 @@ Awaitable<base::Result<>> Connection::State::authenticate(security::SaslClient& 
         }
         message = std::move(*next);
     }
+
     co_return base::Result<>();
 }
 
@@ -114,13 +124,16 @@ Awaitable<base::Result<>> Connection::State::log_in(base::Duration timeout) {
     const auto self = shared_from_this();
     const auto provider = options.login_provider;
     if (!provider && !options.login) co_return base::Result<>();
+
     enter_stage(SetupStage::credentials);
     const auto sasl = co_await begin_login();
     if (!sasl) co_return sasl.error();
+
     enter_stage(SetupStage::sasl);
     const std::string mechanism = provider ? provider->mechanism() : options.login->mechanism;
     const auto selected = co_await select_mechanism(mechanism, timeout);
     if (!selected) co_return selected.error();
+
     const auto accepted = co_await authenticate(**sasl, timeout);
     if (!accepted && provider && accepted.error().code == kafka::ErrorCode::sasl_authentication_failed)
         provider->on_rejected();

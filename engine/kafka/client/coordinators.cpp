@@ -22,14 +22,17 @@ Awaitable<base::Result<std::shared_ptr<Connection>>> coordinator_of(StatePtr sta
                                                                     std::string key) {
     const auto any = co_await state->any_connection();
     if (!any) co_return any.error();
+
     wire::FindCoordinatorRequest request;
     request.key = std::move(key);
     request.key_type = kind;
+
     wire::FindCoordinatorResponse response;
     const auto done = co_await call_up_to(*any, max_unbatched_version, request, response,
                                           wire::FindCoordinatorRequest::api);
     if (!done) co_return done.error();
     if (response.error_code != 0) co_return broker_error(response.error_code, response.error_message);
+
     const net::Endpoint endpoint(response.host, static_cast<std::uint16_t>(response.port));
     co_return co_await state->connection_to(endpoint);
 }

@@ -38,6 +38,7 @@ Awaitable<base::Result<Response>> call_coordinator(StatePtr state, std::int8_t k
     for (;;) {
         Response response;
         base::Error error;
+
         const auto coordinator = co_await coordinator_of(state, kind, key);
         if (coordinator) {
             const auto done = co_await call_up_to(*coordinator, newest, request, response, Request::api);
@@ -46,6 +47,7 @@ Awaitable<base::Result<Response>> call_coordinator(StatePtr state, std::int8_t k
         } else {
             error = coordinator.error();
         }
+
         if (state->closed || !retry.allows(error)) co_return error;
         co_await retry.pause();
     }
@@ -56,11 +58,13 @@ template <class Response, class Request>
 Awaitable<base::Result<std::vector<Response>>> call_all_brokers(StatePtr state, Request request) {
     Retry retry = state->retry();
     const std::vector<std::string> no_topics;
+
     for (;;) {
         std::vector<Response> responses;
         base::Error error = no_error();
         const auto known = co_await state->refresh_metadata(no_topics);
         if (!known) error = known.error();
+
         for (std::size_t i = 0; known && error.code == kafka::ErrorCode::none && i < known->nodes.size();
              ++i) {
             const auto connection = co_await state->connection_to(known->nodes[i].endpoint);
@@ -75,6 +79,7 @@ Awaitable<base::Result<std::vector<Response>>> call_all_brokers(StatePtr state, 
                 error = broker_error(response.error_code);
             responses.push_back(std::move(response));
         }
+
         if (error.code == kafka::ErrorCode::none) co_return std::move(responses);
         if (state->closed || !retry.allows(error)) co_return error;
         co_await retry.pause();

@@ -17,10 +17,12 @@ constexpr std::int16_t base_protocol_version = 0; // Every consumer supports thi
 template <class Message>
 std::optional<Message> read(const std::vector<base::Byte>& bytes) {
     if (bytes.size() < version_size) return std::nullopt;
+
     const std::int16_t version =
         std::clamp<std::int16_t>(base::load_be<std::int16_t>(bytes.data()), 0, Message::api.versions.max);
     // Any member can write these bytes. A partition takes four, and its topic's name has at most 249.
     const wire::DecodeLimits limits{wire::client_limits.max_elements, 128 * bytes.size()};
+
     Message message;
     if (!wire::decode_prefix(base::Buffer::copy_of(bytes).slice(version_size), version, message, limits))
         return std::nullopt;
@@ -69,12 +71,15 @@ assign_ranges(const std::vector<wire::JoinGroupResponse::JoinGroupResponseMember
         if (!wanted) continue;
         for (const std::string& topic : wanted->topics) readers[topic].insert(member.member_id);
     }
+
     for (const auto& [topic, ids] : readers) {
         const auto count = counts.find(topic);
         if (count == counts.end()) continue;
+
         const auto each = count->second / static_cast<std::int32_t>(ids.size());
         auto extra = count->second % static_cast<std::int32_t>(ids.size());
         std::int32_t next = 0;
+
         for (const std::string& id : ids) {
             const std::int32_t end = next + each + (extra-- > 0 ? 1 : 0);
             if (next == end) continue;
@@ -83,6 +88,7 @@ assign_ranges(const std::vector<wire::JoinGroupResponse::JoinGroupResponseMember
             while (next < end) part.partitions.push_back(next++);
         }
     }
+
     std::vector<wire::SyncGroupRequest::SyncGroupRequestAssignment> assignments;
     for (const auto& [id, part] : given) {
         auto& one = assignments.emplace_back();

@@ -46,16 +46,19 @@ struct GroupReader::State : std::enable_shared_from_this<GroupReader::State> {
 Awaitable<base::Result<>> GroupReader::State::run() {
     const auto self = shared_from_this();
     base::Result<> result;
+
     do {
         must_rejoin = false;
         auto assignment = co_await session->join();
         if (!assignment && stopping) break;
         if (!assignment) co_return assignment.error();
+
         result = co_await read(std::move(*assignment));
         const auto committed = co_await commit();
         // After a rebalance, the new owner reads the uncommitted records again.
         if (result && !committed && !must_rejoin) result = committed.error();
     } while (result && must_rejoin && !stopping);
+
     co_await session->leave();
     co_return result;
 }
@@ -65,19 +68,23 @@ ScanQuery GroupReader::State::query_for(const TopicPartitions& assignment,
     ScanQuery query = what.query;
     query.start = what.follow ? ScanQuery::Start::live : ScanQuery::Start::oldest;
     query.partitions.clear();
+
     std::set<std::int32_t> seen; // The group's leader may have assigned a partition twice.
     for (const auto& [topic, partition] : assignment) {
         if (!seen.insert(partition).second) continue;
+
         query.partitions.push_back(partition);
         ScanCursor& place = query.after.emplace_back();
         place.partition = partition;
         place.offset = -1; // The log start.
+
         for (const GroupOffset& one : committed) {
             if (one.topic != topic || one.partition != partition) continue;
             place.offset = one.offset;
             place.leader_epoch = one.leader_epoch;
         }
     }
+
     return query;
 }
 
@@ -85,22 +92,27 @@ Awaitable<base::Result<>> GroupReader::State::read(TopicPartitions assignment) {
     const auto self = shared_from_this();
     const auto committed = co_await group_offsets(client, what.group, what.query.read_committed);
     if (!committed) co_return committed.error();
+
     std::shared_ptr<Scan> scan;
     reading = !assignment.empty(); // there may be more members than partitions
     if (reading) {
         scan = Scan::start(client, query_for(assignment, *committed),
                            [self](ScanPage page) { self->consume_page(std::move(page)); });
     }
+
     heartbeating = true;
     boost::asio::co_spawn(beat.get_executor(), heartbeat_loop(), [self](const std::exception_ptr&) {
         self->heartbeating = false;
         self->changed.cancel();
     });
+
     while (!is_over()) co_await changed.async_wait(net::awaiting);
     if (scan) scan->cancel();
     while (reading) co_await changed.async_wait(net::awaiting);
+
     beat.cancel();
     while (heartbeating) co_await changed.async_wait(net::awaiting);
+
     if (failure) co_return *failure;
     co_return base::Result<>();
 }
@@ -115,10 +127,12 @@ void GroupReader::State::consume_page(ScanPage page) {
         failure = base::Error(kafka::ErrorCode::resource_not_found,
                               "The search needs the schema registry. " + schemas->undecodable_reason);
     }
+
     const std::size_t taken = page.records.empty() || stopping ? 0 : take(page.records);
     for (const ScanRecord& record : std::span(page.records).first(taken))
         uncommitted_offsets[record.partition] = {record.partition, record.offset + 1, record.leader_epoch};
     if (taken < page.records.size()) stopping = true;
+
     if (page.finished) {
         reading = false;
         if (!failure) failure = std::move(page.failure);
@@ -128,6 +142,7 @@ void GroupReader::State::consume_page(ScanPage page) {
                 uncommitted_offsets[end.partition] = {end.partition, end.offset, end.leader_epoch};
         }
     }
+
     changed.cancel();
 }
 
@@ -138,16 +153,20 @@ Awaitable<void> GroupReader::State::heartbeat_loop() {
     const auto shared_out = co_await client.state()->topic(what.query.topic);
     const std::size_t partitions = shared_out ? shared_out->partitions.size() : SIZE_MAX;
     if (shared_out && !topic_id) topic_id = shared_out->id;
+
     while (!is_over()) {
         beat.expires_after(GroupSession::heartbeat_interval);
         co_await beat.async_wait(net::awaiting);
         if (is_over()) co_return;
+
         const auto heartbeat_result = co_await session->heartbeat();
         if (!heartbeat_result) {
             must_rejoin = true;
             co_return;
         }
+
         (void)co_await commit(); // A failed commit is retried next time.
+
         // The coordinator does not notify a classic group of new partitions.
         const auto known = co_await client.state()->refresh_metadata(topics);
         if (known && !known->topics.empty() && known->topics[0].partitions.size() > partitions) {
@@ -161,6 +180,7 @@ Awaitable<base::Result<>> GroupReader::State::commit() {
     const auto self = shared_from_this();
     const auto places = uncommitted_offsets;
     if (places.empty()) co_return base::Result<>();
+
     // OffsetCommit names the topic, so these positions would skip the first records of a recreated one.
     const std::vector<std::string> topics(1, what.query.topic);
     const auto known = co_await client.state()->refresh_metadata(topics);
@@ -168,6 +188,7 @@ Awaitable<base::Result<>> GroupReader::State::commit() {
         failure = topic_recreated_error();
         co_return *failure;
     }
+
     std::vector<GroupOffset> offsets;
     for (const auto& [partition, position] : places) {
         GroupOffset& one = offsets.emplace_back();
@@ -176,8 +197,10 @@ Awaitable<base::Result<>> GroupReader::State::commit() {
         one.offset = position.offset;
         one.leader_epoch = position.leader_epoch;
     }
+
     const auto done =
         co_await commit_group_offsets(client, what.group, std::move(offsets), session->identity());
+
     const auto was_committed = [&](const auto& one) {
         const auto sent = places.find(one.first);
         return sent != places.end() && sent->second == one.second;

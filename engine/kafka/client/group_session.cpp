@@ -53,16 +53,20 @@ Awaitable<base::Result<Response>> GroupSession::send_request_once(Request reques
     if (!connection_ || !connection_->open()) {
         const auto found = co_await coordinator_of(state_, group_coordinator, group_);
         if (!found) co_return found.error();
+
         const net::Endpoint endpoint = (*found)->remote();
         const auto own = co_await state_->dedicated_connection(endpoint);
         if (!own) co_return own.error();
         connection_ = *own;
     }
+
     if (interrupted_) co_return base::Error(ErrorCode::operation_not_attempted);
     const auto connection = connection_;
+
     Response response;
     const auto done = co_await connection->call(request, response, timeout);
     if (!done) co_return done.error();
+
     if (is_coordinator_error(code_of(response.error_code))) {
         connection->close();
         co_return broker_error(response.error_code);
@@ -77,6 +81,7 @@ Awaitable<base::Result<Response>> GroupSession::send_request(Request request, ba
     for (;;) {
         auto answer = co_await send_request_once<Response>(request, timeout);
         if (answer) co_return answer;
+
         if (!retry) retry.emplace(state_->retry());
         if (interrupted_ || state_->closed || !retry->allows(answer.error())) co_return answer.error();
         co_await retry->pause();
@@ -91,6 +96,7 @@ wire::JoinGroupRequest GroupSession::join_request() const {
     request.rebalance_timeout_ms = rebalance_timeout_ms;
     request.member_id = member_;
     request.protocol_type = consumer_protocol;
+
     auto& protocol = request.protocols.emplace_back();
     protocol.name = range_assignor;
     protocol.metadata = encode_subscription(topics_);
@@ -101,15 +107,18 @@ Awaitable<base::Result<TopicPartitions>> GroupSession::join() {
     const auto self = shared_from_this();
     constexpr int attempts_without_pause = 5;
     Retry backoff = state_->retry();
+
     for (int attempt = 0;; attempt = std::min(attempt + 1, attempts_without_pause)) {
         if (attempt == attempts_without_pause) co_await backoff.pause();
         auto joined = co_await send_request<wire::JoinGroupResponse>(join_request(), join_call_timeout);
         if (!joined) co_return joined.error();
+
         const ErrorCode code = code_of(joined->error_code);
         if (code == ErrorCode::member_id_required) member_ = joined->member_id;
         if (code == ErrorCode::unknown_member_id) member_.clear();
         if (code == ErrorCode::member_id_required || requires_rejoin(code)) continue;
         if (code != ErrorCode::none) co_return broker_error(joined->error_code);
+
         member_ = joined->member_id;
         generation_ = joined->generation_id;
         auto part = co_await sync(std::move(*joined));
@@ -119,21 +128,25 @@ Awaitable<base::Result<TopicPartitions>> GroupSession::join() {
 
 Awaitable<base::Result<TopicPartitions>> GroupSession::sync(wire::JoinGroupResponse joined) {
     const auto self = shared_from_this();
+
     wire::SyncGroupRequest request;
     request.group_id = group_;
     request.generation_id = generation_;
     request.member_id = member_;
     request.protocol_type = joined.protocol_type;
     request.protocol_name = joined.protocol_name;
+
     if (joined.leader == member_) {
         const std::optional<std::vector<std::string>> all;
         const auto known = co_await state_->refresh_metadata(all);
         if (!known) co_return known.error();
+
         std::map<std::string, std::int32_t> counts;
         for (const Topic& topic : known->topics)
             counts[topic.name] = static_cast<std::int32_t>(topic.partitions.size());
         request.assignments = assign_ranges(joined.members, counts);
     }
+
     const auto given = co_await send_request<wire::SyncGroupResponse>(std::move(request), join_call_timeout);
     if (!given) co_return given.error();
     if (given->error_code != 0) co_return broker_error(given->error_code);
@@ -142,10 +155,12 @@ Awaitable<base::Result<TopicPartitions>> GroupSession::sync(wire::JoinGroupRespo
 
 Awaitable<base::Result<>> GroupSession::heartbeat() {
     const auto self = shared_from_this();
+
     wire::HeartbeatRequest request;
     request.group_id = group_;
     request.generation_id = generation_;
     request.member_id = member_;
+
     const auto response =
         co_await send_request<wire::HeartbeatResponse>(std::move(request), group_call_timeout);
     if (!response) co_return response.error();
@@ -156,13 +171,16 @@ Awaitable<base::Result<>> GroupSession::heartbeat() {
 Awaitable<void> GroupSession::leave() {
     const auto self = shared_from_this();
     if (member_.empty()) co_return;
+
     interrupted_ = false;
     wire::LeaveGroupRequest request;
     request.group_id = group_;
     request.member_id = member_; // before version 3
+
     auto& member = request.members.emplace_back();
     member.member_id = std::exchange(member_, {});
     member.reason = "the consumer is being closed";
+
     (void)co_await send_request_once<wire::LeaveGroupResponse>(std::move(request), group_call_timeout);
 }
 

@@ -30,6 +30,7 @@ public:
         return [shared = shared_](T result) {
             const std::lock_guard lock(shared->mutex);
             if (!shared->timer) return;
+
             shared->result.emplace(std::move(result));
             boost::asio::post(shared->timer->get_executor(), [shared] {
                 const std::lock_guard posted_lock(shared->mutex);

@@ -51,8 +51,10 @@ struct Probe::State {
             if (thrown) std::rethrow_exception(thrown);
             result = std::move(value);
         });
+
         const auto ended = [&] { return result.has_value(); };
         if (run_until(ended, timeout)) return result;
+
         connection.close();
         drain(ended);
         return std::nullopt;
@@ -78,21 +80,25 @@ std::vector<Probe::Attempt> Probe::connect(const std::vector<net::Endpoint>& end
                                            ConnectionOptions options, base::Duration timeout, Until until,
                                            const ProgressCallback& on_progress) {
     options.connect_timeout = timeout;
+
     std::vector<Attempt> attempts(endpoints.size());
     std::vector<std::optional<base::Result<>>> outcomes(endpoints.size());
     for (std::size_t i = 0; i < endpoints.size(); ++i) {
         state_->connections.push_back(Connection::create(state_->context, endpoints[i], options));
         attempts[i].endpoint = endpoints[i];
         attempts[i].connection = state_->connections.back().get();
+
         boost::asio::co_spawn(state_->context, establish_and_negotiate(*attempts[i].connection),
                               [&outcomes, i](const std::exception_ptr& thrown, base::Result<> outcome) {
                                   if (thrown) std::rethrow_exception(thrown);
                                   outcomes[i] = std::move(outcome);
                               });
     }
+
     const auto all_ended = [&] {
         return std::ranges::all_of(outcomes, [](const auto& outcome) { return outcome.has_value(); });
     };
+
     const auto is_decided = [&] {
         if (on_progress) {
             for (const Attempt& attempt : attempts)
@@ -101,16 +107,19 @@ std::vector<Probe::Attempt> Probe::connect(const std::vector<net::Endpoint>& end
         const auto succeeded = [](const auto& outcome) { return outcome && outcome->has_value(); };
         return all_ended() || (until == Until::first_success && std::ranges::any_of(outcomes, succeeded));
     };
+
     const bool decided = state_->run_until(is_decided, timeout);
     for (std::size_t i = 0; i < attempts.size(); ++i) {
         Attempt& attempt = attempts[i];
         attempt.setup = attempt.connection->setup();
         if (outcomes[i] && outcomes[i]->has_value()) continue;
+
         attempt.error = outcomes[i] ? outcomes[i]->error() : probe_timeout(attempt.endpoint);
         if (!outcomes[i]) attempt.setup.problem = SetupProblem::timed_out;
         attempt.abandoned = decided && !outcomes[i];
         attempt.connection->close();
     }
+
     state_->drain(all_ended);
     return attempts;
 }

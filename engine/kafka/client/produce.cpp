@@ -47,6 +47,7 @@ base::Buffer batch_of(const std::vector<const ProducerRecord*>& records, std::in
         options.base_sequence = sequence;
     }
     options.codec = records.front()->codec;
+
     records::BatchBuilder builder(options);
     for (const ProducerRecord* record : records) {
         std::vector<records::HeaderView> headers;
@@ -56,9 +57,11 @@ base::Buffer batch_of(const std::vector<const ProducerRecord*>& records, std::in
             view.value = bytes_of(header.value);
             headers.push_back(view);
         }
+
         builder.add(record->timestamp_ms.value_or(now), bytes_of(record->key), bytes_of(record->value),
                     headers);
     }
+
     return std::move(builder).build();
 }
 
@@ -67,9 +70,11 @@ wire::ProduceRequest request_of(const ProducerRecord& record, std::int32_t parti
     wire::ProduceRequest::PartitionProduceData data;
     data.index = partition;
     data.records = wire::Records::of(batch);
+
     wire::ProduceRequest::TopicProduceData topic;
     topic.name = record.topic;
     topic.partition_data.push_back(std::move(data));
+
     wire::ProduceRequest request;
     request.acks = record.acks;
     request.timeout_ms = produce_timeout_ms;
@@ -116,16 +121,19 @@ Awaitable<ProduceAttempt> try_produce(Connection& connection, const wire::Produc
         sent.error = agreed.error();
         co_return sent;
     }
+
     const std::int16_t version = std::min(*agreed, max_produce_by_name_version);
     if (request.acks == 0) {
         const auto done = connection.send(request, version);
         if (!done) sent.error = done.error();
         co_return sent;
     }
+
     wire::ProduceResponse response;
     const auto begun = std::chrono::steady_clock::now();
     const auto done = co_await connection.call(request, response, version, timeout);
     sent.produced.latency = std::chrono::steady_clock::now() - begun;
+
     if (!done) {
         sent.error = done.error();
         sent.may_be_written = true;
@@ -136,10 +144,12 @@ Awaitable<ProduceAttempt> try_produce(Connection& connection, const wire::Produc
         sent.may_be_written = true;
         co_return sent;
     }
+
     const auto& answer = response.responses[0].partition_responses[0];
     sent.produced.offset = answer.base_offset;
     sent.produced.log_append_time = answer.log_append_time_ms;
     if (answer.error_code != 0) sent.error = produce_error(answer);
+
     // With these two errors, the leader has appended the batch but it is not fully replicated.
     sent.may_be_written = sent.error.code == kafka::ErrorCode::request_timed_out ||
                           sent.error.code == kafka::ErrorCode::not_enough_replicas_after_append;
@@ -242,6 +252,7 @@ Awaitable<base::Result<Topic>> resolve_produce_topic(std::shared_ptr<ClusterClie
         if (refreshed && !refreshed->topics.empty() && refreshed->topics[0].partitions.empty())
             state->invalidate_topic(name);
     }
+
     auto topic = co_await state->topic(name);
     if (topic && topic->partitions.empty()) {
         co_return base::Error(kafka::ErrorCode::leader_not_available,
@@ -265,20 +276,24 @@ std::deque<PendingBatch> batches_of(const std::vector<ProducerRecord>& records, 
     std::deque<PendingBatch> batches;
     std::map<std::int32_t, std::size_t> open; // The index of each partition's open batch.
     std::optional<std::int32_t> without_key;
+
     for (const ProducerRecord& record : records) {
         const bool anywhere = !record.key && !record.partition;
         if (anywhere && !without_key) without_key = choose_partition(record, topic, next);
         const std::int32_t partition = anywhere ? *without_key : choose_partition(record, topic, next);
+
         const auto found = open.find(partition);
         const std::size_t size = size_of(record);
         if (found == open.end() || batches[found->second].size + size > max_batch_bytes) {
             open[partition] = batches.size();
             batches.emplace_back().partition = partition;
         }
+
         PendingBatch& batch = batches[open[partition]];
         batch.records.push_back(&record);
         batch.size += size;
     }
+
     return batches;
 }
 

@@ -41,6 +41,7 @@ void WaitingClient::on_interrupt(std::function<void()> stop) {
     boost::system::error_code ignored; // On failure, the default signal handling remains.
     state_->signals.add(SIGINT, ignored);
     state_->signals.add(SIGTERM, ignored);
+
     state_->signals.async_wait([this, stop = std::move(stop)](const boost::system::error_code& error, int) {
         if (error) return;
         boost::system::error_code none;
@@ -68,12 +69,14 @@ void WaitingClient::run(Awaitable<void> task) {
 void WaitingClient::scan(ScanQuery query, const std::function<bool(ScanPage)>& on_page) {
     bool over = false;
     query.pace = base::Duration();
+
     const auto scan = Scan::start(state_->client, std::move(query), [&](ScanPage page) {
         if (over) return;
         const bool last = page.finished;
         over = !on_page(std::move(page)) || last;
     });
     state_->turn_until(over);
+
     // The scan must not outlive the callback's captures.
     scan->cancel();
     state_->context.restart();

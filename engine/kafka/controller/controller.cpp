@@ -58,11 +58,14 @@ Controller::~Controller() {
 
 Result<> Controller::open() {
     const base::log::NodeScope node(config_.name);
+
     auto dir = storage::LogDir::open(services_.disk, services_.clock, rng_, config_.folder,
                                      {config_.cluster_id.text(), config_.id});
     if (!dir) return dir.error();
     log_dir_ = std::move(*dir);
+
     if (const auto loaded = load(); !loaded) return loaded;
+
     QuorumIdentity identity{config_.cluster_id.text(), config_.id, log_dir_->directory_id(),
                             config_.controllers};
     quorum_ = std::make_shared<QuorumLoop>(config_, services_, log_, snapshots_, std::move(identity),
@@ -83,16 +86,19 @@ void Controller::stop(std::function<void()> stopped) {
     thaw();
     tick_timer_.cancel();
     state_ = api::NodeState::offline;
+
     const auto ended = [this, stopped = std::move(stopped)] {
         listeners_.close();
         active_ = false;
         pending_commits_.clear();
         report();
+
         services_.disk_pool.run([this, stopped] {
             close_log();
             services_.disk_pool.drop([&loop = services_.loop, stopped] { loop.post(stopped); });
         });
     };
+
     if (quorum_)
         quorum_->stop(ended);
     else
@@ -122,6 +128,7 @@ void Controller::report() {
     if (log_.is_open()) report.log_end_offset = log_.end().value;
     report.high_watermark = high_watermark_.value;
     if (quorum_ && quorum_->started()) report.role = to_api_role(quorum_->core().role());
+
     services_.observer.controller(report);
 }
 
@@ -141,6 +148,7 @@ void Controller::activate() {
     active_ = true;
     write_error_.reset();
     base::log::info("broker", "active controller in epoch {}", epoch().value);
+
     const auto ignore = [](const Result<>&) {};
     if (core_.image().last_offset() < Offset(0)) {
         metadata::Bootstrap first;
@@ -149,6 +157,7 @@ void Controller::activate() {
     }
     commit(core_.activate(clock().now()).records, ignore);
     register_self();
+
     services_.observer.event(api::ControllerElected{config_.id.value, epoch().value});
     report_metadata(true);
     arm_tick();
@@ -159,11 +168,14 @@ void Controller::resign() {
     active_ = false;
     tick_timer_.cancel();
     next_tick_ = base::Instant::max();
+
     broker_connections_.clear();
     just_fenced_.clear();
+
     // Uncommitted records may be lost, so roll the image back to the committed state.
     if (applied_offset_ > high_watermark_)
         if (const auto rebuilt = rebuild(); !rebuilt) return fail(rebuilt.error());
+
     const Error why = write_error_.value_or(not_controller());
     for (const Waiting& waiter : std::exchange(pending_commits_, {})) waiter.done(why);
 }
@@ -172,6 +184,7 @@ void Controller::on_committed(Offset high_watermark) {
     high_watermark_ = high_watermark;
     if (!active_ && applied_offset_ < high_watermark)
         if (const auto applied = apply_upto(high_watermark); !applied) return fail(applied.error());
+
     // Whoever gets a response must find its records below the reported high watermark (decision 0142).
     if (!pending_commits_.empty()) report();
     while (!pending_commits_.empty() && pending_commits_.front().needed <= high_watermark_) {
@@ -179,9 +192,11 @@ void Controller::on_committed(Offset high_watermark) {
         pending_commits_.pop_front();
         done({});
     }
+
     if (epoch_start_ && !active_ && high_watermark_ > *epoch_start_) activate();
     register_self();
     snapshot_if_due();
+
     report();
     if (active_ && applied_offset_ == high_watermark_) report_metadata(false);
 }
@@ -203,13 +218,16 @@ void Controller::on_quorum_failed(const Error& error) {
 void Controller::fail(const Error& error) {
     // The image may contain records that the log has lost, so make no more decisions until a restart.
     if (failure_) return;
+
     failure_ = error;
     active_ = false;
     epoch_start_.reset();
     tick_timer_.cancel();
+
     base::log::error("broker", "cannot write the metadata log; this controller is disabled until restart: {}",
                      error.detail);
     services_.observer.event(api::LogDirFailed{config_.id.value, config_.folder.string(), error.detail});
+
     for (const Waiting& waiting : std::exchange(pending_commits_, {})) waiting.done(error);
     report();
 }
@@ -229,9 +247,11 @@ void Controller::on_close(net::Connection& connection) {
             ++it;
             continue;
         }
+
         if (active_) core_.connection_lost(it->first, clock().now());
         it = broker_connections_.erase(it);
     }
+
     if (active_) arm_tick();
 }
 
@@ -243,14 +263,17 @@ void Controller::commit(const std::vector<metadata::RecordToWrite>& records, OnC
                         node::Batching batching) {
     if (failure_) return done(*failure_);
     if (!active_ || !quorum_->leads()) return done(not_controller());
+
     if (records.empty()) {
         // The result may depend on uncommitted decisions, so it must wait until those are committed.
         if (pending_commits_.empty()) return done({});
         pending_commits_.push_back({pending_commits_.back().needed, std::move(done)});
         return;
     }
+
     const Result<Offset> first = quorum_->propose(records, batching);
     if (!first) return done(first.error());
+
     Offset offset = *first;
     // Apply the records before they are durable, so that later decisions see them.
     const base::LeaderEpoch epoch = quorum_->core().epoch();
@@ -259,6 +282,7 @@ void Controller::commit(const std::vector<metadata::RecordToWrite>& records, OnC
         RIPARIUM_ASSERT(applied.has_value(), "the controller replays what it has just decided");
         offset += 1;
     }
+
     applied_offset_ = offset;
     pending_commits_.push_back({offset, std::move(done)});
 }
@@ -268,6 +292,7 @@ void Controller::commit(const std::vector<metadata::RecordToWrite>& records, OnC
 void Controller::tick() {
     next_tick_ = base::Instant::max();
     if (!active_) return;
+
     const base::log::NodeScope node(config_.name);
     while (const auto fenced = core_.tick(clock().now())) {
         const metadata::TickResult& elapsed = fenced->response;
@@ -277,9 +302,11 @@ void Controller::tick() {
         } else {
             base::log::info("broker", "electing preferred leaders: {}", fenced->reason);
         }
+
         commit(fenced->records, [](const Result<>&) {});
         if (!active_) return;
     }
+
     arm_tick();
 }
 

@@ -38,19 +38,24 @@ Result<> Controller::load() {
         std::from_chars(segment->second.data(), segment->second.data() + segment->second.size(),
                         segment_bytes);
     }
+
     if (const auto opened = log_.open(*log_dir_, segment_bytes); !opened) return opened;
     if (const auto opened = snapshots_.open(log_dir_->folder_of(node::metadata_partition())); !opened)
         return opened;
+
     if (const auto latest = snapshots_.latest()) {
         const auto content = snapshots_.read(*latest);
         if (!content) return content.error();
         if (const auto loaded = load_snapshot(*latest, *content); !loaded) return loaded;
+
         // The controller crashed after storing the leader's snapshot and before truncating the log.
         if (!log_.continues(latest->end, latest->epoch))
             if (const auto emptied = log_.reset_to(latest->end); !emptied) return emptied;
     }
+
     snapshot_time_ = services_.clock.wall_ms();
     bytes_at_snapshot_ = log_.size();
+
     // With a single voter, the whole log is committed.
     return config_.controllers.size() == 1 ? apply_upto(log_.end()) : Result<>();
 }
@@ -58,11 +63,13 @@ Result<> Controller::load() {
 Result<> Controller::load_snapshot(node::SnapshotId id, const base::Buffer& content) {
     core_ = new_core();
     access_.clear_acls();
+
     const auto replayed =
         node::replay_snapshot(content, id, [this](const auto& record, Offset offset, LeaderEpoch epoch) {
             return core_.apply(record, offset, epoch, unreported_delta_);
         });
     if (!replayed) return replayed;
+
     applied_offset_ = id.end;
     return {};
 }
@@ -80,6 +87,7 @@ Result<> Controller::rebuild() {
     core_ = new_core();
     access_.clear_acls();
     applied_offset_ = log_.start();
+
     if (const auto latest = snapshots_.latest()) {
         const auto content = snapshots_.read(*latest);
         if (!content) return content.error();
@@ -94,9 +102,11 @@ void Controller::snapshot_if_due() {
     // A snapshot must contain only committed records.
     if (snapshotting_ || failure_ || applied_offset_ != high_watermark_ || core_.image().in_transaction())
         return;
+
     const auto written = static_cast<std::int64_t>(log_.size() - std::min(log_.size(), bytes_at_snapshot_));
     const std::int64_t age = services_.clock.wall_ms() - snapshot_time_;
     const std::int64_t max_age = setting("metadata.log.max.snapshot.interval.ms");
+
     const auto latest = snapshots_.latest();
     const bool has_new_records = !latest || latest->end < high_watermark_;
     const bool due = written >= setting("metadata.log.max.record.bytes.between.snapshots") ||
@@ -109,12 +119,14 @@ void Controller::write_snapshot_of(node::SnapshotId id) {
     snapshotting_ = true;
     snapshot_time_ = services_.clock.wall_ms();
     bytes_at_snapshot_ = log_.size();
+
     const auto records =
         std::make_shared<std::vector<metadata::RecordToWrite>>(core_.image().snapshot_records());
     services_.disk_pool.run([this, id, records, quorum = quorum_, folder = snapshots_.folder(),
                              now = snapshot_time_, disk = &services_.disk, loop = &services_.loop] {
         const auto content = node::encode_snapshot(*records, id, now);
         auto written = node::write_snapshot(*disk, folder, id, content);
+
         loop->post([this, id, quorum, written = std::move(written)] {
             if (quorum->alive()) on_snapshot_written(id, written);
         });
@@ -128,7 +140,9 @@ void Controller::on_snapshot_written(node::SnapshotId id, const Result<>& writte
         return base::log::warn("broker", "could not write a snapshot of the metadata log: {}",
                                written.error().detail);
     }
+
     snapshots_.added(id);
+
     // Keep the previous snapshot and the log after it, so that a slightly lagging follower needs no snapshot.
     const Offset keep = snapshots_.previous().value_or(node::SnapshotId{log_.start(), id.epoch}).end;
     if (keep > log_.start()) {
@@ -141,6 +155,7 @@ void Controller::on_snapshot_written(node::SnapshotId id, const Result<>& writte
         }
         if (auto forgotten = snapshots_.forget_before(keep)) services_.disk_pool.run(std::move(forgotten));
     }
+
     bytes_at_snapshot_ = log_.size();
     quorum_->snapshot_taken(id, log_.start());
     base::log::debug("broker", "snapshot of the metadata log up to {}", id.end.value);
@@ -153,6 +168,7 @@ wire::ControllerRegistrationRequest Controller::own_registration() const {
     self.controller_id = config_.id.value;
     self.incarnation_id = incarnation_;
     node::register_listeners(config_, self.listeners);
+
     for (const auto& [name, range] : metadata::supported_features()) {
         auto& feature = self.features.emplace_back();
         feature.name = name;
@@ -166,16 +182,20 @@ void Controller::register_self() {
     const auto& known = core_.image().controllers();
     const auto self = known.find(config_.id);
     if (registering_ || (self != known.end() && self->second.incarnation_id == incarnation_)) return;
+
     if (active_) {
         commit(core_.register_controller(own_registration()).records, [](const Result<>&) {});
         return;
     }
+
     const base::BrokerId leader = quorum_->core().leader();
     // A new cluster has no features yet, and an inactive leader would reject this. The next commit retries.
     if (quorum_->core().role() != raft::Role::follower || core_.image().last_offset() < Offset(0)) return;
+
     registering_ = true;
     auto request = std::make_shared<wire::ControllerRegistrationRequest>(own_registration());
     auto response = std::make_shared<wire::ControllerRegistrationResponse>();
+
     quorum_->call_voter(leader, request, response, [this, response](const Result<>& called) {
         registering_ = false;
         const bool done = called && response->error_code == 0;

@@ -23,9 +23,11 @@ void Controller::kill(std::function<void()> stopped) {
         log_dir_.reset();
         stopped();
     });
+
     tick_timer_.cancel();
     active_ = false;
     state_ = api::NodeState::offline;
+
     if (quorum_) quorum_->abandon();
     listeners_.close(net::CloseKind::reset);
     pending_commits_.clear();

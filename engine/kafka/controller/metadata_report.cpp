@@ -29,6 +29,7 @@ node::TopicReport describe(const metadata::ClusterImage& image, const metadata::
              metadata::to_wire_ids(partition.adding), metadata::to_wire_ids(partition.removing),
              metadata::to_wire_ids(partition.elr)});
     }
+
     const auto config = metadata::effective_topic_config(
         metadata::config_layers(image, base::no_broker, settings, topic.name));
     report.cleanup_policy =
@@ -37,9 +38,11 @@ node::TopicReport describe(const metadata::ClusterImage& image, const metadata::
     report.retention_bytes = config.retention_bytes;
     report.segment_bytes = config.segment_bytes;
     report.segment_ms = config.segment_ms;
+
     report.remote_storage = config.remote_storage_enable;
     report.local_retention_ms = config.local_retention_ms;
     report.local_retention_bytes = config.local_retention_bytes;
+
     report.min_insync_replicas = config.min_insync_replicas;
     report.configs_overridden =
         static_cast<std::int32_t>(image.configs_of(metadata::ConfigResourceType::topic, topic.name).size());
@@ -59,6 +62,7 @@ std::optional<std::string> reported_value(const metadata::ClusterImage& image,
     const auto& values = image.configs_of(resource.type, resource.name);
     const auto found = values.find(key);
     if (found == values.end()) return std::nullopt;
+
     // As in DescribeConfigs, the value of an unknown broker key counts as a password.
     const auto* definition = metadata::find_listener_config(key);
     const bool sensitive =
@@ -81,6 +85,7 @@ node::BrokerStatusReport describe(const metadata::BrokerRegistration& broker,
     report.id = broker.id;
     report.state = broker.fenced ? api::NodeState::fenced : api::NodeState::online;
     if (!broker.fenced || !why) return report;
+
     const bool expired = why->cause == metadata::TickResult::Cause::session_expired;
     report.reason = expired ? api::StateReason::session_expired : api::StateReason::connection_lost;
     if (expired) {
@@ -111,15 +116,18 @@ void Controller::report_metadata(bool all) {
     const metadata::ImageDelta delta = std::exchange(unreported_delta_, {});
     const bool silent = all;
     const metadata::ClusterImage& image = core_.image();
+
     node::MetadataReport report;
     report.has_all_users = all;
     for (const std::string& user : delta.changed_scram_users) add_user(report, image, user);
     if (all)
         for (const auto& [key, record] : image.scram_credentials()) add_user(report, image, key.first);
+
     for (const auto& removed : delta.removed_topics) {
         report.gone.emplace_back(removed.name, removed.id);
         if (!silent) services_.observer.event(api::TopicDeleted{removed.name});
     }
+
     std::set<const metadata::TopicInfo*> changed;
     for (const auto& [id, partitions] : delta.changed_partitions)
         if (const auto* topic = image.topic(id)) changed.insert(topic);
@@ -130,6 +138,7 @@ void Controller::report_metadata(bool all) {
     }
     if (all)
         for (const auto& [name, topic] : image.topics()) changed.insert(&topic);
+
     for (const auto* topic : changed) {
         report.topics.push_back(describe(image, *topic, config_.settings));
         if (silent || !delta.new_topics.contains(topic->id)) continue;
@@ -137,17 +146,20 @@ void Controller::report_metadata(bool all) {
             api::TopicCreated{topic->name, static_cast<std::int32_t>(topic->partitions.size()),
                               static_cast<std::int32_t>(topic->partitions[0].replicas.size())});
     }
+
     const auto fenced = std::exchange(just_fenced_, {});
     for (const auto& [id, registered] : image.brokers()) {
         if (!all && !delta.changed_brokers.contains(id)) continue;
         const auto why = fenced.find(id);
         report.brokers.push_back(describe(registered, why == fenced.end() ? nullptr : &why->second));
     }
+
     if (all || delta.security_changed || !report.brokers.empty() || !delta.changed_configs.empty())
         report.authorization = summarize_authorization(image, config_.settings);
     if (report.authorization || !report.topics.empty() || !report.gone.empty() || !report.brokers.empty() ||
         !report.users.empty())
         services_.observer.metadata(report);
+
     if (silent) return;
     publish_reassignments(delta);
     publish_config_changes(delta);
@@ -159,6 +171,7 @@ void Controller::publish_reassignments(const metadata::ImageDelta& delta) {
     for (const auto& [id, moves] : delta.moves) {
         const metadata::TopicInfo* topic = image.topic(id);
         if (!topic) continue;
+
         for (const auto& [index, move] : moves) {
             const auto& partition = topic->partitions[static_cast<std::size_t>(index.value)];
             services_.observer.event(api::ReassignmentChanged{
@@ -177,13 +190,16 @@ void Controller::publish_config_changes(const metadata::ImageDelta& delta) {
                 api::PartitionsAdded{topic->name, static_cast<std::int32_t>(topic->partitions.size())});
         }
     }
+
     for (const auto& [resource, keys] : delta.changed_keys) {
         const auto* topic = image.topic(std::string_view(resource.name));
         const bool just_created = topic && delta.new_topics.contains(topic->id);
         if (resource.type == Type::topic && !topic) continue;
+
         for (const std::string& key : keys) {
             if (key == metadata::config_owner_key) continue;
             auto value = reported_value(image, resource, key);
+
             auto warning = api::no_effect_warning(key);
             if (!warning && resource.type == Type::broker && !metadata::find_listener_config(key) &&
                 !metadata::find_config_before_kafka_4(Type::broker, key)) {
@@ -191,6 +207,7 @@ void Controller::publish_config_changes(const metadata::ImageDelta& delta) {
                     fmt::format("{:?} has no effect, because Apache Kafka has no such broker config.", key);
             }
             if (warning && value) base::log::warn("config", "{}", *warning);
+
             if (resource.type == Type::topic && just_created && !warning) continue;
             if (resource.type == Type::topic) {
                 services_.observer.event(api::TopicConfigChanged{resource.name, key, std::move(value)});
@@ -209,9 +226,11 @@ void Controller::publish_lost_leaders(const metadata::ImageDelta& delta) {
     for (const auto& [id, lost] : delta.lost_leaders) {
         const metadata::TopicInfo* topic = image.topic(id);
         if (!topic) continue;
+
         for (const auto& [index, led] : lost) {
             const auto& partition = topic->partitions[static_cast<std::size_t>(index.value)];
             if (partition.leader != base::no_broker) continue; // It has a leader again.
+
             const metadata::BrokerRegistration* broker = image.broker(led);
             const bool leaves = broker && broker->in_controlled_shutdown;
             services_.observer.event(api::LeaderChanged{topic->name, index.value, led.value, -1,

@@ -16,11 +16,13 @@ base::Duration MutationQuotas::take(const std::string& user, const std::string& 
                                     std::size_t partitions, bool strict, base::Instant now) {
     const auto quota = metadata::quota_of(image_, metadata::controller_mutation_rate, user, client_id);
     if (!quota) return {};
+
     const metadata::ConfigLayers layers{.static_broker = &settings_};
     const std::chrono::seconds window(
         metadata::broker_integer("controller.quota.window.num", layers) *
         metadata::broker_integer("controller.quota.window.size.seconds", layers));
     const double burst = quota->limit * static_cast<double>(window.count());
+
     if (buckets_.size() > bucket_prune_threshold) {
         std::erase_if(buckets_, [&](const auto& entry) { // These buckets would be full again.
             return entry.second.left >= 0 && now - entry.second.counted >= window;
@@ -44,9 +46,11 @@ base::Duration MutationQuotas::TokenBucket::take(double rate, double burst, std:
         const std::chrono::duration<double> seconds(std::max(0.0, -left / rate));
         return std::chrono::duration_cast<base::Duration>(seconds);
     };
+
     const std::chrono::duration<double> passed = now - counted;
     left = std::min(burst, left + rate * passed.count());
     counted = now;
+
     if (strict && left < 0) return wait();
     left -= static_cast<double>(partitions);
     return strict ? base::Duration() : wait();

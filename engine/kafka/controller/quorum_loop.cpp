@@ -50,6 +50,7 @@ Result<> QuorumLoop::recover() {
     const auto state = read_quorum_state(services_.disk, snapshots_.folder());
     if (!state) return state.error();
     if (*state) recovered_state_ = {(*state)->epoch, (*state)->leader, (*state)->voted};
+
     // Sync first: data that a killed process left in the page cache is not yet durable.
     const storage::FlushJob job = log_.flush_job();
     if (job.run)
@@ -64,9 +65,11 @@ raft::Settings QuorumLoop::settings() const {
     const auto time = [&](std::string_view key) {
         return milliseconds(std::max<std::int64_t>(10, metadata::broker_integer(key, layers)));
     };
+
     raft::Settings settings;
     settings.self = config_.id;
     for (const node::ControllerEndpoint& voter : config_.controllers) settings.voters.push_back(voter.id);
+
     settings.election_timeout = time("controller.quorum.election.timeout.ms");
     settings.fetch_timeout = time("controller.quorum.fetch.timeout.ms");
     settings.request_timeout =
@@ -140,6 +143,7 @@ void QuorumLoop::fail(const Error& error) {
 
 void QuorumLoop::pump() {
     if (pumping_ || persisting_ || terminated_) return;
+
     pumping_ = true;
     while (!persisting_ && !terminated_ && core_->has_ready()) {
         raft::Ready ready = core_->take_ready();
@@ -150,8 +154,10 @@ void QuorumLoop::pump() {
         else
             apply_effects(ready);
     }
+
     pumping_ = false;
     arm_timer();
+
     // A stop waits only until the other voters know of the resignation.
     if (on_stopped_ && !terminated_ && !core_->handing_over()) finish_stop();
 }
@@ -159,27 +165,33 @@ void QuorumLoop::pump() {
 void QuorumLoop::arm_timer() {
     if (!timers_) return;
     if (wake_at_ == base::Instant::max()) return timers_->core.cancel();
+
     const base::Instant soonest = now() + min_timer_delay;
     const base::Instant at = std::max(wake_at_, soonest), by = std::max(wake_by_, soonest);
+
     const auto on_timer = [this] {
         if (terminated_) return;
         const base::log::NodeScope node(config_.name);
         core_->tick(now());
         pump();
     };
+
     timers_->core.set(at, on_timer, by - at);
 }
 
 void QuorumLoop::persist(raft::Ready ready) {
     persisting_ = true;
     persist_retry_pending_ = false;
+
     QuorumState state{ready.persist->leader, ready.persist->epoch, ready.persist->voted, {}};
     for (const node::ControllerEndpoint& voter : config_.controllers) state.voters.push_back(voter.id);
+
     const auto waiting = std::make_shared<raft::Ready>(std::move(ready));
     const auto done = [self = shared_from_this(), waiting](const Result<>& written) {
         const base::log::NodeScope node(self->config_.name);
         self->persisting_ = false;
         if (self->terminated_) return self->finish_stop();
+
         if (!written) {
             // No response may be sent until the state is durable. The other voters continue meanwhile.
             base::log::warn("broker", "quorum-state cannot be written: {}", written.error().detail);
@@ -187,9 +199,11 @@ void QuorumLoop::persist(raft::Ready ready) {
             return self->timers_->retry.set_after(
                 persist_retry_backoff, [self = self.get(), waiting] { self->persist(std::move(*waiting)); });
         }
+
         self->apply_effects(*waiting);
         self->pump();
     };
+
     services_.disk_pool.run(
         [self = shared_from_this(), folder = snapshots_.folder(), state = std::move(state), done] {
             auto written = run_as_participant(self->services_.loop, [&] {
@@ -206,10 +220,12 @@ void QuorumLoop::apply_effects(raft::Ready& ready) {
         return write_failed(written.error());
     }
     if (ready.must_sync) sync();
+
     for (raft::OutgoingResponse& item : ready.responses) respond(item);
     for (raft::Call& item : ready.requests) spawn(call(std::move(item)));
     if (ready.fetch_snapshot) spawn(download(*ready.fetch_snapshot));
     for (const raft::QuorumEvent& event : ready.events) log_event(event);
+
     if (ready.high_watermark && listener_) listener_->on_committed(*ready.high_watermark);
     if (ready.leadership && listener_) listener_->on_leadership_changed(*ready.leadership);
 }
@@ -264,12 +280,14 @@ Result<> QuorumLoop::write_log(raft::Ready& ready) {
         if (const auto cut = log_.truncate_to(*ready.truncate_to); !cut) return cut;
     if (ready.append)
         if (const auto staged = log_.append_fetched(ready.append->records); !staged) return staged;
+
     if (ready.leader_change) {
         const auto& change = *ready.leader_change;
         const auto staged =
             log_.append_leader_change(config_.id, change.epoch, change.voters, change.granting);
         if (!staged) return staged;
     }
+
     if (!ready.append && !ready.leader_change) return {};
     return log_.write_staged();
 }
@@ -277,11 +295,14 @@ Result<> QuorumLoop::write_log(raft::Ready& ready) {
 Result<Offset> QuorumLoop::propose(const std::vector<metadata::RecordToWrite>& records,
                                    node::Batching batching) {
     RIPARIUM_ASSERT(leads(), "only the leader proposes");
+
     const Offset first = next_offset();
     auto batches = log_.encode(records, batching);
     if (!batches) return batches.error();
+
     for (base::Buffer& batch : *batches) proposals_.push_back({std::move(batch), core_->epoch()});
     proposed_count_ += static_cast<std::int64_t>(records.size());
+
     if (!write_scheduled_) {
         write_scheduled_ = true;
         services_.loop.at_turn_end(net::TurnEnd::write, [weak = weak_from_this()] {
@@ -296,12 +317,15 @@ void QuorumLoop::write_proposals() {
     write_scheduled_ = false;
     proposed_count_ = 0;
     auto proposals = std::exchange(proposals_, {});
+
     // Drop the proposals of a past epoch. Their waiters have failed or are about to.
     if (proposals.empty() || !leads() || core_->epoch() != proposals.front().epoch) return;
+
     Result<> written;
     for (Proposal& item : proposals)
         if (written) written = log_.append(std::move(item.batch), item.epoch);
     if (written) written = log_.write_staged();
+
     core_->appended(now(), log_.end());
     if (!written)
         write_failed(written.error());
@@ -323,12 +347,15 @@ void QuorumLoop::write_failed(const Error& error) {
 void QuorumLoop::sync() {
     sync_again_ = syncing_; // One sync runs at a time. Later writes join the next one.
     if (syncing_) return;
+
     syncing_ = true;
     services_.disk_pool.run([self = shared_from_this(), job = log_.flush_job(), version = log_version_] {
         auto result = job.run ? run_as_participant(self->services_.loop, job.run) : Result<>();
+
         self->services_.loop.post([self, mark = job.mark, version, result = std::move(result)] {
             self->syncing_ = false;
             if (self->terminated_) return self->finish_stop();
+
             const base::log::NodeScope node(self->config_.name);
             if (!result) return self->fail(result.error());
             self->synced(mark, version);

@@ -49,16 +49,20 @@ QuorumLoop::Awaitable<Result<QuorumLoop::ConnectionPtr>> QuorumLoop::connection_
     const ConnectionKey key{voter, use};
     const auto known = connections_.find(key);
     if (known != connections_.end() && known->second->open()) co_return known->second;
+
     const auto peer = std::ranges::find(identity_.voters, voter, &node::ControllerEndpoint::id);
     if (peer == identity_.voters.end() || terminated_) co_return controller_stopped_error();
+
     client::ConnectionOptions options;
     options.client_id = config_.name;
     options.connect_timeout = connect_timeout;
     options.from = services_.connection_origin(config_);
     options.tls = config_.in_cluster_tls;
+
     const net::Endpoint endpoint = peer->endpoint;
     const base::Instant began = now();
     auto connected = co_await client::Connection::connect(services_.loop.context(), endpoint, options);
+
     // The voters of a cluster start one after the other, so the first one connects just before the others
     // listen. A second attempt saves the first election a retry backoff.
     if (!connected && connections_.empty() && !terminated_ && now() - began < slow_peer_threshold)
@@ -68,6 +72,7 @@ QuorumLoop::Awaitable<Result<QuorumLoop::ConnectionPtr>> QuorumLoop::connection_
         (*connected)->close();
         co_return controller_stopped_error();
     }
+
     connections_[key] = *connected;
     co_return *connected;
 }
@@ -76,9 +81,11 @@ QuorumLoop::Awaitable<void> QuorumLoop::call(raft::Call raft_call) {
     const auto self = shared_from_this();
     const base::Instant began = now();
     QuorumCall out = to_call(raft_call.request, identity_);
+
     ConnectionUse use = ConnectionUse::requests;
     if (out.fetch) use = ConnectionUse::fetches;
     auto connection = co_await connection_to(raft_call.to, use);
+
     Result<> called;
     if (connection) {
         const base::Duration limit = settings().fetch_timeout + milliseconds(500);
@@ -87,6 +94,7 @@ QuorumLoop::Awaitable<void> QuorumLoop::call(raft::Call raft_call) {
         called = connection.error();
     }
     if (terminated_) co_return;
+
     const base::log::NodeScope node(config_.name);
     if (called) {
         auto response = read_response(out);
@@ -95,9 +103,11 @@ QuorumLoop::Awaitable<void> QuorumLoop::call(raft::Call raft_call) {
             pump();
             co_return;
         }
+
         (*connection)->close();
         base::log::warn("broker", "controller {}: {}", raft_call.to.value, response.error().detail);
     }
+
     const bool silent =
         called || called.error().code == ErrorCode::request_timed_out || now() - began >= slow_peer_threshold;
     core_->failed(now(), raft_call.id, silent ? raft::Failure::timed_out : raft::Failure::gone);
@@ -106,17 +116,20 @@ QuorumLoop::Awaitable<void> QuorumLoop::call(raft::Call raft_call) {
 
 QuorumLoop::Awaitable<void> QuorumLoop::download(raft::SnapshotFetch wanted) {
     const auto self = shared_from_this();
+
     node::SnapshotDownload what;
     what.cluster_id = identity_.cluster_id;
     what.replica = identity_.self;
     what.directory = identity_.directory;
     what.leader_epoch = wanted.epoch;
     what.snapshot = wanted.snapshot;
+
     const std::function<void()> progress = [this, wanted] {
         if (terminated_ || !core_->wants_snapshot(wanted.snapshot)) return;
         core_->snapshot_progress(now());
         pump();
     };
+
     auto connection = co_await connection_to(wanted.leader, ConnectionUse::snapshots);
     Result<base::Buffer> content = controller_stopped_error();
     if (connection)
@@ -124,11 +137,13 @@ QuorumLoop::Awaitable<void> QuorumLoop::download(raft::SnapshotFetch wanted) {
     else
         content = connection.error();
     if (terminated_) co_return;
+
     const base::log::NodeScope node(config_.name);
     if (content) {
         install(wanted.snapshot, std::move(*content));
         co_return;
     }
+
     base::log::warn("broker", "snapshot {} of the metadata log: {}", wanted.snapshot.end.value,
                     content.error().detail);
     if (core_->wants_snapshot(wanted.snapshot)) core_->snapshot_failed(now());
@@ -139,6 +154,7 @@ void QuorumLoop::install(raft::SnapshotId id, base::Buffer content) {
     const auto installed = [self = shared_from_this(), id, content](Result<> result) {
         const base::log::NodeScope node(self->config_.name);
         if (self->terminated_ || !self->core_->wants_snapshot(id)) return;
+
         if (result) result = self->log_.reset_to(id.end);
         if (result) {
             self->snapshots_.added(id);
@@ -150,6 +166,7 @@ void QuorumLoop::install(raft::SnapshotId id, base::Buffer content) {
         }
         self->pump();
     };
+
     services_.disk_pool.run([self = shared_from_this(), id, content, installed] {
         // Only a snapshot that replays without error may replace the log.
         const auto ignore = [](const auto&, base::Offset, base::LeaderEpoch) { return Result<>(); };
@@ -158,6 +175,7 @@ void QuorumLoop::install(raft::SnapshotId id, base::Buffer content) {
             result =
                 node::write_snapshot(self->services_.disk, self->snapshots_.folder(), id, content.bytes());
         }
+
         self->services_.loop.post([installed, result = std::move(result)] { installed(result); });
     });
 }
@@ -171,12 +189,14 @@ QuorumLoop::Awaitable<void> QuorumLoop::send_to_voter(BrokerId voter, std::share
                                                       std::shared_ptr<wire::Message> response,
                                                       CallCallback done) {
     const auto self = shared_from_this();
+
     auto connection = co_await connection_to(voter, ConnectionUse::requests);
     Result<> called;
     if (connection)
         called = co_await (*connection)->call(*request, *response, slow_peer_threshold);
     else
         called = connection.error();
+
     if (!terminated_) done(std::move(called));
 }
 

@@ -31,15 +31,18 @@ base::Result<std::optional<QuorumState>> read_quorum_state(platform::Disk& disk,
     if (!disk.exists(path)) return std::optional<QuorumState>();
     const auto content = platform::read_file(disk, path);
     if (!content) return content.error();
+
     boost::system::error_code error;
     const json::value parsed = json::parse(base::as_text(*content), error);
     if (error || !parsed.is_object())
         return unreadable_state_error(path, error ? error.message() : "not an object");
     if (json_int32_field(parsed.as_object(), "data_version") > max_quorum_state_version)
         return unreadable_state_error(path, "its data_version is of a newer release");
+
     const auto epoch = json_int32_field(parsed.as_object(), "leaderEpoch");
     const auto leader = json_int32_field(parsed.as_object(), "leaderId");
     if (!epoch || !leader) return unreadable_state_error(path, "leaderEpoch and leaderId are missing");
+
     QuorumState state;
     state.epoch = base::LeaderEpoch(*epoch);
     state.leader = base::BrokerId(*leader);
@@ -52,6 +55,7 @@ base::Result<std::optional<QuorumState>> read_quorum_state(platform::Disk& disk,
 base::Result<> write_quorum_state(platform::Disk& disk, const fs::path& folder, const QuorumState& state) {
     json::array voters;
     for (const base::BrokerId voter : state.voters) voters.push_back(json::object{{"voterId", voter.value}});
+
     const json::object object{{"clusterId", ""},
                               {"leaderId", state.leader.value},
                               {"leaderEpoch", state.epoch.value},
@@ -59,6 +63,7 @@ base::Result<> write_quorum_state(platform::Disk& disk, const fs::path& folder, 
                               {"appliedOffset", 0},
                               {"currentVoters", std::move(voters)},
                               {"data_version", 0}};
+
     if (const auto made = disk.make_folder(folder); !made) return made;
     return platform::replace_file(disk, folder / file_name, base::as_bytes(json::serialize(object)), true);
 }

@@ -79,6 +79,7 @@ QuorumCall to_wire_call(const raft::VoteRequest& from, const QuorumIdentity& sel
     auto request = std::make_unique<wire::VoteRequest>();
     request->cluster_id = self.cluster_id;
     request->voter_id = from.voter.value;
+
     auto& partition = add_partition(*request);
     partition.replica_epoch = from.epoch.value;
     partition.replica_id = from.candidate.value;
@@ -86,6 +87,7 @@ QuorumCall to_wire_call(const raft::VoteRequest& from, const QuorumIdentity& sel
     partition.last_offset_epoch = from.log.epoch.value;
     partition.last_offset = from.log.end.value;
     partition.pre_vote = from.pre_vote;
+
     return make_call<wire::VoteResponse>(std::move(request), vote_version);
 }
 
@@ -93,9 +95,11 @@ QuorumCall to_wire_call(const raft::BeginQuorumEpochRequest& from, const QuorumI
     auto request = std::make_unique<wire::BeginQuorumEpochRequest>();
     request->cluster_id = self.cluster_id;
     request->voter_id = from.voter.value;
+
     auto& partition = add_partition(*request);
     partition.leader_id = from.leader.value;
     partition.leader_epoch = from.epoch.value;
+
     add_leader_endpoint(*request, self);
     return make_call<wire::BeginQuorumEpochResponse>(std::move(request), begin_quorum_epoch_version);
 }
@@ -103,11 +107,13 @@ QuorumCall to_wire_call(const raft::BeginQuorumEpochRequest& from, const QuorumI
 QuorumCall to_wire_call(const raft::EndQuorumEpochRequest& from, const QuorumIdentity& self) {
     auto request = std::make_unique<wire::EndQuorumEpochRequest>();
     request->cluster_id = self.cluster_id;
+
     auto& partition = add_partition(*request);
     partition.leader_id = from.leader.value;
     partition.leader_epoch = from.epoch.value;
     for (const BrokerId id : from.successors)
         partition.preferred_candidates.emplace_back().candidate_id = id.value;
+
     add_leader_endpoint(*request, self);
     return make_call<wire::EndQuorumEpochResponse>(std::move(request), end_quorum_epoch_version);
 }
@@ -119,14 +125,17 @@ QuorumCall to_wire_call(const raft::FetchRequest& from, const QuorumIdentity& se
     request->max_wait_ms = static_cast<std::int32_t>(
         std::chrono::duration_cast<std::chrono::milliseconds>(from.max_wait).count());
     request->max_bytes = metadata_fetch_bytes;
+
     auto& topic = request->topics.emplace_back();
     topic.topic_id = base::Uuid::metadata_topic();
+
     auto& partition = topic.partitions.emplace_back();
     partition.current_leader_epoch = from.leader_epoch.value;
     partition.fetch_offset = from.offset.value;
     partition.last_fetched_epoch = from.last_epoch.value;
     partition.partition_max_bytes = metadata_fetch_bytes;
     partition.replica_directory_id = self.directory;
+
     QuorumCall call = make_call<wire::FetchResponse>(std::move(request), metadata_fetch_version);
     call.fetch = true;
     return call;
@@ -138,8 +147,10 @@ Result<raft::Response> to_raft_response(const Response& from) {
     to.error = code_of(from.error_code);
     to.epoch = base::no_epoch;
     if (to.error != ErrorCode::none) return raft::Response(to);
+
     const auto* partition = only_partition(from.topics);
     if (!partition) return wrong_partition_error();
+
     to.error = code_of(partition->error_code);
     to.leader = BrokerId(partition->leader_id);
     to.epoch = LeaderEpoch(partition->leader_epoch);
@@ -152,6 +163,7 @@ Result<raft::Response> to_raft_response(const wire::FetchResponse& from) {
     to.error = code_of(from.error_code);
     to.epoch = base::no_epoch;
     if (to.error != ErrorCode::none) return raft::Response(std::move(to));
+
     if (from.responses.size() != 1 || from.responses[0].partitions.size() != 1)
         return wrong_partition_error();
     const auto& partition = from.responses[0].partitions[0];
@@ -160,12 +172,14 @@ Result<raft::Response> to_raft_response(const wire::FetchResponse& from) {
     to.epoch = LeaderEpoch(partition.current_leader.leader_epoch);
     to.high_watermark = Offset(partition.high_watermark);
     to.log_start = Offset(partition.log_start_offset);
+
     if (partition.diverging_epoch.epoch >= 0) {
         to.diverging = {Offset(partition.diverging_epoch.end_offset),
                         LeaderEpoch(partition.diverging_epoch.epoch)};
     }
     if (partition.snapshot_id.end_offset >= 0)
         to.snapshot = {Offset(partition.snapshot_id.end_offset), LeaderEpoch(partition.snapshot_id.epoch)};
+
     auto batches = batches_of(partition.records.parts);
     if (!batches) return batches.error();
     to.batches = std::move(*batches);
@@ -199,6 +213,7 @@ Result<raft::VoteRequest> read_request(const wire::VoteRequest& request, const Q
     if (const auto ok = check_cluster(request.cluster_id, self); !ok) return ok.error();
     const auto* partition = only_partition(request.topics);
     if (!partition) return wrong_partition_error();
+
     raft::VoteRequest to;
     to.voter = BrokerId(request.voter_id);
     to.candidate = BrokerId(partition->replica_id);
@@ -222,6 +237,7 @@ Result<raft::EndQuorumEpochRequest> read_request(const wire::EndQuorumEpochReque
     if (const auto ok = check_cluster(request.cluster_id, self); !ok) return ok.error();
     const auto* partition = only_partition(request.topics);
     if (!partition) return wrong_partition_error();
+
     raft::EndQuorumEpochRequest to{BrokerId(partition->leader_id), LeaderEpoch(partition->leader_epoch), {}};
     for (const std::int32_t id : partition->preferred_successors) to.successors.emplace_back(id);
     for (const auto& candidate : partition->preferred_candidates)
@@ -233,11 +249,13 @@ Result<raft::FetchRequest> read_request(const wire::FetchRequest& request, const
     if (const auto ok = check_cluster(request.cluster_id, self); !ok) return ok.error();
     const bool one = request.topics.size() == 1 && request.topics[0].partitions.size() == 1;
     if (!one) return wrong_partition_error();
+
     const auto& topic = request.topics[0];
     const auto& partition = topic.partitions[0];
     const bool metadata =
         topic.topic_id == base::Uuid::metadata_topic() || topic.topic == metadata_topic_name;
     if (!metadata || partition.partition != 0) return wrong_partition_error();
+
     raft::FetchRequest to;
     const std::int32_t replica =
         request.replica_id >= 0 ? request.replica_id : request.replica_state.replica_id;
@@ -281,6 +299,7 @@ void write_response(wire::FetchResponse& to, const raft::FetchResponse& from, ba
     auto& topic = to.responses.emplace_back();
     topic.topic = metadata_topic_name;
     topic.topic_id = base::Uuid::metadata_topic();
+
     auto& partition = topic.partitions.emplace_back();
     partition.error_code = node::to_wire(from.error);
     partition.high_watermark = from.high_watermark.value;
@@ -288,6 +307,7 @@ void write_response(wire::FetchResponse& to, const raft::FetchResponse& from, ba
     partition.log_start_offset = from.log_start.value;
     partition.current_leader.leader_id = from.leader.value;
     partition.current_leader.leader_epoch = from.epoch.value;
+
     if (from.diverging) {
         partition.diverging_epoch.epoch = from.diverging->epoch.value;
         partition.diverging_epoch.end_offset = from.diverging->end.value;
@@ -296,6 +316,7 @@ void write_response(wire::FetchResponse& to, const raft::FetchResponse& from, ba
         partition.snapshot_id.epoch = from.snapshot->epoch.value;
         partition.snapshot_id.end_offset = from.snapshot->end.value;
     }
+
     partition.records = wire::Records::of(std::move(records));
     add_node_endpoint(to, from.leader, self);
 }
@@ -312,6 +333,7 @@ Result<std::vector<raft::Batch>> batches_of(const base::Buffers& records) {
         }
         if (walk.error()) return *walk.error();
     }
+
     return batches;
 }
 

@@ -10,13 +10,16 @@ Assignment assign_range(std::vector<Subscriber> members, const TopicSizes& topic
     std::ranges::sort(members, {}, [](const Subscriber& subscriber) {
         return std::tuple(!subscriber.instance_id, subscriber.instance_id.value_or(subscriber.id));
     });
+
     Assignment assignment;
     for (const Subscriber& member : members) assignment[member.id];
+
     for (const auto& [topic, partitions] : topics) {
         std::vector<const Subscriber*> readers;
         for (const Subscriber& member : members)
             if (member.topics.contains(topic)) readers.push_back(&member);
         if (readers.empty()) continue;
+
         const auto count = static_cast<std::int32_t>(readers.size());
         const std::int32_t each = partitions / count, left_over = partitions % count;
         std::int32_t next = 0;
@@ -25,6 +28,7 @@ Assignment assign_range(std::vector<Subscriber> members, const TopicSizes& topic
                 assignment[readers[static_cast<std::size_t>(i)]->id][topic].insert(next);
         }
     }
+
     return assignment;
 }
 
@@ -65,6 +69,7 @@ private:
     void assign_topic_sticky(const base::TopicId& topic, std::int32_t partitions) {
         const auto& readers = subscribers_by_topic_[topic];
         if (readers.empty()) return;
+
         std::vector<bool> taken(static_cast<std::size_t>(partitions));
         for (const std::size_t i : readers) {
             const auto before = members_[i].member->before.find(topic);
@@ -75,6 +80,7 @@ private:
                 assign_partition(members_[i], topic, partition);
             }
         }
+
         for (std::int32_t partition = 0; partition < partitions; ++partition) {
             if (!taken[static_cast<std::size_t>(partition)])
                 assign_partition(least_loaded(readers), topic, partition);
@@ -100,15 +106,18 @@ private:
     bool move_one_partition(const base::TopicId& topic) {
         MemberLoad* from = most_loaded_with(topic);
         if (!from) return false;
+
         MemberLoad& to = least_loaded(subscribers_by_topic_[topic]);
         // A difference of one would only swap the two loads. A larger one lowers the sum of the squared
         // loads.
         if (from->load < to.load + 2) return false;
+
         auto& partitions = from->partitions[topic];
         const std::int32_t moved = *partitions.rbegin();
         partitions.erase(moved);
         if (partitions.empty()) from->partitions.erase(topic);
         --from->load;
+
         assign_partition(to, topic, moved);
         return true;
     }

@@ -39,6 +39,7 @@ inline StreamsHeartbeatResult streams_error(const base::Error& error) {
 /// Applies the result of a log append to the response that was waiting for it.
 inline CoordinatorResponse with_result(CoordinatorResponse answer, kafka::ErrorCode log_code) {
     if (log_code == kafka::ErrorCode::none) return answer;
+
     const kafka::ErrorCode code = client_error_for_append(log_code);
     if (auto* commit = std::get_if<wire::OffsetCommitResponse>(&answer)) {
         for (auto& topic : commit->topics) {
@@ -63,6 +64,7 @@ inline CoordinatorResponse with_result(CoordinatorResponse answer, kafka::ErrorC
     } else if (auto* deleted = std::get_if<Deleted>(&answer)) {
         deleted->code = code;
     }
+
     return answer;
 }
 

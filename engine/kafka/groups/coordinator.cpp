@@ -39,6 +39,7 @@ base::Result<> Coordinator::replay(base::Bytes key, std::optional<base::Bytes> v
                                    std::optional<std::int64_t> producer) {
     auto parsed = parse_record(key, value);
     if (!parsed) return parsed.error();
+
     if (auto* offset = std::get_if<OffsetRecord>(&*parsed)) {
         Group& group = find_or_create(offset->key.group);
         if (offset->committed) {
@@ -67,15 +68,18 @@ base::Result<> Coordinator::replay(base::Bytes key, std::optional<base::Bytes> v
             drop_if_unused(record->group);
         }
     }
+
     return {};
 }
 
 void Coordinator::loaded(const Now& now) {
     next_offset_check_ = now.instant + settings_.retention_check;
     wake_by(next_offset_check_);
+
     for (auto& [id, group] : groups_) {
         mark_changed(id);
         for (auto& [member_id, member] : group->members()) extend_session(now, member);
+
         std::size_t members =
             group->consumers ? group->consumers->state.members().size() : group->members().size();
         if (group->streams) {
@@ -84,11 +88,13 @@ void Coordinator::loaded(const Now& now) {
             wake_by(group->streams->next_deadline());
         }
         if (members > 0) ready_.taken_over.push_back({id, static_cast<std::int32_t>(members)});
+
         if (group->members().size() > settings_.max_size) prepare(now, *group);
         if (!group->consumers) continue;
         group->consumers->watch(now, settings_);
         wake_by(group->consumers->next_deadline());
     }
+
     verify();
 }
 
@@ -134,10 +140,12 @@ void Coordinator::expire_pending_writes(const Now& now) {
 void Coordinator::tick(const Now& now) {
     wake_at_ = Instant::max();
     expire_pending_writes(now);
+
     for (auto at = groups_.begin(); at != groups_.end();) {
         tick_group(now, *at->second);
         at = at->second->is_unused() ? groups_.erase(at) : std::next(at);
     }
+
     if (next_offset_check_ <= now.instant) {
         expire_offsets(now);
         next_offset_check_ = now.instant + settings_.retention_check;
@@ -155,6 +163,7 @@ void Coordinator::resign() {
         }
     }
     writing_.clear();
+
     for (auto& [id, group] : groups_) {
         if (group->consumers) refuse_all(*group->consumers, ErrorCode::not_coordinator);
         if (group->streams) group->streams->refuse_all(ready_, ErrorCode::not_coordinator);
@@ -169,6 +178,7 @@ void Coordinator::resign() {
                 refuse_sync(*std::exchange(member.sync, std::nullopt), ErrorCode::not_coordinator);
         }
     }
+
     groups_.clear();
     wake_at_ = Instant::max();
 }

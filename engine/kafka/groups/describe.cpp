@@ -28,15 +28,18 @@ wire::ConsumerGroupDescribeResponse::Assignment named(const std::vector<const He
             }
         }
     }
+
     wire::ConsumerGroupDescribeResponse::Assignment assignment;
     for (const auto& [id, indexes] : partitions) {
         const auto topic = topics.find(id);
         if (!topic) continue;
+
         auto& row = assignment.topic_partitions.emplace_back();
         row.topic_id = id;
         row.topic_name = topic->name;
         row.partitions = {indexes.begin(), indexes.end()};
     }
+
     return assignment;
 }
 
@@ -52,6 +55,7 @@ describe_consumer(const ConsumerMember& member, const Partitions& target, const 
     described.subscribed_topic_names = {member.topics.begin(), member.topics.end()};
     described.subscribed_topic_regex = member.pattern;
     described.member_type = member.classic ? classic_member_type : consumer_member_type;
+
     // A member still owns the partitions that it is revoking.
     described.assignment = named<HeldPartitions>({&member.assigned, &member.revoking}, topics);
     described.target_assignment = named<Partitions>({&target}, topics);
@@ -64,12 +68,15 @@ wire::DescribeGroupsResponse::DescribedGroup Coordinator::describe(const std::st
     wire::DescribeGroupsResponse::DescribedGroup row;
     row.group_id = id;
     row.group_state = dead_state_name;
+
     const Group* group = find(id);
     if (!group || group->removing || group->consumers || group->streams) return row;
+
     const bool stable = group->state() == State::stable;
     row.group_state = state_name(group->state());
     row.protocol_type = group->protocol_type().value_or("");
     if (stable) row.protocol_data = group->protocol().value_or("");
+
     for (const auto& [member_id, member] : group->members()) {
         auto& described = row.members.emplace_back();
         described.member_id = member_id;
@@ -80,6 +87,7 @@ wire::DescribeGroupsResponse::DescribedGroup Coordinator::describe(const std::st
         if (!stable) continue; // The protocol is not final yet.
         if (const auto* metadata = member.metadata(row.protocol_data)) described.member_metadata = *metadata;
     }
+
     return row;
 }
 
@@ -87,6 +95,7 @@ wire::ConsumerGroupDescribeResponse::DescribedGroup
 Coordinator::describe_consumers(const std::string& id) const {
     wire::ConsumerGroupDescribeResponse::DescribedGroup row;
     row.group_id = id;
+
     const Group* group = find(id);
     if (!group || group->removing || !group->consumers) {
         row.error_code = to_wire(ErrorCode::group_id_not_found);
@@ -94,11 +103,13 @@ Coordinator::describe_consumers(const std::string& id) const {
                                   : fmt::format("Group {} not found.", id);
         return row;
     }
+
     const ConsumerGroup& state = group->consumers->state;
     row.group_state = state.state_name();
     row.group_epoch = state.epoch();
     row.assignment_epoch = state.assignment_epoch();
     row.assignor_name = state.preferred_assignor().value_or(settings_.consumer_assignors.at(0));
+
     for (const auto& [member_id, member] : state.members())
         row.members.push_back(describe_consumer(member, state.target(member_id), topics_));
     return row;
@@ -113,6 +124,7 @@ Coordinator::list(const wire::ListGroupsRequest& filters) const {
         if (group->removing || !matches_filter(filters.types_filter, type) ||
             !matches_filter(filters.states_filter, state))
             continue;
+
         auto& row = rows.emplace_back();
         row.group_id = id;
         row.protocol_type =
@@ -120,6 +132,7 @@ Coordinator::list(const wire::ListGroupsRequest& filters) const {
         row.group_state = state;
         row.group_type = type;
     }
+
     return rows;
 }
 

@@ -18,8 +18,10 @@ template <class Message>
 std::optional<Message> decode_embedded(const std::vector<base::Byte>& bytes) {
     constexpr std::size_t version_size = 2;
     if (bytes.size() < version_size) return std::nullopt;
+
     const auto version = std::min(base::load_be<std::int16_t>(bytes.data()), Message::api.versions.max);
     if (version < 0) return std::nullopt;
+
     Message message;
     if (wire::decode_prefix(base::Buffer::copy_of(base::Bytes(bytes).subspan(version_size)), version, message,
                             wire::client_limits))

@@ -68,6 +68,7 @@ base::Result<std::optional<GroupScoped<Record>>> parse_entry(base::Bytes fields,
                                                              std::optional<base::Bytes> value) {
     GroupScoped<Record> record;
     Entry<Value> entry;
+
     if constexpr (is_group_level<Value>) {
         wire::ConsumerGroupMetadataKey key;
         if (const auto read = wire::decode(base::Buffer::copy_of(fields), 0, key); !read) return read.error();
@@ -78,11 +79,13 @@ base::Result<std::optional<GroupScoped<Record>>> parse_entry(base::Bytes fields,
         record.group = std::move(key.group_id);
         entry.name = std::move(key.member_id);
     }
+
     if (value) {
         auto read = wire::read_value<Value>(*value);
         if (!read) return read.error();
         entry.value = std::move(*read);
     }
+
     record.record = std::move(entry);
     return std::optional(std::move(record));
 }

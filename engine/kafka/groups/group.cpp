@@ -87,12 +87,15 @@ Member& Group::add(Member member, const std::string& protocol_type) {
 void Group::remove(const std::string& id) {
     pending_members.erase(id);
     unsynced.erase(id);
+
     const auto found = members_.find(id);
     if (found == members_.end()) return;
+
     if (const auto& instance = found->second.instance_id; instance && static_members_[*instance] == id)
         static_members_.erase(*instance);
     members_.erase(found);
     if (leader_ != id) return;
+
     leader_.reset();
     const auto by_order = [](const auto& entry) { return entry.second.order; };
     if (!members_.empty()) leader_ = std::ranges::min_element(members_, {}, by_order)->first;
@@ -123,24 +126,28 @@ std::string Group::select_protocol() const {
     std::vector<const Member*> voters;
     for (const auto& [id, member] : members_) voters.push_back(&member);
     std::ranges::sort(voters, {}, &Member::order);
+
     std::unordered_map<std::string_view, std::size_t> supporters;
     for (const Member* voter : voters) {
         std::set<std::string_view> names;
         for (const auto& protocol : voter->protocols)
             if (names.insert(protocol.name).second) ++supporters[protocol.name];
     }
+
     std::vector<std::pair<std::string, int>> votes; ///< The earliest vote wins a tie.
     for (const Member* voter : voters) {
         const auto common = std::ranges::find_if(voter->protocols, [&](const auto& protocol) {
             return supporters[protocol.name] == voters.size();
         });
         RIPARIUM_ASSERT(common != voter->protocols.end(), "members have a protocol in common");
+
         const auto counted = std::ranges::find(votes, common->name, &std::pair<std::string, int>::first);
         if (counted == votes.end())
             votes.emplace_back(common->name, 1);
         else
             ++counted->second;
     }
+
     return std::ranges::max_element(votes, {}, &std::pair<std::string, int>::second)->first;
 }
 
@@ -175,6 +182,7 @@ void Group::begin_generation(base::TimestampMs now) {
         protocol_ = select_protocol();
         set_state(State::completing_rebalance, now);
     }
+
     unsynced.clear();
     update_subscribed_topics();
 }
@@ -221,6 +229,7 @@ wire::GroupMetadataValue Group::record(const Assignments& assignments, base::Tim
     value.protocol = protocol_;
     value.leader = leader_;
     value.current_state_timestamp = now;
+
     for (const auto& [id, member] : members_) {
         auto& written = value.members.emplace_back();
         written.member_id = id;
@@ -234,6 +243,7 @@ wire::GroupMetadataValue Group::record(const Assignments& assignments, base::Tim
         if (const auto given = assignments.find(id); given != assignments.end())
             written.assignment = given->second;
     }
+
     return value;
 }
 
@@ -241,10 +251,12 @@ void Group::restore(const wire::GroupMetadataValue& value) {
     members_.clear();
     static_members_.clear();
     leader_.reset();
+
     protocol_type_.reset();
     if (!value.protocol_type.empty()) protocol_type_ = value.protocol_type;
     generation_ = value.generation - (RIPARIUM_PLANTED(generation_comes_again) ? 1 : 0);
     protocol_ = value.protocol;
+
     for (const auto& written : value.members) {
         Member member;
         member.id = written.member_id;
@@ -254,14 +266,18 @@ void Group::restore(const wire::GroupMetadataValue& value) {
         member.session_timeout_ms = written.session_timeout;
         member.rebalance_timeout_ms =
             written.rebalance_timeout < 0 ? written.session_timeout : written.rebalance_timeout;
+
         auto& protocol = member.protocols.emplace_back();
         protocol.name = value.protocol.value_or("");
         protocol.metadata = written.subscription;
+
         member.assignment = written.assignment;
         add(std::move(member), value.protocol_type);
     }
+
     if (value.leader && members_.contains(*value.leader)) leader_ = value.leader;
     set_state(members_.empty() ? State::empty : State::stable, value.current_state_timestamp);
+
     pending_members.clear();
     unsynced.clear();
     join_deadline = sync_deadline = base::Instant::max();
@@ -283,6 +299,7 @@ void Group::forget_offset(const std::string& topic, std::int32_t partition) {
         found->second.erase(partition);
         if (found->second.empty()) from.erase(found);
     };
+
     forget(offsets);
     for (auto& [producer, open] : pending_txn_offsets) forget(open);
     std::erase_if(pending_txn_offsets, [](const auto& entry) { return entry.second.empty(); });
@@ -303,6 +320,7 @@ void Group::check_invariants() const {
         RIPARIUM_ASSERT(members_.empty() || consumers->state.unwritten(), "a group uses one protocol");
         consumers->state.check_invariants();
     }
+
     RIPARIUM_ASSERT(!leader_ || members_.contains(*leader_) || members_.empty(), "the leader is a member");
     RIPARIUM_ASSERT(state_ != State::empty || members_.empty(), "an empty group has no members");
     RIPARIUM_ASSERT(state_ != State::stable || (protocol_ && leader_),

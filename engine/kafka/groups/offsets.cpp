@@ -49,10 +49,12 @@ ErrorCode check_partition(const wire::OffsetCommitRequest& request, const Group*
     const auto topic = topics.find(key.topic);
     if (!topic || key.partition < 0 || key.partition >= topic->partitions)
         return ErrorCode::unknown_topic_or_partition;
+
     const std::string& id = request.member_id;
     const std::int32_t epoch = request.generation_id_or_member_epoch;
     const auto member = group ? epoch_member(*group, id) : std::nullopt;
     if (!member || member->epoch == epoch) return ErrorCode::none;
+
     const auto since =
         group->streams ? group->streams->state.assignment_epoch_of(id, key.topic, key.partition)
                        : group->consumers->state.member(id)->assignment_epoch_of(topic->id, key.partition);
@@ -69,6 +71,7 @@ std::vector<records::KeyValue> offset_tombstones(const Group& group, const std::
 bool is_expired(const Group& group, const std::string& topic, const CommittedOffset& committed,
                 base::TimestampMs now, std::int64_t retention_ms) {
     if (committed.expires_at >= 0) return committed.expires_at <= now;
+
     base::TimestampMs since = committed.committed_at;
     if (group.consumers || group.streams) {
         if (group.subscribed_to(topic)) return false;
@@ -79,6 +82,7 @@ bool is_expired(const Group& group, const std::string& topic, const CommittedOff
         if (group.state() != State::stable || !group.is_consumer_type() || group.subscribed_to(topic))
             return false;
     }
+
     return now - since >= retention_ms;
 }
 
@@ -105,13 +109,16 @@ ErrorCode Coordinator::check_commit(const Now& now, const Caller& caller,
         const bool newer = !transactional && caller.version >= commit_with_epoch;
         return newer ? ErrorCode::group_id_not_found : ErrorCode::illegal_generation;
     }
+
     if (group->removing) return ErrorCode::coordinator_not_available;
     if (RIPARIUM_PLANTED(former_members_commit)) return ErrorCode::none;
+
     // The commit is from an admin client or from a consumer with manual assignment.
     if (generation < 0 && group->is_empty()) return ErrorCode::none;
     const bool anonymous = generation < 0 && request.member_id.empty() && !request.group_instance_id;
     if (anonymous && transactional) return ErrorCode::none; // The producer sent no group metadata.
     if (group->is_upgrading()) return ErrorCode::rebalance_in_progress;
+
     if (group->consumers || group->streams) {
         const auto member = epoch_member(*group, request.member_id);
         if (!member) return ErrorCode::unknown_member_id;
@@ -119,12 +126,14 @@ ErrorCode Coordinator::check_commit(const Now& now, const Caller& caller,
         if (!classic && caller.version < commit_with_epoch) return ErrorCode::unsupported_version;
         return generation > member->epoch ? stale_epoch_error(classic) : ErrorCode::none;
     }
+
     const ErrorCode code =
         anonymous ? ErrorCode::unknown_member_id : group->check(request.member_id, request.group_instance_id);
     if (code != ErrorCode::none) return code;
     if (generation != group->generation()) return ErrorCode::illegal_generation;
     if (group->state() == State::completing_rebalance && !transactional)
         return ErrorCode::rebalance_in_progress;
+
     extend_session(now, *group->member(request.member_id));
     return ErrorCode::none;
 }
@@ -133,15 +142,19 @@ void Coordinator::commit(const Now& now, const Caller& caller, const wire::Offse
                          std::optional<Producer> transaction) {
     Group* group = find(request.group_id);
     const ErrorCode refused = check_commit(now, caller, request, group, transaction.has_value());
+
     wire::OffsetCommitResponse response;
     std::vector<records::KeyValue> records;
     std::vector<std::pair<OffsetKey, CommittedOffset>> accepted;
+
     for (const auto& topic : request.topics) {
         auto& topic_response = response.topics.emplace_back();
         topic_response.name = topic.name;
+
         for (const auto& requested : topic.partitions) {
             auto& row = topic_response.partitions.emplace_back();
             row.partition_index = requested.partition_index;
+
             CommittedOffset committed{requested.committed_offset,
                                       requested.committed_leader_epoch,
                                       requested.committed_metadata.value_or(""),
@@ -149,6 +162,7 @@ void Coordinator::commit(const Now& now, const Caller& caller, const wire::Offse
                                       -1,
                                       next_order_++};
             if (request.retention_time_ms >= 0) committed.expires_at = now.wall + request.retention_time_ms;
+
             ErrorCode code =
                 check_partition(request, group, {topic.name, requested.partition_index}, topics_);
             if (code == ErrorCode::stale_member_epoch) code = stale_epoch_error(transaction.has_value());
@@ -157,20 +171,25 @@ void Coordinator::commit(const Now& now, const Caller& caller, const wire::Offse
                 code = ErrorCode::offset_metadata_too_large;
             row.error_code = to_wire(code);
             if (code != ErrorCode::none) continue;
+
             records.push_back(
                 offset_record(request.group_id, topic.name, requested.partition_index, committed));
             accepted.emplace_back(OffsetKey{topic.name, requested.partition_index}, std::move(committed));
         }
     }
+
     if (records.empty()) return respond(caller.token, std::move(response));
+
     ++find_or_create(request.group_id).writing;
     std::optional<std::int64_t> producer;
     if (transaction) producer = transaction->id;
+
     const auto then = [this, id = request.group_id, accepted = std::move(accepted),
                        producer](const Now&, ErrorCode code) {
         Group& current = find_or_create(id);
         mark_changed(id);
         --current.writing;
+
         std::vector<OffsetKey> orphaned; // Their topic was deleted while they were being written.
         if (code == ErrorCode::none) {
             for (const auto& [key, committed] : accepted) {
@@ -181,6 +200,7 @@ void Coordinator::commit(const Now& now, const Caller& caller, const wire::Offse
         if (!orphaned.empty()) append(offset_tombstones(current, orphaned), forget(id, orphaned));
         drop_if_unused(id);
     };
+
     append(now, std::move(records), then, {caller.token, std::move(response)});
     ready_.append.back().transaction = transaction;
     verify();
@@ -208,6 +228,7 @@ void Coordinator::transaction_ended(std::int64_t producer, bool committed) {
                 }
             }
         }
+
         at = group.is_unused() ? groups_.erase(at) : std::next(at);
     }
 }
@@ -220,11 +241,13 @@ Coordinator::offsets(const std::string& group_id, const RequestedOffsets& topics
     static const Group empty_group{""};
     const Group* found = find(group_id);
     const Group& group = found ? *found : empty_group;
+
     const auto add = [&](auto& topic_response, std::int32_t index) {
         const auto topic = group.offsets.find(topic_response.name);
         const bool open = stable && group.in_transaction(topic_response.name, index);
         const bool known = !open && topic != group.offsets.end() && topic->second.contains(index);
         const CommittedOffset committed = known ? topic->second.at(index) : CommittedOffset();
+
         auto& row = topic_response.partitions.emplace_back();
         row.partition_index = index;
         row.committed_offset = committed.offset;
@@ -232,6 +255,7 @@ Coordinator::offsets(const std::string& group_id, const RequestedOffsets& topics
         row.metadata = committed.metadata;
         if (open) row.error_code = to_wire(ErrorCode::unstable_offset_commit);
     };
+
     if (topics) {
         for (const auto& requested : *topics) {
             auto& topic_response = responses.emplace_back();
@@ -240,6 +264,7 @@ Coordinator::offsets(const std::string& group_id, const RequestedOffsets& topics
         }
         return responses;
     }
+
     for (const auto& [topic, partitions] : group.offsets) {
         auto& topic_response = responses.emplace_back();
         topic_response.name = topic;
@@ -290,11 +315,13 @@ void Coordinator::delete_offsets(const Now& now, Token token, const wire::Offset
         code = ErrorCode::non_empty_group;
     response.error_code = to_wire(code);
     if (code != ErrorCode::none) return respond(token, std::move(response));
+
     std::vector<OffsetKey> gone;
     for (const auto& topic : request.topics) {
         auto& topic_response = response.topics.emplace_back();
         topic_response.name = topic.name;
         const auto committed = group->offsets.find(topic.name);
+
         for (const auto& requested : topic.partitions) {
             auto& row = topic_response.partitions.emplace_back();
             row.partition_index = requested.partition_index;
@@ -308,6 +335,7 @@ void Coordinator::delete_offsets(const Now& now, Token token, const wire::Offset
                 gone.push_back({topic.name, requested.partition_index});
         }
     }
+
     if (gone.empty()) return respond(token, std::move(response));
     auto records = offset_tombstones(*group, gone);
     append(now, std::move(records), forget(request.group_id, std::move(gone)), {token, std::move(response)});
@@ -319,6 +347,7 @@ void Coordinator::delete_group(const Now& now, Token token, const std::string& g
     if (!group->is_empty()) return respond(token, Deleted{ErrorCode::non_empty_group});
     // The tombstones would miss an offset that is still being written. Clients retry on this error.
     if (group->writing > 0) return respond(token, Deleted{ErrorCode::coordinator_load_in_progress});
+
     std::vector<OffsetKey> all;
     const auto collect = [&](const Group::Offsets& offsets) {
         for (const auto& [topic, partitions] : offsets)
@@ -326,6 +355,7 @@ void Coordinator::delete_group(const Now& now, Token token, const std::string& g
     };
     collect(group->offsets);
     for (const auto& [producer, offsets] : group->pending_txn_offsets) collect(offsets);
+
     auto records = offset_tombstones(*group, all);
     std::ranges::move(group->tombstones(), std::back_inserter(records));
     append(now, std::move(records), forget_group(group_id), {token, Deleted{}});
@@ -334,6 +364,7 @@ void Coordinator::delete_group(const Now& now, Token token, const std::string& g
 void Coordinator::topic_deleted(const Now&, const std::string& topic) {
     for (const auto& [id, group] : groups_) {
         if (group->removing) continue;
+
         std::set<std::int32_t> partitions;
         const auto collect = [&](const Group::Offsets& offsets) {
             if (const auto found = offsets.find(topic); found != offsets.end())
@@ -342,6 +373,7 @@ void Coordinator::topic_deleted(const Now&, const std::string& topic) {
         collect(group->offsets);
         for (const auto& [producer, pending] : group->pending_txn_offsets) collect(pending);
         if (partitions.empty()) continue;
+
         std::vector<OffsetKey> gone;
         for (const std::int32_t index : partitions) gone.push_back({topic, index});
         auto records = offset_tombstones(*group, gone);
@@ -353,9 +385,11 @@ void Coordinator::expire_offsets(const Now& now) {
     for (const auto& [id, group] : groups_) {
         if (group->removing || group->writing > 0 || !group->pending_txn_offsets.empty())
             continue; // Retry later.
+
         std::vector<OffsetKey> gone = expired_offsets(*group, now.wall, settings_.offsets_retention_ms);
         std::size_t kept = 0;
         for (const auto& [topic, partitions] : group->offsets) kept += partitions.size();
+
         auto records = offset_tombstones(*group, gone);
         if (kept == gone.size() && group->is_empty() && group->pending_members.empty()) {
             std::ranges::move(group->tombstones(), std::back_inserter(records));

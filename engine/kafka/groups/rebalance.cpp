@@ -74,6 +74,7 @@ void Coordinator::refuse_join(const Caller& caller, const std::string& member, E
 bool Coordinator::accepts(const Group& group, const std::string& member) const {
     const auto& members = group.members();
     const auto known = members.find(member);
+
     switch (group.state()) {
     case State::empty:
         return true;
@@ -98,6 +99,7 @@ void Coordinator::join(const Now& now, const Caller& caller, const wire::JoinGro
         return refuse_join(caller, member, ErrorCode::inconsistent_group_protocol);
     if (!find(request.group_id) && !member.empty())
         return refuse_join(caller, member, ErrorCode::unknown_member_id);
+
     Group& group = find_or_create(request.group_id);
     if (group.consumers) return join_consumers(now, caller, request, group);
     if (group.streams && !group.removing) {
@@ -108,6 +110,7 @@ void Coordinator::join(const Now& now, const Caller& caller, const wire::JoinGro
                            in_use ? ErrorCode::inconsistent_group_protocol
                                   : ErrorCode::coordinator_load_in_progress);
     }
+
     mark_changed(request.group_id);
     if (group.removing) {
         refuse_join(caller, member, ErrorCode::coordinator_not_available);
@@ -125,6 +128,7 @@ void Coordinator::join(const Now& now, const Caller& caller, const wire::JoinGro
     } else {
         join_known(now, caller, request, group);
     }
+
     drop_if_unused(request.group_id);
     verify();
 }
@@ -135,6 +139,7 @@ void Coordinator::join_new(const Now& now, const Caller& caller, const wire::Joi
     const std::string id = (instance ? *instance : caller.client_id) + "-" + caller.new_id;
     if (instance && group.static_member(*instance)) return replace_static(now, caller, request, group, id);
     if (instance || caller.version < join_with_required_id) return admit(now, caller, request, group, id);
+
     // The client may time out and retry, so it becomes a member only when it rejoins with this id.
     const Instant until = now.instant + std::chrono::milliseconds(request.session_timeout_ms);
     group.pending_members[id] = until;
@@ -146,8 +151,10 @@ void Coordinator::join_known(const Now& now, const Caller& caller, const wire::J
                              Group& group) {
     const std::string& id = request.member_id;
     if (group.pending_members.contains(id)) return admit(now, caller, request, group, id);
+
     const ErrorCode code = group.check(id, request.group_instance_id);
     if (code != ErrorCode::none) return refuse_join(caller, id, code);
+
     Member& member = *group.member(id);
     const bool same = same_protocols(member.protocols, request.protocols);
     const bool settled = group.state() == State::completing_rebalance ||
@@ -157,6 +164,7 @@ void Coordinator::join_known(const Now& now, const Caller& caller, const wire::J
         extend_session(now, member);
         return respond(caller.token, joined(group, member, group.is_leader(id)));
     }
+
     const Cause cause = rejoin_cause(group, member, request.protocols);
     if (group.state() != State::preparing_rebalance || cause == Cause::subscribed)
         record_cause(now, group, id, cause, request.reason);
@@ -167,12 +175,15 @@ void Coordinator::join_known(const Now& now, const Caller& caller, const wire::J
 void Coordinator::admit(const Now& now, const Caller& caller, const wire::JoinGroupRequest& request,
                         Group& group, const std::string& id) {
     if (group.state() == State::preparing_rebalance && group.initial) group.member_added = true;
+
     Member& member = group.add(member_from_join(caller, request, id), request.protocol_type);
     record_cause(now, group, id, Cause::joined);
     rejoin(caller, request, member);
+
     member.awaits_first_join = true;
     member.expires = now.instant + first_join_timeout;
     wake_by(member.expires);
+
     rebalance(now, group);
 }
 
@@ -183,6 +194,7 @@ void Coordinator::rejoin(const Caller& caller, const wire::JoinGroupRequest& req
         superseded.member_id = member.id;
         respond_to_join(member, std::move(superseded));
     }
+
     update_from_join(member, request);
     member.client_id = caller.client_id;
     member.client_host = caller.client_host;
@@ -197,6 +209,7 @@ void Coordinator::replace_static(const Now& now, const Caller& caller, const wir
     const std::string leader_before = group.leader().value_or("");
     Member& member = *group.static_member(*request.group_instance_id);
     const Member before = member;
+
     if (member.join) {
         wire::JoinGroupResponse fenced;
         fenced.error_code = to_wire(ErrorCode::fenced_instance_id);
@@ -204,11 +217,13 @@ void Coordinator::replace_static(const Now& now, const Caller& caller, const wir
         respond_to_join(member, std::move(fenced));
     }
     if (member.sync) refuse_sync(*std::exchange(member.sync, std::nullopt), ErrorCode::fenced_instance_id);
+
     record_cause(now, group, before.id, Cause::restarted);
     Member& renamed = group.rename(before.id, new_id);
     group.trace->renamed(before.id, new_id);
     rejoin(caller, request, renamed);
     extend_session(now, renamed);
+
     if (group.state() == State::stable && group.select_protocol() == group.protocol())
         return store_replaced(now, group, before, renamed, leader_before);
     rebalance(now, group);
@@ -218,16 +233,19 @@ void Coordinator::store_replaced(const Now& now, Group& group, const Member& bef
                                  const std::string& leader_before) {
     std::vector<records::KeyValue> records;
     records.push_back(group_record(group.id(), group.record(group.assignments(), now.wall)));
+
     append(std::move(records), [this, id = group.id(), member_id = member.id, token = *member.join, before,
                                 leader_before](const Now& then, ErrorCode code) {
         Group* current = find(id);
         Member* existing = current ? current->member(member_id) : nullptr;
         // Another rebalance has begun and will respond to this member.
         if (!existing || existing->join != token || current->state() != State::stable) return;
+
         if (code != ErrorCode::none) {
             wire::JoinGroupResponse failed;
             failed.error_code = to_wire(client_error_for_append(code));
             respond_to_join(*existing, std::move(failed));
+
             Member& restored = current->rename(member_id, before.id);
             current->trace.reset();
             restored.protocols = before.protocols;
@@ -235,12 +253,14 @@ void Coordinator::store_replaced(const Now& now, Group& group, const Member& bef
             restored.rebalance_timeout_ms = before.rebalance_timeout_ms;
             return extend_session(then, restored);
         }
+
         const bool skips = existing->join_version >= join_with_skip_assignment;
         wire::JoinGroupResponse response =
             joined(*current, *existing, skips && current->is_leader(member_id));
         response.skip_assignment = skips && current->is_leader(member_id);
         // An older client would assign if it saw itself as the leader, so report the old leader id.
         if (!skips) response.leader = leader_before;
+
         respond_to_join(*existing, std::move(response));
         extend_session(then, *existing);
         report(finish_trace(then, *current));
@@ -256,6 +276,7 @@ wire::JoinGroupResponse Coordinator::joined(const Group& group, const Member& me
     response.leader = group.leader().value_or("");
     response.member_id = member.id;
     if (!with_members) return response;
+
     for (const auto& [id, entry] : group.members()) {
         auto& row = response.members.emplace_back();
         row.member_id = id;
@@ -283,10 +304,12 @@ void Coordinator::prepare(const Now& now, Group& group) {
     // Members that wait in SyncGroup must rejoin.
     if (group.state() == State::completing_rebalance)
         send_assignments(now, group, ErrorCode::rebalance_in_progress);
+
     group.unsynced.clear();
     group.sync_deadline = Instant::max();
     group.initial = group.state() == State::empty;
     group.set_state(State::preparing_rebalance, now.wall);
+
     if (group.initial) {
         const base::Duration delay = settings_.initial_rebalance_delay;
         group.member_added = false;
@@ -295,6 +318,7 @@ void Coordinator::prepare(const Now& now, Group& group) {
         if (delay <= base::Duration(0)) return complete_join(now, group);
         return wake_by(group.join_deadline);
     }
+
     if (group.all_joined()) return complete_join(now, group);
     group.join_deadline = now.instant + group.rebalance_timeout();
     wake_by(group.join_deadline);
@@ -319,6 +343,7 @@ void Coordinator::end_initial_delay(const Now& now, Group& group) {
 void Coordinator::complete_join(const Now& now, Group& group) {
     mark_changed(group.id());
     group.join_deadline = Instant::max();
+
     std::vector<std::string> gone;
     for (const auto& [id, member] : group.members())
         if (!member.join && !member.instance_id) gone.push_back(id);
@@ -326,13 +351,16 @@ void Coordinator::complete_join(const Now& now, Group& group) {
         record_cause(now, group, id, Cause::rebalance_timeout);
         remove(group, id);
     }
+
     // Static members stay until their session times out.
     if (!group.members().empty() && !group.elect_joined_leader()) {
         group.join_deadline = now.instant + group.rebalance_timeout();
         return wake_by(group.join_deadline);
     }
+
     group.initial = false;
     group.begin_generation(now.wall);
+
     if (group.state() == State::empty) {
         std::vector<records::KeyValue> records;
         records.push_back(group_record(group.id(), group.record({}, now.wall)));
@@ -342,12 +370,14 @@ void Coordinator::complete_join(const Now& now, Group& group) {
                           if (code == ErrorCode::none) report(over);
                       });
     }
+
     for (auto& [id, member] : group.members()) {
         if (member.join) respond_to_join(member, joined(group, member, group.is_leader(id)));
         member.awaits_first_join = false;
         extend_session(now, member);
         group.unsynced.insert(id);
     }
+
     group.sync_deadline = now.instant + group.rebalance_timeout();
     wake_by(group.sync_deadline);
 }
@@ -363,9 +393,11 @@ void Coordinator::refuse_sync(Token token, ErrorCode code) {
 void Coordinator::sync(const Now& now, const Caller& caller, const wire::SyncGroupRequest& request) {
     Group* group = find(request.group_id);
     const auto refuse = [&](ErrorCode code) { refuse_sync(caller.token, code); };
+
     if (request.group_id.empty()) return refuse(ErrorCode::invalid_group_id);
     if (!group) return refuse(ErrorCode::unknown_member_id);
     if (group->consumers) return sync_consumers(now, caller.token, *group, request);
+
     const ErrorCode code = group->check(request.member_id, request.group_instance_id);
     if (code != ErrorCode::none) return refuse(code);
     if (request.generation_id != group->generation()) return refuse(ErrorCode::illegal_generation);
@@ -373,14 +405,17 @@ void Coordinator::sync(const Now& now, const Caller& caller, const wire::SyncGro
         (request.protocol_name && request.protocol_name != group->protocol()))
         return refuse(ErrorCode::inconsistent_group_protocol);
     if (group->state() == State::preparing_rebalance) return refuse(ErrorCode::rebalance_in_progress);
+
     Member& member = *group->member(request.member_id);
     group->unsynced.erase(member.id);
     if (group->unsynced.empty()) group->sync_deadline = Instant::max();
+
     const bool early = RIPARIUM_PLANTED(old_parts_given) && !group->is_leader(member.id);
     if (group->state() == State::stable || early) {
         extend_session(now, member);
         return respond(caller.token, assigned(*group, member));
     }
+
     // A retry waits for the assignments that are being written. Its own would differ from what members get.
     if (const auto earlier = std::exchange(member.sync, caller.token))
         refuse_sync(*earlier, ErrorCode::rebalance_in_progress);
@@ -394,25 +429,30 @@ void Coordinator::assign(const Now& now, Group& group, const wire::SyncGroupRequ
     Group::Assignments given;
     for (const auto& entry : request.assignments)
         if (group.member(entry.member_id)) given[entry.member_id] = entry.assignment;
+
     std::vector<records::KeyValue> records;
     records.push_back(group_record(group.id(), group.record(given, now.wall)));
+
     append(std::move(records), [this, id = group.id(), generation = group.generation(),
                                 given](const Now& then, ErrorCode code) {
         Group* current = find(id);
         if (!current || current->state() != State::completing_rebalance ||
             current->generation() != generation)
             return;
+
         mark_changed(id);
         for (auto& [member_id, member] : current->members()) {
             const auto part = given.find(member_id);
             member.assignment =
                 code == ErrorCode::none && part != given.end() ? part->second : std::vector<base::Byte>();
         }
+
         if (code == ErrorCode::none) {
             current->set_state(State::stable, then.wall);
             report(finish_trace(then, *current));
             return send_assignments(then, *current, ErrorCode::none);
         }
+
         send_assignments(then, *current, client_error_for_append(code));
         rebalance(then, *current);
     });
@@ -422,6 +462,7 @@ void Coordinator::send_assignments(const Now& now, Group& group, ErrorCode code)
     for (auto& [id, member] : group.members()) {
         if (code != ErrorCode::none) member.assignment.clear();
         if (!member.sync) continue;
+
         const Token token = *std::exchange(member.sync, std::nullopt);
         extend_session(now, member);
         if (code == ErrorCode::none)
@@ -446,9 +487,11 @@ ErrorCode Coordinator::heartbeat(const Now& now, const wire::HeartbeatRequest& r
     if (request.group_id.empty()) return ErrorCode::invalid_group_id;
     if (!group) return ErrorCode::unknown_member_id;
     if (group->consumers) return heartbeat_consumers(now, *group, request);
+
     const ErrorCode code = group->check(request.member_id, request.group_instance_id);
     if (code != ErrorCode::none) return code;
     if (request.generation_id != group->generation()) return ErrorCode::illegal_generation;
+
     extend_session(now, *group->member(request.member_id));
     return group->state() == State::preparing_rebalance ? ErrorCode::rebalance_in_progress : ErrorCode::none;
 }
@@ -457,28 +500,33 @@ std::vector<wire::LeaveGroupResponse::MemberResponse>
 Coordinator::leave(const Now& now, const std::string& group_id, const Leaving& members) {
     Group* group = find(group_id);
     if (group && group->consumers) return leave_consumers(now, *group, members);
+
     std::vector<wire::LeaveGroupResponse::MemberResponse> responses;
     bool changed = false;
     for (const auto& leaving : members) {
         auto& row = responses.emplace_back();
         row.member_id = leaving.member_id;
         row.group_instance_id = leaving.group_instance_id;
+
         std::string id = leaving.member_id;
         // An admin client identifies a static member by its instance id alone.
         const bool by_instance = id.empty() && leaving.group_instance_id;
         if (const Member* existing =
                 group && by_instance ? group->static_member(*leaving.group_instance_id) : nullptr)
             id = existing->id;
+
         const bool pending_members = group && group->pending_members.contains(id);
         const ErrorCode code = pending_members ? ErrorCode::none
                                : group         ? group->check(id, leaving.group_instance_id)
                                                : ErrorCode::unknown_member_id;
         row.error_code = to_wire(code);
         if (code != ErrorCode::none) continue;
+
         changed = changed || !pending_members;
         record_cause(now, *group, id, by_instance ? Cause::removed : Cause::left, leaving.reason);
         remove(*group, id);
     }
+
     if (changed) rebalance(now, *group);
     if (group) complete_if_all_joined(now, *group); // The group may have waited only for a pending id.
     drop_if_unused(group_id);
@@ -496,6 +544,7 @@ void Coordinator::remove(Group& group, const std::string& id) {
         }
         if (member->sync) refuse_sync(*member->sync, ErrorCode::unknown_member_id);
     }
+
     group.remove(id);
 }
 
@@ -509,6 +558,7 @@ void Coordinator::extend_session(const Now& now, Member& member) {
 void Coordinator::expire_members(const Now& now, Group& group) {
     std::erase_if(group.pending_members, [&](const auto& promise) { return promise.second <= now.instant; });
     for (const auto& [id, until] : group.pending_members) wake_by(until);
+
     std::vector<std::string> gone;
     for (auto& [id, member] : group.members()) {
         // A member with a pending request cannot send heartbeats, so only a new member expires then.
@@ -519,10 +569,12 @@ void Coordinator::expire_members(const Now& now, Group& group) {
         else
             wake_by(member.expires);
     }
+
     for (const std::string& id : gone) {
         record_cause(now, group, id, Cause::session_timeout);
         remove(group, id);
     }
+
     if (!gone.empty()) rebalance(now, group);
     complete_if_all_joined(now, group);
 }
@@ -541,6 +593,7 @@ void Coordinator::remove_unsynced(const Now& now, Group& group) {
 void Coordinator::tick_group(const Now& now, Group& group) {
     if (group.consumers) return tick_consumers(now, group);
     if (group.streams) return tick_streams(now, group);
+
     expire_members(now, group);
     if (group.join_deadline <= now.instant) {
         if (group.initial)
@@ -548,6 +601,7 @@ void Coordinator::tick_group(const Now& now, Group& group) {
         else
             complete_join(now, group);
     }
+
     if (group.sync_deadline <= now.instant) remove_unsynced(now, group);
     wake_by(std::min(group.join_deadline, group.sync_deadline));
 }

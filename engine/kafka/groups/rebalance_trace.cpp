@@ -51,6 +51,7 @@ std::vector<Part> parts_of(const Group& group) {
 void RebalanceTrace::record_cause(Part participant) {
     const auto known = std::ranges::find(parts_, participant.member, &Part::member);
     if (known == parts_.end() || known->cause == Cause::none) trigger_ids_.push_back(participant.member);
+
     if (known != parts_.end()) {
         participant.before = std::move(known->before);
         *known = std::move(participant);
@@ -72,15 +73,18 @@ Rebalance RebalanceTrace::end(const std::vector<Part>& parts, std::int32_t gener
     result.generation_before = generation_;
     result.generation = generation;
     result.pause = now - started_at_;
+
     result.parts = parts_;
     for (Part& part : result.parts) {
         const auto current = std::ranges::find(parts, part.member, &Part::member);
         part.stays = current != parts.end();
         if (part.stays) part.after = current->before;
     }
+
     const bool more = has_new_partitions(result.parts);
     for (Part& part : result.parts)
         if (part.cause == Cause::rejoined && more) part.cause = Cause::new_partitions_found;
+
     std::ranges::stable_sort(result.parts, {}, [this](const Part& part) {
         return std::ranges::find(trigger_ids_, part.member) - trigger_ids_.begin();
     });
@@ -92,13 +96,16 @@ Cause rejoin_cause(const Group& group, const Member& member, const Member::Proto
     const auto same = std::ranges::find(requested, protocol, &Member::Protocols::value_type::name);
     const auto* metadata = member.metadata(protocol);
     if (!group.is_consumer_type() || !metadata || same == requested.end()) return Cause::rejoined;
+
     const auto before = read_subscription(*metadata);
     const auto now = read_subscription(same->metadata);
     if (!before || !now) return Cause::rejoined;
+
     const auto topics = [](const wire::ConsumerProtocolSubscription& subscription) {
         return std::set<std::string>(subscription.topics.begin(), subscription.topics.end());
     };
     if (topics(*before) != topics(*now)) return Cause::subscribed;
+
     // The member has revoked any partition that it owned at its last join and was not assigned again.
     PartitionSet owned, given;
     for (const auto& topic : before->owned_partitions)
@@ -113,7 +120,9 @@ void Coordinator::record_cause(const Now& now, Group& group, const std::string& 
                                const std::optional<std::string>& reason) {
     const Member* member = group.member(id);
     if (!member) return; // The id was issued but has not joined.
+
     if (!group.trace) group.trace.emplace(parts_of(group), group.generation(), now.instant);
+
     Part participant = part_of(*member);
     participant.cause = cause;
     participant.client_reason = reason.value_or("");
@@ -123,6 +132,7 @@ void Coordinator::record_cause(const Now& now, Group& group, const std::string& 
         participant.timeout_ms = static_cast<std::int32_t>(
             std::chrono::duration_cast<std::chrono::milliseconds>(group.rebalance_timeout()).count());
     }
+
     group.trace->record_cause(std::move(participant));
 }
 

@@ -43,6 +43,7 @@ records::KeyValue offset_record(const std::string& group, const std::string& top
     value.metadata = committed.metadata;
     value.commit_timestamp = committed.committed_at;
     value.expire_timestamp = committed.expires_at;
+
     const std::int16_t version = committed.expires_at < 0 ? offset_version : expiring_offset_version;
     return {offset_key(group, topic, partition), with_prefix(version, value, version)};
 }
@@ -63,12 +64,15 @@ records::KeyValue group_tombstone(const std::string& group) {
 base::Result<GroupLogRecord> parse_record(base::Bytes key, std::optional<base::Bytes> value) {
     if (key.size() < prefix_size)
         return base::Error(ErrorCode::corrupt_message, "the record key has no type");
+
     const auto type = base::load_be<std::int16_t>(key.data());
     const base::Buffer fields = base::Buffer::copy_of(key.subspan(prefix_size));
+
     if (type == legacy_offset_type || type == wire::OffsetCommitKey::api.key) {
         OffsetRecord record;
         if (const auto read = wire::decode(fields, 0, record.key); !read) return read.error();
         if (!value) return record;
+
         auto read = read_value<wire::OffsetCommitValue>(*value);
         if (!read) return read.error();
         record.committed =
@@ -76,22 +80,28 @@ base::Result<GroupLogRecord> parse_record(base::Bytes key, std::optional<base::B
                             read->commit_timestamp, read->expire_timestamp, 0};
         return record;
     }
+
     if (type == wire::GroupMetadataKey::api.key) {
         wire::GroupMetadataKey group;
         if (const auto read = wire::decode(fields, 0, group); !read) return read.error();
+
         GroupRecord record{std::move(group.group), std::nullopt};
         if (!value) return record;
+
         auto read = read_value<wire::GroupMetadataValue>(*value);
         if (!read) return read.error();
         record.value = std::move(*read);
         return record;
     }
+
     auto consumers = parse_entries<ConsumerRecord>(key, value);
     if (!consumers) return consumers.error();
     if (*consumers) return std::move(**consumers);
+
     auto streams = parse_entries<StreamsRecord>(key, value);
     if (!streams) return streams.error();
     if (*streams) return std::move(**streams);
+
     return OtherRecord{type};
 }
 

@@ -17,6 +17,7 @@ constexpr std::int64_t large_program_memory = 2 << 20;
 /// RE2 expands counted repetitions and classes while it parses, before its memory limit applies.
 bool expands_too_much(std::string_view pattern) {
     constexpr std::size_t max_costly = 64, max_classes = 512;
+
     std::size_t costly = 0, classes = 0;
     char previous = 0;
     for (const char c : pattern) {
@@ -24,6 +25,7 @@ bool expands_too_much(std::string_view pattern) {
         if (c == '[') ++classes;
         previous = c;
     }
+
     return costly > max_costly || classes > max_classes;
 }
 
@@ -43,7 +45,9 @@ base::Result<TopicPattern> TopicPattern::parse(std::string_view pattern) {
             kafka::ErrorCode::invalid_regular_expression,
             fmt::format("SubscribedTopicRegex `{}` is not a valid regular expression: {}.", pattern, why));
     };
+
     if (expands_too_much(pattern)) return invalid("expression too large");
+
     auto compiled = compile_pattern(pattern, max_program_memory);
     if (!compiled->ok()) return invalid(compiled->error());
     if (compiled->ProgramSize() > small_program) compiled = compile_pattern(pattern, large_program_memory);

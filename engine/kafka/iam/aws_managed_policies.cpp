@@ -99,6 +99,7 @@ std::string summary_document(const PolicySummary& summary) {
         if (name > 0) service = word.substr(0, name);
         actions.emplace_back(service + word.substr(name));
     }
+
     base::JsonArray statements;
     statements.push_back(base::JsonObject{{"Effect", "Allow"}, {"Action", actions}, {"Resource", "*"}});
     if (summary.passes_roles_to) {
@@ -107,6 +108,7 @@ std::string summary_document(const PolicySummary& summary) {
             fmt::format("{}.amazonaws.com", summary.passes_roles_to);
         statements.push_back(std::move(pass));
     }
+
     return base::json_text(base::JsonObject{{"Version", "2012-10-17"}, {"Statement", statements}});
 }
 

@@ -67,6 +67,7 @@ std::string resource_arn(std::string_view cluster_arn, Resource resource, std::s
 Decision ClusterAccess::decide(const base::Caller& caller, const ClusterAction& action, std::string_view name,
                                base::TimestampMs now, bool secure_transport) const {
     if (serverless && !action.on_serverless) return {false, true, "Serverless has no such action"};
+
     const std::string resource = resource_arn(arn, action.resource, name);
     return directory.decide({caller.principal.name,
                              action.name,

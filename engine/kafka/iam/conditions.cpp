@@ -23,6 +23,7 @@ ConditionOperator parse_condition_operator(std::string name) {
         if (at != name.npos) name.erase(at, part.size());
         return at != name.npos;
     };
+
     const bool for_all = cut("ForAllValues:");
     const bool for_any = cut("ForAnyValue:");
     const bool if_exists = cut("IfExists"), negated = cut("Not");
@@ -41,6 +42,7 @@ std::optional<double> parse_number_or_date(const std::string& text, bool is_date
 std::optional<std::pair<std::uint32_t, unsigned>> parse_ipv4_cidr(std::string text) {
     if (text.find('/') == text.npos) text += "/32";
     std::ranges::replace(text, '/', '.');
+
     const std::vector<std::string> parts = base::split(text, '.');
     std::array<unsigned char, 5> bytes{};
     if (parts.size() != bytes.size()) return std::nullopt;
@@ -48,6 +50,7 @@ std::optional<std::pair<std::uint32_t, unsigned>> parse_ipv4_cidr(std::string te
         if (std::from_chars(parts[i].data(), parts[i].data() + parts[i].size(), bytes[i]).ec != std::errc())
             return std::nullopt;
     }
+
     return std::pair(base::load_be<std::uint32_t>(bytes.data()), std::min(unsigned{bytes[4]}, 32U));
 }
 
@@ -65,11 +68,14 @@ std::optional<bool> evaluate_operator(std::string_view test, const std::string& 
         return address && network &&
                std::uint64_t{address->first ^ network->first} >> (32 - network->second) == 0;
     }
+
     const bool is_date = test.starts_with("Date");
     if (!is_date && !test.starts_with("Numeric")) return std::nullopt;
+
     test.remove_prefix(is_date ? 4 : 7);
     const auto a = parse_number_or_date(is, is_date), b = parse_number_or_date(wanted, is_date);
     const bool both = a && b;
+
     if (test == "Equals") return both && *a == *b;
     if (test == "LessThan") return both && *a < *b;
     if (test == "LessThanEquals") return both && *a <= *b;

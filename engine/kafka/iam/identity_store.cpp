@@ -40,6 +40,7 @@ base::Result<IdentityStore> IdentityStore::from_json(const base::JsonObject& doc
     IdentityStore directory;
     directory.any_credentials = base::flag_at(document, "anyCredentials", true);
     directory.session_key_ = base::text_at(document, "sessionKey");
+
     const auto text_of = [](const base::Json& value) {
         return value.is_string() ? std::string(value.get_string()) : std::string();
     };
@@ -48,23 +49,28 @@ base::Result<IdentityStore> IdentityStore::from_json(const base::JsonObject& doc
     for (const std::string& key : base::texts_at(document, "deletedKeys")) directory.keys_[key] = {};
     for (const auto& session : object_at(document, "serviceSessions"))
         directory.service_keys_.insert(text_of(session.value()));
+
     for (const bool users : {true, false}) {
         for (const auto& entry : object_at(document, users ? "users" : "roles")) {
             if (!entry.value().is_object()) continue;
+
             const base::JsonObject& stored = entry.value().get_object();
             const std::string arn = users ? user_arn(entry.key()) : role_arn(entry.key());
             Identity& identity = directory.identities_[arn];
             identity.unique_id = base::text_at(stored, "id");
             if (identity.unique_id.empty()) identity.unique_id = no_unique_id;
+
             for (const auto& key : object_at(stored, "keys"))
                 directory.keys_[key.key()] = {arn, text_of(key.value()), std::nullopt};
             for (const auto& key : object_at(stored, "inactiveKeys")) directory.keys_[key.key()] = {};
             identity.arn_with_path =
                 arn.substr(0, arn.find('/')) + base::text_at(stored, "path", "/") + std::string(entry.key());
+
             if (const std::string name = base::text_at(stored, "boundary"); !name.empty()) {
                 auto boundary = Policy::parse(managed_document(document, name), Policy::Kind::identity);
                 identity.boundary = boundary ? std::move(*boundary) : Policy();
             }
+
             base::JsonObject texts = object_at(stored, "policies");
             for (const std::string& name : base::texts_at(stored, "attached")) {
                 if (const std::string managed = managed_document(document, name); !managed.empty())
@@ -75,12 +81,14 @@ base::Result<IdentityStore> IdentityStore::from_json(const base::JsonObject& doc
                 if (!policy) return policy.error();
                 identity.policies[text.key()] = std::move(*policy);
             }
+
             if (users) continue;
             auto trust = Policy::parse(base::text_at(stored, "trust"), Policy::Kind::trust);
             if (!trust) return trust.error();
             identity.trust = std::move(*trust);
         }
     }
+
     return directory;
 }
 
@@ -126,6 +134,7 @@ IdentityStore::find_principal(const std::string& access_key, const std::string& 
         if (!token.empty()) return AuthError::unknown_token;
         return known->second;
     }
+
     const auto bytes = base::from_base64(token).value_or(std::vector<base::Byte>());
     const std::vector<std::string> parts = base::split(base::as_text(bytes), ' ');
     if (parts.size() == 6 && parts[0] == access_key && !session_key_.empty()) {
@@ -141,6 +150,7 @@ IdentityStore::find_principal(const std::string& access_key, const std::string& 
             return Principal{parts[1], sign_claim("secret", claim).substr(0, secret_length), until};
         }
     }
+
     // A session key without its token, or with one whose signing key was replaced, is never the root.
     const bool is_invalid_session =
         token.empty() ? access_key.starts_with("ASIA")
@@ -165,7 +175,9 @@ Decision IdentityStore::decide(const RequestContext& request, const Policy* reso
     const Identity* own = find_identity(principal_arn(request.caller));
     RequestContext context = request;
     if (own) context.principal_with_path = own->arn_with_path;
+
     Decision decision{.allowed = context.caller == root_arn};
+
     const auto apply_policy = [&](std::string_view name, const Policy& policy) {
         const Policy::Evaluation ruling = policy.evaluate(context);
         if (!ruling.statement || decision.denied) return;
@@ -173,11 +185,13 @@ Decision IdentityStore::decide(const RequestContext& request, const Policy* reso
         if (allows && (decision.allowed || !ruling.names_caller)) return;
         decision = {allows, !allows, fmt::format("{}: {}", name, ruling.statement->name)};
     };
+
     if (own)
         for (const auto& [name, policy] : own->policies) apply_policy(name, policy);
     else if (context.caller != root_arn)
         return decision; // The identity was deleted after it authenticated.
     if (resource_policy) apply_policy("cluster policy", *resource_policy);
+
     if (!decision.allowed || !own || !own->boundary) return decision;
     const Statement* limit = own->boundary->evaluate(context).statement;
     if (!limit) return {false, false, "permissions boundary"};

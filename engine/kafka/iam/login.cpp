@@ -33,6 +33,7 @@ std::optional<PresignedRequest> parse_token_payload(std::string_view text) {
     const auto bytes = token ? base::from_base64(*token) : std::nullopt;
     constexpr std::string_view scheme = "https://";
     if (!bytes || !base::as_text(*bytes).starts_with(scheme)) return std::nullopt;
+
     const std::string_view url = base::as_text(*bytes).substr(scheme.size());
     PresignedRequest presigned{std::string(url.substr(0, url.find_first_of("/?"))),
                                parse_query_string(url.substr(url.find('?') + 1))};
@@ -65,19 +66,23 @@ public:
         const std::string_view text = base::as_text(message);
         security::Login login;
         login.principal = {std::string(principal_type), {}};
+
         const auto presigned = uses_oauthbearer_ ? parse_token_payload(text) : parse_json_payload(text);
         const std::string why = presigned && !std::exchange(done_, true)
                                     ? check(*presigned, now, login)
                                     : "it was not created by an MSK IAM signer";
+
         security::SaslResponse answer;
         if (!why.empty()) {
             answer.refusal = security::Refusal{security::LoginProblem::rejected_by_iam, login.principal.name,
                                                fmt::format("[{}]: Access denied", context_.request_id), why};
             return answer;
         }
+
         answer.login = std::move(login);
         // The client would treat any OAUTHBEARER reply as an error.
         if (uses_oauthbearer_) return answer;
+
         const std::string reply =
             fmt::format(R"({{"version":"2020_10_22","request-id":"{}"}})", context_.request_id);
         answer.reply.assign(reply.begin(), reply.end());
@@ -89,6 +94,7 @@ private:
     std::string check(PresignedRequest presigned, base::TimestampMs now, security::Login& login) const {
         constexpr base::TimestampMs skew = 5 * 60'000, max_session = 12 * 3'600'000;
         const auto parameter = [&](std::string_view name) { return value_of(presigned.query, name); };
+
         const auto scope = parse_credential_scope(parameter("X-Amz-Credential"));
         const auto signed_at = base::parse_timestamp(parameter("X-Amz-Date"));
         const long seconds = std::strtol(parameter("X-Amz-Expires").c_str(), nullptr, 10);
@@ -97,6 +103,7 @@ private:
             parameter("Action") != connect.name || parameter("X-Amz-Algorithm") != signature_algorithm ||
             parameter("X-Amz-SignedHeaders") != "host" || seconds < 1 || seconds > 900)
             return "it is not a signed kafka-cluster:Connect request that is valid for at most 900 s";
+
         if (uses_oauthbearer_ ? presigned.host != fmt::format("kafka.{}.amazonaws.com", scope->region)
                               : std::ranges::count(context_.hosts, presigned.host) == 0)
             return fmt::format("it was signed for another host, {}", presigned.host);
@@ -104,6 +111,7 @@ private:
         if (access.arn != ClusterAccess().arn &&
             !access.arn.starts_with("arn:aws:kafka:" + scope->region + ':'))
             return fmt::format("it was signed for {}, and the cluster is {}", scope->region, access.arn);
+
         const auto holder =
             access.directory.find_principal(scope->access_key, parameter("X-Amz-Security-Token"), now);
         if (!holder) return credentials_problem(holder.error(), scope->access_key);
@@ -113,11 +121,13 @@ private:
                                scope->access_key);
         }
         login.principal.name = holder->arn;
+
         const base::TimestampMs expires = *signed_at + seconds * 1000;
         if (now < *signed_at - skew || now > expires) {
             return fmt::format("it was signed at {} for {} s, and the broker's time is {}",
                                base::amz_time(*signed_at), seconds, base::amz_time(now));
         }
+
         const std::string signature = parameter("X-Amz-Signature");
         SignedRequest request{
             .headers = {{"host", presigned.host}}, .time = parameter("X-Amz-Date"), .scope = *scope};
@@ -125,9 +135,11 @@ private:
         request.query = std::move(presigned.query);
         if (holder->secret && !verify_signature(request, *holder->secret, signature))
             return fmt::format("it was not signed with the secret of {}", scope->access_key);
+
         const Decision may = access.decide({login.principal, context_.client_host}, connect, {}, now);
         if (may.denied) return fmt::format("{} is denied by {}", connect.name, may.deciding_statement);
         if (!may.allowed) return fmt::format("no policy allows {} on {}", connect.name, access.arn);
+
         login.until =
             std::min(uses_oauthbearer_ ? expires : now + max_session, holder->until.value_or(INT64_MAX));
         return {};

@@ -37,6 +37,7 @@ std::string read_conditions(const JsonObject& object, Statement& statement) {
         for (const auto& key : test.value().get_object())
             statement.conditions.push_back({test.key(), key.key(), condition_values(key.value())});
     }
+
     for (const Condition& condition : statement.conditions)
         if (!condition.is_known()) return fmt::format("Invalid Condition type : {}.", condition.test);
     return {};
@@ -50,17 +51,21 @@ std::string read_statement(const JsonObject& object, Policy::Kind kind, Statemen
         if (std::ranges::count(known, std::string_view(member.key())) == 0)
             return fmt::format("Unknown field {}.", std::string_view(member.key()));
     }
+
     const std::string effect = base::text_at(object, "Effect");
     if (effect != "Allow" && effect != "Deny") return "Effect must be Allow or Deny.";
     statement.allows = effect == "Allow";
+
     statement.not_action = object.contains("NotAction");
     statement.not_resource = object.contains("NotResource");
     if ((statement.not_action && object.contains("Action")) ||
         (statement.not_resource && object.contains("Resource")))
         return "A statement cannot have both Action and NotAction, or both Resource and NotResource.";
+
     statement.actions = base::texts_at(object, statement.not_action ? "NotAction" : "Action");
     statement.resources = base::texts_at(object, statement.not_resource ? "NotResource" : "Resource");
     if (kind == Policy::Kind::trust && statement.resources.empty()) statement.resources = {"*"};
+
     if (statement.actions.empty()) return "Policy statement must contain actions.";
     if (statement.resources.empty()) return "Policy statement must contain resources.";
     for (const std::string& action : statement.actions) {
@@ -71,6 +76,7 @@ std::string read_statement(const JsonObject& object, Policy::Kind kind, Statemen
         if (resource != "*" && !resource.starts_with("arn:"))
             return fmt::format("Resource {} must be in ARN format or \"*\".", resource);
     }
+
     if (object.contains("Principal") == (kind == Policy::Kind::identity)) {
         return kind == Policy::Kind::identity ? "Policy document should not specify a principal."
                                               : "Missing required field Principal.";
@@ -80,6 +86,7 @@ std::string read_statement(const JsonObject& object, Policy::Kind kind, Statemen
     for (std::string& principal : statement.principals) principal = without_path(principal);
     for (std::string& service : base::texts_at(object, "Principal.Service"))
         statement.principals.push_back(std::move(service));
+
     return read_conditions(object, statement);
 }
 
@@ -87,12 +94,14 @@ bool covers_resource(const Statement& statement, const RequestContext& context) 
     // For an unknown resource, the patterns that take a permission away match whenever they could.
     const bool assumes_match =
         context.resource.ends_with(unknown_resource) && statement.allows == statement.not_resource;
+
     const auto covers = [&](const std::string& pattern) {
         if (!assumes_match) return matches(pattern, context.resource, context);
         const std::size_t known =
             std::min(pattern.find_first_of("*?$"), context.resource.size() - unknown_resource.size());
         return pattern.starts_with(context.resource.substr(0, known));
     };
+
     return statement.not_resource != std::ranges::any_of(statement.resources, covers);
 }
 
@@ -118,6 +127,7 @@ constexpr std::string_view tag_key = "aws:resourcetag/";
 std::optional<std::string> RequestContext::value_of(std::string_view key) const {
     const std::string name = base::lower_case(key);
     const bool is_user = caller.find(":user/") != caller.npos;
+
     if (name == "aws:username" && is_user) return std::string(caller.substr(caller.rfind('/') + 1));
     if (name == "aws:principalarn")
         return principal_with_path.empty() ? principal_arn(caller) : std::string(principal_with_path);
@@ -127,6 +137,7 @@ std::optional<std::string> RequestContext::value_of(std::string_view key) const 
     if (name == "aws:currenttime") return base::iso_time(now);
     if (name == "aws:tokenissuetime" && token_issue_time) return base::iso_time(*token_issue_time);
     if (name == "aws:epochtime") return std::to_string(now / 1000);
+
     if (name == "aws:securetransport") return secure_transport ? "true" : "false";
     if (name == "iam:passedtoservice" && !passed_to_service.empty()) return std::string(passed_to_service);
     if (name == "aws:sourcearn" && !source_arn.empty()) return std::string(source_arn);
@@ -134,6 +145,7 @@ std::optional<std::string> RequestContext::value_of(std::string_view key) const 
         return std::string(account_id);
     if (name == "aws:requestedregion" && !region.empty()) return std::string(region);
     if (name == "sts:externalid" && !external_id.empty()) return std::string(external_id);
+
     if (!tags || !name.starts_with(tag_key)) return std::nullopt;
     // Condition keys ignore case, but a resource may have tags that differ only in case.
     if (const auto* exact = tags->if_contains(key.substr(tag_key.size())); exact && exact->is_string())
@@ -158,6 +170,7 @@ bool matches(std::string_view pattern, std::string_view text, bool any_case) {
     const auto same = [&](char a, char b) {
         return a == '?' || a == b || (any_case && base::lower_case(a) == base::lower_case(b));
     };
+
     // After a mismatch, only the last star needs to backtrack, by one character.
     std::size_t p = 0, t = 0, star = pattern.npos, taken = 0;
     while (t < text.size()) {
@@ -173,6 +186,7 @@ bool matches(std::string_view pattern, std::string_view text, bool any_case) {
             return false;
         }
     }
+
     return pattern.find_first_not_of('*', p) == pattern.npos;
 }
 
@@ -210,19 +224,23 @@ base::Result<Policy> Policy::parse(std::string_view text, Kind kind) {
     constexpr std::size_t max_bytes = 20'480;
     if (text.size() > max_bytes)
         return malformed(fmt::format("A policy can have at most {} bytes.", max_bytes));
+
     base::JsonReader reader;
     const Json document = reader.parse(text);
     const JsonObject& root = reader.object(document, "document", {"Version", "Id", "Statement"});
     if (reader.error()) return *reader.error();
+
     base::JsonArray listed = base::array_at(root, "Statement");
     if (const JsonObject& one = base::object_at(root, "Statement"); !one.empty()) listed.push_back(one);
     if (listed.empty()) return malformed("A policy must have at least one Statement.");
+
     Policy policy;
     for (const Json& one : listed) {
         Statement& statement = policy.statements.emplace_back();
         statement.name = fmt::format("Statement {}", policy.statements.size());
         if (!one.is_object()) return malformed(statement.name + ": an object is expected here.");
         statement.name = base::text_at(one.get_object(), "Sid", statement.name);
+
         if (const std::string problem = read_statement(one.get_object(), kind, statement); !problem.empty())
             return malformed(statement.name + ": " + problem);
         // Federated principals are not supported and never match.
@@ -235,13 +253,16 @@ Policy::Evaluation Policy::evaluate(const RequestContext& context) const {
     Evaluation ruling;
     for (const Statement& it : statements) {
         if (!it.covers_action(context.action) || !covers_resource(it, context)) continue;
+
         bool named = it.principals.empty(), by_account = false;
         for (const std::string& one : it.principals) {
             named = named || one == "*" || one == context.caller || one == principal_arn(context.caller);
             by_account = by_account || one == account_id || one == root_arn;
         }
+
         const auto holds = [&](const Condition& condition) { return condition.is_satisfied(context); };
         if ((!named && !by_account) || !std::ranges::all_of(it.conditions, holds)) continue;
+
         if (!it.allows) return {&it, named};
         if (!ruling.names_caller) ruling = {&it, named};
     }

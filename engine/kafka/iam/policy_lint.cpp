@@ -22,6 +22,7 @@ void lint_resources(const Statement& statement, std::vector<std::string>& advice
     for (const std::string& resource : statement.resources) {
         const std::vector<std::string> parts = base::split(resource, ':');
         if (parts.size() < 6) continue;
+
         const auto slashes = std::ranges::count(parts[5], '/');
         if (parts[2] == "kafka-cluster") {
             advice.push_back(fmt::format(
@@ -41,9 +42,11 @@ void lint_resources(const Statement& statement, std::vector<std::string>& advice
 void lint_actions(const Statement& statement, std::vector<std::string>& advice) {
     for (const std::string& action : statement.actions) {
         if (statement.not_action || !base::lower_case(action).starts_with(cluster_action_prefix)) continue;
+
         std::vector<std::string_view> kinds;
         for (const ClusterAction& known : cluster_actions())
             if (matches(action, known.name, true)) kinds.push_back(arn_resource_type(known.resource));
+
         const auto is_named = [&](std::string_view kind) {
             return std::ranges::any_of(statement.resources,
                                        [&](const auto& it) { return can_match_resource_type(it, kind); });
@@ -83,6 +86,7 @@ std::vector<std::string> lint_policy(const Policy& policy) {
         return std::ranges::any_of(
             policy.statements, [&](const Statement& it) { return it.allows && it.covers_action(action); });
     };
+
     std::vector<std::string> advice;
     for (const Statement& statement : policy.statements) {
         lint_actions(statement, advice);
@@ -94,12 +98,14 @@ std::vector<std::string> lint_policy(const Policy& policy) {
             }
         }
     }
+
     // Report missing actions last, because they often result from a misspelling.
     const bool for_clients = std::ranges::any_of(cluster_actions(), allows, &ClusterAction::name);
     if (!for_clients && allows("kafka:GetBootstrapBrokers"))
         advice.emplace_back("kafka:* is the control plane; clients need kafka-cluster:*.");
     if (for_clients && !allows("kafka-cluster:Connect"))
         advice.emplace_back("Without kafka-cluster:Connect on the cluster, no client can connect.");
+
     constexpr std::pair<std::string_view, std::string_view> needs[] = {
         {"WriteData", "DescribeTopic"},
         {"ReadData", "DescribeTopic"},
@@ -139,6 +145,7 @@ std::string build_policy_template(PolicyTemplateKind use, std::string_view clust
     } else {
         statements = {statement_text({"*"}, {cluster, topic, group, transaction})};
     }
+
     return fmt::format("{{\n  \"Version\": \"2012-10-17\",\n  \"Statement\": [\n{}\n  ]\n}}\n",
                        fmt::join(statements, ",\n"));
 }

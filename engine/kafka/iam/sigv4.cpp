@@ -29,9 +29,11 @@ std::string percent_decoded(std::string_view text) {
         const char* digits = text.data() + i + 1;
         const bool coded = text[i] == '%' && i + 2 < text.size() &&
                            std::from_chars(digits, digits + 2, byte, 16).ptr == digits + 2;
+
         plain += coded ? static_cast<char>(byte) : text[i];
         if (coded) i += 2;
     }
+
     return plain;
 }
 
@@ -39,6 +41,7 @@ Pairs parse_query_string(std::string_view query) {
     Pairs pairs;
     for (std::string pair : base::split(query, '&')) {
         if (pair.empty()) continue;
+
         std::ranges::replace(pair, '+', ' ');
         const std::size_t equals = pair.find('=');
         pairs.emplace_back(percent_decoded(pair.substr(0, equals)),
@@ -71,6 +74,7 @@ std::string canonical_request(const SignedRequest& request) {
     for (const auto& [name, value] : request.query)
         coded.emplace_back(percent_encoded(name), percent_encoded(value));
     std::ranges::sort(coded);
+
     std::string query, headers, names;
     for (const auto& [name, value] : coded) query += (query.empty() ? "" : "&") + name + '=' + value;
     for (auto [name, value] : request.headers) {
@@ -79,6 +83,7 @@ std::string canonical_request(const SignedRequest& request) {
         headers += name + ':' + value + '\n';
         names += (names.empty() ? "" : ";") + name;
     }
+
     // SigV4 encodes the already encoded path a second time, except for S3.
     const std::string path =
         request.scope.service == "s3" ? request.path : percent_encoded(request.path, "/");

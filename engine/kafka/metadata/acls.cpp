@@ -109,12 +109,14 @@ base::Result<> check_acl(const AccessControlEntryRecord& acl) {
         return bad_acl(fmt::format("Invalid operation {}", acl.operation));
     if (!is_concrete_acl_value(acl.permission_type, AclPermission::allow))
         return bad_acl(fmt::format("Invalid permissionType {}", acl.permission_type));
+
     if (acl.resource_name.empty()) return bad_acl("Invalid empty resource name");
     const bool of_cluster = static_cast<ResourceType>(acl.resource_type) == ResourceType::cluster;
     if (of_cluster && acl.resource_name != wire::cluster_resource) {
         return bad_acl(
             fmt::format("The only valid name for the CLUSTER resource is {}", wire::cluster_resource));
     }
+
     if (acl.principal.find(':') == std::string::npos) {
         return bad_acl(fmt::format("Could not parse principal from `{}` (no colon is present separating the "
                                    "principal type from the principal name)",
@@ -133,9 +135,11 @@ wire::DescribeAclsResponse describe_acls(const ClusterImage& image,
         response.error_message = checked.error().detail;
         return response;
     }
+
     std::map<std::tuple<std::int8_t, std::string, std::int8_t>, Resource> resources;
     for (const auto& [id, acl] : image.acls().by_id()) {
         if (!filter.matches(acl)) continue;
+
         Resource& resource = resources[{acl.resource_type, acl.resource_name, acl.pattern_type}];
         auto& description = resource.acls.emplace_back();
         description.principal = acl.principal;
@@ -143,6 +147,7 @@ wire::DescribeAclsResponse describe_acls(const ClusterImage& image,
         description.operation = acl.operation;
         description.permission_type = acl.permission_type;
     }
+
     for (auto& [key, resource] : resources) {
         std::tie(resource.resource_type, resource.resource_name, resource.pattern_type) = key;
         response.resources.push_back(std::move(resource));

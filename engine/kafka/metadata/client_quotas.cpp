@@ -21,6 +21,7 @@ const double* find_quota_limit(const ClusterImage& image, Entity entity, std::st
 
 base::Result<> check(const std::vector<Component>& components) {
     const auto refuse = [](ErrorCode code, std::string why) { return base::Error(code, std::move(why)); };
+
     std::set<std::string_view> seen;
     for (const Component& component : components) {
         if (component.entity_type.empty())
@@ -35,6 +36,7 @@ base::Result<> check(const std::vector<Component>& components) {
             return refuse(ErrorCode::unsupported_version,
                           fmt::format("Unsupported entity type {}.", component.entity_type));
         }
+
         const auto match = static_cast<Match>(component.match_type);
         if (match != Match::exact && match != Match::by_default && match != Match::any) {
             return refuse(ErrorCode::invalid_request,
@@ -49,6 +51,7 @@ base::Result<> check(const std::vector<Component>& components) {
                           "Request specified a match string that its match type does not take.");
         }
     }
+
     if (seen.contains("ip") && seen.size() > 1) {
         return refuse(ErrorCode::invalid_request,
                       "Invalid entity filter component combination, IP filter component should "
@@ -73,6 +76,7 @@ bool matches(const Entity& entity, const std::vector<Component>& components, boo
 std::optional<AppliedQuota> quota_of(const ClusterImage& image, std::string_view kind,
                                      const std::string& user, const std::string& client_id) {
     if (image.quotas().empty()) return std::nullopt;
+
     const std::optional<std::string> default_name;
     const Entity precedence[] = {
         {{"user", user}, {"client-id", client_id}},
@@ -84,9 +88,11 @@ std::optional<AppliedQuota> quota_of(const ClusterImage& image, std::string_view
         {{"client-id", client_id}},
         {{"client-id", default_name}},
     };
+
     for (const Entity& entity : precedence) {
         const double* limit = find_quota_limit(image, entity, kind);
         if (!limit) continue;
+
         const auto has_entity_type = [&](std::string_view type) {
             return std::ranges::any_of(entity, [&](const auto& part) { return part.first == type; });
         };
@@ -111,11 +117,14 @@ wire::DescribeClientQuotasResponse describe_client_quotas(const ClusterImage& im
         response.error_message = checked.error().detail;
         return response;
     }
+
     response.error_message = ""; // Kafka sends an empty string on success.
     response.entries.emplace();
+
     const Entity* last = nullptr;
     for (const auto& [key, quota] : image.quotas()) {
         if (!matches(key.first, request.components, request.strict)) continue;
+
         if (!last || *last != key.first) {
             auto& entry = response.entries->emplace_back();
             for (const auto& [type, name] : key.first) {
@@ -125,10 +134,12 @@ wire::DescribeClientQuotasResponse describe_client_quotas(const ClusterImage& im
             }
         }
         last = &key.first;
+
         auto& value = response.entries->back().values.emplace_back();
         value.key = key.second;
         value.value = quota.value;
     }
+
     return response;
 }
 

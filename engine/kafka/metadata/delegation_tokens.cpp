@@ -34,15 +34,18 @@ describe_delegation_tokens(const ClusterImage& image, const wire::DescribeDelega
         response.error_code = static_cast<std::int16_t>(kafka::ErrorCode::delegation_token_auth_disabled);
         return response;
     }
+
     std::set<std::string> owners;
     if (request.owners) {
         for (const auto& owner : *request.owners)
             owners.insert(owner.principal_type + ":" + owner.principal_name);
     }
+
     for (const auto& [id, token] : image.tokens()) {
         if (request.owners && !matches_token_owners(token, owners)) continue;
         const bool is_own = token.requester == caller.principal || owns_or_renews(token, caller.principal);
         if (!is_own && may_see && !may_see(token)) continue;
+
         auto& described = response.tokens.emplace_back();
         split_token_principal(token.owner, described.principal_type, described.principal_name);
         split_token_principal(token.requester, described.token_requester_principal_type,
@@ -52,11 +55,13 @@ describe_delegation_tokens(const ClusterImage& image, const wire::DescribeDelega
         described.max_timestamp = token.max_timestamp;
         described.token_id = id;
         described.hmac = caller.secret_of(id);
+
         for (const std::string& renewer : token.renewers) {
             auto& entry = described.renewers.emplace_back();
             split_token_principal(renewer, entry.principal_type, entry.principal_name);
         }
     }
+
     return response;
 }
 

@@ -24,10 +24,12 @@ std::optional<ImageDelta::Move> reassignment_change_of(const PartitionInfo& befo
                                                        const PartitionChangeRecord& r) {
     using Move = ImageDelta::Move;
     if (!r.replicas && !r.adding_replicas && !r.removing_replicas) return std::nullopt;
+
     PartitionInfo after = before;
     apply_change(after, r);
     const bool under_way = !after.adding.empty() || !after.removing.empty();
     if (under_way) return Move::started;
+
     const bool was_under_way = !before.adding.empty() || !before.removing.empty();
     if (!was_under_way && before.replicas == after.replicas) return std::nullopt;
     const bool as_wanted = same_members(after.replicas, without(before.replicas, before.removing));
@@ -88,6 +90,7 @@ struct ClusterImage::Replay {
         broker.in_controlled_shutdown = r.in_controlled_shutdown;
         broker.directories = r.log_dirs;
         broker.cordoned_directories = r.cordoned_log_dirs;
+
         delta.changed_brokers.insert(broker.id);
         image.brokers_[broker.id] = std::move(broker);
         return {};
@@ -140,6 +143,7 @@ struct ClusterImage::Replay {
             return replay_error(fmt::format("topic {} has a path as its name", r.topic_id.text()));
         if (image.topics_.contains(r.name) || image.topics_by_id_.contains(r.topic_id))
             return replay_error(fmt::format("topic {} ({}) exists already", r.name, r.topic_id.text()));
+
         TopicInfo& topic = image.topics_[r.name];
         topic.name = r.name;
         topic.id = r.topic_id;
@@ -154,31 +158,37 @@ struct ClusterImage::Replay {
             return replay_error(
                 fmt::format("partition {} of unknown topic {}", r.partition_id, r.topic_id.text()));
         }
+
         auto& partitions = found->second->partitions;
         // Kafka writes a topic's partitions in one batch but in any order, so the vector grows as needed.
         if (r.partition_id < 0 || r.partition_id >= max_partitions)
             return replay_error(fmt::format("partition {} of {}", r.partition_id, found->second->name));
+
         const auto position = static_cast<std::size_t>(r.partition_id);
         if (!delta.new_topics.contains(r.topic_id)) delta.grown_topics.insert(r.topic_id);
         if (position >= partitions.size()) {
             image.partition_count_ += position + 1 - partitions.size();
             partitions.resize(position + 1);
         }
+
         if (image.lookup_) image.lookup_->remove(*found->second, position, partitions[position]);
         partitions[position] = partition_of(r);
         if (image.lookup_) image.lookup_->add(*found->second, position, partitions[position]);
+
         delta.changed_partitions[r.topic_id].insert(PartitionIndex(r.partition_id));
         return {};
     }
     void change_partition(TopicInfo& topic, std::size_t position, const PartitionChangeRecord& r) {
         PartitionInfo& p = topic.partitions[position];
         if (image.lookup_) image.lookup_->remove(topic, position, p);
+
         const BrokerId led = p.leader;
         const auto move = reassignment_change_of(p, r);
         apply_change(p, r);
         if (move) delta.moves[topic.id][PartitionIndex(static_cast<std::int32_t>(position))] = *move;
         if (led != base::no_broker && p.leader == base::no_broker)
             delta.lost_leaders[topic.id][PartitionIndex(static_cast<std::int32_t>(position))] = led;
+
         if (image.lookup_) image.lookup_->add(topic, position, p);
     }
     Done operator()(const PartitionChangeRecord& r) {
@@ -189,6 +199,7 @@ struct ClusterImage::Replay {
                 fmt::format("change of unknown partition {} of topic {}", r.partition_id, r.topic_id.text()));
         }
         change_partition(*found->second, static_cast<std::size_t>(r.partition_id), r);
+
         delta.changed_partitions[r.topic_id].insert(PartitionIndex(r.partition_id));
         return {};
     }
@@ -196,22 +207,27 @@ struct ClusterImage::Replay {
         const auto found = image.topics_by_id_.find(r.topic_id);
         if (found == image.topics_by_id_.end())
             return replay_error(fmt::format("no topic {} to remove", r.topic_id.text()));
+
         const TopicInfo& topic = *found->second;
         const ConfigResource resource{ConfigResourceType::topic, topic.name};
         if (image.configs_.erase(resource) > 0) delta.changed_configs.insert(resource);
+
         const auto collisions = image.colliding_.find(unify_collision_characters(topic.name));
         collisions->second.erase(topic.name);
         if (collisions->second.empty()) image.colliding_.erase(collisions);
+
         image.partition_count_ -= topic.partitions.size();
         if (image.lookup_) {
             for (std::size_t i = 0; i < topic.partitions.size(); ++i)
                 image.lookup_->remove(topic, i, topic.partitions[i]);
         }
+
         if (delta.new_topics.erase(r.topic_id) == 0) {
             delta.removed_topics.push_back(
                 {topic.name, r.topic_id, static_cast<std::int32_t>(topic.partitions.size())});
         }
         delta.changed_partitions.erase(r.topic_id);
+
         const auto by_name = image.topics_.find(topic.name);
         image.topics_by_id_.erase(found);
         image.topics_.erase(by_name);
@@ -220,14 +236,17 @@ struct ClusterImage::Replay {
     Done operator()(const ClearElrRecord& r) {
         if (!r.topic_name.empty() && !image.topics_.contains(r.topic_name))
             return replay_error("no topic " + r.topic_name + " to clear the eligible leader replicas of");
+
         PartitionChangeRecord clear; // Kafka replays this as a change that bumps the partition epoch.
         clear.eligible_leader_replicas.emplace();
         clear.last_known_elr.emplace();
+
         for (auto& [name, topic] : image.topics_) {
             if (!r.topic_name.empty() && name != r.topic_name) continue;
             for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
                 const PartitionInfo& p = topic.partitions[i];
                 if (p.elr.empty() && p.last_known_elr.empty()) continue;
+
                 change_partition(topic, i, clear);
                 delta.changed_partitions[topic.id].insert(PartitionIndex(static_cast<std::int32_t>(i)));
             }
@@ -244,6 +263,7 @@ struct ClusterImage::Replay {
             found->second.erase(r.name);
             if (found->second.empty()) image.configs_.erase(found);
         }
+
         delta.changed_configs.insert(resource);
         delta.changed_keys[resource].insert(r.name);
         return {};
@@ -328,18 +348,22 @@ base::Result<> ClusterImage::replay(const MetadataRecord& record, ImageDelta& de
         in_transaction_ = true;
         return {};
     }
+
     const bool end = std::holds_alternative<EndTransactionRecord>(record);
     if (end || std::holds_alternative<AbortTransactionRecord>(record)) {
         if (!in_transaction_) return replay_error("no metadata transaction is open");
+
         in_transaction_ = false;
         const std::vector<MetadataRecord> buffered = std::exchange(transaction_records_, {});
         if (!end) return {};
+
         for (const MetadataRecord& held : buffered) {
             const auto done = std::visit(replay, held);
             if (!done) return done;
         }
         return {};
     }
+
     if (in_transaction_) {
         transaction_records_.push_back(record);
         return {};

@@ -27,11 +27,13 @@ std::optional<KafkaRelease> parse_kafka_release(std::string_view name) {
     if (name.size() < 3 || !is_digit(0) || name[1] != '.' || !is_digit(2) ||
         (name.size() > 3 && name[3] != '.'))
         return std::nullopt;
+
     KafkaRelease release;
     release.number =
         std::max(oldest_release, static_cast<std::int16_t>(100 * (name[0] - '0') + name[2] - '0'));
     release.kraft = name.ends_with(".kraft") || release.number >= 400;
     release.tiered = name.ends_with(".tiered");
+
     // Kafka 3.0 followed 2.8.
     if (release.number == 209 || release.number > newest_msk_release ||
         (release.kraft && release.number < oldest_kraft_release))
@@ -52,8 +54,10 @@ KafkaRelease release_of(const ConfigLayers& layers) {
 std::map<std::string, FeatureRange> supported_features(KafkaRelease release) {
     if (release.is_native()) return supported_features();
     if (!release.kraft) return {};
+
     const std::string metadata_name(metadata_version_feature);
     if (release.number < 400) return {{metadata_name, {1, metadata_level_of(release.number)}}};
+
     auto features = supported_features();
     features[metadata_name] = {oldest_metadata_version, metadata_level_of(release.number)};
     if (release.number == 400) features.erase(std::string(share_feature));
@@ -63,12 +67,14 @@ std::map<std::string, FeatureRange> supported_features(KafkaRelease release) {
 
 std::int16_t finalized_level(const ClusterImage& image, KafkaRelease own, std::string_view feature) {
     if (own.is_native()) return image.feature_level(feature);
+
     KafkaRelease oldest = own;
     for (const auto& [id, broker] : image.brokers()) {
         if (const auto found = broker.features.find(std::string(kafka_version_key));
             found != broker.features.end())
             oldest.number = std::min(oldest.number, found->second.max);
     }
+
     const auto supported = supported_features(oldest);
     const auto range = supported.find(std::string(feature));
     return range == supported.end() ? std::int16_t{0}

@@ -35,6 +35,7 @@ void describe_partition(const ClusterImage& image, const PartitionInfo& info, st
                         std::string_view listener, bool knows_listener_error, Partition& out) {
     const BrokerRegistration* leader = image.broker(info.leader);
     const bool reachable = leader != nullptr && leader->endpoint(listener) != nullptr;
+
     out.partition_index = static_cast<std::int32_t>(index);
     out.leader_id = reachable ? info.leader.value : base::no_broker.value;
     out.leader_epoch = info.leader_epoch.value;
@@ -43,6 +44,7 @@ void describe_partition(const ClusterImage& image, const PartitionInfo& info, st
             wire_error_code(leader != nullptr && knows_listener_error ? ErrorCode::listener_not_found
                                                                       : ErrorCode::leader_not_available);
     }
+
     out.replica_nodes = to_wire_ids(info.replicas);
     out.isr_nodes = to_wire_ids(info.isr);
     out.offline_replicas = to_wire_ids(offline_replicas(image, info, listener));
@@ -61,6 +63,7 @@ public:
         response.controller_id = any_live_broker(image_, context_.own).value;
         if (version_ >= 8 && version_ <= 10 && request_.include_cluster_authorized_operations)
             response.cluster_authorized_operations = context_.operations_on_cluster();
+
         const bool all = version_ == 0 ? !request_.topics || request_.topics->empty() : !request_.topics;
         if (all) {
             for (const auto& [name, topic] : image_.topics())
@@ -78,6 +81,7 @@ private:
         for (const auto& [id, broker] : image_.brokers()) {
             const Endpoint* endpoint = broker.endpoint(context_.listener);
             if (broker.fenced || endpoint == nullptr) continue;
+
             auto& node = response.brokers.emplace_back();
             node.node_id = id.value;
             node.host = endpoint->host;
@@ -90,10 +94,12 @@ private:
         Topic& topic = result_.response.topics.emplace_back();
         topic.error_code = wire_error_code(code);
         topic.is_internal = name && is_internal_topic(*name);
+
         const bool visible =
             code != ErrorCode::topic_authorization_failed && code != ErrorCode::invalid_request;
         if (name && visible && version_ >= 8 && request_.include_topic_authorized_operations)
             topic.topic_authorized_operations = context_.operations_on(*name);
+
         topic.name = std::move(name);
         topic.topic_id = id;
         return topic;
@@ -115,6 +121,7 @@ private:
                 add(ErrorCode::invalid_request, t.name.value_or(""), t.topic_id);
             return;
         }
+
         std::set<TopicId> ids;
         std::set<std::string_view> names;
         for (const RequestedTopic& t : topics) {
@@ -146,10 +153,12 @@ private:
             add(ErrorCode::invalid_topic_exception, name, {});
             return;
         }
+
         const bool creates = context_.auto_create && (version_ < 4 || request_.allow_auto_topic_creation);
         const bool may_create = !context_.rights || context_.rights->allows_on_cluster(Operation::create) ||
                                 context_.may(Operation::create, name);
         if (creates && !may_create) return add_denied_topic(name);
+
         add(ErrorCode::unknown_topic_or_partition, name, {});
         if (creates) result_.to_create.push_back(name);
     }
@@ -177,6 +186,7 @@ public:
             next(name, 0);
             return false;
         }
+
         const TopicInfo* info = image_.topic(name);
         PageTopic& topic = response_.topics.emplace_back();
         topic.name = name;
@@ -184,6 +194,7 @@ public:
             topic.error_code = wire_error_code(ErrorCode::topic_authorization_failed);
             return true;
         }
+
         topic.is_internal = is_internal_topic(name);
         topic.topic_authorized_operations = context_.operations_on(name);
         if (info == nullptr) {
@@ -192,6 +203,7 @@ public:
                                                           : ErrorCode::invalid_topic_exception);
             return true;
         }
+
         topic.topic_id = info->id;
         std::size_t i = first;
         for (; i < info->partitions.size() && remaining_partitions_ > 0; ++i, --remaining_partitions_) {
@@ -201,6 +213,7 @@ public:
             out.eligible_leader_replicas = to_wire_ids(partition.elr);
             out.last_known_elr = to_wire_ids(partition.last_known_elr);
         }
+
         if (i >= info->partitions.size()) return true;
         next(name, i);
         return false;
@@ -249,11 +262,13 @@ describe_topic_partitions(const ClusterImage& image, const wire::DescribeTopicPa
         }
         return refused;
     }
+
     const std::string from = request.cursor ? request.cursor->topic_name : std::string();
     const auto first_of = [&](const std::string& name) {
         return request.cursor && name == from ? static_cast<std::size_t>(request.cursor->partition_index)
                                               : std::size_t{0};
     };
+
     PageBuilder page(image, context,
                      std::max(1, std::min(context.page_limit, request.response_partition_limit)));
     if (request.topics.empty()) {
@@ -263,6 +278,7 @@ describe_topic_partitions(const ClusterImage& image, const wire::DescribeTopicPa
         }
         return page.take();
     }
+
     std::set<std::string> names;
     for (const auto& wanted : request.topics) names.insert(wanted.name);
     for (auto it = names.lower_bound(from); it != names.end(); ++it)
@@ -276,6 +292,7 @@ wire::DescribeClusterResponse describe_cluster(const ClusterImage& image,
     wire::DescribeClusterResponse response;
     response.cluster_id = context.cluster_id;
     response.endpoint_type = request.endpoint_type;
+
     constexpr std::int8_t brokers = 1;
     if (request.endpoint_type != brokers) {
         const bool controllers = request.endpoint_type == 2; // The request came to a broker listener.
@@ -284,12 +301,15 @@ wire::DescribeClusterResponse describe_cluster(const ClusterImage& image,
         response.error_message = kafka::message(static_cast<ErrorCode>(response.error_code));
         return response;
     }
+
     response.controller_id = any_live_broker(image, context.own).value;
     if (request.include_cluster_authorized_operations)
         response.cluster_authorized_operations = context.operations_on_cluster();
+
     for (const auto& [id, broker] : image.brokers()) {
         const Endpoint* endpoint = broker.endpoint(context.listener);
         if (endpoint == nullptr || (broker.fenced && !request.include_fenced_brokers)) continue;
+
         auto& node = response.brokers.emplace_back();
         node.broker_id = id.value;
         node.host = endpoint->host;
@@ -297,6 +317,7 @@ wire::DescribeClusterResponse describe_cluster(const ClusterImage& image,
         node.rack = broker.rack;
         node.is_fenced = broker.fenced;
     }
+
     return response;
 }
 

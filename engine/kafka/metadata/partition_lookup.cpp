@@ -11,12 +11,14 @@ void PartitionLookup::add(const TopicInfo& topic, std::size_t index, const Parti
         for (const BrokerId id : *members) brokers_[id].members.insert(topic, index);
     if (!p.adding.empty() || !p.removing.empty()) reassigning_.insert(topic, index);
     if (p.replicas.empty()) return; // A placeholder: partition records may arrive in any order.
+
     const BrokerId preferred = p.replicas.front();
     ++brokers_[preferred].preferred;
     if (p.leader == base::no_broker)
         leaderless_.insert(topic, index);
     else
         ++brokers_[p.leader].leads;
+
     if (p.leader == preferred) return;
     not_preferred_.insert(topic, index);
     ++brokers_[preferred].not_led;
@@ -27,12 +29,14 @@ void PartitionLookup::remove(const TopicInfo& topic, std::size_t index, const Pa
         for (const BrokerId id : *members) brokers_[id].members.erase(topic, index);
     reassigning_.erase(topic, index);
     if (p.replicas.empty()) return;
+
     const BrokerId preferred = p.replicas.front();
     --brokers_[preferred].preferred;
     if (p.leader == base::no_broker)
         leaderless_.erase(topic, index);
     else
         --brokers_[p.leader].leads;
+
     if (p.leader == preferred) return;
     not_preferred_.erase(topic, index);
     --brokers_[preferred].not_led;
@@ -68,10 +72,12 @@ std::optional<std::string> PartitionLookup::difference(const ClusterImage& image
     PartitionLookup rebuilt;
     for (const auto& [name, topic] : image.topics())
         for (std::size_t i = 0; i < topic.partitions.size(); ++i) rebuilt.add(topic, i, topic.partitions[i]);
+
     const auto same = [](const PartitionSet& a, const PartitionSet& b) { return a.sorted() == b.sorted(); };
     if (!same(leaderless_, rebuilt.leaderless_)) return "partitions without a leader";
     if (!same(not_preferred_, rebuilt.not_preferred_)) return "partitions without their preferred leader";
     if (!same(reassigning_, rebuilt.reassigning_)) return "partitions in reassignment";
+
     for (const auto* brokers : {&brokers_, &std::as_const(rebuilt).brokers_}) {
         for (const auto& [id, unused] : *brokers) {
             if (!same(in_isr_or_elr(id), rebuilt.in_isr_or_elr(id)) || led_by(id) != rebuilt.led_by(id) ||

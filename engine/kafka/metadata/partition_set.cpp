@@ -50,6 +50,7 @@ std::vector<PartitionSet::Member> PartitionSet::sorted() const {
     topics.reserve(topics_.size());
     for (const auto& [topic, bits] : topics_) topics.emplace_back(topic, &bits);
     std::ranges::sort(topics, {}, [](const auto& entry) -> const std::string& { return entry.first->name; });
+
     std::vector<Member> members;
     members.reserve(size_);
     for (const auto& [topic, bits] : topics) {

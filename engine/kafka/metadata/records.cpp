@@ -82,6 +82,7 @@ std::string_view record_name(const MetadataRecord& record) {
 std::vector<base::Byte> encode_record(const MetadataRecord& record, std::int16_t version) {
     const auto& message = as_message(const_cast<MetadataRecord&>(record)); // Encoding does not modify it.
     RIPARIUM_ASSERT(message.info().versions.contain(version), "a record is written in a version it has");
+
     std::vector<base::Byte> out;
     append_uvarint(out, frame_version);
     append_uvarint(out, static_cast<std::uint32_t>(message.info().key));

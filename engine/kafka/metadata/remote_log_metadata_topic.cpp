@@ -7,6 +7,7 @@ namespace metadata {
 base::Result<> check_remote_log_metadata_configs(std::string_view topic,
                                                  const ClusterImage::Configs& wanted) {
     if (topic != remote_log_metadata_topic) return {};
+
     for (const auto& [key, value] : remote_log_metadata_configs) {
         if (const auto found = wanted.find(key); found == wanted.end() || found->second != value) {
             return base::Error(

@@ -90,8 +90,10 @@ std::vector<RecordToWrite> ClusterImage::snapshot_records() const {
     if (level != features_.end()) add(feature_record(level->first, level->second)); // It must come first.
     for (const auto& [name, feature] : features_)
         if (name != metadata_version_feature) add(feature_record(name, feature));
+
     for (const auto& [id, broker] : brokers_) add(broker_record(broker));
     for (const auto& [id, controller] : controllers_) add(controller_record(controller));
+
     for (const auto& [name, topic] : topics_) {
         TopicRecord r;
         r.name = name;
@@ -102,6 +104,7 @@ std::vector<RecordToWrite> ClusterImage::snapshot_records() const {
                                  topic.partitions[i]));
         }
     }
+
     for (const auto& [resource, values] : configs_) {
         for (const auto& [key, value] : values) {
             ConfigRecord r;
@@ -112,12 +115,14 @@ std::vector<RecordToWrite> ClusterImage::snapshot_records() const {
             add(std::move(r));
         }
     }
+
     for (const auto& [key, quota] : quotas_) add(quota);
     if (producer_ids_) add(*producer_ids_);
     for (const auto& [id, acl] : acls_.by_id()) add(acl);
     for (const auto& [key, credential] : scram_) add(credential);
     for (const auto& [id, token] : tokens_) add(token);
     if (zk_migration_) add(*zk_migration_);
+
     return records;
 }
 

@@ -20,6 +20,7 @@ base::Error invalid_name(std::string why) {
 base::Result<> validate_topic_name(std::string_view name) {
     if (name.empty()) return invalid_name("the empty string is not allowed");
     if (name == "." || name == "..") return invalid_name(fmt::format("'{}' is not allowed", name));
+
     if (name.size() > max_topic_name) {
         return invalid_name(
             fmt::format("the length of '{}' is longer than the max allowed length {}", name, max_topic_name));

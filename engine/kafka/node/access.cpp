@@ -43,6 +43,7 @@ Decision make_access_event(const Request& request, wire::AclOperation operation,
     if (const wire::ApiInfo* api = wire::api_info(request.key())) event.api = api->name;
     event.operation = static_cast<api::Operation>(operation);
     event.resource = to_api_pattern(type, std::string(name), wire::PatternType::literal);
+
     if (const security::Acl* acl = verdict.acl) {
         event.acl = {to_api_pattern(acl->resource, acl->name, acl->pattern), acl->principal, acl->host,
                      static_cast<api::Operation>(acl->operation), verdict.allowed};
@@ -55,10 +56,12 @@ void explain_by_policies(const iam::ClusterAccess& access, const base::Caller& c
     const auto type = static_cast<wire::ResourceType>(event.resource->kind);
     const iam::ClusterAction* action =
         iam::action_for(type, static_cast<wire::AclOperation>(*event.operation));
+
     event.listener = api::ListenerKind::iam;
     event.cause = api::RefusalCause::policy_denies;
     event.detail = "no IAM action corresponds to this operation";
     if (!action) return;
+
     const iam::Decision decided = access.decide(caller, *action, event.resource->name, now);
     event.detail =
         fmt::format("{} on {}", action->name, iam::resource_arn(access.arn, type, event.resource->name));
@@ -106,6 +109,7 @@ AccessControl::AccessControl(const Config& config, const base::Clock& clock, Ref
 
 void AccessControl::apply_acls(const metadata::ClusterImage& image, const std::set<base::Uuid>& changed) {
     if (changed.empty()) return;
+
     const auto& acls = image.acls().by_id();
     for (const base::Uuid& id : changed) {
         const auto found = acls.find(id);
@@ -114,6 +118,7 @@ void AccessControl::apply_acls(const metadata::ClusterImage& image, const std::s
         else
             authorizer_.put(id, acl_of(found->second));
     }
+
     allows_all_ = authorizer_.open();
 }
 
@@ -160,9 +165,12 @@ kafka::ErrorCode AccessControl::decide(const Request& request, Operation operati
         }
         return kafka::ErrorCode::none;
     }
+
     if (!request.count_denial()) return authorization_error_for(type);
+
     auto event = make_access_event<api::AccessRefused>(request, operation, type, name, verdict);
     event.cause = verdict.acl ? api::RefusalCause::acl_denies : api::RefusalCause::acl_missing;
+
     // Clients stop at Describe, so they never meet a DENY ACL for the records, which an ALLOW ACL cannot
     // undo.
     if (!verdict.acl && operation == Operation::describe && type == wire::ResourceType::topic) {
@@ -174,6 +182,7 @@ kafka::ErrorCode AccessControl::decide(const Request& request, Operation operati
         }
     }
     if (is_by_iam(caller)) explain_by_policies(*account_->access(), caller, clock_.wall_ms(), event);
+
     report_denial(request, std::move(event));
     return authorization_error_for(type);
 }
@@ -187,17 +196,20 @@ kafka::ErrorCode AccessControl::check_reserved_name(const Request& request, Oper
     if (!entry || !is_restricted(*entry, operation, type) ||
         is_owner_or_service(request.peer(), entry->service))
         return kafka::ErrorCode::none;
+
     // A super user already has every right in the cluster, but a connector would give it the owner's machine.
     if (entry->service != base::TopicService::connect &&
         authorizer_.decide(request.caller(), operation, type, name).reason ==
             security::DecisionReason::super_user)
         return kafka::ErrorCode::none;
+
     if (request.count_denial()) {
         auto event = make_access_event<api::AccessRefused>(request, operation, type, name, {});
         event.cause = api::RefusalCause::acl_denies;
         event.detail = "the name is reserved for one of Riparium's services and the cluster's owner";
         report_denial(request, std::move(event));
     }
+
     return authorization_error_for(type);
 }
 

@@ -11,19 +11,23 @@ base::Result<> Account::set(std::string_view document, bool allow_any_credential
     const auto root = base::parse_object(document);
     if (!root)
         return base::Error(kafka::ErrorCode::invalid_request, "The account document is not a JSON object.");
+
     auto directory = iam::IdentityStore::from_json(base::object_at(*root, "iam"));
     if (!directory) return directory.error();
+
     auto access = std::make_shared<iam::ClusterAccess>();
     access->directory = std::move(*directory);
     if (!allow_any_credentials) access->directory.any_credentials = false;
     access->arn = base::text_at(*root, "arn", access->arn);
     access->tags = base::object_at(*root, "tags");
     access->serverless = base::flag_at(*root, "serverless");
+
     if (const std::string text = base::text_at(*root, "policy"); !text.empty()) {
         auto policy = iam::Policy::parse(text, iam::Policy::Kind::resource);
         if (!policy) return policy.error();
         access->policy = std::move(*policy);
     }
+
     constexpr std::array rates{"in", "out", "partitionIn", "partitionOut", "requests", "connections"};
     for (std::size_t i = 0; i < rates.size(); ++i)
         limits_.at(i) = base::number_at(base::object_at(*root, "most"), rates[i]);

@@ -37,10 +37,12 @@ ApiVersionsResult begin_api_versions(Request& request, wire::Versions own) {
         row.api_key = wire::ApiVersionsRequest::api.key;
         row.min_version = own.min;
         row.max_version = own.max;
+
         request.reply_as(result.response, 0);
         result.handled = true;
         return result;
     }
+
     result.handled = !request.read(result.request_body);
     const bool named = request.version() >= 3;
     if (!result.handled && named &&

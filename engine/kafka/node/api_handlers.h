@@ -37,11 +37,13 @@ void dispatch(Node& node, std::span<const ApiHandler<Node>> apis, net::Exchange 
               base::Buffer frame) {
     auto parsed = wire::parse_request(frame);
     if (!parsed) return exchange.close_connection(parsed.error().detail);
+
     const auto& header = parsed->header;
     const auto* api = find_api(apis, header.request_api_key);
     const bool served = api && parsed->known && api->versions.contain(header.request_api_version);
     if (!served && header.request_api_key != wire::ApiVersionsRequest::api.key)
         return close_unsupported(std::move(exchange), header);
+
     api->handle(node, Request(std::move(exchange), header, std::move(frame), std::move(parsed->body)));
 }
 
@@ -60,13 +62,16 @@ template <class Node>
 ApiVersionsResult build_api_versions(std::span<const ApiHandler<Node>> apis, Request& request) {
     auto answer = begin_api_versions(request, find_api(apis, wire::ApiVersionsRequest::api.key)->versions);
     if (answer.handled || answer.response.error_code != 0) return answer;
+
     for (const auto& api : apis) {
         if (!api.advertised) continue;
+
         auto& row = answer.response.api_keys.emplace_back();
         row.api_key = api.key;
         row.min_version = api.versions.min;
         row.max_version = api.versions.max;
     }
+
     return answer;
 }
 

@@ -39,13 +39,16 @@ struct DiskPool::Share {
             if (busy == max_threads) return held.push_back(job_id);
             ++busy;
         }
+
         for (;;) {
             run(job_id);
+
             const std::lock_guard lock(mutex);
             if (held.empty()) {
                 --busy;
                 return;
             }
+
             job_id = held.front();
             held.pop_front();
         }
@@ -56,10 +59,12 @@ struct DiskPool::Share {
             const std::lock_guard lock(mutex);
             const auto found = waiting.find(job_id);
             if (found == waiting.end()) return;
+
             job = std::move(found->second);
             waiting.erase(found);
             ++running;
         }
+
         job();
         job = nullptr; // Release the job's captures before notifying waiters.
         end_job();
@@ -95,6 +100,7 @@ DiskPool::~DiskPool() {
         drop({});
         return;
     }
+
     {
         const std::lock_guard lock(mutex_);
         stopping_ = true;
@@ -111,6 +117,7 @@ void DiskPool::run(std::function<void()> job) {
         }
         return wake_.notify_one();
     }
+
     if (const auto number = add_job(std::move(job))) {
         run_delayed(*parent_, share_, std::chrono::steady_clock::now(),
                     [share = share_, number] { share->redeem(*number); });
@@ -120,6 +127,7 @@ void DiskPool::run(std::function<void()> job) {
 void DiskPool::run_delayed(DiskPool& parent, const std::shared_ptr<Share>& share, base::Instant since,
                            std::function<void()> job) {
     if (share->is_dead()) return;
+
     const base::Duration delay = share->delay ? share->delay() : base::Duration{};
     const base::Instant now = std::chrono::steady_clock::now();
     if (delay.count() <= 0 || since + delay <= now ||
@@ -135,6 +143,7 @@ void DiskPool::run_idle(std::function<void()> job) {
             parent_->run_idle([share = share_, number] { share->run(*number); });
         return;
     }
+
     {
         const std::lock_guard lock(mutex_);
         idle_.push_back(std::move(job));
@@ -170,6 +179,7 @@ void DiskPool::drop(std::function<void()> dropped) {
             return;
         }
     }
+
     unrun.clear();
     if (dropped) dropped();
 }
@@ -195,6 +205,7 @@ std::function<void()> DiskPool::idle_job() {
     idle_job_running_ = true;
     auto job = std::move(idle_.front());
     idle_.pop_front();
+
     return [this, job = std::move(job)]() mutable {
         job();
         job = nullptr;
@@ -212,13 +223,16 @@ std::function<void()> DiskPool::next(std::unique_lock<std::mutex>& lock) {
             scheduled_jobs_.erase(scheduled_jobs_.begin());
             return job;
         }
+
         if (!jobs_.empty()) {
             auto job = std::move(jobs_.front());
             jobs_.pop_front();
             return job;
         }
+
         if (!idle_.empty() && !idle_job_running_) return idle_job();
         if (stopping_) return {};
+
         if (scheduled_jobs_.empty()) {
             wake_.wait(lock);
             continue;

@@ -7,10 +7,12 @@ namespace node {
 bool Grants::should_report(const base::Caller& caller, std::size_t action_key, std::string_view name) {
     constexpr std::size_t max_per_minute = 1000;
     if (caller.node) return false;
+
     if (loop_.turn_time() - window_start_ >= std::chrono::minutes(1)) {
         window_start_ = loop_.turn_time();
         reported_.clear();
     }
+
     boost::hash_combine(action_key, caller.principal.name);
     boost::hash_combine(action_key, caller.host);
     boost::hash_combine(action_key, name);

@@ -19,11 +19,13 @@ std::vector<std::pair<std::string_view, std::string>> identity_settings(const Co
     std::string addresses, advertised, protocols, previous;
     for (const Listener& entry : is_broker ? listeners_of(own) : std::vector<Listener>()) {
         if (std::exchange(previous, entry.name) == entry.name) continue;
+
         const std::string prefix = fmt::format("{}{}://", addresses.empty() ? "" : ",", entry.name);
         addresses += prefix + entry.endpoint.text();
         advertised += prefix + entry.client_endpoint().text();
         protocols += fmt::format("{}:{},", entry.name, security_protocol_name(entry.protocol));
     }
+
     if (!is_broker) {
         addresses = fmt::format("{}://{}", controller_listener, own.endpoint.text());
         protocols = "PLAINTEXT:PLAINTEXT,";
@@ -32,9 +34,11 @@ std::vector<std::pair<std::string_view, std::string>> identity_settings(const Co
     protocols += fmt::format(
         "{}:{}", controller_listener,
         security_protocol_name(secure ? base::SecurityProtocol::ssl : base::SecurityProtocol::plaintext));
+
     std::string voters;
     for (const ControllerEndpoint& entry : own.controllers)
         voters += fmt::format("{}{}@{}", voters.empty() ? "" : ",", entry.id.value, entry.endpoint.text());
+
     std::vector<std::pair<std::string_view, std::string>> settings{
         {"process.roles", is_broker ? "broker" : "controller"},
         {"node.id", std::to_string(own.id.value)},
@@ -47,6 +51,7 @@ std::vector<std::pair<std::string_view, std::string>> identity_settings(const Co
         settings.emplace_back("inter.broker.listener.name", own.in_cluster_listener);
         settings.emplace_back("broker.rack", own.rack);
     }
+
     settings.emplace_back("listener.security.protocol.map", std::move(protocols));
     settings.emplace_back("log.dirs", std::filesystem::absolute(own.folder).string());
     return settings;

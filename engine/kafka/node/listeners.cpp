@@ -51,12 +51,14 @@ base::Result<> Listeners::open(const Config& config, const Services& services, n
         listening.links = services.links;
         listening.protocol = configured.protocol;
         listening.tls = configured.tls;
+
         // The inter-broker listener needs no firewall: it admits only nodes and the owner, by certificate.
         if (configured.name != nodes_listener) listening.rules = config.network_rules;
         listening.security_group_port =
             is_controller(config) ? configured.endpoint.port : configured.security_group_port;
         listening.serves_own_clients = is_controller(config) || configured.name == config.in_cluster_listener;
         listening.caps = caps;
+
         if (!is_controller(config)) {
             const auto setting = [&](std::string_view key) {
                 return metadata::broker_integer(key, {.static_broker = &config.settings});
@@ -66,6 +68,7 @@ base::Result<> Listeners::open(const Config& config, const Services& services, n
                 std::clamp<std::int64_t>(setting("connections.max.idle.ms"), 0, INT32_MAX));
         }
         listening.max_connections = listener_connection_limit(config, configured, listening.max_connections);
+
         auto opened = net::Listener::open(services.loop, std::move(listening), handler);
         if (!opened) {
             close();
@@ -73,6 +76,7 @@ base::Result<> Listeners::open(const Config& config, const Services& services, n
         }
         listeners_.push_back(std::move(*opened));
     }
+
     return {};
 }
 

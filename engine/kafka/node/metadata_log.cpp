@@ -68,14 +68,17 @@ Result<base::Buffers> MetadataLog::encode(const std::vector<metadata::RecordToWr
                         "into smaller requests.",
                         records.size(), max_records_per_user_operation));
     }
+
     const base::TimestampMs now = clock_.wall_ms();
     base::Buffers batches;
     records::BatchBuilder builder;
+
     for (const auto& record : records) {
         const auto value = metadata::encode_record(record);
         const auto fits = [&] {
             return builder.plain_size() + value.size() + max_record_overhead <= max_metadata_batch_bytes;
         };
+
         if (!fits() && batching == Batching::split && builder.count() > 0)
             batches.push_back(std::exchange(builder, records::BatchBuilder()).build());
         if (!fits()) {
@@ -87,6 +90,7 @@ Result<base::Buffers> MetadataLog::encode(const std::vector<metadata::RecordToWr
         }
         builder.add(now, std::nullopt, base::Bytes(value));
     }
+
     if (builder.count() > 0) batches.push_back(std::move(builder).build());
     return batches;
 }
@@ -98,6 +102,7 @@ Result<> MetadataLog::append_leader_change(base::BrokerId leader, LeaderEpoch ep
     change.leader_id = leader.value;
     for (const base::BrokerId voter : voters) change.voters.emplace_back().voter_id = voter.value;
     for (const base::BrokerId voter : granting) change.granting_voters.emplace_back().voter_id = voter.value;
+
     return append(
         records::build_control(records::ControlType::leader_change, change, change.version, clock_.wall_ms()),
         epoch);
@@ -109,10 +114,12 @@ Result<> MetadataLog::append_fetched(const base::Buffers& batches) {
         while (const auto at = walk.next()) {
             if (!records::crc_matches(at->bytes))
                 return Error(ErrorCode::corrupt_message, "a metadata batch has a wrong checksum");
+
             const auto appended =
                 log_->append_as_follower(run.slice(at->position, at->bytes.size()), at->header);
             if (!appended) return appended.error();
         }
+
         if (walk.error()) return *walk.error();
     }
     return {};
@@ -143,6 +150,7 @@ Result<> MetadataLog::replay(Offset from, Offset upto, const OnRecord& on_record
         const auto fetched = log_->read(from, replay_chunk_bytes, upto, true);
         if (!fetched) return fetched.error();
         if (fetched->data.empty()) break;
+
         for (const base::Buffer& run : fetched->data) {
             records::BatchWalker walk(run.bytes());
             while (const auto at = walk.next()) {
@@ -152,6 +160,7 @@ Result<> MetadataLog::replay(Offset from, Offset upto, const OnRecord& on_record
                 if (!replayed) return replayed;
             }
         }
+
         from = fetched->next_offset;
     }
     return {};
@@ -160,14 +169,17 @@ Result<> MetadataLog::replay(Offset from, Offset upto, const OnRecord& on_record
 Result<> MetadataLog::replay_batch(const base::Buffer& batch, Offset from, const OnRecord& on_record) {
     auto reader = records::BatchReader::open(batch);
     if (!reader) return reader.error();
+
     const LeaderEpoch epoch{reader->header().partition_leader_epoch};
     records::RecordView record;
     while (reader->next(record)) {
         if (record.offset < from.value || !record.value) continue;
+
         const auto decoded = metadata::decode_record(*record.value);
         if (!decoded) return decoded.error();
         if (const auto done = on_record(decoded->record, Offset(record.offset), epoch); !done) return done;
     }
+
     if (reader->error()) return *reader->error();
     return {};
 }

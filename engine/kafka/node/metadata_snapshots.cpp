@@ -35,11 +35,13 @@ std::string file_name(SnapshotId id) {
 std::optional<SnapshotId> parse_name(std::string_view name) {
     if (name.size() != offset_digits + 1 + epoch_digits + suffix.size() || !name.ends_with(suffix))
         return std::nullopt;
+
     SnapshotId id;
     const char* const begin = name.data();
     const auto end = std::from_chars(begin, begin + offset_digits, id.end.value);
     const char* const epoch = begin + offset_digits + 1;
     const auto last = std::from_chars(epoch, epoch + epoch_digits, id.epoch.value);
+
     if (end.ptr != epoch - 1 || name[offset_digits] != '-' || last.ptr != epoch + epoch_digits)
         return std::nullopt;
     return id;
@@ -94,6 +96,7 @@ std::vector<base::Byte> encode_snapshot(const std::vector<metadata::RecordToWrit
     records::SnapshotHeaderRecord header;
     header.last_contained_log_timestamp = last_timestamp;
     writer.add_control(records::ControlType::snapshot_header, header, last_timestamp);
+
     std::size_t next = 0;
     while (next < records.size()) {
         records::BatchBuilder batch(writer.options());
@@ -102,6 +105,7 @@ std::vector<base::Byte> encode_snapshot(const std::vector<metadata::RecordToWrit
         const std::int64_t count = batch.count();
         writer.add(std::move(batch).build(), count);
     }
+
     writer.add_control(records::ControlType::snapshot_footer, records::SnapshotFooterRecord{},
                        last_timestamp);
     return writer.take();
@@ -109,13 +113,16 @@ std::vector<base::Byte> encode_snapshot(const std::vector<metadata::RecordToWrit
 
 Result<> replay_snapshot(Buffer content, SnapshotId id, const MetadataLog::OnRecord& on_record) {
     using records::ControlType;
+
     const Offset last = id.end - 1;
     records::BatchWalker walk(content.bytes());
     bool begun = false;
     bool ended = false;
+
     while (const auto at = walk.next()) {
         if (ended) return corrupt_snapshot("it has data after the footer");
         if (!records::crc_matches(at->bytes)) return corrupt_snapshot("a checksum is wrong");
+
         const Buffer batch = content.slice(at->position, at->bytes.size());
         if (at->header.control()) {
             const auto type = control_type(batch);
@@ -124,6 +131,7 @@ Result<> replay_snapshot(Buffer content, SnapshotId id, const MetadataLog::OnRec
             ended = type == ControlType::snapshot_footer;
             continue;
         }
+
         if (!begun) return corrupt_snapshot("it has no header");
         const auto each = [&](const metadata::MetadataRecord& record, Offset, LeaderEpoch) {
             return on_record(record, last, id.epoch);
@@ -131,6 +139,7 @@ Result<> replay_snapshot(Buffer content, SnapshotId id, const MetadataLog::OnRec
         if (const auto replayed = MetadataLog::replay_batch(batch, Offset(0), each); !replayed)
             return replayed;
     }
+
     if (walk.error()) return *walk.error();
     if (!ended) return corrupt_snapshot("it has no footer");
     return {};
@@ -139,6 +148,7 @@ Result<> replay_snapshot(Buffer content, SnapshotId id, const MetadataLog::OnRec
 Result<> write_snapshot(platform::Disk& disk, const fs::path& folder, SnapshotId id, base::Bytes content) {
     const fs::path path = folder / file_name(id);
     const fs::path part = fs::path(path).concat(".part");
+
     // The folder does not exist yet if the node has no log records.
     if (auto made = disk.make_folder(folder); !made) return made;
     {
@@ -147,6 +157,7 @@ Result<> write_snapshot(platform::Disk& disk, const fs::path& folder, SnapshotId
         if (auto written = (*file)->pwritev(std::span(&content, 1), 0); !written) return written;
         if (auto synced = (*file)->fdatasync(); !synced) return synced;
     }
+
     if (auto renamed = disk.rename(part, path); !renamed) return renamed;
     return disk.sync_folder(folder);
 }
@@ -155,6 +166,7 @@ Result<> SnapshotStore::open(fs::path folder) {
     folder_ = std::move(folder);
     ids_.clear();
     if (!disk_.exists(folder_)) return {};
+
     const auto entries = disk_.list(folder_);
     if (!entries) return entries.error();
     for (const auto& entry : *entries) {
@@ -164,6 +176,7 @@ Result<> SnapshotStore::open(fs::path folder) {
             ids_.push_back(*id);
         }
     }
+
     std::ranges::sort(ids_);
     return {};
 }
@@ -206,6 +219,7 @@ storage::DiskWork SnapshotStore::forget_before(Offset end) {
         return true;
     });
     if (old.empty()) return {};
+
     return [old = std::move(old), disk = &disk_] {
         for (const fs::path& path : old) {
             if (auto removed = disk->remove(path); !removed)

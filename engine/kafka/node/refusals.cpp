@@ -106,12 +106,14 @@ void Refusals::publish(const net::Refusal& refusal) {
 void Refusals::publish(api::AccessRefused refused) {
     refused.broker = self_.value;
     refused.times = 1;
+
     std::string key = deduplication_key(refused);
     const auto known = recent_.find(key);
     if (known != recent_.end()) {
         ++known->second.unreported;
         return;
     }
+
     if (recent_.size() >= max_recent_denials) return;
     observer_.event(refused);
     recent_.emplace(std::move(key), Entry{std::move(refused), 0});
@@ -125,10 +127,12 @@ void Refusals::report_repeats() {
             it = recent_.erase(it);
             continue;
         }
+
         entry.what.times = std::exchange(entry.unreported, 0);
         observer_.event(entry.what);
         ++it;
     }
+
     if (!recent_.empty()) timer_.set_after(std::chrono::seconds(1), [this] { report_repeats(); });
 }
 

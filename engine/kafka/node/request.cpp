@@ -128,6 +128,7 @@ void Request::reply_error(const base::Error& error) {
         response.error_code = to_wire(error.code);
         return envelope_->reply(response);
     }
+
     const auto body = wire::make_request(key());
     if (!read(*body)) return;
     if (const auto response = error_response(*body, error)) return reply(*response);

@@ -70,6 +70,7 @@ wire::DecodeLimits request_limits(std::int16_t api_key) {
         }
         return all;
     }();
+
     const auto index = static_cast<std::size_t>(api_key);
     return index < by_key.size() ? by_key[index] : wire::client_limits;
 }

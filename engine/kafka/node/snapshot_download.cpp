@@ -24,8 +24,10 @@ wire::FetchSnapshotRequest request_for(const SnapshotDownload& what, std::int64_
     request.cluster_id = what.cluster_id;
     request.replica_id = what.replica.value;
     request.max_bytes = chunk_bytes;
+
     auto& topic = request.topics.emplace_back();
     topic.name = topic_name;
+
     auto& partition = topic.partitions.emplace_back();
     partition.current_leader_epoch = what.leader_epoch.value;
     partition.snapshot_id.end_offset = what.snapshot.end.value;
@@ -43,14 +45,17 @@ Error fetch_error(std::int16_t code) {
 /// Appends the chunk. Returns true when the file is complete.
 Result<bool> append_chunk(const wire::FetchSnapshotResponse& response, std::vector<base::Byte>& content) {
     if (response.error_code != 0) return fetch_error(response.error_code);
+
     const Error unfit(ErrorCode::corrupt_message, "a snapshot chunk has an unexpected position or size");
     if (response.topics.size() != 1 || response.topics[0].partitions.size() != 1) return unfit;
     const auto& chunk = response.topics[0].partitions[0];
     if (chunk.error_code != 0) return fetch_error(chunk.error_code);
+
     const auto have = static_cast<std::int64_t>(content.size());
     const auto bytes = static_cast<std::int64_t>(base::total_size(chunk.unaligned_records.parts));
     if (chunk.position != have || chunk.size > max_snapshot_bytes || have + bytes > chunk.size) return unfit;
     if (bytes == 0 && have < chunk.size) return unfit;
+
     for (const base::Buffer& part : chunk.unaligned_records.parts)
         content.insert(content.end(), part.bytes().begin(), part.bytes().end());
     return have + bytes == chunk.size;
@@ -69,11 +74,13 @@ boost::asio::awaitable<Result<base::Buffer>> download_snapshot(std::shared_ptr<c
         const auto called =
             co_await connection->call(request, response, fetch_snapshot_version, chunk_timeout);
         if (!called) co_return called.error();
+
         const auto whole = append_chunk(response, content);
         if (!whole) co_return whole.error();
         progress();
         if (*whole) break;
     }
+
     co_return base::Buffer::of(std::move(content));
 }
 

@@ -66,6 +66,7 @@ void LogView::set_start(Offset start) {
     RIPARIUM_ASSERT(snapshot_ && snapshot_->end >= start && start >= start_ && start <= end_,
                     "deleted records must be covered by a snapshot");
     start_ = start;
+
     // Keep the epoch that spans the new log start, and advance its start offset.
     while (!starts_.empty() && starts_.front().start < start) {
         epoch_before_start_ = starts_.front().epoch;

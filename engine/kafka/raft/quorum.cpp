@@ -40,12 +40,14 @@ Quorum::Quorum(Settings settings, Recovered recovered, base::Rng rng, Instant no
     RIPARIUM_ASSERT(is_voter(settings_.self), "a voter is one of the voters");
     for (const BrokerId id : settings_.voters)
         if (id != settings_.self) peers_[id].progress.id = id;
+
     const QuorumState& state = recovered.state;
     persisted_ = state;
     high_watermark_ = reported_high_watermark_ = log_.start();
     epoch_ = RIPARIUM_PLANTED(epoch_forgotten) ? log_.last_epoch() : state.epoch;
     voted_ = state.voted;
     leader_ = state.leader;
+
     if (log_.last_epoch() > epoch_) {
         become_unattached(now, log_.last_epoch());
     } else if (leader_ == settings_.self && RIPARIUM_PLANTED(restart_leads_on)) {
@@ -60,6 +62,7 @@ Quorum::Quorum(Settings settings, Recovered recovered, base::Rng rng, Instant no
         leader_ = base::no_broker;
         become_unattached(now, epoch_);
     }
+
     // A single voter need not wait for an election timeout. Neither does the first voter of a new cluster.
     const bool fresh = epoch_ == LeaderEpoch(0) && voted_ == base::no_broker && log_.end() == Offset(0);
     const bool first = settings_.self == *std::ranges::min_element(settings_.voters);
@@ -86,6 +89,7 @@ void Quorum::add_event(Kind kind, BrokerId node, Offset offset) {
 void Quorum::advance_clock(Instant now) {
     now_ = now;
     if (wake_by_ == Instant::max()) return;
+
     const Duration late = now - wake_by_;
     if (late > settings_.fetch_timeout / 2) {
         // The process was suspended, so the lack of messages from other voters proves nothing.
@@ -106,10 +110,12 @@ void Quorum::extend_deadlines(Instant until) {
 void Quorum::restart_timers(Instant now) {
     wake_at_ = wake_by_ = Instant::max();
     deadlines_extended_ = false;
+
     for (auto& [id, call] : calls_) call.deadline = std::max(call.deadline, now + settings_.request_timeout);
     if (election_deadline_ != Instant::max())
         election_deadline_ = now + settings_.election_timeout + random(settings_.election_timeout);
     if (role_ == Role::follower) fetch_deadline_ = now + settings_.fetch_timeout + fetch_jitter_;
+
     if (role_ != Role::leader) return;
     check_quorum_deadline_ = now + settings_.fetch_timeout * 3 / 2;
     // If another leader was elected meanwhile, the responses will reveal it.
@@ -126,6 +132,7 @@ void Quorum::tick(Instant now) {
 
 void Quorum::poll(Instant now) {
     expire_calls(now);
+
     // One poll may pass through several roles: a single voter elects itself in one call.
     for (Role before = role_;; before = role_) {
         switch (role_) {
@@ -146,6 +153,7 @@ void Quorum::poll(Instant now) {
         }
         if (role_ == before) break;
     }
+
     schedule_wakeup(now);
 #ifdef RIPARIUM_INVARIANTS
     check_invariants();
@@ -161,8 +169,10 @@ void Quorum::schedule_wakeup(Instant now) {
             at = std::min(at, peer.next_call);
     }
     if (role_ == Role::follower && next_fetch_ > now) at = std::min(at, next_fetch_);
+
     Instant fetch_due = Instant::max();
     for (const WaitingFetch& fetch : waiting_) fetch_due = std::min(fetch_due, fetch.deadline);
+
     wake_at_ = std::min(at, fetch_due);
     wake_by_ = at;
     if (fetch_due != Instant::max())
@@ -173,15 +183,18 @@ void Quorum::poll_election(Instant now) {
     const bool expired = now >= election_deadline_;
     if (role_ == Role::unattached && expired && !leaving_) return become_prospective(now);
     if (role_ == Role::unattached) return;
+
     std::size_t granted = 1;
     std::size_t rejected = 0;
     for (const auto& [id, peer] : peers_)
         if (peer.vote) ++(*peer.vote ? granted : rejected);
+
     const bool pre = role_ == Role::prospective;
     Tally result = tally(settings_.voters.size(), granted, rejected);
     if (pre && now < unanimous_until_ && granted < settings_.voters.size())
         result = rejected > 0 ? Tally::lost : Tally::pending;
     if (result == Tally::won) return pre ? become_candidate(now) : become_leader(now);
+
     if (result == Tally::lost && !pre && !backing_off_) {
         // Back off, because the other candidates of a split vote will also retry.
         backing_off_ = true;
@@ -189,6 +202,7 @@ void Quorum::poll_election(Instant now) {
         election_deadline_ = std::min(election_deadline_, now + random(settings_.election_timeout));
         return;
     }
+
     if (pre && (expired || result == Tally::lost)) {
         // Voters that rejected the pre-vote still have a leader. Follow the known one, or wait for a new one.
         if (leader_ != base::no_broker) {
@@ -198,7 +212,9 @@ void Quorum::poll_election(Instant now) {
         }
         return become_unattached(now, epoch_);
     }
+
     if (!pre && expired) return become_prospective(now);
+
     for (auto& [id, peer] : peers_) {
         if (!peer.vote && !peer.call && now >= peer.next_call) {
             call(now, id, VoteRequest{id, settings_.self, epoch_, log_.last(), pre},
@@ -222,24 +238,29 @@ void Quorum::poll_resigned(Instant now) {
 void Quorum::change_role(Role role, LeaderEpoch epoch, BrokerId leader) {
     RIPARIUM_ASSERT(epoch >= epoch_, "epochs never go back");
     if (epoch > epoch_) voted_ = base::no_broker;
+
     if (role_ == Role::leader && role != Role::leader) {
         epoch_start_ = Offset(-1);
         observers_.clear();
         // Our own records may not be durable yet, and a follower must sync them before it fetches.
         if (durable_end_ < log_.end()) out_.must_sync = true;
     }
+
     role_ = role;
     epoch_ = epoch;
     leader_ = leader;
     leadership_changed_ = true;
+
     election_deadline_ = fetch_deadline_ = check_quorum_deadline_ = Instant::max();
     leader_alive_ = deadlines_extended_ = false;
     connection_failures_ = 0;
     installing_.reset();
     out_.fetch_snapshot.reset();
     backing_off_ = false;
+
     calls_.clear(); // Responses to the previous role's requests no longer matter.
     out_.requests.clear();
+
     for (auto& [id, peer] : peers_) {
         const Offset end = peer.progress.log_end;
         peer = Peer{};
@@ -285,12 +306,15 @@ void Quorum::become_leader(Instant now) {
     std::vector<BrokerId> granting{settings_.self};
     for (const auto& [id, peer] : peers_)
         if (peer.vote == true) granting.push_back(id);
+
     change_role(Role::leader, epoch_, settings_.self);
     unanimous_until_ = {};
+
     epoch_start_ = log_.end();
     out_.leader_change = LeaderChange{epoch_, epoch_start_, settings_.voters, std::move(granting)};
     out_.must_sync = true;
     log_.append(epoch_, log_.end() + 1);
+
     check_quorum_deadline_ = peers_.empty() ? Instant::max() : now + settings_.fetch_timeout * 3 / 2;
     add_event(Kind::became_leader, settings_.self);
 }
@@ -349,8 +373,10 @@ void Quorum::write_failed(Instant now, Offset log_end) {
         durable_end_ = std::min(durable_end_, log_.end());
         ++log_version_;
     }
+
     awaiting_sync_ = durable_end_ < log_.end();
     high_watermark_ = std::min(high_watermark_, log_.end());
+
     if (role_ == Role::leader) become_resigned(now, Kind::became_resigned);
     next_fetch_ = now + settings_.retry_backoff;
     poll(now);
@@ -366,10 +392,12 @@ void Quorum::snapshot_progress(Instant now) {
 void Quorum::snapshot_installed(Instant now, SnapshotId snapshot) {
     advance_clock(now);
     if (role_ == Role::leader) become_resigned(now, Kind::became_resigned);
+
     log_.reset(snapshot);
     durable_end_ = snapshot.end;
     ++log_version_;
     high_watermark_ = std::max(high_watermark_, snapshot.end);
+
     awaiting_sync_ = false;
     installing_.reset();
     next_fetch_ = now;
@@ -407,15 +435,19 @@ Ready Quorum::take_ready() {
         if (!RIPARIUM_PLANTED(vote_not_persisted) || role_ == Role::leader) out_.persist = state;
         persisted_ = state;
     }
+
     if (std::exchange(leadership_changed_, false))
         out_.leadership = Leadership{role_, leader_, epoch_, epoch_start_};
     if (reported_high_watermark_ != high_watermark_)
         out_.high_watermark = reported_high_watermark_ = high_watermark_;
+
     complete_fetches();
     schedule_wakeup(now_);
+
     out_.log_version = log_version_;
     out_.wake_at = wake_at_;
     out_.wake_by = wake_by_;
+
     Ready ready = std::move(out_);
     out_ = Ready{};
     out_.wake_at = wake_at_;
@@ -426,6 +458,7 @@ Ready Quorum::take_ready() {
 Description Quorum::describe() const {
     Description all{leader_, epoch_, high_watermark_, {}, {}};
     if (role_ != Role::leader) return all;
+
     for (const BrokerId id : settings_.voters) {
         if (id == settings_.self)
             all.voters.push_back({id, log_.end(), now_, now_});
@@ -441,6 +474,7 @@ void Quorum::check_invariants() const {
     RIPARIUM_ASSERT(durable_end_ <= log_.end(), "what is durable was appended");
     RIPARIUM_ASSERT(high_watermark_ <= log_.end(), "what is committed was appended");
     RIPARIUM_ASSERT(log_.last_epoch() <= epoch_, "no record is of an epoch to come");
+
     RIPARIUM_ASSERT(role_ != Role::leader || leader_ == settings_.self, "a leader leads itself");
     RIPARIUM_ASSERT(role_ != Role::follower || (leader_ != settings_.self && is_voter(leader_)),
                     "a follower follows another voter");

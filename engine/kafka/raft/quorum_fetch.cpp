@@ -39,10 +39,12 @@ std::optional<FetchResponse> Quorum::try_fetch(const WaitingFetch& fetch) const 
     response.leader = leader_;
     response.epoch = epoch_;
     if (response.error != ErrorCode::none) return response;
+
     response.high_watermark = high_watermark_;
     response.log_start = log_.start();
     const Offset from = fetch.request.offset;
     response.read_from = response.read_limit = from;
+
     Position position = log_.find(from, fetch.request.last_epoch);
     if (RIPARIUM_PLANTED(no_divergence_check)) position = Valid{};
     if (const auto* diverging = std::get_if<Diverging>(&position)) {
@@ -53,6 +55,7 @@ std::optional<FetchResponse> Quorum::try_fetch(const WaitingFetch& fetch) const 
         response.snapshot = before->snapshot;
         return response;
     }
+
     // Observers get only committed records, so they never need to truncate.
     const Offset limit = is_voter(fetch.request.replica) ? log_.end() : high_watermark_;
     if (limit <= from && now_ < fetch.deadline) return {};
@@ -67,6 +70,7 @@ void Quorum::complete_fetches() {
             ++it;
             continue;
         }
+
         out_.responses.push_back({it->token, std::move(*response)});
         it = waiting_.erase(it);
     }
@@ -80,6 +84,7 @@ void track_catch_up(ReplicaProgress& progress, std::optional<Instant>& sent_at, 
         progress.last_caught_up = now;
     else if (sent_at && fetched >= sent_end) // It reached the log end as of its previous fetch.
         progress.last_caught_up = std::max(progress.last_caught_up.value_or(*sent_at), *sent_at);
+
     progress.log_end = fetched;
     progress.last_fetch = now;
     sent_at = now;
@@ -94,6 +99,7 @@ void Quorum::update_progress(Instant now, const FetchRequest& request) {
     if (const auto peer = peers_.find(request.replica); peer != peers_.end()) {
         record_contact(now, peer->second);
         if (!valid) return;
+
         track_catch_up(peer->second.progress, peer->second.last_fetch_at, peer->second.end_at_last_fetch, now,
                        request.offset, log_.end());
         advance_high_watermark();
@@ -111,9 +117,11 @@ void Quorum::record_contact(Instant now, Peer& peer) {
     peer.contacted = true;
     peer.informed = true;
     peer.next_call = now + settings_.fetch_timeout / 2;
+
     std::size_t contacted = 1;
     for (const auto& [id, voter] : peers_) contacted += voter.contacted ? 1 : 0;
     if (contacted < majority(settings_.voters.size())) return;
+
     for (auto& [id, voter] : peers_) voter.contacted = false;
     deadlines_extended_ = false;
     check_quorum_deadline_ = now + settings_.fetch_timeout * 3 / 2;
@@ -150,14 +158,17 @@ void Quorum::poll_follower(Instant now) {
         if (!leaving_) return become_prospective(now);
         fetch_deadline_ = Instant::max();
     }
+
     const bool unsynced = awaiting_sync_ && !RIPARIUM_PLANTED(ack_before_sync);
     if (unsynced || installing_ || now < next_fetch_ || peers_.at(leader_).call) return;
+
     FetchRequest fetch;
     fetch.replica = settings_.self;
     fetch.leader_epoch = epoch_;
     fetch.offset = log_.end();
     fetch.last_epoch = log_.last_epoch();
     fetch.max_wait = std::min(settings_.fetch_max_wait, settings_.fetch_timeout / 3);
+
     // Time out early enough to retry once before the fetch timeout expires.
     const Duration timeout = fetch.max_wait + settings_.fetch_timeout / 2;
     call(now, leader_, fetch, std::min(timeout, settings_.request_timeout + fetch.max_wait));
@@ -176,6 +187,7 @@ void Quorum::on_fetched(Instant now, const FetchResponse& response) {
 
 bool Quorum::accept_fetched(const FetchResponse& response) {
     if (response.diverging) return truncate(*response.diverging);
+
     if (response.snapshot) {
         if (response.snapshot->end <= high_watermark_) return false;
         installing_ = response.snapshot;
@@ -183,6 +195,7 @@ bool Quorum::accept_fetched(const FetchResponse& response) {
         add_event(Kind::snapshot_needed, leader_, response.snapshot->end);
         return true;
     }
+
     if (!response.batches.empty()) {
         if (!log_.continues(response.batches) || response.batches.back().epoch > epoch_) return false;
         for (const Batch& batch : response.batches) log_.append(batch.epoch, batch.next);
@@ -190,6 +203,7 @@ bool Quorum::accept_fetched(const FetchResponse& response) {
         out_.must_sync = true;
         awaiting_sync_ = true;
     }
+
     if (RIPARIUM_PLANTED(follower_commits_all)) high_watermark_ = log_.end();
     high_watermark_ = std::max(high_watermark_, std::min(response.high_watermark, log_.end()));
     return true;
@@ -205,6 +219,7 @@ bool Quorum::truncate(const EndOffset& diverging) {
         return false;
     }
     if (to >= log_.end()) return false;
+
     log_.truncate(to);
     durable_end_ = std::min(durable_end_, to);
     ++log_version_;

@@ -36,16 +36,19 @@ base::Result<BatchHeader> parse_header(Bytes bytes) {
     if (bytes.size() < header_size) {
         return corrupt(fmt::format("a batch header needs {} bytes, {} are there", header_size, bytes.size()));
     }
+
     const Byte* p = bytes.data();
     BatchHeader h;
     h.base_offset = load_be<std::int64_t>(p);
     h.batch_length = load_be<std::int32_t>(p + 8);
     h.partition_leader_epoch = load_be<std::int32_t>(p + 12);
     h.magic = static_cast<std::int8_t>(p[16]);
+
     if (h.magic != 2) return corrupt(fmt::format("record batch of magic {}, only 2 is known", h.magic));
     if (h.batch_length < static_cast<std::int32_t>(header_size - length_prefix)) {
         return corrupt(fmt::format("a batch length of {} is less than its header", h.batch_length));
     }
+
     h.crc = load_be<std::uint32_t>(p + crc_at);
     h.attributes = load_be<std::uint16_t>(p + 21);
     h.last_offset_delta = load_be<std::int32_t>(p + 23);
@@ -99,13 +102,16 @@ bool crc_matches(Bytes batch) {
 std::optional<BatchWalker::At> BatchWalker::next() {
     const Bytes rest = input_.subspan(position_);
     if (error_ || rest.size() < header_size) return std::nullopt;
+
     const auto header = parse_header(rest);
     if (!header) {
         error_ = header.error();
         return std::nullopt;
     }
+
     const std::size_t size = header->total_size();
     if (size > rest.size()) return std::nullopt;
+
     At at{*header, position_, rest.first(size)};
     position_ += size;
     return at;

@@ -87,16 +87,19 @@ base::Buffer BatchBuilder::build() && {
         compress(options_.codec, level, Bytes(batch).subspan(header_size), packed);
         batch = std::move(packed);
     }
+
     BatchHeader h;
     h.base_offset = options_.base_offset;
     h.batch_length = static_cast<std::int32_t>(batch.size() - length_prefix);
     h.partition_leader_epoch = options_.partition_leader_epoch;
+
     unsigned attributes = static_cast<unsigned>(options_.codec);
     if (options_.log_append_time) attributes |= BatchHeader::log_append_time_bit;
     if (options_.transactional) attributes |= BatchHeader::transactional_bit;
     if (options_.control) attributes |= BatchHeader::control_bit;
     if (options_.delete_horizon) attributes |= BatchHeader::delete_horizon_bit;
     h.attributes = static_cast<std::uint16_t>(attributes);
+
     h.last_offset_delta = options_.last_offset_delta.value_or(std::max(0, next_delta_ - 1));
     h.base_timestamp = base_timestamp_;
     h.max_timestamp = options_.log_append_time ? *options_.log_append_time
@@ -105,6 +108,7 @@ base::Buffer BatchBuilder::build() && {
     h.producer_epoch = options_.producer_epoch;
     h.base_sequence = options_.base_sequence;
     h.record_count = count_;
+
     write_header(batch, h);
     write_crc(batch);
     return base::Buffer::of(std::move(batch));

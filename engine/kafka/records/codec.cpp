@@ -89,11 +89,14 @@ Result<Buffer> run_decoder(Codec codec, Bytes in, std::size_t limit, Decode deco
         std::span<Byte> room = out.room();
         const bool at_limit = room.empty();
         if (at_limit) room = {&surplus, 1};
+
         const DecoderStep step = decode(in, room);
         if (!step.error.empty()) return malformed(codec, step.error);
         if (at_limit && step.made > 0) return decompression_limit_error(limit);
+
         out.filled(step.made);
         in = in.subspan(step.used);
+
         if (step.complete && in.empty()) return out.take();
         const bool stuck = step.made == 0 && step.used == 0;
         if (stuck || (in.empty() && step.made < room.size())) return malformed(codec, "cut off");
@@ -109,11 +112,13 @@ Result<Buffer> gunzip(Bytes compressed, std::size_t limit) {
     if (inflateInit2(&z, 15 + 16) != Z_OK)
         return Error(ErrorCode::unknown_server_error, "zlib has no memory");
     const std::unique_ptr<z_stream, FreeWith<z_stream, inflateEnd>> guard(&z);
+
     return run_decoder(Codec::gzip, compressed, limit, [&z](Bytes in, std::span<Byte> room) {
         z.next_in = const_cast<Byte*>(in.data());
         z.avail_in = static_cast<uInt>(in.size());
         z.next_out = room.data();
         z.avail_out = static_cast<uInt>(room.size());
+
         const int status = inflate(&z, Z_NO_FLUSH);
         DecoderStep step{in.size() - z.avail_in, room.size() - z.avail_out, status == Z_STREAM_END, {}};
         if (status == Z_STREAM_END) {
@@ -141,8 +146,10 @@ Result<> unsnappy_block(Bytes block, std::size_t limit, BoundedOutput& out) {
     const char* data = reinterpret_cast<const char*>(block.data());
     const auto size = snappy_length(block);
     if (!size) return malformed(Codec::snappy, "no block of a possible length");
+
     const std::span<Byte> room = out.room_for(*size);
     if (room.size() < *size) return decompression_limit_error(limit);
+
     if (!snappy::RawUncompress(data, block.size(), reinterpret_cast<char*>(room.data()))) {
         return malformed(Codec::snappy, "block");
     }
@@ -161,19 +168,23 @@ Result<Buffer> unsnappy(Bytes in, std::size_t limit) {
         if (!block) return block.error();
         return out.take();
     }
+
     while (!in.empty()) {
         if (begins_xerial(in)) { // streams may be concatenated
             in = in.subspan(xerial_header);
             continue;
         }
+
         if (in.size() < 4) return malformed(Codec::snappy, "cut off");
         const auto size = base::load_be<std::uint32_t>(in.data());
         in = in.subspan(4);
         if (size > in.size()) return malformed(Codec::snappy, "cut off");
+
         const auto block = unsnappy_block(in.first(size), limit, out);
         if (!block) return block.error();
         in = in.subspan(size);
     }
+
     return out.take();
 }
 
@@ -186,12 +197,14 @@ bool begins_lz4(Bytes in) {
 
 Result<Buffer> unlz4(Bytes compressed, std::size_t limit) {
     if (!begins_lz4(compressed)) return malformed(Codec::lz4, "no frame of independent blocks");
+
     LZ4F_dctx* made_context = nullptr;
     if (LZ4F_isError(LZ4F_createDecompressionContext(&made_context, LZ4F_VERSION)) != 0U) {
         return Error(ErrorCode::unknown_server_error, "lz4 has no memory");
     }
     const std::unique_ptr<LZ4F_dctx, FreeWith<LZ4F_dctx, LZ4F_freeDecompressionContext>> context(
         made_context);
+
     return run_decoder(Codec::lz4, compressed, limit, [&context](Bytes in, std::span<Byte> room) {
         DecoderStep step{in.size(), room.size(), false, {}};
         const std::size_t wanted =
@@ -208,6 +221,7 @@ Result<Buffer> unzstd_without_window(ZSTD_DCtx* context, Bytes compressed, std::
         Buffer out = Buffer::uninitialised(std::min(room, limit));
         const std::size_t size = ZSTD_decompressDCtx(context, out.writable().data(), out.size(),
                                                      compressed.data(), compressed.size());
+
         if (ZSTD_isError(size) == 0U) return out.slice(0, size);
         if (ZSTD_getErrorCode(size) != ZSTD_error_dstSize_tooSmall)
             return malformed(Codec::zstd, ZSTD_getErrorName(size));
@@ -221,19 +235,23 @@ Result<Buffer> unzstd(Bytes compressed, std::size_t limit) {
         ZSTD_createDCtx());
     if (!context) return Error(ErrorCode::unknown_server_error, "zstd has no memory");
     ZSTD_DCtx_reset(context.get(), ZSTD_reset_session_only);
+
     // The streaming decoder allocates the window that a frame announces, up to 128 MiB, and keeps it.
     constexpr int max_window_log = 23;
     ZSTD_DCtx_setParameter(context.get(), ZSTD_d_windowLogMax, max_window_log);
+
     bool large_window = false;
     auto plain = run_decoder(Codec::zstd, compressed, limit, [&large_window](Bytes in, std::span<Byte> room) {
         ZSTD_inBuffer source{in.data(), in.size(), 0};
         ZSTD_outBuffer sink{room.data(), room.size(), 0};
         const std::size_t wanted = ZSTD_decompressStream(context.get(), &sink, &source);
+
         DecoderStep step{source.pos, sink.pos, wanted == 0, {}};
         if (ZSTD_isError(wanted) != 0U) step.error = ZSTD_getErrorName(wanted);
         large_window = ZSTD_getErrorCode(wanted) == ZSTD_error_frameParameter_windowTooLarge;
         return step;
     });
+
     if (large_window) return unzstd_without_window(context.get(), compressed, limit);
     return plain;
 }
@@ -242,12 +260,14 @@ void gzip(int level, Bytes plain, std::vector<Byte>& out) {
     z_stream z{};
     deflateInit2(&z, std::clamp(level, -1, 9), Z_DEFLATED, 15 + 16, 8, Z_DEFAULT_STRATEGY);
     const std::unique_ptr<z_stream, FreeWith<z_stream, deflateEnd>> guard(&z);
+
     const std::size_t at = out.size();
     out.resize(at + deflateBound(&z, plain.size()));
     z.next_in = const_cast<Byte*>(plain.data());
     z.avail_in = static_cast<uInt>(plain.size());
     z.next_out = out.data() + at;
     z.avail_out = static_cast<uInt>(out.size() - at);
+
     deflate(&z, Z_FINISH);
     out.resize(at + z.total_out);
 }
@@ -255,15 +275,18 @@ void gzip(int level, Bytes plain, std::vector<Byte>& out) {
 void xerial(Bytes plain, std::vector<Byte>& out) {
     out.insert(out.end(), xerial_magic.begin(), xerial_magic.end());
     out.insert(out.end(), {0, 0, 0, 1, 0, 0, 0, 1}); // version, and the oldest version that can read it
+
     while (!plain.empty()) {
         const Bytes block = plain.first(std::min(plain.size(), xerial_block));
         const std::size_t at = out.size();
         out.resize(at + 4 + snappy::MaxCompressedLength(block.size()));
+
         std::size_t size = 0;
         snappy::RawCompress(reinterpret_cast<const char*>(block.data()), block.size(),
                             reinterpret_cast<char*>(out.data() + at + 4), &size);
         base::store_be(out.data() + at, static_cast<std::int32_t>(size));
         out.resize(at + 4 + size);
+
         plain = plain.subspan(block.size());
     }
 }
@@ -275,6 +298,7 @@ void lz4(int level, Bytes plain, std::vector<Byte>& out) {
     // In Kafka, the default level 9 selects the fast compressor and any other level selects LZ4 HC.
     preferences.compressionLevel =
         level == default_level(Codec::lz4) ? 0 : std::clamp(level, 3, LZ4F_compressionLevel_max());
+
     const std::size_t at = out.size();
     out.resize(at + LZ4F_compressFrameBound(plain.size(), &preferences));
     const std::size_t size =

@@ -48,10 +48,12 @@ base::Buffer build_marker(const TransactionMarker& marker, std::int64_t producer
     options.control = true;
     options.producer_id = producer_id;
     options.producer_epoch = producer_epoch;
+
     const auto key = control_key(marker.committed ? ControlType::commit : ControlType::abort);
     std::array<Byte, 6> value{};
     base::store_be(value.data(), marker_version);
     base::store_be(value.data() + 2, marker.coordinator_epoch);
+
     BatchBuilder builder(options);
     builder.add(timestamp, key, value);
     return std::move(builder).build();
@@ -60,6 +62,7 @@ base::Buffer build_marker(const TransactionMarker& marker, std::int64_t producer
 Result<TransactionMarker> parse_marker(const RecordView& record) {
     const auto type = parse_control_key(record);
     if (!type) return type.error();
+
     if (*type != ControlType::abort && *type != ControlType::commit) {
         return Error(ErrorCode::invalid_record,
                      fmt::format("a {} record is no transaction marker", name(*type)));
@@ -67,6 +70,7 @@ Result<TransactionMarker> parse_marker(const RecordView& record) {
     if (!record.value || record.value->size() < 6) {
         return Error(ErrorCode::invalid_record, "a transaction marker needs a coordinator epoch");
     }
+
     return TransactionMarker{*type == ControlType::commit,
                              base::load_be<std::int32_t>(record.value->data() + 2)};
 }
@@ -86,10 +90,12 @@ base::Buffer build_control(ControlType type, const wire::Message& value, std::in
                            std::int64_t timestamp, BatchOptions options) {
     options.control = true;
     options.codec = Codec::none;
+
     std::vector<Byte> bytes;
     for (const base::Buffer& part : wire::encode(value, version)) {
         bytes.insert(bytes.end(), part.data(), part.data() + part.size());
     }
+
     const auto key = control_key(type);
     BatchBuilder builder(options);
     builder.add(timestamp, key, bytes);
@@ -99,6 +105,7 @@ base::Buffer build_control(ControlType type, const wire::Message& value, std::in
 Result<> parse_control(const RecordView& record, ControlType type, wire::Message& value) {
     const auto found = parse_control_key(record);
     if (!found) return found.error();
+
     if (*found != type) {
         return Error(ErrorCode::invalid_record,
                      fmt::format("a {} record where {} is expected", name(*found), name(type)));
@@ -106,6 +113,7 @@ Result<> parse_control(const RecordView& record, ControlType type, wire::Message
     if (!record.value || record.value->size() < 2) {
         return Error(ErrorCode::invalid_record, fmt::format("a {} record without a value", name(type)));
     }
+
     // Newer versions only add fields, so decode them as the latest known version, as Kafka does.
     const auto version = base::load_be<std::int16_t>(record.value->data());
     const wire::Versions known_versions = value.info().versions;

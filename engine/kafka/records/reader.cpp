@@ -16,6 +16,7 @@ std::optional<Bytes> view(const Byte* data, std::int32_t length) {
 void read_headers(const RawRecord& raw, const Byte* end, std::vector<HeaderView>& out) {
     out.clear();
     const Byte* p = raw.headers;
+
     for (std::int32_t i = 0; i < raw.header_count; ++i) {
         std::int32_t key_length = 0;
         std::int32_t value_length = 0;
@@ -50,6 +51,7 @@ base::Result<BatchReader> BatchReader::open(base::Buffer batch, std::size_t limi
             kafka::ErrorCode::corrupt_message,
             fmt::format("batch of {} bytes is cut off after {}", header->total_size(), batch.size()));
     }
+
     base::Buffer payload = batch.slice(header_size, header->total_size() - header_size);
     if (header->codec() != Codec::none && !payload.empty()) {
         auto plain = decompress(header->codec(), payload.bytes(), limit);
@@ -61,6 +63,7 @@ base::Result<BatchReader> BatchReader::open(base::Buffer batch, std::size_t limi
 
 bool BatchReader::next(RecordView& record) {
     if (error_) return false;
+
     const Byte* begin = payload_.data() + position_;
     const Byte* end = payload_.data() + payload_.size();
     if (records_read_ >= header_.record_count) {
@@ -70,6 +73,7 @@ bool BatchReader::next(RecordView& record) {
         }
         return false;
     }
+
     RawRecord raw;
     const Byte* after = read_record(begin, end, raw);
     if (after == nullptr || raw.header_count > max_record_headers) {
@@ -77,6 +81,7 @@ bool BatchReader::next(RecordView& record) {
                        fmt::format("record {} of {} is malformed", records_read_, header_.record_count));
         return false;
     }
+
     record.offset = add_wrapping(header_.base_offset, raw.offset_delta);
     record.produced_timestamp = add_wrapping(header_.base_timestamp, raw.timestamp_delta);
     record.timestamp = header_.log_append_time() ? header_.max_timestamp : record.produced_timestamp;
@@ -84,6 +89,7 @@ bool BatchReader::next(RecordView& record) {
     record.key = view(raw.key, raw.key_length);
     record.value = view(raw.value, raw.value_length);
     read_headers(raw, after, record.headers);
+
     position_ = static_cast<std::size_t>(after - payload_.data());
     ++records_read_;
     return true;
@@ -98,6 +104,7 @@ base::Result<std::optional<TimestampOffset>> first_at_or_after(const base::Buffe
         found = TimestampOffset{record.timestamp, record.offset};
         return false;
     });
+
     if (!looked) return looked.error();
     return found;
 }

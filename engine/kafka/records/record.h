@@ -53,6 +53,7 @@ inline const Byte* read_unsigned(const Byte* p, const Byte* end, int max_groups,
         out = p[0];
         return p + 1;
     }
+
     if (end - p >= 2 && p[1] < 0x80U) [[likely]] {
         out = (p[0] & 0x7fU) | (static_cast<std::uint64_t>(p[1]) << 7U);
         return p + 2;
@@ -103,6 +104,7 @@ inline const Byte* read_record_header(const Byte* p, const Byte* end, std::int32
     p = read_varint(p, end, length);
     if (p == nullptr || length < 1 || length > end - p) return nullptr;
     end = p + length;
+
     p = read_varlong(p + 1, end, out.timestamp_delta);
     if (p == nullptr) return nullptr;
     p = read_varint(p, end, out.offset_delta);
@@ -113,6 +115,7 @@ inline const Byte* read_record_header(const Byte* p, const Byte* end, std::int32
     if (p == nullptr) return nullptr;
     p = read_varint(p, end, out.header_count);
     if (p == nullptr || out.header_count < 0) return nullptr;
+
     out.headers = p;
     for (std::int32_t i = 0; i < out.header_count; ++i) {
         std::int32_t key_length = 0;
@@ -121,6 +124,7 @@ inline const Byte* read_record_header(const Byte* p, const Byte* end, std::int32
         p = read_record_header(p, end, key_length, ignored, value_length, ignored);
         if (p == nullptr) return nullptr;
     }
+
     // Return `end`, not `p`: it is known early, so the CPU can start on the next record sooner.
     if (p != end) [[unlikely]]
         return nullptr;

@@ -19,8 +19,10 @@ TimestampSearch::Found TimestampSearch::run(const base::Buffer& batch, std::int6
                                             Search search) {
     const auto header = parse_header(batch.bytes());
     if (!header) return header.error();
+
     const Key key{header->base_offset, header->crc, offset_from};
     if (const auto stored = results_.find(key); stored != results_.end()) return stored->second;
+
     Found found = search(limit_);
     if (!found && found.error().code == kafka::ErrorCode::message_too_large &&
         limit_ < default_decompressed_limit) {

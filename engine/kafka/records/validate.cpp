@@ -52,6 +52,7 @@ std::optional<Refusal> check_request(base::Buffer& records, const ProduceRules& 
         return refuse_request(ErrorCode::invalid_record,
                               "a produce request may only contain record batches of magic 2");
     }
+
     const auto header = parse_header(records.bytes());
     if (!header) return refuse_request(ErrorCode::corrupt_message, header.error().detail);
     if (header->codec() == Codec::zstd && rules.produce_version < 7) {
@@ -62,6 +63,7 @@ std::optional<Refusal> check_request(base::Buffer& records, const ProduceRules& 
             ErrorCode::unsupported_compression_type,
             fmt::format("compression codec {} is not known", header->attributes & BatchHeader::codec_mask));
     }
+
     const auto more = next_batch_size(records.bytes().subspan(*size));
     if (!more)
         return refuse_request(ErrorCode::corrupt_message, "bytes that are no record batch follow the first");
@@ -69,6 +71,7 @@ std::optional<Refusal> check_request(base::Buffer& records, const ProduceRules& 
         return refuse_request(ErrorCode::invalid_record,
                               "a produce request may contain only one record batch per partition");
     }
+
     records = records.slice(0, *size);
     return std::nullopt;
 }
@@ -89,6 +92,7 @@ std::optional<Refusal> check_batch(Bytes batch, const BatchHeader& h, const Prod
         return too_large(batch.size(), rules);
     if (!crc_matches(batch))
         return refuse_request(ErrorCode::corrupt_message, "the CRC of the batch does not match");
+
     if (h.last_offset_delta < 0) {
         return refuse(ErrorCode::invalid_record,
                       fmt::format("the last offset delta is {}", h.last_offset_delta));
@@ -100,6 +104,7 @@ std::optional<Refusal> check_batch(Bytes batch, const BatchHeader& h, const Prod
                       fmt::format("the record count is {}, the last offset delta {}", h.record_count,
                                   h.last_offset_delta));
     }
+
     if (h.control()) return refuse(ErrorCode::invalid_record, "clients may not write control records");
     if (h.has_producer() && h.base_sequence < 0) {
         return refuse(ErrorCode::invalid_record,
@@ -134,6 +139,7 @@ public:
         const Byte* p = payload.data();
         const Byte* end = p + payload.size();
         RawRecord record;
+
         for (std::int32_t i = 0; i < header_.record_count; ++i) {
             p = read_record(p, end, record);
             if (p == nullptr) {
@@ -143,6 +149,7 @@ public:
             }
             check_record(i, record);
         }
+
         if (p != end)
             return refuse(ErrorCode::invalid_record, "bytes remain after the last record of the batch");
         if (errors_.empty()) return std::nullopt;
@@ -163,6 +170,7 @@ private:
             index_of_max_ = index;
         }
         dense_ = dense_ && record.offset_delta == index;
+
         if (record.header_count > max_record_headers) [[unlikely]] {
             fail(index, "the record has too many headers");
         } else if (rules_.compacted && record.key_length < 0) {
@@ -220,6 +228,7 @@ base::Buffer rebuild(const BatchHeader& h, base::Buffer payload, Codec target, c
     options.base_sequence = h.base_sequence;
     options.base_timestamp = h.base_timestamp;
     if (rules.log_append_time) options.log_append_time = rules.now_ms;
+
     BatchReader reader(h, std::move(payload));
     BatchBuilder builder(options);
     RecordView record;
@@ -248,10 +257,12 @@ std::optional<Refusal> check_records(ValidBatch& valid, bool recompress, const P
         if (!plain) return refuse(plain.error().code, plain.error().detail);
         payload = std::move(*plain);
     }
+
     RecordScan scan(header, rules);
     if (auto refusal = scan.run(payload.bytes())) return refusal;
     valid.max_timestamp = scan.max_timestamp();
     valid.offset_of_max_timestamp = scan.index_of_max();
+
     if (recompress || !scan.dense()) {
         if (payload.size() > rules.rebuild_limit) {
             return over_limit(

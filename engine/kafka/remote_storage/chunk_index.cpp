@@ -28,9 +28,11 @@ bool Chunk::matches(base::Bytes bytes) const {
 std::optional<std::vector<Chunk>> decode_chunks(base::Bytes object, std::int64_t log_size,
                                                 base::Offset last_offset) {
     if (object.empty() || object.size() % chunk_entry_size != 0) return std::nullopt;
+
     std::vector<Chunk> chunks;
     chunks.reserve(object.size() / chunk_entry_size);
     Chunk last;
+
     for (const base::Byte* p = object.data(); p != object.data() + object.size(); p += chunk_entry_size) {
         const Chunk chunk{last.end, base::load_be<std::uint32_t>(p),
                           base::Offset(base::load_be<std::int64_t>(p + 4)),
@@ -38,6 +40,7 @@ std::optional<std::vector<Chunk>> decode_chunks(base::Bytes object, std::int64_t
         if (chunk.end <= last.end || chunk.next_offset <= last.next_offset) return std::nullopt;
         last = chunks.emplace_back(chunk);
     }
+
     if (last.end != log_size || last.next_offset - 1 != last_offset) return std::nullopt;
     return chunks;
 }
@@ -47,6 +50,7 @@ bool ChunkIndexBuilder::add(base::Bytes piece) {
         const bool in_header = batch_bytes_ < records::header_size;
         const std::size_t missing = (in_header ? records::header_size : header_.total_size()) - batch_bytes_;
         const base::Bytes part = piece.first(std::min(missing, piece.size()));
+
         if (in_header)
             std::ranges::copy(part, header_bytes_.data() + batch_bytes_);
         else
@@ -54,6 +58,7 @@ bool ChunkIndexBuilder::add(base::Bytes piece) {
         batch_bytes_ += part.size();
         piece = piece.subspan(part.size());
         if (part.size() < missing) break;
+
         if (in_header) begin_batch();
         if (!failed_ && batch_bytes_ == header_.total_size()) end_batch();
     }

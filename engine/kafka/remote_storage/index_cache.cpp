@@ -8,8 +8,10 @@ base::Result<IndexCache::IndexPtr> IndexCache::get(const tiering::SegmentMetadat
                                                    const std::stop_token& stop) {
     const std::string key = object_key(segment, part);
     if (IndexPtr cached = find(key)) return cached;
+
     const auto bytes = fetch_index(store_, segment, part, stop);
     if (!bytes) return bytes.error();
+
     const auto index = std::make_shared<CachedIndex>();
     if (part == SegmentPart::checksums) {
         auto chunks = decode_chunks(*bytes, segment.size, segment.end_offset);
@@ -18,6 +20,7 @@ base::Result<IndexCache::IndexPtr> IndexCache::get(const tiering::SegmentMetadat
     } else if (!index->aborted.load(*bytes)) {
         return corrupt_object(store_, key, "it is not a transaction index");
     }
+
     insert(key, index);
     return IndexPtr(index);
 }
@@ -34,13 +37,16 @@ void IndexCache::insert(const std::string& key, const IndexPtr& index) {
     constexpr std::size_t entry_overhead = 256;
     const std::size_t bytes = entry_overhead + key.size() + index->chunks.capacity() * sizeof(Chunk) +
                               index->aborted.entries().capacity() * sizeof(storage::AbortedTransaction);
+
     const std::lock_guard lock(mutex_);
     if (by_key_.contains(key)) return; // Another thread fetched it meanwhile.
+
     while (!entries_.empty() && bytes_ + bytes > max_bytes_) {
         bytes_ -= entries_.back().bytes;
         by_key_.erase(entries_.back().key);
         entries_.pop_back();
     }
+
     entries_.push_front({key, index, bytes});
     by_key_.emplace(entries_.front().key, entries_.begin());
     bytes_ += bytes;

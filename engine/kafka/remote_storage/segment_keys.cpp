@@ -51,11 +51,13 @@ std::string object_key(const tiering::SegmentMetadata& segment, SegmentPart part
 std::optional<ObjectName> parse_object_key(std::string_view key) {
     const std::size_t slash = key.find('/'), dot = key.rfind('.');
     if (dot == key.npos || slash > dot) return std::nullopt;
+
     std::string_view folder = key.substr(0, slash), file = key.substr(slash + 1, dot - slash - 1);
     const auto topic_id = take_trailing_uuid(folder), segment_id = take_trailing_uuid(file);
     const auto suffix = std::ranges::find(part_suffixes, key.substr(dot + 1));
     const std::size_t dash = folder.rfind('-');
     if (!topic_id || !segment_id || suffix == part_suffixes.end() || dash == key.npos) return std::nullopt;
+
     ObjectName name;
     name.topic = folder.substr(0, dash);
     name.topic_id = *topic_id;
@@ -63,6 +65,7 @@ std::optional<ObjectName> parse_object_key(std::string_view key) {
     name.part = static_cast<SegmentPart>(suffix - part_suffixes.begin());
     std::from_chars(folder.data() + dash + 1, folder.data() + folder.size(), name.partition);
     std::from_chars(file.data(), file.data() + file.size(), name.base_offset.value);
+
     // The comparison also rejects malformed numbers and separators.
     if (name.base_offset.value < 0 || object_key(name) != key) return std::nullopt;
     return name;

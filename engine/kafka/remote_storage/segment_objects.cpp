@@ -30,14 +30,17 @@ base::Result<std::vector<base::Byte>> upload_log(ObjectStore& store, const tieri
                            fmt::format("The local segment {} is corrupt at byte {}, so it is not copied",
                                        source.path, builder.valid_bytes()));
     };
+
     const auto read = [&](std::span<base::Byte> into, std::uint64_t at) -> base::Result<> {
         if (const auto filled = source.log.read(into, at); !filled) return filled;
         const std::uint64_t next = builder.position();
         if (at <= next && next < at + into.size() && !builder.add(into.subspan(next - at))) return corrupt();
         return {};
     };
+
     const auto done = store.put(object_key(segment), ObjectSource{source.log.size, read}, stop);
     if (!done && !builder.failed()) return done.error();
+
     auto chunks = builder.finish(segment.end_offset);
     if (!chunks || std::cmp_not_equal(source.log.size, segment.size)) return corrupt();
     return std::move(*chunks);
@@ -55,6 +58,7 @@ base::Result<std::vector<base::Byte>> copy_segment(ObjectStore& store,
                                                    const SegmentSource& source, std::stop_token stop) {
     const auto chunks = upload_log(store, segment, source, stop);
     if (!chunks) return chunks.error();
+
     const std::pair<SegmentPart, base::Bytes> indexes[] = {
         {SegmentPart::offset_index, source.offset_index},
         {SegmentPart::time_index, source.time_index},
@@ -62,15 +66,18 @@ base::Result<std::vector<base::Byte>> copy_segment(ObjectStore& store,
         {SegmentPart::producer_snapshot, source.producer_snapshot},
         {SegmentPart::leader_epochs, source.leader_epochs},
         {SegmentPart::checksums, *chunks}};
+
     std::vector<base::Byte> custom(custom_metadata_size);
     for (const auto& [part, bytes] : indexes) {
         base::Byte* entry = custom.data() + custom_metadata_position(part);
         base::store_be(entry, static_cast<std::uint32_t>(bytes.size()));
         base::store_be(entry + 4, base::crc32c(bytes));
+
         if (bytes.empty() && part == SegmentPart::transaction_index) continue;
         const auto stored = store.put(object_key(segment, part), memory_source(bytes), stop);
         if (!stored) return stored.error();
     }
+
     return custom;
 }
 
@@ -87,8 +94,10 @@ base::Result<std::vector<base::Byte>> fetch_index(ObjectStore& store, const tier
     const tiering::CustomMetadata& custom = segment.custom_metadata;
     if (part == SegmentPart::log || !custom || custom->size() != custom_metadata_size || custom->front() != 0)
         return corrupt_object(store, key, "the segment's metadata has no checksum for it");
+
     const base::Byte* entry = custom->data() + custom_metadata_position(part);
     const std::size_t size = base::load_be<std::uint32_t>(entry);
+
     std::vector<base::Byte> bytes;
     // The size is untrusted, so memory grows only with what the store returns.
     for (std::size_t at = 0; at < size; at = bytes.size()) {
@@ -98,6 +107,7 @@ base::Result<std::vector<base::Byte>> fetch_index(ObjectStore& store, const tier
         if (at + *got < bytes.size())
             return corrupt_object(store, key, fmt::format("it is shorter than {} bytes", size));
     }
+
     if (base::crc32c(bytes) != base::load_be<std::uint32_t>(entry + 4))
         return corrupt_object(store, key, "its checksum does not match");
     return bytes;

@@ -25,12 +25,14 @@ base::Result<base::Buffer> read_chunks(ObjectStore& store, const std::string& ke
     const std::size_t begin = chunks.front().begin;
     std::size_t count = 1;
     while (count < chunks.size() && chunks[count].end - begin <= max_bytes) ++count;
+
     auto buffer = base::Buffer::uninitialised(chunks[count - 1].end - begin);
     const auto got = store.read(key, buffer.writable(), begin, stop);
     // An encrypting store rejects the whole range if any part of it is damaged.
     if (!got && count > 1 && got.error().code == kafka::ErrorCode::corrupt_message)
         return read_chunks(store, key, chunks.first(count / 2), max_bytes, stop);
     if (!got) return got.error();
+
     std::size_t valid = 0;
     for (const Chunk& chunk : chunks.first(count)) {
         const std::size_t end = chunk.end - begin;
@@ -39,6 +41,7 @@ base::Result<base::Buffer> read_chunks(ObjectStore& store, const std::string& ke
     }
     if (valid > 0)
         return valid == buffer.size() ? buffer : base::Buffer::copy_of(buffer.bytes().first(valid));
+
     const std::size_t end = chunks.front().end;
     return corrupt_object(store, key,
                           begin + *got < end
@@ -54,6 +57,7 @@ base::Result<RemoteBatches> read_batches(ObjectStore& store, const tiering::Segm
     for (; !chunks.empty(); chunks = chunks.subspan(1)) {
         const auto data = read_chunks(store, object_key(segment), chunks, max_bytes, stop);
         if (!data) return data.error();
+
         std::size_t skipped = 0, size = 0;
         Offset next;
         records::BatchWalker walker(data->bytes());
@@ -63,12 +67,15 @@ base::Result<RemoteBatches> read_batches(ObjectStore& store, const tiering::Segm
                 skipped += at->bytes.size();
                 continue;
             }
+
             if (size > 0 && size + at->bytes.size() > max_bytes) break;
             size += at->bytes.size();
             next = Offset(at->header.next_offset());
         }
+
         if (size > 0) return RemoteBatches{data->slice(skipped, size), next, chunks.front().begin + skipped};
     }
+
     return RemoteBatches{{}, segment.end_offset + 1, static_cast<std::uint64_t>(segment.size)};
 }
 
@@ -83,12 +90,15 @@ struct RecordSearch {
     base::Result<> scan(const base::Buffer& batches) {
         // A batch may expand a thousandfold, so the process holds only one at a time (decision 0051).
         static std::mutex decompression;
+
         records::BatchWalker walker(batches.bytes());
         while (const auto at = walker.next()) {
             if (!accepts(at->header.max_timestamp)) continue;
+
             const std::lock_guard lock(decompression);
             auto reader = records::BatchReader::open(batches.slice(at->position));
             if (!reader) return reader.error();
+
             const base::LeaderEpoch epoch(at->header.partition_leader_epoch);
             for (records::RecordView record; reader->next(record);) {
                 if (record.offset >= from.value && record.offset < upto.value && accepts(record.timestamp))
@@ -108,6 +118,7 @@ struct RecordSearch {
                 if (const auto scanned = scan(*data); !scanned)
                     return corrupt_object(store, key, scanned.error().detail);
             }
+
             if (found || chunk.next_offset >= upto) break;
         }
         return found;
@@ -143,6 +154,7 @@ base::Result<bool> SegmentReader::collect_aborted(const Segment& segment, Offset
                                                   std::stop_token stop) {
     const auto index = indexes_->get(segment, SegmentPart::transaction_index, stop);
     if (!index) return index.error();
+
     const auto& entries = (*index)->aborted.entries();
     auto at = std::ranges::lower_bound(entries, from, {}, &storage::AbortedTransaction::last_offset);
     for (; at != entries.end() && at->last_offset < marker_limit; ++at) {

@@ -85,6 +85,7 @@ FetchSessions::Session* FetchSessions::find(FetchSessionId id) {
 
 bool FetchSessions::make_room(bool follower, std::size_t size, Instant now) {
     if (sessions_.size() < options_.max_sessions) return true;
+
     // Kafka's eviction order: first a stale session, then the smallest one that the new session outranks. A
     // follower may evict a consumer immediately; other evictions must wait for `keep`.
     const Session* stale = nullptr;
@@ -92,16 +93,19 @@ bool FetchSessions::make_room(bool follower, std::size_t size, Instant now) {
     const auto rank = [](const Session& s) { return std::tuple(s.follower, s.items.size(), s.id); };
     for (const auto& [id, session] : sessions_) {
         if (!stale || session->used < stale->used) stale = session.get();
+
         const bool old = now - session->made > options_.keep;
         const bool evictable = old || (follower && !session->follower);
         if (evictable && (!smallest || rank(*session) < rank(*smallest))) smallest = session.get();
     }
+
     const Session* victim = nullptr;
     if (stale && now - stale->used > options_.keep)
         victim = stale;
     else if (smallest && std::tuple(follower, size) >= std::tuple(smallest->follower, smallest->items.size()))
         victim = smallest;
     if (!victim) return false;
+
     close(victim->id);
     ++evictions_;
     return true;
@@ -109,6 +113,7 @@ bool FetchSessions::make_room(bool follower, std::size_t size, Instant now) {
 
 FetchSessions::Session* FetchSessions::open(bool follower, bool by_id, std::size_t size, Instant now) {
     if (size == 0 || options_.max_sessions == 0 || !make_room(follower, size, now)) return nullptr;
+
     auto session = std::make_unique<Session>();
     do session->id = static_cast<FetchSessionId>(1 + rng_.below(std::numeric_limits<std::int32_t>::max()));
     while (sessions_.contains(session->id));
@@ -116,6 +121,7 @@ FetchSessions::Session* FetchSessions::open(bool follower, bool by_id, std::size
     session->by_id = by_id;
     session->epoch = next_epoch(first_epoch);
     session->made = session->used = now;
+
     Session* made = session.get();
     sessions_.emplace(made->id, std::move(session));
     return made;
@@ -134,8 +140,10 @@ FetchContext FetchSessions::begin(const wire::FetchRequest& request, std::int16_
     const bool by_id = version >= first_version_with_topic_ids;
     FetchContext context;
     context.follower = is_follower(request);
+
     if (request.session_epoch == first_epoch || request.session_epoch == final_epoch) {
         close(request.session_id);
+
         std::size_t size = 0;
         for (const auto& topic : request.topics) size += topic.partitions.size();
         Session* made =
@@ -145,6 +153,7 @@ FetchContext FetchSessions::begin(const wire::FetchRequest& request, std::int16_
             context.session = made->id;
             return context;
         }
+
         for (const auto& topic : request.topics) {
             const base::TopicId id = by_id ? topic.topic_id : resolve(topic.topic);
             for (const auto& fetch_params : topic.partitions) {
@@ -154,10 +163,13 @@ FetchContext FetchSessions::begin(const wire::FetchRequest& request, std::int16_
         }
         return context;
     }
+
     context.error = continue_session(request, by_id, now);
     if (context.error != ErrorCode::none) return context;
+
     context.session = request.session_id;
     context.incremental = true;
+
     Session& session = *find(context.session);
     update_partitions(session, request, by_id, resolve);
     forget(session, request, by_id);
@@ -180,6 +192,7 @@ void FetchSessions::update_partitions(Session& session, const wire::FetchRequest
                                       const Resolve& resolve) {
     for (const auto& topic : request.topics) {
         const base::TopicId id = by_id ? topic.topic_id : resolve(topic.topic);
+
         for (const auto& fetch_params : topic.partitions) {
             auto [at, made] = session.items.try_emplace(name_in(topic, fetch_params.partition, by_id));
             if (!made) {
@@ -188,6 +201,7 @@ void FetchSessions::update_partitions(Session& session, const wire::FetchRequest
                 list(session, at->second);
                 continue;
             }
+
             session.due.push_back(
                 {by_id ? std::string() : topic.topic, {id, fetch_params.partition}, fetch_params});
             session.due.back().due = true;
@@ -238,14 +252,17 @@ const std::vector<FetchSessionId>& FetchSessions::mark(const TopicPartitionId& p
     sessions_to_wake_.clear();
     const auto found = links_.find(partition);
     if (found == links_.end()) return sessions_to_wake_;
+
     for (const Link& link : found->second) {
         const bool follower = link.session->follower;
         if (change == PartitionChange::appended && !follower) continue; // not committed: nothing to read yet
         list(*link.session, link.item);
+
         if (change == PartitionChange::committed && follower)
             continue; // It learns this from its next response.
         sessions_to_wake_.push_back(link.session->id);
     }
+
     return sessions_to_wake_;
 }
 
@@ -262,15 +279,18 @@ void FetchSessions::resolve_again(Session& session, Items::iterator item, const 
 std::vector<FetchItem*> FetchSessions::due(FetchContext& context, const Resolve& resolve) {
     std::vector<FetchItem*> items;
     if (context.error != ErrorCode::none) return items;
+
     if (context.session == 0) {
         for (FetchItem& item : context.own) items.push_back(&item);
         return items;
     }
+
     Session* session = find(context.session);
     if (!session) {
         context.error = ErrorCode::fetch_session_id_not_found;
         return items;
     }
+
     items.reserve(session->due.size());
     for (auto item = session->due.begin(); item != session->due.end(); ++item) {
         // The topic may have been created or re-created since the error.
@@ -292,6 +312,7 @@ wire::FetchResponse FetchSessions::reply(const FetchContext& context, std::vecto
     response.error_code = static_cast<std::int16_t>(context.error);
     response.session_id = context.session;
     if (context.error != ErrorCode::none) return response;
+
     std::vector<Items::iterator> included;
     for (FetchRead& read : reads) {
         FetchItem& item = *read.item;
@@ -299,20 +320,24 @@ wire::FetchResponse FetchSessions::reply(const FetchContext& context, std::vecto
         read.stays_due = read.passed_over || read.data.error_code != 0 || read.data.records.size() > 0 ||
                          read.data.diverging_epoch.epoch >= 0 || read.data.preferred_read_replica >= 0;
         if (context.incremental && !has_update) continue;
+
         item.failed = read.data.error_code != 0;
         // After an error, the next response includes the partition even if nothing changed.
         item.sent_high_watermark = item.failed ? -1 : read.data.high_watermark;
         item.sent_log_start = read.data.log_start_offset;
+
         auto& topics = response.responses;
         if (topics.empty() || topics.back().topic != item.topic || topics.back().topic_id != item.key.topic) {
             topics.emplace_back();
             topics.back().topic = item.topic;
             topics.back().topic_id = item.key.topic;
         }
+
         read.data.partition_index = item.key.partition;
         read.served = read.data.records.size() > 0;
         topics.back().partitions.push_back(std::move(read.data));
     }
+
     if (Session* session = find(context.session)) requeue_items(*session, reads);
     return response;
 }
@@ -328,6 +353,7 @@ void FetchSessions::requeue_items(Session& session, const std::vector<FetchRead>
             session.due.splice(session.due.end(), session.due, at);
         }
     }
+
 #ifdef RIPARIUM_INVARIANTS
     check_invariants();
 #endif

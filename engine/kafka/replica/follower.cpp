@@ -50,6 +50,7 @@ FollowerStep Follower::handle_response(const FetchState& requested, const Leader
     using Do = FollowerStep::Do;
     const bool stale = requested.leader_epoch != epoch_ || requested.offset != log.log_end();
     if (stale && !RIPARIUM_PLANTED(late_answers_count)) return {};
+
     switch (response.code) {
     case ErrorCode::none:
         if (response.diverging.known() && RIPARIUM_PLANTED(never_truncates))

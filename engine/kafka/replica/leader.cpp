@@ -54,6 +54,7 @@ Leader::Leader(BrokerId self, const Assignment& assignment, const ActiveBrokers&
       high_watermark_(std::min(std::max(start.high_watermark, start.log_start), start.log_end)),
       commit_limit_(start.commit_limit), lag_max_(start.lag_max), min_isr_(start.min_insync_replicas) {
     set_peers(start.now, true);
+
     Effects none;
     advance(none, start.now);
     verify();
@@ -85,12 +86,14 @@ void Leader::set_peers(Instant now, bool new_epoch) {
     std::vector<Peer> peers;
     for (const BrokerId id : assignment_.replicas) {
         if (id == self_) continue;
+
         const Peer* known = new_epoch ? nullptr : peer(id);
         Peer next = known ? *known : Peer{.id = id};
         // A replica that the controller lists in the ISR gets a full replica.lag.time.max.ms to fetch.
         if (!known && in_isr(id)) next.caught_up = now;
         peers.push_back(next);
     }
+
     peers_ = std::move(peers);
 }
 
@@ -99,10 +102,12 @@ Effects Leader::update(const Assignment& assignment, Instant now) {
     if (assignment.leader_epoch < assignment_.leader_epoch) return effects;
     const bool new_epoch = assignment.leader_epoch > assignment_.leader_epoch;
     if (!new_epoch && assignment.partition_epoch <= assignment_.partition_epoch) return effects;
+
     assignment_ = assignment;
     proposal_.reset();
     if (new_epoch) epoch_start_ = log_end_;
     set_peers(now, new_epoch);
+
     advance_and_expand_isr(effects, now);
     return effects;
 }
@@ -125,6 +130,7 @@ bool Leader::accepts_acks_all() const {
 
 Effects Leader::written(Offset log_end, Instant now) {
     RIPARIUM_ASSERT(log_end >= log_end_, "a leader's log only grows");
+
     // A follower at the previous log end was caught up until now. This also covers followers whose
     // incremental fetches omitted the idle partition.
     if (log_end > log_end_) {
@@ -132,6 +138,7 @@ Effects Leader::written(Offset log_end, Instant now) {
             if (peer.log_end == log_end_) peer.caught_up = now;
     }
     log_end_ = log_end;
+
     Effects effects;
     advance(effects, now);
     verify();
@@ -150,17 +157,20 @@ Effects Leader::fetched(const FollowerFetch& fetch, Instant now) {
     Peer* from = peer(fetch.id);
     if (!from) return effects;
     RIPARIUM_ASSERT(fetch.offset <= log_end_, "a follower that is ahead has diverged");
+
     // Under constant writes a healthy follower may never fetch at the log end. If it has reached the log end
     // as of its previous fetch, it counts as caught up at the time of that fetch.
     if (fetch.offset >= log_end_)
         from->caught_up = now;
     else if (fetch.offset >= from->end_at_last_fetch && from->end_at_last_fetch.value >= 0)
         from->caught_up = std::max(from->caught_up.value_or(from->last_fetch), from->last_fetch);
+
     from->log_end = fetch.offset;
     if (fetch.log_start.value >= 0) from->log_start = fetch.log_start;
     from->broker_epoch = fetch.broker_epoch;
     from->end_at_last_fetch = log_end_;
     from->last_fetch = now;
+
     advance_and_expand_isr(effects, now);
     return effects;
 }
@@ -202,21 +212,25 @@ void Leader::advance(Effects& effects, Instant now) {
                                 (peer.log_end && caught_up(peer, now) && eligible(peer));
             if (counts) lowest = std::min(lowest, peer.log_end.value_or(Offset(-1)));
         }
+
         if (lowest > high_watermark_) {
             high_watermark_ = lowest;
             effects.high_watermark_moved = true;
         }
     }
+
     complete_committed(effects);
 }
 
 void Leader::complete_committed(Effects& effects) {
     if (waiting_.empty() || waiting_.front().needed > high_watermark_) return;
+
     std::int32_t members = static_cast<std::int32_t>(assignment_.isr.size());
     if (proposal_)
         for (const Proposal::Member& member : proposal_->isr) members += in_isr(member.id) ? 0 : 1;
     const bool enough = members >= effective_min_isr();
     const ErrorCode code = enough ? ErrorCode::none : ErrorCode::not_enough_replicas_after_append;
+
     while (!waiting_.empty() && waiting_.front().needed <= high_watermark_) {
         effects.completed.push_back({waiting_.front().id, code});
         waiting_.pop_front();
@@ -227,22 +241,26 @@ void Leader::complete_committed(Effects& effects) {
 
 void Leader::advance_and_expand_isr(Effects& effects, Instant now) {
     advance(effects, now);
+
     if (!proposal_) {
         std::vector<BrokerId> joining;
         for (const Peer& peer : peers_)
             if (may_join(peer)) joining.push_back(peer.id);
+
         if (!joining.empty()) {
             auto isr = assignment_.isr;
             isr.insert(isr.end(), joining.begin(), joining.end());
             propose(effects, isr, Proposal::Why::caught_up, std::move(joining));
         }
     }
+
     verify();
 }
 
 Effects Leader::check_isr(Instant now) {
     Effects effects;
     if (proposal_ && proposal_->id == invalid_proposal_id) proposal_.reset();
+
     if (!proposal_) {
         std::vector<BrokerId> isr;
         std::vector<BrokerId> leaving;
@@ -251,8 +269,10 @@ Effects Leader::check_isr(Instant now) {
             const bool stays = id == self_ || (follower && !out_of_sync(*follower, now));
             (stays ? isr : leaving).push_back(id);
         }
+
         if (!leaving.empty()) propose(effects, isr, Proposal::Why::fell_behind, std::move(leaving));
     }
+
     advance_and_expand_isr(effects, now);
     return effects;
 }
@@ -263,11 +283,13 @@ void Leader::propose(Effects& effects, const std::vector<BrokerId>& isr, Proposa
     next.id = next_proposal_++;
     next.leader_epoch = assignment_.leader_epoch;
     next.partition_epoch = assignment_.partition_epoch;
+
     // An unclean leader has nothing to recover here, so every proposal reports RECOVERED (KIP-704). The
     // controller does not expand the ISR until then.
     next.recovering = false;
     next.why = why;
     next.moved = std::move(moved);
+
     const auto add = [&](BrokerId id) {
         if (!contains_broker(isr, id)) return;
         const Peer* follower = peer(id);
@@ -277,10 +299,12 @@ void Leader::propose(Effects& effects, const std::vector<BrokerId>& isr, Proposa
         const bool named = epoch && !RIPARIUM_PLANTED(incarnations_not_compared);
         next.isr.push_back({id, named ? *epoch : -1});
     };
+
     for (const BrokerId id : assignment_.replicas) add(id);
     // A leader that was taken off the replicas by a reassignment is still in the ISR.
     for (const BrokerId id : isr)
         if (!contains_broker(assignment_.replicas, id)) add(id);
+
     proposal_ = next;
     effects.propose = std::move(next);
 }
@@ -290,10 +314,12 @@ Effects Leader::proposal_accepted(std::uint64_t id, const Assignment& committed,
     if (committed.leader_epoch != assignment_.leader_epoch ||
         committed.partition_epoch < assignment_.partition_epoch)
         return {}; // Superseded: a metadata update will follow.
+
     proposal_.reset();
     assignment_.isr = committed.isr;
     assignment_.partition_epoch = committed.partition_epoch;
     assignment_.recovering = committed.recovering;
+
     Effects effects;
     advance_and_expand_isr(effects, now);
     return effects;
@@ -302,6 +328,7 @@ Effects Leader::proposal_accepted(std::uint64_t id, const Assignment& committed,
 Effects Leader::proposal_failed(std::uint64_t id, ErrorCode code, Instant now) {
     Effects effects;
     if (!still_wanted(id)) return effects;
+
     switch (code) {
     case ErrorCode::ineligible_replica:
     case ErrorCode::operation_not_attempted:
@@ -324,6 +351,7 @@ Effects Leader::proposal_failed(std::uint64_t id, ErrorCode code, Instant now) {
         proposal_->again = true;
         effects.propose = *proposal_;
     }
+
     verify();
     return effects;
 }
@@ -348,6 +376,7 @@ void Leader::forget(WaiterId id) {
 Effects Leader::expire(Instant now) {
     Effects effects;
     if (next_deadline() > now) return effects;
+
     earliest_deadline_ = Instant::max();
     std::erase_if(waiting_, [&](const Waiting& waiting) {
         if (waiting.deadline <= now) {
@@ -357,6 +386,7 @@ Effects Leader::expire(Instant now) {
         earliest_deadline_ = std::min(earliest_deadline_, waiting.deadline);
         return false;
     });
+
     return effects;
 }
 
@@ -384,6 +414,7 @@ std::vector<Progress> Leader::progress(Instant now) const {
     std::vector<Progress> rows;
     for (const BrokerId id : assignment_.replicas) {
         Progress row{.id = id, .leader = id == self_, .in_sync = in_isr(id)};
+
         if (row.leader) {
             row.log_end = log_end_;
             row.log_start = log_start_;
@@ -396,9 +427,11 @@ std::vector<Progress> Leader::progress(Instant now) const {
             else if (follower->caught_up)
                 row.out_of_sync_for = now - *follower->caught_up;
         }
+
         if (row.log_end) row.lag = log_end_ - *row.log_end;
         rows.push_back(row);
     }
+
     return rows;
 }
 
@@ -424,6 +457,7 @@ void Leader::check_invariants() const {
                     "what is committed does not wait");
     for (const Peer& peer : peers_)
         RIPARIUM_ASSERT(!peer.log_end || *peer.log_end <= log_end_, "no follower is ahead of its leader");
+
     if (proposal_) {
         RIPARIUM_ASSERT(proposal_->leader_epoch == assignment_.leader_epoch &&
                             proposal_->partition_epoch == assignment_.partition_epoch,

@@ -22,11 +22,13 @@ std::vector<WaitingFetches::FetchId> WaitingFetches::readable(const TopicPartiti
     std::vector<FetchId> ready;
     const auto found = by_partition_.find(partition);
     if (found == by_partition_.end()) return ready;
+
     for (const FetchId id : found->second) {
         Waiting& waiting = fetches_.at(id);
         waiting.missing -= bytes;
         if (waiting.missing <= 0) ready.push_back(id);
     }
+
     for (const FetchId id : ready) forget(id);
     return ready;
 }
@@ -50,14 +52,17 @@ std::vector<WaitingFetches::FetchId> WaitingFetches::expire(base::Instant now) {
 void WaitingFetches::forget(FetchId id) {
     const auto found = fetches_.find(id);
     if (found == fetches_.end()) return;
+
     for (const TopicPartitionId& tp : found->second.partitions) {
         const auto list = by_partition_.find(tp);
         if (list == by_partition_.end()) continue;
         std::erase(list->second, id);
         if (list->second.empty()) by_partition_.erase(list);
     }
+
     by_deadline_.erase(found->second.deadline);
     fetches_.erase(found);
+
 #ifdef RIPARIUM_INVARIANTS
     check_invariants();
 #endif

@@ -38,11 +38,14 @@ std::set<std::string, std::less<>> parse_super_users(std::string_view text) {
     while (!text.empty()) {
         const auto end = std::min(text.find(';'), text.size());
         std::string_view user = text.substr(0, end);
+
         while (user.starts_with(' ')) user.remove_prefix(1);
         while (user.ends_with(' ')) user.remove_suffix(1);
+
         if (!user.empty()) users.emplace(user);
         text.remove_prefix(std::min(end + 1, text.size()));
     }
+
     return users;
 }
 
@@ -56,6 +59,7 @@ void Authorizer::put(const base::Uuid& id, Acl acl) {
 void Authorizer::remove(const base::Uuid& id) {
     const auto found = acls_.find(id);
     if (found == acls_.end()) return;
+
     const Acl& acl = found->second;
     const auto rules = by_principal_.find(acl.principal);
     const auto patterns = rules->second.find(acl.resource);
@@ -63,9 +67,11 @@ void Authorizer::remove(const base::Uuid& id) {
     patterns->second.erase_if_empty(acl.pattern, acl.name);
     if (patterns->second.empty()) rules->second.erase(patterns);
     if (rules->second.empty()) by_principal_.erase(rules);
+
     Patterns<Count>& counts = resources_[acl.resource];
     --counts.at(acl.pattern, acl.name).value;
     counts.erase_if_empty(acl.pattern, acl.name);
+
     acls_.erase(found);
 }
 
@@ -94,6 +100,7 @@ Verdict Authorizer::decide(const base::Caller& caller, AclOperation operation, R
     if (caller.node) return {true, DecisionReason::node};
     const std::string who = caller.principal.text();
     if (settings_.super_users.contains(who)) return {true, DecisionReason::super_user};
+
     const Acl* denying = nullptr;
     const Acl* allowing = nullptr;
     for (const std::string_view principal : {std::string_view(who), wildcard_principal}) {
@@ -106,6 +113,7 @@ Verdict Authorizer::decide(const base::Caller& caller, AclOperation operation, R
             }
         });
     }
+
     if (denying) return {false, DecisionReason::acl, denying};
     if (allowing) return {true, DecisionReason::acl, allowing};
     if (has_acls(type, name)) return {false, DecisionReason::unlisted};
@@ -116,6 +124,7 @@ bool Authorizer::allows_any_resource(const base::Caller& caller, AclOperation op
                                      ResourceType type) const {
     // Like Kafka, try a dummy name first. This catches super users and wildcard ACLs.
     if (decide(caller, operation, type, "hardcode").allowed) return true;
+
     std::vector<const Acl*> denying, allowing;
     const std::string who = caller.principal.text();
     for (const std::string_view principal : {std::string_view(who), wildcard_principal}) {
@@ -129,6 +138,7 @@ bool Authorizer::allows_any_resource(const base::Caller& caller, AclOperation op
             }
         });
     }
+
     // An ALLOW pattern counts unless a DENY pattern covers it completely.
     return std::ranges::any_of(allowing, [&denying](const Acl* allowed) {
         return std::ranges::none_of(denying, [allowed](const Acl* denied) {

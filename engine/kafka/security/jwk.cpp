@@ -70,11 +70,13 @@ PublicKey rsa_key(const boost::json::object& key) {
     const auto modulus = base::from_base64(member_text(key, "n"));
     const auto exponent = base::from_base64(member_text(key, "e"));
     if (!modulus || !exponent) return nullptr;
+
     const Bignum n = to_bignum(*modulus), e = to_bignum(*exponent);
     const ParamBuilder builder(OSSL_PARAM_BLD_new());
     if (OSSL_PARAM_BLD_push_BN(builder.get(), OSSL_PKEY_PARAM_RSA_N, n.get()) != 1 ||
         OSSL_PARAM_BLD_push_BN(builder.get(), OSSL_PKEY_PARAM_RSA_E, e.get()) != 1)
         return nullptr;
+
     PublicKey made = key_of("RSA", *builder);
     return made && EVP_PKEY_get_bits(made.get()) >= min_rsa_bits ? std::move(made) : nullptr;
 }
@@ -85,9 +87,11 @@ PublicKey ec_key(const boost::json::object& key) {
     if (curve == std::end(curves) || !x || !y || x->size() != curve->coordinate_size ||
         y->size() != curve->coordinate_size)
         return nullptr;
+
     std::vector<base::Byte> point{POINT_CONVERSION_UNCOMPRESSED};
     point.insert(point.end(), x->begin(), x->end());
     point.insert(point.end(), y->begin(), y->end());
+
     const ParamBuilder builder(OSSL_PARAM_BLD_new());
     if (OSSL_PARAM_BLD_push_utf8_string(builder.get(), OSSL_PKEY_PARAM_GROUP_NAME, curve->group, 0) != 1 ||
         OSSL_PARAM_BLD_push_octet_string(builder.get(), OSSL_PKEY_PARAM_PUB_KEY, point.data(),
@@ -99,15 +103,18 @@ PublicKey ec_key(const boost::json::object& key) {
 /// Converts a JWS ECDSA signature (r and s concatenated) to DER for OpenSSL.
 std::optional<std::vector<base::Byte>> to_der(base::Bytes signature) {
     if (signature.empty() || signature.size() % 2 != 0) return std::nullopt;
+
     const std::size_t half = signature.size() / 2;
     Bignum r = to_bignum(signature.first(half)), s = to_bignum(signature.subspan(half));
     const Signature both(ECDSA_SIG_new());
     if (!both || ECDSA_SIG_set0(both.get(), r.get(), s.get()) != 1) return std::nullopt;
     (void)r.release(); // The signature now owns r and s.
     (void)s.release();
+
     unsigned char* der = nullptr;
     const int size = i2d_ECDSA_SIG(both.get(), &der);
     if (size <= 0) return std::nullopt;
+
     std::vector<base::Byte> out(der, der + size);
     OPENSSL_free(der);
     return out;
@@ -130,6 +137,7 @@ bool signed_with(EVP_PKEY& key, std::string_view algorithm, base::Bytes message,
     const auto* how = std::ranges::find(algorithms, algorithm, &Algorithm::name);
     if (how == std::end(algorithms) || EVP_PKEY_get_base_id(&key) != how->key_type) return false;
     if (how->bits != 0 && EVP_PKEY_get_bits(&key) != how->bits) return false;
+
     std::vector<base::Byte> bytes(signature.begin(), signature.end());
     if (how->key_type == EVP_PKEY_EC) {
         if (std::ssize(signature) != 2 * ((how->bits + 7) / 8)) return false; // RFC 7518, section 3.4
@@ -137,12 +145,14 @@ bool signed_with(EVP_PKEY& key, std::string_view algorithm, base::Bytes message,
         if (!der) return false;
         bytes = std::move(*der);
     }
+
     const DigestContext context(EVP_MD_CTX_new());
     EVP_PKEY_CTX* settings = nullptr; // Owned by the digest context.
     if (EVP_DigestVerifyInit(context.get(), &settings, how->digest(), nullptr, &key) != 1) return false;
     if (how->pss && (EVP_PKEY_CTX_set_rsa_padding(settings, RSA_PKCS1_PSS_PADDING) != 1 ||
                      EVP_PKEY_CTX_set_rsa_pss_saltlen(settings, RSA_PSS_SALTLEN_DIGEST) != 1))
         return false;
+
     return EVP_DigestVerify(context.get(), bytes.data(), bytes.size(), message.data(), message.size()) == 1;
 }
 

@@ -58,16 +58,20 @@ bool signed_by_issuer(std::string_view document, const json::object& header, std
                       std::string_view coded_signature) {
     const auto signature = base::from_base64(coded_signature);
     if (!signature || signature->empty()) return false;
+
     const std::string_view id = member_text(header, "kid");
     for (const json::value& one : parse_jwks_keys(document)) {
         if (!one.is_object()) continue;
+
         const json::object& key = one.as_object();
         if (!id.empty() && member_text(key, "kid") != id) continue;
         if (member_text(key, "use") == "enc") continue;
+
         const PublicKey known = public_key(key);
         if (known && signed_with(*known, member_text(header, "alg"), base::as_bytes(message), *signature))
             return true;
     }
+
     return false;
 }
 
@@ -78,16 +82,19 @@ base::Result<JwtClaims> read_claims(const json::object& claims, const TokenRules
     if (!expires) return invalid_jwt("the token has no expiry (exp) claim");
     if (*expires + skew <= now)
         return base::Error(kafka::ErrorCode::delegation_token_expired, "the token has expired");
+
     for (const std::string_view claim : {"nbf", "iat"}) {
         const auto from = time_claim(claims, claim);
         if (!from && claims.contains(claim))
             return invalid_jwt("the claim " + std::string(claim) + " is not a time in seconds");
         if (from && *from - skew > now) return invalid_jwt("the token is not valid yet");
     }
+
     if (!rules.audiences.empty() && !has_audience(claims, rules.audiences))
         return invalid_jwt("the token's audience does not match sasl.oauthbearer.expected.audience");
     if (!rules.issuer.empty() && member_text(claims, "iss") != rules.issuer)
         return invalid_jwt("the token's issuer does not match sasl.oauthbearer.expected.issuer");
+
     JwtClaims token{std::string(member_text(claims, rules.user_claim)), *expires};
     if (token.user.empty()) return invalid_jwt("the token has no user name in the claim " + rules.user_claim);
     return token;
@@ -98,11 +105,14 @@ base::Result<JwtClaims> read_claims(const json::object& claims, const TokenRules
 base::Result<JwtClaims> validate_jwt(std::string_view token, const TokenRules& rules, base::TimestampMs now) {
     const std::size_t first = token.find('.'), last = token.rfind('.');
     if (first == std::string_view::npos || first == last) return invalid_jwt("the token is not a valid JWT");
+
     const auto header = decode_object(token.substr(0, first));
     const auto claims = decode_object(token.substr(first + 1, last - first - 1));
     if (!header || !claims) return invalid_jwt("the token is not a valid JWT");
+
     // Critical header extensions must be understood, and none are supported.
     if (header->contains("crit")) return invalid_jwt("the token has unsupported critical headers (crit)");
+
     if (rules.keys) {
         if (!signed_by_issuer(*rules.keys, *header, token.substr(0, last), token.substr(last + 1)))
             return invalid_jwt("the token is not signed by a key of its issuer");
@@ -110,6 +120,7 @@ base::Result<JwtClaims> validate_jwt(std::string_view token, const TokenRules& r
         return invalid_jwt("the token is signed, and there are no keys to check it: "
                            "sasl.oauthbearer.jwks.endpoint.url");
     }
+
     return read_claims(*claims, rules, now);
 }
 

@@ -42,8 +42,10 @@ kafka::ErrorCode SaslAuthenticator::begin(const std::string& mechanism, std::int
     else
         server_.reset();
     if (!server_) return kafka::ErrorCode::unsupported_sasl_mechanism;
+
     state_ = State::login;
     raw_tokens_ = version == 0;
+
     if (login_) reauthenticated_at_ = now;
     if (login_ && mechanism != mechanism_) previous_mechanism_ = mechanism_;
     mechanism_ = mechanism;
@@ -58,11 +60,14 @@ SaslAuthenticator::Step SaslAuthenticator::step(base::Bytes message, const Momen
                                  "re-authentication of mechanism '{}'",
                                  mechanism_, *previous_mechanism_)});
     }
+
     SaslResponse response = server_->respond(message, moment.wall_ms);
     if (response.refusal) return fail(std::move(*response.refusal));
+
     Step step;
     step.reply = std::move(response.reply);
     if (!response.login) return step;
+
     const base::Principal& is = response.login->principal;
     if (login_ && login_->principal != is) {
         const base::Principal& was = login_->principal;
@@ -70,6 +75,7 @@ SaslAuthenticator::Step SaslAuthenticator::step(base::Bytes message, const Momen
                      fmt::format("Cannot change principals during re-authentication from {}.{}: {}.{}",
                                  was.type, was.name, is.type, is.name)});
     }
+
     server_.reset();
     step.session_ms = begin_session(*response.login, moment);
     step.done = true;
@@ -87,6 +93,7 @@ SaslAuthenticator::Step SaslAuthenticator::fail(Refusal refusal) {
             fmt::format("Authentication failed during {} due to invalid credentials with SASL mechanism {}",
                         login_ ? "re-authentication" : "authentication", mechanism_);
     }
+
     Step step;
     step.refusal = std::move(refusal);
     return step;
@@ -99,6 +106,7 @@ std::int64_t SaslAuthenticator::begin_session(const Login& login, const Moment& 
         const auto longest = std::chrono::floor<std::chrono::milliseconds>(rules_.max_session).count();
         ms = std::min<std::int64_t>(ms.value_or(longest), longest);
     }
+
     session_expires_at_.reset();
     constexpr std::int64_t century_in_ms = 3'155'760'000'000; // In ms. The cap avoids nanosecond overflow.
     if (ms) session_expires_at_ = moment.now + std::chrono::milliseconds(std::min(*ms, century_in_ms));

@@ -48,10 +48,12 @@ public:
         const auto look = [&visit](const TextTable<Value>& table, std::string_view key) {
             if (const auto found = table.find(key); found != table.end()) visit(found->second);
         };
+
         if (!literal_.empty()) {
             look(literal_, name);
             if (name != wire::acl_wildcard) look(literal_, wire::acl_wildcard);
         }
+
         for (const auto& [length, count] : lengths_) {
             if (length > name.size()) break;
             look(prefixed_, name.substr(0, length));

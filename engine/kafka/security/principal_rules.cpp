@@ -56,6 +56,7 @@ std::optional<std::vector<ReplacementPart>> parse_replacement(std::string_view r
     while (!replacement.empty()) {
         const char c = replacement.front();
         replacement.remove_prefix(1);
+
         if (c == '\\') {
             pieces.back().text += replacement.front(); // The text never ends with a lone backslash.
             replacement.remove_prefix(1);
@@ -71,6 +72,7 @@ std::optional<std::vector<ReplacementPart>> parse_replacement(std::string_view r
                 pieces.insert(pieces.end(), {ReplacementPart{{}, *group}, ReplacementPart{}});
         }
     }
+
     return pieces;
 }
 
@@ -98,6 +100,7 @@ base::Result<PrincipalRules::Rule> PrincipalRules::Rule::take(std::string_view& 
     constexpr std::string_view by_default = "DEFAULT", by_rule = "RULE:";
     const std::string_view whole = rest;
     Rule rule;
+
     if (rest.starts_with(by_default)) {
         rest.remove_prefix(by_default.size());
     } else if (rest.starts_with(by_rule)) {
@@ -105,20 +108,24 @@ base::Result<PrincipalRules::Rule> PrincipalRules::Rule::take(std::string_view& 
         const auto pattern = take_to_slash(rest);
         const auto replacement = pattern ? take_to_slash(rest) : std::nullopt;
         if (!replacement) return invalid_mapping_rule(whole, "it is not RULE:pattern/replacement/");
+
         if (rest.starts_with('L')) rule.letters = CaseConversion::to_lower_case;
         if (rest.starts_with('U')) rule.letters = CaseConversion::to_upper_case;
         if (rule.letters != CaseConversion::keep_case) rest.remove_prefix(1);
+
         try {
             rule.pattern.emplace(std::string(*pattern), boost::regex::perl);
         } catch (const std::exception& error) {
             return invalid_mapping_rule(whole, error.what());
         }
+
         auto pieces = parse_replacement(*replacement, static_cast<int>(rule.pattern->mark_count()));
         if (!pieces) return invalid_mapping_rule(whole, "it names a group that the pattern does not have");
         rule.replacement = std::move(*pieces);
     } else {
         return invalid_mapping_rule(whole, "it is neither DEFAULT nor RULE:pattern/replacement/");
     }
+
     skip_blanks(rest);
     if (!rest.empty() && rest.front() != ',')
         return invalid_mapping_rule(whole, fmt::format("unmatched substring: `{}`", rest));
@@ -128,11 +135,13 @@ base::Result<PrincipalRules::Rule> PrincipalRules::Rule::take(std::string_view& 
 /// As in Kafka, the pattern must match the whole subject, and then every match is replaced.
 std::optional<std::string> PrincipalRules::Rule::apply(std::string_view subject) const {
     if (!pattern) return std::string(subject);
+
     std::string name;
     try {
         const char* const begin = subject.data();
         const char* const end = begin + subject.size();
         if (!boost::regex_match(begin, end, *pattern)) return std::nullopt;
+
         const char* copied = begin;
         for (boost::cregex_iterator at(begin, end, *pattern), none; at != none; ++at) {
             name.append(copied, (*at)[0].first);
@@ -146,6 +155,7 @@ std::optional<std::string> PrincipalRules::Rule::apply(std::string_view subject)
     } catch (const std::exception&) {
         return std::nullopt; // it would take too long
     }
+
     std::ranges::transform(name, name.begin(), [this](char c) { return convert_case(letters, c); });
     return name;
 }
@@ -156,15 +166,18 @@ PrincipalRules::~PrincipalRules() = default;
 base::Result<PrincipalRules> PrincipalRules::parse(std::string_view text) {
     std::vector<Rule> rules;
     skip_blanks(text);
+
     while (!text.empty()) {
         if (text.front() != ',') { // Empty rules are ignored.
             auto rule = Rule::take(text);
             if (!rule) return rule.error();
             rules.push_back(std::move(*rule));
         }
+
         if (!text.empty()) text.remove_prefix(1);
         skip_blanks(text);
     }
+
     PrincipalRules parsed;
     parsed.rules_ = std::make_shared<const std::vector<Rule>>(std::move(rules));
     return parsed;

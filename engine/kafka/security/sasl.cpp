@@ -35,10 +35,12 @@ public:
             text.find('\0', second + 1) != std::string_view::npos)
             return refuse_login(LoginProblem::malformed);
         done_ = true;
+
         const std::string_view authzid = text.substr(0, first);
         const std::string user(text.substr(first + 1, second - first - 1));
         const std::string_view password = text.substr(second + 1);
         if (user.empty() || password.empty()) return refuse_login(LoginProblem::malformed, user);
+
         if (const auto problem = check(user, password))
             return refuse_login(*problem, user, "Authentication failed: Invalid username or password");
         if (!authzid.empty() && authzid != user) {
@@ -46,6 +48,7 @@ public:
                                 "Authentication failed: Client requested an authorization id that is "
                                 "different from username");
         }
+
         SaslResponse accepted;
         accepted.login.emplace().principal.name = user;
         return accepted;
@@ -59,6 +62,7 @@ private:
             if (is_password_of(mechanism, *known, password)) return std::nullopt;
             return LoginProblem::wrong_password;
         }
+
         // Hash the password anyway, so that timing does not reveal whether the user exists.
         constexpr auto usual = ScramMechanism::sha512;
         (void)is_password_of(usual, accounts_.decoy_credential(usual, user), password);
@@ -129,11 +133,13 @@ std::optional<std::string> from_sasl_name(std::string_view coded) {
             name += coded.front();
             continue;
         }
+
         const std::string_view escape = coded.substr(0, 3);
         if (escape != "=2C" && escape != "=3D") return std::nullopt;
         name += escape == "=2C" ? ',' : '=';
         coded.remove_prefix(2);
     }
+
     return name.empty() ? std::nullopt : std::optional(std::move(name));
 }
 

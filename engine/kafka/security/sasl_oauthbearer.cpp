@@ -20,17 +20,21 @@ std::optional<InitialResponse> parse_initial_response(std::string_view text) {
     InitialResponse shown;
     if (!text.starts_with("n,")) return std::nullopt;
     text.remove_prefix(2);
+
     if (text.starts_with("a=")) {
         const auto name = from_sasl_name(text.substr(2, text.find(',') - 2));
         if (!name) return std::nullopt;
         shown.authzid = *name;
         text.remove_prefix(std::min(text.size(), text.find(',')));
     }
+
     if (!text.starts_with(",\x01") || !text.ends_with("\x01\x01")) return std::nullopt;
     text.remove_prefix(2);
+
     while (text.size() > 1) {
         const std::string_view pair = text.substr(0, text.find(separator));
         text.remove_prefix(pair.size() + 1);
+
         constexpr std::string_view scheme = "auth=bearer ";
         const auto same = [](char a, char b) {
             return std::tolower(static_cast<unsigned char>(a)) == static_cast<unsigned char>(b);
@@ -39,6 +43,7 @@ std::optional<InitialResponse> parse_initial_response(std::string_view text) {
             continue;
         shown.token = pair.substr(std::min(pair.find_first_not_of(' ', scheme.size()), pair.size()));
     }
+
     return shown.token.empty() ? std::nullopt : std::optional(shown);
 }
 
@@ -51,8 +56,10 @@ public:
         constexpr std::string_view error_json = R"({"status":"invalid_token"})";
         if (problem_) return refuse_login(*problem_, {}, std::string(error_json));
         problem_ = LoginProblem::malformed; // Any further message is malformed.
+
         const auto shown = parse_initial_response(base::as_text(message));
         if (!shown) return refuse_login(LoginProblem::malformed);
+
         const auto token = validate_jwt(shown->token, rules_, now);
         SaslResponse answer;
         if (!token) {
@@ -61,11 +68,13 @@ public:
             answer.reply = to_bytes(error_json);
             return answer;
         }
+
         if (!shown->authzid.empty() && shown->authzid != token->user) {
             return refuse_login(LoginProblem::authzid_mismatch, token->user,
                                 "Authentication failed: Client requested an authorization id that is "
                                 "different from the token's principal name");
         }
+
         answer.login.emplace().principal.name = token->user;
         answer.login->until = token->expires;
         return answer;

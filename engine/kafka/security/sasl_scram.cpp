@@ -40,6 +40,7 @@ struct ClientFirst {
 std::optional<ClientFirst> read_client_first(std::string_view text) {
     if (!text.starts_with("n,")) return std::nullopt;
     text.remove_prefix(2);
+
     ClientFirst first;
     if (const auto authzid = take_attribute(text, "a")) {
         const auto name = from_sasl_name(*authzid);
@@ -51,12 +52,15 @@ std::optional<ClientFirst> read_client_first(std::string_view text) {
         return std::nullopt;
     }
     first.bare = text;
+
     const auto user = take_attribute(text, "n");
     const auto nonce = user ? take_attribute(text, "r") : std::nullopt;
     const auto name = user ? from_sasl_name(*user) : std::nullopt;
     if (!name || !nonce || !is_nonce(*nonce)) return std::nullopt;
+
     first.user = *name;
     first.nonce = *nonce;
+
     while (!text.empty()) {
         if (const auto token = take_attribute(text, "tokenauth"))
             first.token = *token == "true";
@@ -91,20 +95,24 @@ private:
     SaslResponse challenge(std::string_view text, base::TimestampMs now) {
         const auto first = read_client_first(text);
         if (!first) return refuse_login(LoginProblem::malformed);
+
         user_ = first->user;
         if (!first->authzid.empty() && first->authzid != user_) {
             return refuse_login(LoginProblem::authzid_mismatch, user_,
                                 "Authentication failed: Client requested an authorization id that is "
                                 "different from username");
         }
+
         const std::optional<ScramCredential> found = look_up(*first, now);
         if (!found) problem_ = problem_.value_or(LoginProblem::unknown_user);
         credential_ = found ? *found : accounts_.decoy_credential(mechanism_, user_);
+
         nonce_ = first->nonce + nonce_;
         const std::string reply =
             fmt::format("r={},s={},i={}", nonce_, base::to_base64(credential_.salt), credential_.iterations);
         auth_message_ = fmt::format("{},{},", first->bare, reply);
         expects_ = Expects::proof;
+
         SaslResponse answer;
         answer.reply = to_bytes(reply);
         return answer;
@@ -113,12 +121,14 @@ private:
     std::optional<ScramCredential> look_up(const ClientFirst& first, base::TimestampMs now) {
         login_.principal.name = user_;
         if (!first.token) return accounts_.user(mechanism_, user_);
+
         auto token = accounts_.token(mechanism_, user_);
         if (!token) return std::nullopt;
         if (token->expires <= now) {
             problem_ = LoginProblem::expired_token;
             return std::nullopt;
         }
+
         login_ = {token->owner, token->expires, true};
         return std::move(token->credential);
     }
@@ -126,6 +136,7 @@ private:
     SaslResponse check(std::string_view text) {
         const std::size_t at = text.rfind(",p=");
         if (at == std::string_view::npos) return refuse_login(LoginProblem::malformed, user_);
+
         const auto proof = base::from_base64(text.substr(at + 3));
         const std::string_view without_proof = text.substr(0, at);
         std::string_view rest = without_proof;
@@ -134,14 +145,17 @@ private:
         // librdkafka prepends its own nonce to the combined nonce, and Kafka accepts that.
         if (!proof || !binding || !base::from_base64(*binding) || !nonce || !nonce->ends_with(nonce_))
             return refuse_login(LoginProblem::malformed, user_);
+
         auth_message_ += without_proof;
         const auto& keys = credential_.keys;
         const auto signature =
             crypto::hmac(digest_of(mechanism_), keys.stored_key, base::as_bytes(auth_message_));
         if (proof->size() != signature.size()) return refuse_login(LoginProblem::malformed, user_);
+
         const bool right = crypto::constant_time_equal(
             crypto::hash(digest_of(mechanism_), xor_bytes(*proof, signature)), keys.stored_key);
         if (problem_ || !right) return refuse_login(problem_.value_or(LoginProblem::wrong_password), user_);
+
         const auto ours = crypto::hmac(digest_of(mechanism_), keys.server_key, base::as_bytes(auth_message_));
         SaslResponse answer;
         answer.reply = to_bytes("v=" + base::to_base64(ours));
@@ -188,9 +202,11 @@ private:
         const auto nonce = take_attribute(rest, "r");
         const auto salt = take_attribute(rest, "s");
         const auto count = take_attribute(rest, "i");
+
         const auto salt_bytes = salt ? base::from_base64(*salt) : std::nullopt;
         std::int32_t iterations = 0;
         if (count) std::from_chars(count->data(), count->data() + count->size(), iterations);
+
         if (!nonce || !salt_bytes || salt_bytes->empty() || !is_nonce(*nonce) ||
             !nonce->starts_with(nonce_) || nonce->size() == nonce_.size())
             return failed("the server's first message is not SCRAM");
@@ -198,15 +214,18 @@ private:
             return failed(fmt::format("the server requested {} SCRAM iterations; {} to {} are accepted",
                                       iterations, min_scram_iterations, max_client_iterations));
         }
+
         const crypto::Digest digest = digest_of(mechanism_);
         const auto salted = salted_password(mechanism_, password_, *salt_bytes, iterations);
         const auto client_key = crypto::hmac(digest, salted, base::as_bytes("Client Key"));
         const ScramKeys keys = scram_keys(mechanism_, salted);
+
         const std::string without_proof =
             fmt::format("c={},r={}", base::to_base64(base::as_bytes(gs2_header)), *nonce);
         const std::string all = fmt::format("{},{},{}", client_first_bare_, text, without_proof);
         server_signature_ = crypto::hmac(digest, keys.server_key, base::as_bytes(all));
         const auto signature = crypto::hmac(digest, keys.stored_key, base::as_bytes(all));
+
         return std::optional(
             to_bytes(without_proof + ",p=" + base::to_base64(xor_bytes(client_key, signature))));
     }

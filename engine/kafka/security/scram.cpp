@@ -69,9 +69,11 @@ ScramCredential scram_decoy(ScramMechanism mechanism, std::string_view name, con
     decoy.iterations = model.iterations;
     decoy.keys.stored_key.assign(key_size(mechanism), 0); // No known input hashes to zero.
     decoy.keys.server_key = decoy.keys.stored_key;
+
     // Java clients generate salts of lower-case letters and digits.
     const bool readable = std::ranges::all_of(model.salt, [](base::Byte b) { return std::isalnum(b) != 0; });
     constexpr std::string_view alphabet = "0123456789abcdefghijklmnopqrstuvwxyz";
+
     auto block = crypto::hmac(digest, model.keys.server_key, base::as_bytes(name));
     while (decoy.salt.size() < model.salt.size()) {
         for (const base::Byte b : block) {
@@ -80,6 +82,7 @@ ScramCredential scram_decoy(ScramMechanism mechanism, std::string_view name, con
         }
         block = crypto::hmac(digest, model.keys.server_key, block);
     }
+
     return decoy;
 }
 

@@ -47,11 +47,13 @@ void Coordinator::apply_record(const StateRecord& record) {
     if (std::holds_alternative<std::monostate>(record.value)) {
         const auto found = partitions_.find(record.key);
         if (found == partitions_.end()) return;
+
         found->second.state.reset();
         found->second.leader_epoch = -1;
         if (!found->second.writing && found->second.waiting.empty()) partitions_.erase(found);
         return;
     }
+
     Entry& entry = partitions_[record.key];
     if (const auto* snapshot = std::get_if<PartitionState>(&record.value)) {
         entry.state = *snapshot;
@@ -61,6 +63,7 @@ void Coordinator::apply_record(const StateRecord& record) {
         apply(*entry.state, std::get<StateChange>(record.value));
         ++entry.changes;
     }
+
     entry.leader_epoch = std::max(entry.leader_epoch, entry.state->leader_epoch);
 }
 
@@ -71,19 +74,23 @@ void Coordinator::loaded(const Now& now) {
 void Coordinator::stored(const Now& now, std::uint64_t id, ErrorCode code) {
     const auto written = pending_writes_.extract(id);
     if (written.empty()) return;
+
     Writing& writing = written.mapped();
     const ShareKey key = writing.record.key;
     partitions_[key].writing = false;
+
     if (code == ErrorCode::none) {
         ++records_since_prune_;
         apply_record(writing.record);
     }
+
     if (writing.answer) {
         const ErrorCode client_code = wire::client_error_for_append(code);
         respond(writing.answer->token,
                 client_code == ErrorCode::none ? writing.answer->result : result_of(key, client_code));
     }
     if (writing.prunes) on_snapshot_done(code == ErrorCode::none);
+
     process_queue(now, key);
 }
 
@@ -101,24 +108,29 @@ void Coordinator::submit(const Now& now, const ShareKey& key, Request request) {
 void Coordinator::process_queue(const Now& now, const ShareKey& key) {
     const auto found = partitions_.find(key);
     if (found == partitions_.end()) return;
+
     Entry& entry = found->second;
     while (!entry.writing && !entry.waiting.empty()) {
         const Request request = std::move(entry.waiting.front());
         entry.waiting.pop_front();
+
         Decision decision = request.decide(now, key, entry);
         if (!decision.record) {
             respond(request.token, std::move(decision.result));
             if (request.prunes) on_snapshot_done(true);
             continue;
         }
+
         const std::uint64_t id = next_id_++;
         entry.writing = true;
         ready_.append.push_back({id, {to_log(*decision.record)}});
+
         Writing writing{std::move(*decision.record), std::nullopt, now.instant + settings_.write_timeout,
                         request.prunes};
         if (request.token != 0) writing.answer = OutgoingResponse{request.token, std::move(decision.result)};
         pending_writes_.emplace(id, std::move(writing));
     }
+
     if (!entry.writing && !entry.state) partitions_.erase(found);
 }
 
@@ -142,12 +154,14 @@ void Coordinator::initialize(const Now& now, Token token, const ShareKey& key, s
                              std::int64_t start, std::int32_t log_epoch) {
     if (key.partition < 0)
         return respond(token, result_of(key, ErrorCode::invalid_request, "The partition is negative."));
+
     submit(now, key,
            {token, [=, this](const Now& at, const ShareKey& share_key, const Entry& entry) -> Decision {
                 if (state_epoch != -1 && entry.state && entry.state->state_epoch > state_epoch)
                     return {result_of(share_key, ErrorCode::fenced_state_epoch), {}};
                 if (const ErrorCode code = check_partition(share_key); code != ErrorCode::none)
                     return {result_of(share_key, code), {}};
+
                 PartitionState fresh;
                 fresh.snapshot_epoch = entry.state ? entry.state->snapshot_epoch + 1 : 0;
                 fresh.state_epoch = state_epoch;
@@ -167,6 +181,7 @@ Coordinator::Decision Coordinator::change(const Now& now, const ShareKey& key, c
         change.state_batches = combine({}, change.state_batches, change.start_offset);
         return {result_of(key), StateRecord{key, std::move(change)}};
     }
+
     PartitionState whole = *entry.state;
     apply(whole, change);
     ++whole.snapshot_epoch;
@@ -186,6 +201,7 @@ void Coordinator::read(const Now& now, Token token, const ShareKey& key, std::in
                     return {result_of(share_key, ErrorCode::fenced_leader_epoch), {}};
                 if (const ErrorCode code = check_partition(share_key); code != ErrorCode::none)
                     return {result_of(share_key, code), {}};
+
                 Decision decision{result_of(share_key), {}};
                 if (entry.leader_epoch != leader_epoch) {
                     StateChange led;
@@ -194,6 +210,7 @@ void Coordinator::read(const Now& now, Token token, const ShareKey& key, std::in
                     led.delivery_complete_count = entry.state->delivery_complete_count;
                     decision = change(at, share_key, entry, std::move(led));
                 }
+
                 decision.result.state_epoch = entry.state->state_epoch;
                 decision.result.writer_epoch = entry.state->writer_epoch;
                 decision.result.start_offset = entry.state->start_offset;
@@ -207,6 +224,7 @@ void Coordinator::write(const Now& now, Token token, const ShareKey& key, const 
         return respond(token, result_of(key, ErrorCode::invalid_request,
                                         "The state batches have invalid offset ranges."));
     }
+
     submit(now, key,
            {token, [=, this](const Now& at, const ShareKey& share_key, const Entry& entry) -> Decision {
                 if (!entry.state) {
@@ -220,6 +238,7 @@ void Coordinator::write(const Now& now, Token token, const ShareKey& key, const 
                     return {result_of(share_key, ErrorCode::fenced_state_epoch), {}};
                 if (const ErrorCode code = check_partition(share_key); code != ErrorCode::none)
                     return {result_of(share_key, code), {}};
+
                 StateChange done;
                 done.leader_epoch = entry.state->leader_epoch;
                 done.writer_epoch = request.leader_epoch;
@@ -244,13 +263,16 @@ wire::ReadShareGroupStateSummaryResponse::PartitionResult Coordinator::summary(c
     wire::ReadShareGroupStateSummaryResponse::PartitionResult result;
     result.partition = key.partition;
     result.start_offset = -1;
+
     if (const ErrorCode code = check_partition(key); code != ErrorCode::none) {
         result.error_code = static_cast<std::int16_t>(code);
         result.error_message = kafka::message(code);
         return result;
     }
+
     const auto found = partitions_.find(key);
     if (found == partitions_.end() || !found->second.state) return result;
+
     const PartitionState& state = *found->second.state;
     result.state_epoch = state.state_epoch;
     result.leader_epoch = state.leader_epoch;
@@ -265,6 +287,7 @@ void Coordinator::topic_deleted(const Now& now, const base::TopicId& topic) {
     std::vector<ShareKey> gone;
     for (const auto& [key, entry] : partitions_)
         if (key.topic == topic) gone.push_back(key);
+
     const auto forget = [](const Now&, const ShareKey& share_key, const Entry& entry) -> Decision {
         Decision decision;
         if (entry.state) decision.record = StateRecord{share_key, {}};
@@ -277,10 +300,13 @@ void Coordinator::topic_deleted(const Now& now, const base::TopicId& topic) {
 void Coordinator::snapshot_all(const Now& now) {
     ready_.mark_end = true;
     records_since_prune_ = 0;
+
     std::vector<ShareKey> keys;
     for (const auto& [key, entry] : partitions_) keys.push_back(key);
+
     pending_snapshots_ = keys.size() + 1; // The extra count is released at the end of this function.
     all_snapshots_stored_ = true;
+
     const auto again = [](const Now& at, const ShareKey& share_key, const Entry& entry) -> Decision {
         if (!entry.state) return {};
         PartitionState whole = *entry.state;
@@ -288,6 +314,7 @@ void Coordinator::snapshot_all(const Now& now) {
         whole.write_timestamp = at.wall;
         return {{}, StateRecord{share_key, std::move(whole)}};
     };
+
     for (const ShareKey& key : keys) submit(now, key, {0, again, true});
     on_snapshot_done(true);
 }
@@ -301,6 +328,7 @@ void Coordinator::on_snapshot_done(bool committed) {
 void Coordinator::tick(const Now& now) {
     for (auto& [id, writing] : pending_writes_) {
         if (writing.deadline > now.instant) continue;
+
         // The record may still be committed and take effect after the error response.
         const ShareKey& key = writing.record.key;
         if (writing.answer)
@@ -309,6 +337,7 @@ void Coordinator::tick(const Now& now) {
         writing.deadline = Instant::max();
         refuse_waiting(key, ErrorCode::coordinator_not_available);
     }
+
     if (prune_at_ > now.instant) return;
     prune_at_ = now.instant + settings_.prune_interval;
     if (pending_snapshots_ == 0 && records_since_prune_ >= min_records_to_prune + partitions_.size())

@@ -61,6 +61,7 @@ public:
         for (auto at = runs_.begin(); at != runs_.end();) {
             const auto next = std::next(at);
             if (next == runs_.end()) return;
+
             if (next->first == at->second.last + 1 && next->second.value == at->second.value) {
                 at->second.last = next->second.last;
                 runs_.erase(next);

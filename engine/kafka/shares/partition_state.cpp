@@ -54,12 +54,15 @@ base::Result<std::optional<StateRecord>> parse(base::Bytes fields, std::optional
     Key key;
     if (const auto read = wire::decode(base::Buffer::copy_of(fields), 0, key); !read)
         return base::Error(ErrorCode::corrupt_message, read.error().detail);
+
     StateRecord record{{std::move(key.group_id), key.topic_id, key.partition}, {}};
     if (!value) return std::optional(std::move(record));
+
     auto read = wire::read_value<Value>(*value);
     if (!read) return read.error();
     if (!well_formed(read->state_batches))
         return base::Error(ErrorCode::corrupt_message, "the state batches have invalid offset ranges");
+
     record.value = std::move(*read);
     return std::optional(std::move(record));
 }
@@ -79,6 +82,7 @@ StateBatches combine(const StateBatches& before, const StateBatches& after, std:
     std::ranges::stable_sort(all, {}, [](const wire::ShareStateBatch& batch) {
         return std::tuple(batch.delivery_count, batch.delivery_state);
     });
+
     Runs runs;
     for (const wire::ShareStateBatch& batch : all) {
         if (batch.last_offset >= start) {
@@ -86,6 +90,7 @@ StateBatches combine(const StateBatches& before, const StateBatches& after, std:
                           {batch.last_offset, batch.delivery_count, batch.delivery_state});
         }
     }
+
     StateBatches combined;
     for (const auto& [first, run] : runs) {
         wire::ShareStateBatch* last = combined.empty() ? nullptr : &combined.back();
@@ -94,12 +99,14 @@ StateBatches combine(const StateBatches& before, const StateBatches& after, std:
             last->last_offset = run.last;
             continue;
         }
+
         auto& batch = combined.emplace_back();
         batch.first_offset = first;
         batch.last_offset = run.last;
         batch.delivery_count = run.deliveries;
         batch.delivery_state = run.state;
     }
+
     return combined;
 }
 
@@ -126,6 +133,7 @@ base::Result<std::optional<StateRecord>> parse_state_record(base::Bytes key,
                                                             std::optional<base::Bytes> value) {
     if (key.size() < wire::prefix_size)
         return base::Error(ErrorCode::corrupt_message, "the record key has no type");
+
     const auto type = base::load_be<std::int16_t>(key.data());
     const base::Bytes fields = key.subspan(wire::prefix_size);
     if (type == wire::ShareSnapshotKey::api.key)

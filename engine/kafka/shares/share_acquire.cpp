@@ -28,11 +28,13 @@ public:
         const bool last_time = max_deliveries_ > 2 && record.deliveries == max_deliveries_ - 1;
         const bool suspect = record.deliveries >= throttle_threshold;
         const bool same_batch = throttled_batch_ == record.batch;
+
         if (!acquired_.empty() &&
             (last_time || (suspect && !same_batch) || (throttled_batch_ && !same_batch))) {
             stop();
             return 0;
         }
+
         if (suspect && !throttled_batch_) {
             throttled_batch_ = record.batch;
             remaining_records_ =
@@ -40,6 +42,7 @@ public:
                     ? 1
                     : std::max<std::int64_t>(1, batch_size() >> (record.deliveries - throttle_threshold + 1));
         }
+
         return limit(count);
     }
     /// Returns how many of `count` records fit the fetch's limit.
@@ -94,10 +97,12 @@ std::vector<Acquired> SharePartition::acquire(const AcquireParams& terms,
                                               std::span<const FetchedBatch> batches, Instant now) {
     Acquisition acquisition(terms, settings_);
     acquisition.until = now + settings_.lock;
+
     Offset next = next_fetch();
     for (const FetchedBatch& batch : batches) {
         if (acquisition.full()) break;
         if (batch.last < next) continue;
+
         if (next < batch.first) archive_range(next, batch.first - 1); // Removed by compaction.
         if (batch.deliver) {
             reacquire(acquisition, batch);
@@ -107,6 +112,7 @@ std::vector<Acquired> SharePartition::acquire(const AcquireParams& terms,
         }
         next = batch.last + 1;
     }
+
     advance_start_offset();
     verify();
     return std::move(acquisition).rows();
@@ -117,11 +123,13 @@ void SharePartition::reacquire(Acquisition& acquisition, const FetchedBatch& bat
     records_.for_each_in_range(std::max(batch.first, start_), last, [&](Offset first, Run& run) {
         Record& record = run.value;
         if (acquisition.full() || !record.free()) return;
+
         const std::int64_t count = run.last - first + 1;
         const std::int64_t taken =
             acquisition.redeliverable_count(record, count, [&] { return size_of_batch(record.batch); });
         if (taken <= 0) return;
         if (taken < count) records_.from(first + taken); // The rest stays available.
+
         record.state = RecordState::acquired;
         record.member = acquisition.terms().member;
         record.until = acquisition.until;
@@ -133,16 +141,20 @@ void SharePartition::reacquire(Acquisition& acquisition, const FetchedBatch& bat
 void SharePartition::acquire_new(Acquisition& acquisition, const FetchedBatch& batch) {
     const Offset first = std::max(batch.first, end_);
     if (acquisition.full() || first > batch.last) return;
+
     const std::int64_t room = settings_.max_in_flight - in_flight();
     if (acquisition.is_throttling_redelivery() || room <= 0) return acquisition.stop();
+
     std::int64_t count = acquisition.limit(batch.last - first + 1);
     if (acquisition.terms().strict) count = std::min(count, room);
+
     Record record;
     record.state = RecordState::acquired;
     record.deliveries = 1;
     record.batch = acquisition.batch_of(first);
     record.member = acquisition.terms().member;
     record.until = acquisition.until;
+
     end_ = first + count;
     acquisition.take(first, end_ - 1, record);
     records_.put(first, end_ - 1, std::move(record));
@@ -155,6 +167,7 @@ void SharePartition::archive_range(Offset first, Offset last) {
         if (run.value.free()) run.value.state = RecordState::archived;
     });
     if (last < end_) return;
+
     Record none;
     none.state = RecordState::archived;
     none.batch = end_;

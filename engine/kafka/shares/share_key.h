@@ -25,12 +25,14 @@ struct ShareKey {
         const auto first = text.find(':');
         const auto second = first == text.npos ? text.npos : text.find(':', first + 1);
         if (second == text.npos || text.find_first_not_of(' ') == first) return std::nullopt;
+
         const auto topic = base::Uuid::parse(text.substr(first + 1, second - first - 1));
         const std::string_view number = text.substr(second + 1);
         std::int32_t partition = 0;
         const auto read = std::from_chars(number.data(), number.data() + number.size(), partition);
         if (!topic || read.ec != std::errc() || read.ptr != number.data() + number.size())
             return std::nullopt;
+
         return ShareKey{std::string(text.substr(0, first)), *topic, partition};
     }
 };

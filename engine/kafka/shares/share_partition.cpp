@@ -62,13 +62,16 @@ bool well_formed(std::span<const Acknowledgement> acknowledgements, AcknowledgeT
     Offset before{-1};
     for (const Acknowledgement& ack : acknowledgements) {
         if (ack.first < before || ack.last < ack.first || ack.first < Offset(0)) return false;
+
         const std::size_t count = ack.types.size();
         if (count == 0) return false;
         if (count > 1 && static_cast<std::uint64_t>(ack.last - ack.first) != count - 1) return false;
+
         const auto known = [&](std::int8_t type) {
             return type >= 0 && type <= static_cast<std::int8_t>(newest);
         };
         if (!std::ranges::all_of(ack.types, known)) return false;
+
         before = ack.last;
     }
     return true;
@@ -78,6 +81,7 @@ bool well_formed(std::span<const Acknowledgement> acknowledgements, AcknowledgeT
 
 bool SharePartition::acceptable(const Stored& stored) {
     if (stored.start < Offset(0)) return false;
+
     Offset next = stored.start;
     for (const StateBatch& batch : stored.batches) {
         const bool storable = batch.state == RecordState::available || is_final(batch.state);
@@ -91,6 +95,7 @@ bool SharePartition::acceptable(const Stored& stored) {
 SharePartition::SharePartition(const Settings& settings, const Stored& stored)
     : settings_(settings), start_(stored.start), end_(stored.start) {
     RIPARIUM_ASSERT(acceptable(stored), "the stored state was validated");
+
     const auto add = [this](Offset first, Offset last, RecordState state, std::int16_t deliveries) {
         Record record;
         record.state = state;
@@ -99,12 +104,14 @@ SharePartition::SharePartition(const Settings& settings, const Stored& stored)
         records_.put(first, last, std::move(record));
         end_ = last + 1;
     };
+
     for (const StateBatch& batch : stored.batches) {
         const RecordState gap_state =
             RIPARIUM_PLANTED(gaps_are_done) ? RecordState::acknowledged : RecordState::available;
         if (end_ < batch.first) add(end_, batch.first - 1, gap_state, 0);
         add(batch.first, batch.last, batch.state, batch.deliveries);
     }
+
     advance_start_offset();
     verify();
 }
@@ -115,14 +122,17 @@ SharePartition::Outcome SharePartition::check(const std::string& member,
                                               std::span<const Acknowledgement> acknowledgements) const {
     const auto refuse = [](ErrorCode code, std::string why) { return Outcome{code, std::move(why), 0}; };
     Offset next{0};
+
     for (const Acknowledgement& ack : acknowledgements) {
         if (ack.last < start_) continue;
         if (in_flight() == 0)
             return refuse(ErrorCode::invalid_record_state, "None of these records is acquired.");
         if (ack.last >= end_)
             return refuse(ErrorCode::invalid_request, "Some of these records were never acquired.");
+
         const bool twice = ack.first < next;
         next = ack.last + 1;
+
         const auto& runs = records_.map();
         const auto stop = runs.upper_bound(ack.last);
         for (auto at = std::prev(runs.upper_bound(std::max(ack.first, start_))); at != stop; ++at) {
@@ -132,12 +142,14 @@ SharePartition::Outcome SharePartition::check(const std::string& member,
                                           std::max(at->first, ack.first).value));
             }
         }
+
         const auto renews = [](std::int8_t type) {
             return type == static_cast<std::int8_t>(AcknowledgeType::renew);
         };
         if (!settings_.renews && std::ranges::any_of(ack.types, renews))
             return refuse(ErrorCode::invalid_record_state, "This group does not renew acquisition locks.");
     }
+
     return {};
 }
 
@@ -146,6 +158,7 @@ SharePartition::Outcome SharePartition::acknowledge(const std::string& member,
                                                     Instant now) {
     Outcome outcome = check(member, acknowledgements);
     if (outcome.code != ErrorCode::none) return outcome;
+
     for (const Acknowledgement& ack : acknowledgements) {
         if (ack.last < start_) continue;
         for_each_ack_type(
@@ -155,6 +168,7 @@ SharePartition::Outcome SharePartition::acknowledge(const std::string& member,
                     outcome.write = next_write_;
             });
     }
+
     records_.join();
     verify();
     return outcome;
@@ -167,10 +181,12 @@ void SharePartition::apply_acknowledgement(Offset first, Offset last, Acknowledg
             record.until = now + settings_.lock;
             return;
         }
+
         RecordState to = RecordState::archived;
         if (type == AcknowledgeType::accept) to = RecordState::acknowledged;
         if (type == AcknowledgeType::release && record.deliveries < settings_.max_deliveries)
             to = RecordState::available;
+
         record.decided = Decision{next_write_, to};
         unsaved_.put(begin, run.last, {to, record.deliveries});
     });
@@ -249,9 +265,11 @@ void SharePartition::advance_start_offset() {
 
 std::optional<SharePartition::Write> SharePartition::take_write() {
     if (writing_ || (unsaved_.empty() && !start_unsaved_)) return std::nullopt;
+
     const auto soon_final = [](const Record& record) {
         return is_final(record.decided ? record.decided->state : record.state);
     };
+
     Write write;
     write.id = next_write_++;
     write.start = start_;
@@ -262,10 +280,12 @@ std::optional<SharePartition::Write> SharePartition::take_write() {
         else
             write.final_records += run.last - first + 1;
     }
+
     unsaved_.erase_before(write.start);
     unsaved_.join();
     for (const auto& [first, run] : unsaved_.map())
         write.batches.push_back({first, run.last, run.value.state, run.value.deliveries});
+
     unsaved_.clear();
     start_unsaved_ = false;
     writing_ = true;
@@ -284,10 +304,12 @@ void SharePartition::mark_all_unsaved() {
 void SharePartition::stored(ErrorCode code, Instant now) {
     RIPARIUM_ASSERT(writing_, "an answer follows a write");
     writing_ = false;
+
     const std::uint64_t write = next_write_ - 1;
     for (auto& [first, run] : records_) {
         Record& record = run.value;
         if (!record.decided || record.decided->write != write) continue;
+
         const RecordState to = record.decided->state;
         record.decided.reset();
         if (code == ErrorCode::none) {
@@ -298,6 +320,7 @@ void SharePartition::stored(ErrorCode code, Instant now) {
             release_run(first, run);
         }
     }
+
     if (code != ErrorCode::none) mark_all_unsaved();
     advance_start_offset();
     verify();
@@ -316,12 +339,14 @@ void SharePartition::check_invariants() const {
     for (const auto& [first, run] : records_.map()) {
         const Record& record = run.value;
         const bool acquired = record.state == RecordState::acquired;
+
         RIPARIUM_ASSERT(first == next && first <= run.last, "every record in flight has one state");
         RIPARIUM_ASSERT(acquired != record.member.empty(), "an acquired record has a member");
         RIPARIUM_ASSERT(acquired || !record.decided, "only acquired records have a pending acknowledgement");
         RIPARIUM_ASSERT(!record.decided || record.decided->write <= next_write_, "writes have an order");
         next = run.last + 1;
     }
+
     RIPARIUM_ASSERT(next == end_, "what is in flight ends where the next records begin");
     RIPARIUM_ASSERT(records_.map().empty() || !is_final(records_.map().begin()->second.value.state),
                     "the first in-flight record is not finished");
@@ -330,8 +355,10 @@ void SharePartition::check_invariants() const {
 std::string SharePartition::describe() const {
     std::string text = fmt::format("{}..{}", start_.value, end_.value);
     std::string_view before = ": ";
+
     for (const auto& [first, run] : records_.map()) {
         const Record& record = run.value;
+
         text += std::exchange(before, ", ");
         text += first == run.last ? fmt::format("{}", first.value)
                                   : fmt::format("{}-{}", first.value, run.last.value);
@@ -340,6 +367,7 @@ std::string SharePartition::describe() const {
         if (record.decided) text += fmt::format(", soon {}", name(record.decided->state));
         if (record.deliveries > 0) text += fmt::format(" ({})", record.deliveries);
     }
+
     return text;
 }
 

@@ -38,12 +38,14 @@ ErrorCode ShareSessions::fetch(const Member& member, std::int32_t epoch, std::ui
         if (changes.acknowledges) return ErrorCode::invalid_request;
         sessions_.erase(member);
         if (sessions_.size() >= max_sessions_) return ErrorCode::share_session_limit_reached;
+
         session = &sessions_[member];
         session->epoch = 1;
         session->connection = connection;
     } else if (const ErrorCode code = continue_session(member, epoch, session); code != ErrorCode::none) {
         return code;
     }
+
     if (epoch == final_epoch) return ErrorCode::none;
     for (const TopicPartition& key : changes.added) session->items.try_emplace(key, Item{key, true});
     for (const TopicPartition& key : changes.forgotten) session->items.erase(key);

@@ -23,18 +23,22 @@ BatchScanner::BatchScanner(std::shared_ptr<File> file, std::uint64_t from, std::
 Result<BatchScanner::Step> BatchScanner::next() {
     position_ = next_;
     if (position_ >= end_) return Step::end;
+
     const auto head = window(position_, records::header_size);
     if (!head) return head.error();
     if (head->size() < records::header_size) return Step::torn;
+
     const auto header = records::parse_header(*head);
     if (!header || !well_formed(*header)) return Step::torn;
     const std::uint64_t size = header->total_size();
     if (size > end_ - position_) return Step::torn;
+
     if (read_ == Read::batches) {
         const auto whole = window(position_, static_cast<std::size_t>(size));
         if (!whole) return whole.error();
         if (whole->size() < size) return Step::torn;
     }
+
     header_ = *header;
     next_ = position_ + size;
     return Step::batch;
@@ -60,11 +64,13 @@ Result<Bytes> BatchScanner::window(std::uint64_t at, std::size_t size) {
         const auto wanted =
             static_cast<std::size_t>(std::min<std::uint64_t>(std::max(size, chunk_), end_ - at));
         if (buffer_.size() < wanted) buffer_ = base::Buffer::uninitialised(wanted);
+
         const auto got = file_->pread(buffer_.writable().first(wanted), at);
         buffer_at_ = at;
         buffer_used_ = got ? *got : 0;
         if (!got) return got.error();
     }
+
     const auto start = static_cast<std::size_t>(at - buffer_at_);
     return buffer_.bytes().subspan(start, std::min(size, buffer_used_ - start));
 }

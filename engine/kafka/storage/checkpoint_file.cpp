@@ -18,15 +18,18 @@ std::string encode_offsets(const PartitionOffsets& offsets) {
 std::optional<PartitionOffsets> decode_offsets(std::string_view text) {
     const auto lines = checkpoint_lines(text);
     if (!lines) return std::nullopt;
+
     PartitionOffsets offsets;
     for (const std::string_view line : *lines) {
         const auto words = split_words(line);
         if (words.size() != 3) return std::nullopt;
+
         const auto partition = parse_number<std::int32_t>(words[1]);
         const auto offset = parse_number<std::int64_t>(words[2]);
         if (!partition || !offset || *partition < 0 || *offset < 0) return std::nullopt;
         offsets[{std::string(words[0]), base::PartitionIndex(*partition)}] = base::Offset(*offset);
     }
+
     return offsets;
 }
 

@@ -61,15 +61,18 @@ std::string EpochCache::encode() const {
 std::optional<EpochCache> EpochCache::decode(std::string_view text) {
     const auto lines = checkpoint_lines(text);
     if (!lines) return std::nullopt;
+
     EpochCache cache;
     for (const std::string_view line : *lines) {
         const auto words = split_words(line);
         if (words.size() != 2) return std::nullopt;
+
         const auto epoch = parse_number<std::int32_t>(words[0]);
         const auto start = parse_number<std::int64_t>(words[1]);
         if (!epoch || !start || *epoch < 0 || *start < 0) return std::nullopt;
         if (!cache.assign(base::LeaderEpoch(*epoch), base::Offset(*start))) return std::nullopt;
     }
+
     return cache;
 }
 

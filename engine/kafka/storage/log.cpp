@@ -77,9 +77,11 @@ std::size_t Log::segment_holding(Offset offset) const {
 void Log::touch(const Segment& segment) {
     constexpr std::size_t max_warm_segments = 4;
     if (&segment == &active()) return;
+
     std::erase(warm_, segment.base_offset());
     warm_.push_back(segment.base_offset());
     if (warm_.size() <= max_warm_segments) return;
+
     Segment& coldest = *segments_[segment_holding(warm_.front())];
     if (coldest.base_offset() == warm_.front() && &coldest != &active()) {
         coldest.release_file();
@@ -122,21 +124,26 @@ Result<AppendResult> Log::append_as_follower(base::Buffer batch, const records::
 
 AppendResult Log::stage(base::Buffer batch, const records::BatchHeader& header) {
     RIPARIUM_ASSERT(batch.size() == header.total_size(), "one batch is appended at a time");
+
     Staged staged{.batch = std::move(batch), .header = header, .roll_before = must_roll(header)};
     gap_staged_ = gap_staged_ || header.base_offset > next_offset_.value;
     if (staged.roll_before && config_.remote_storage) tiering().on_roll_staged();
+
     if (staged.roll_before) tail_ = Tail{.base = next_offset_};
     if (tail_.size == 0) tail_.first_timestamp = header.max_timestamp;
     tail_.size += header.total_size();
     ++tail_.batches;
+
     if (header.has_producer()) {
         if (const ProducerEntry* before = producers_.find(base::ProducerId(header.producer_id)))
             staged.producer_before = *before;
         const auto marker = header.control() ? records::marker_in(staged.batch) : std::nullopt;
         index_if_aborted(producers_.record(header, clock_.wall_ms(), marker));
     }
+
     if (epochs_.assign(LeaderEpoch(header.partition_leader_epoch), Offset(header.base_offset)))
         epochs_unwritten_ = true;
+
     staged_.push_back(std::move(staged));
     next_offset_ = Offset(header.next_offset());
     return {Offset(header.base_offset), Offset(header.last_offset())};
@@ -151,10 +158,12 @@ bool Log::must_roll(const records::BatchHeader& header) const {
     if (tail_.size == 0) return false;
     if (tail_.size + header.total_size() > static_cast<std::uint64_t>(config_.segment_bytes)) return true;
     if (header.last_offset() - tail_.base.value > INT32_MAX) return true;
+
     const bool same = tail_.base == active().base_offset();
     constexpr std::size_t time_entry_size = 12;
     const std::size_t entries = (same ? active().index_entries() : 0) + tail_.batches + 1;
     if (entries * time_entry_size > static_cast<std::size_t>(config_.segment_index_bytes)) return true;
+
     return tail_.first_timestamp.value_or(-1) >= 0 && header.max_timestamp >= 0 &&
            header.max_timestamp - *tail_.first_timestamp > segment_ms();
 }
@@ -190,16 +199,20 @@ Result<> Log::write_groups(std::size_t& written) {
         if (!made) return made.error();
         on_folder_created(std::move(made));
     }
+
     // Write the epochs first, so that after kill -9 the checkpoint covers every batch in the log.
     if (epochs_unwritten_ || empty_epoch_unwritten_) {
         if (auto saved = write_epochs(); !saved) return saved;
     }
+
     if (std::exchange(gap_staged_, false)) {
         if (auto noted = write_gaps_marker(); !noted) return noted;
     }
+
     while (written < staged_.size()) {
         std::size_t end = written + 1;
         while (end < staged_.size() && !staged_[end].roll_before) ++end;
+
         if (staged_[written].roll_before) {
             if (auto saved = write_aborted(segments_.size() - 1); !saved) return saved;
             roll();
@@ -214,15 +227,18 @@ Result<> Log::write_run(std::span<const Staged> run) {
     std::vector<Bytes> parts;
     parts.reserve(run.size());
     for (const Staged& staged : run) parts.push_back(staged.batch.bytes());
+
     Segment& segment = active();
     files_.used();
     segment.remove_index_files();
     if (segment.size() == 0) names_unsynced_ = true;
+
     std::uint64_t position = segment.size();
     if (const auto failed = segment.write(parts, config_)) {
         if (!failed->cut) (void)fail(failed->error);
         return failed->error;
     }
+
     const base::TimestampMs now = clock_.wall_ms();
     for (const Staged& staged : run) {
         segment.index_batch(staged.header, position, config_, now);
@@ -232,6 +248,7 @@ Result<> Log::write_run(std::span<const Staged> run) {
         unflushed_bytes_ += staged.batch.size();
         unflushed_records_ += staged.header.record_count;
     }
+
     log_end_offset_ = Offset(run.back().header.next_offset());
     return {};
 }
@@ -244,6 +261,7 @@ void Log::drop_staged(std::size_t written) {
                                Offset(staged.header.base_offset));
         }
     }
+
     aborted_.truncate_from_end(log_end_offset_);
     if (tiering_) tiering_->staged_snapshots_.clear();
     next_offset_ = log_end_offset_;
@@ -253,20 +271,24 @@ void Log::drop_staged(std::size_t written) {
 std::function<Result<NewFolder>()> Log::folder_job(LeaderEpoch first) const {
     EpochCache known = epochs_;
     if (known.entries().empty() && first != base::no_epoch) known.assign(first, log_end_offset_);
+
     return [disk = &disk_, folder = folder_, id = topic_id_, segment = active().path(),
             epochs = known.entries().empty() ? std::string() : known.encode()]() -> Result<NewFolder> {
         if (auto made = disk->make_folder(folder); !made) return made.error();
+
         if (!id.is_zero()) {
             const std::string text = encode_partition_metadata(id);
             if (auto saved = write_new_file(*disk, folder / partition_metadata_file, base::as_bytes(text));
                 !saved)
                 return saved.error();
         }
+
         // No atomic replace is needed: the log is still empty.
         if (!epochs.empty()) {
             if (auto saved = write_new_file(*disk, folder / epochs_file, base::as_bytes(epochs)); !saved)
                 return saved.error();
         }
+
         auto file = disk->open(segment, OpenMode::create);
         if (!file) return file.error();
         return NewFolder{std::move(*file), epochs};
@@ -278,9 +300,11 @@ void Log::on_folder_created(Result<NewFolder> made) {
         folder_error_ = made.error();
         return;
     }
+
     folder_created_ = true;
     files_.used();
     active().adopt_new_file(std::move(made->segment));
+
     add_unsynced_file(folder_ / partition_metadata_file);
     if (!made->epochs.empty()) add_unsynced_file(folder_ / epochs_file);
     initial_epochs_ = std::move(made->epochs);
@@ -293,9 +317,11 @@ void Log::roll() {
         base::log::warn("storage", "{}", written.error().detail);
     active().unload_index();
     add_unsynced_indexes();
+
     segments_.push_back(std::make_unique<Segment>(disk_, folder_, log_end_offset_, 0, clock_.wall_ms()));
     snapshot_due_ = true;
     if (tiering_) tiering_->on_rolled();
+
     // The old segment stays open until it is flushed. Rejoining the queue makes room for the new one.
     files_.leave();
     files_.used();
@@ -341,17 +367,20 @@ void Log::write_snapshot() {
 
 void Log::write_snapshot(Bytes snapshot) {
     if (!snapshots_.empty() && snapshots_.back() == log_end_offset_) return;
+
     const fs::path path = folder_ / offset_file_name(log_end_offset_, ".snapshot");
     if (auto saved = replace_file(disk_, path, snapshot, false); !saved) {
         base::log::warn("storage", "{}", saved.error().detail);
         return;
     }
+
     // A tiered log keeps the snapshot at the start of each segment, for the upload of the previous one.
     if (config_.remote_storage && !snapshots_.empty() &&
         segments_[segment_holding(snapshots_.back())]->base_offset() != snapshots_.back()) {
         (void)disk_.remove(folder_ / offset_file_name(snapshots_.back(), ".snapshot"));
         snapshots_.pop_back();
     }
+
     snapshots_.push_back(log_end_offset_);
     while (!config_.remote_storage && snapshots_.size() > snapshots_kept) {
         // Crash recovery replays the active segment, so keep the snapshot from its start.
@@ -366,10 +395,12 @@ void Log::write_snapshot(Bytes snapshot) {
 FlushJob Log::flush_job() {
     FlushJob job{.mark = {log_end_offset_, truncations_}, .run = {}};
     if (!folder_created_ || (recovery_point_ >= log_end_offset_ && !names_unsynced_)) return job;
+
     std::vector<std::shared_ptr<File>> files;
     files_.used();
     for (std::size_t i = segments_.size(); i > 0 && end_of(i - 1) > recovery_point_; --i) {
         if (segments_[i - 1]->size() == 0) continue;
+
         auto file = segments_[i - 1]->file();
         if (!file) {
             job.run = [error = file.error()] { return Result<>(error); };
@@ -377,21 +408,26 @@ FlushJob Log::flush_job() {
         }
         files.push_back(std::move(*file));
     }
+
     unflushed_bytes_ = 0;
     unflushed_records_ = 0;
+
     const bool names = std::exchange(names_unsynced_, false);
     job.run = [files = std::move(files), names, others = std::exchange(unsynced_files_, {}), folder = folder_,
                disk = &disk_]() -> Result<> {
         for (auto file = files.rbegin(); file != files.rend(); ++file) {
             if (auto synced = (*file)->fdatasync(); !synced) return synced;
         }
+
         if (!names) return {};
         for (const fs::path& path : others) {
             if (auto synced = sync_if_present(*disk, path); !synced) return synced;
         }
+
         if (auto synced = disk->sync_folder(folder); !synced && disk->exists(folder)) return synced;
         return disk->sync_folder(folder.parent_path());
     };
+
     return job;
 }
 
@@ -433,16 +469,19 @@ Result<FlushJob::Mark> Log::close_unsynced() {
     if (auto written = write_staged(); !written) return written.error();
     if (failure_) return *failure_;
     if (!folder_created_) return mark;
+
     active().trim();
     if (auto saved = write_aborted(segments_.size() - 1); !saved) return saved.error();
     if (!active().has_index_files()) {
         if (auto written = active().write_index(); !written) return written.error();
         add_unsynced_indexes();
     }
+
     write_snapshot();
     if (epochs_unwritten_) {
         if (auto saved = write_epochs(); !saved) return saved.error();
     }
+
     return FlushJob::Mark{log_end_offset_, truncations_};
 }
 

@@ -48,11 +48,14 @@ Result<std::unique_ptr<LogDir>> LogDir::open(Disk& disk, const base::Clock& cloc
         // Sync the parent, or a power cut could lose the new folder with all its content.
         if (auto synced = disk.sync_folder(dir->folder_.parent_path()); !synced) return synced.error();
     }
+
     auto lock = disk.lock(dir->folder_ / lock_file);
     if (!lock) return lock.error();
     dir->lock_ = std::move(*lock);
+
     if (auto checked = dir->check_identity(node); !checked) return checked.error();
     if (auto found = dir->find_partitions(); !found) return found.error();
+
     for (const auto& [offsets, file] : {std::pair(&dir->recovery_points_, recovery_point_checkpoint),
                                         {&dir->high_watermarks_, high_watermark_checkpoint},
                                         {&dir->log_starts_, log_start_checkpoint},
@@ -62,6 +65,7 @@ Result<std::unique_ptr<LogDir>> LogDir::open(Disk& disk, const base::Clock& cloc
         *offsets = std::move(*stored);
     }
     *dir->cleaner_text_ = encode_offsets(dir->cleaned_);
+
     if (auto forgotten = dir->consume_clean_shutdown_file(); !forgotten) return forgotten.error();
     for (const auto& [partition, offset] : dir->recovery_points_) {
         if (!std::ranges::binary_search(dir->found_, partition, {}, &FoundPartition::partition))
@@ -75,11 +79,13 @@ Result<> LogDir::check_identity(const NodeIdentity& node) {
     if (disk_.exists(path)) {
         const auto bytes = read_file(disk_, path, 1U << 16U);
         if (!bytes) return bytes.error();
+
         const auto meta = MetaProperties::decode(base::as_text(*bytes));
         if (!meta) {
             return storage_error(
                 fmt::format("{} cannot be parsed; restore it, or choose another folder", path.string()));
         }
+
         if (meta->cluster_id != node.cluster_id) {
             return storage_error(
                 fmt::format("the folder {} belongs to cluster {}, not to {}; choose another folder",
@@ -90,9 +96,11 @@ Result<> LogDir::check_identity(const NodeIdentity& node) {
                 fmt::format("the folder {} belongs to node {}, not to node {}; choose another folder",
                             folder_.string(), meta->node_id.value, node.node_id.value));
         }
+
         directory_id_ = meta->directory_id;
         if (!directory_id_.is_zero()) return {};
     }
+
     directory_id_ = base::Uuid::random(rng_);
     const std::string text = MetaProperties{node.cluster_id, node.node_id, directory_id_}.encode();
     return replace_file(disk_, path, base::as_bytes(text), true);
@@ -101,15 +109,19 @@ Result<> LogDir::check_identity(const NodeIdentity& node) {
 Result<> LogDir::find_partitions() {
     const auto entries = disk_.list_with_sizes(folder_, ".log");
     if (!entries) return entries.error();
+
     for (const DirectoryEntry& entry : *entries) {
         if (!entry.directory) continue;
         if (entry.name.ends_with("-delete")) leftovers_.push_back(folder_ / entry.name);
+
         const auto partition = TopicPartition::parse(entry.name);
         if (!partition) continue;
+
         const auto id = topic_id_in(*partition);
         if (!id) return id.error();
         found_.push_back({*partition, *id});
     }
+
     std::sort(found_.begin(), found_.end(),
               [](const auto& a, const auto& b) { return a.partition < b.partition; });
     return {};
@@ -172,12 +184,15 @@ Result<std::unique_ptr<Log>> LogDir::open_log(const FoundPartition& found) {
 Result<std::unique_ptr<Log>> LogDir::open_log(const TopicPartition& partition, base::TopicId topic_id,
                                               const LogConfig& config) {
     finish_removal(partition);
+
     const fs::path folder = folder_of(partition);
     const bool there = disk_.exists(folder);
     bool ours = there;
+
     if (there && !topic_id.is_zero()) {
         const auto known = topic_id_in(partition);
         if (!known) return known.error();
+
         if (*known && **known != topic_id) {
             base::log::warn("storage", "{} belongs to another topic of that name and is marked as stray",
                             folder.string());
@@ -187,6 +202,7 @@ Result<std::unique_ptr<Log>> LogDir::open_log(const TopicPartition& partition, b
             if (auto saved = claim(partition, topic_id); !saved) return saved.error();
         }
     }
+
     OpenOptions options{.topic_id = topic_id, .cache = cache_, .open_files = open_files_};
     if (ours) options = with_checkpoints(partition, options);
     return Log::open(disk_, clock_, folder, partition, config, options);
@@ -246,13 +262,16 @@ LogDir::Removal LogDir::remove(const TopicPartition& partition) {
     high_watermarks_.erase(partition);
     log_starts_.erase(partition);
     cleaned_.erase(partition);
+
     const auto folder = std::make_shared<PendingDeletion>(disk_, folder_of(partition),
                                                           unique_folder_name(partition, "-delete"));
     deletions_[partition] = folder;
+
     if (deletions_.size() >= prune_deletions_at_) {
         std::erase_if(deletions_, [](const auto& entry) { return entry.second.expired(); });
         prune_deletions_at_ = 64 + 2 * deletions_.size();
     }
+
     return {[folder] { folder->rename_folder(); }, [folder] { folder->free_space(); }};
 }
 
@@ -277,17 +296,20 @@ std::function<Result<>()> LogDir::checkpoint_job(std::span<const CheckpointRow> 
         if (row.log_start_offset.value > 0) starts[row.partition] = row.log_start_offset;
         if (row.cleaned_to.value > 0) cleaned[row.partition] = row.cleaned_to;
     }
+
     // Write the log start offsets first. A recovery point without them could bring deleted records back.
     std::vector<std::pair<fs::path, std::string>> files{
         {folder_ / log_start_checkpoint, encode_offsets(starts)},
         {folder_ / recovery_point_checkpoint, encode_offsets(recovery)},
         {folder_ / high_watermark_checkpoint, encode_offsets(watermarks)},
     };
+
     return [files = std::move(files), cleaned = encode_offsets(cleaned), path = folder_ / cleaner_checkpoint,
             known = cleaner_text_, disk = &disk_]() -> Result<> {
         for (const auto& [file, text] : files) {
             if (auto saved = replace_file(*disk, file, base::as_bytes(text), true); !saved) return saved;
         }
+
         if (cleaned == *known) return {}; // It rarely changes.
         if (auto saved = replace_file(*disk, path, base::as_bytes(cleaned), true); !saved) return saved;
         *known = cleaned;
@@ -302,11 +324,13 @@ Result<> LogDir::close_logs(std::span<Log* const> logs) {
         if (!mark) return mark.error();
         if (mark->upto > log->recovery_point() || log->names_unsynced()) closed.emplace_back(log, *mark);
     }
+
     constexpr std::size_t max_individual_syncs =
         4; // Syncing the whole disk also waits for other programs' writes.
     if (closed.size() > max_individual_syncs) {
         if (auto synced = disk_.sync_all(folder_); !synced) return synced;
     }
+
     for (const auto& [log, mark] : closed) {
         const FlushJob job = log->flush_job();
         if (closed.size() <= max_individual_syncs && job.run) {
@@ -314,14 +338,17 @@ Result<> LogDir::close_logs(std::span<Log* const> logs) {
         }
         log->flushed(mark);
     }
+
     return {};
 }
 
 Result<> LogDir::close(std::span<const CheckpointRow> rows, std::int64_t broker_epoch) {
     if (offline_) return *offline_;
+
     // Finish the renames, or a deleted partition's folder would look like a stray at the next start.
     while (!deletions_.empty()) finish_removal(TopicPartition(deletions_.begin()->first));
     if (auto saved = checkpoint_job(rows)(); !saved) return saved;
+
     // A broker that has not registered since startup keeps the epoch of its previous shutdown.
     const std::string text =
         fmt::format("{{\"version\":0,\"brokerEpoch\":{}}}", broker_epoch < 0 ? clean_epoch_ : broker_epoch);

@@ -18,10 +18,12 @@ Result<Fetched> Log::read(Offset from, std::size_t max_bytes, Offset limit, bool
                      fmt::format("{} holds offsets {} to {}, not {}", partition_.text(),
                                  local_log_start_offset().value, log_end_offset_.value, from.value));
     }
+
     limit = std::min(limit, log_end_offset_);
     Fetched fetched{.data = {}, .next_offset = from};
     std::size_t room = max_bytes;
     bool force_first = at_least_one_batch;
+
     while (fetched.next_offset < limit && (room > 0 || force_first)) {
         const std::size_t parts = fetched.data.size();
         Offset next = fetched.next_offset;
@@ -34,12 +36,14 @@ Result<Fetched> Log::read(Offset from, std::size_t max_bytes, Offset limit, bool
             if (!read) break;
             next = *read;
         }
+
         if (next == fetched.next_offset) break;
         fetched.next_offset = next;
         for (std::size_t i = parts; i < fetched.data.size(); ++i)
             room -= std::min(room, fetched.data[i].size());
         force_first = force_first && fetched.data.empty();
     }
+
     return fetched;
 }
 
@@ -61,6 +65,7 @@ BatchPrefix whole_batches(Bytes run, Offset from, Offset limit) {
         if (!well_formed(header) || header.last_offset() < whole.next.value ||
             header.next_offset() > limit.value)
             break;
+
         whole = {at->position + at->bytes.size(), Offset(header.next_offset())};
     }
     return whole;
@@ -72,11 +77,14 @@ std::optional<BatchPrefix> run_in_file(Segment& segment, const Segment::Place& p
                                        Offset limit, const LogConfig& config) {
     if (place.header.total_size() >= wanted)
         return BatchPrefix{place.header.total_size(), Offset(place.header.next_offset())};
+
     const auto index = segment.index(config);
     if (!index) return std::nullopt;
+
     const auto boundary = (*index)->last_before(static_cast<std::int64_t>(place.position + wanted),
                                                 limit.value - segment.base_offset().value);
     if (!boundary || *boundary < place.position + min_sendfile_bytes) return std::nullopt;
+
     const auto at = segment.header_at(*boundary);
     if (!at || at->base_offset <= place.header.base_offset || at->base_offset > limit.value)
         return std::nullopt;
@@ -94,6 +102,7 @@ Result<Offset> Log::read_file_part(Offset from, std::size_t max_bytes, Offset li
                                    bool for_sending, base::Buffers& out) {
     std::size_t at = segment_holding(from);
     files_.used();
+
     std::optional<Segment::Place> place;
     for (;; ++at) {
         auto found = segments_[at]->find(from, config_);
@@ -102,15 +111,18 @@ Result<Offset> Log::read_file_part(Offset from, std::size_t max_bytes, Offset li
         if (place || at + 1 == segments_.size()) break;
     }
     if (!place || place->header.next_offset() > limit.value) return from;
+
     Segment& segment = *segments_[at];
     auto file = segment.file();
     if (!file) return file.error();
+
     std::size_t wanted = max_bytes;
     if (place->header.total_size() > wanted) {
         if (!force_first) return from;
         wanted = place->header.total_size();
     }
     wanted = static_cast<std::size_t>(std::min<std::uint64_t>(wanted, segment.size() - place->position));
+
     if (for_sending && wanted >= min_sendfile_bytes && (*file)->descriptor() >= 0) {
         if (const auto run = run_in_file(segment, *place, wanted, limit, config_)) {
             segment.remember(run->next, place->position + run->bytes);
@@ -119,15 +131,18 @@ Result<Offset> Log::read_file_part(Offset from, std::size_t max_bytes, Offset li
             return run->next;
         }
     }
+
     base::Buffer buffer = base::Buffer::uninitialised(wanted);
     const auto got = (*file)->pread(buffer.writable(), place->position);
     if (!got) return got.error();
+
     const BatchPrefix whole = whole_batches(buffer.bytes().first(*got), from, limit);
     if (whole.bytes == 0) {
         return Error(kafka::ErrorCode::kafka_storage_error,
                      fmt::format("{} holds no valid record batch at byte {}", segment.path().string(),
                                  place->position));
     }
+
     segment.remember(whole.next, place->position + whole.bytes);
     touch(segment);
     out.push_back(buffer.slice(0, whole.bytes));
@@ -167,6 +182,7 @@ TimestampResult SegmentSearch::first_in(Segment& segment, base::TimestampMs time
     if (!index) return index.error();
     auto file = segment.file();
     if (!file) return file.error();
+
     BatchScanner scanner(*file, (*index)->position_before_time(timestamp), segment.size(),
                          BatchScanner::Read::headers);
     for (;;) {
@@ -175,13 +191,16 @@ TimestampResult SegmentSearch::first_in(Segment& segment, base::TimestampMs time
         if (*step != BatchScanner::Step::batch || scanner.header().base_offset >= limit.value) break;
         if (scanner.header().max_timestamp < timestamp || scanner.header().last_offset() < start.value)
             continue;
+
         const auto batch = read_batch(**file, scanner);
         if (!batch) return batch.error();
+
         const auto found = search.first_at_or_after(*batch, timestamp, start.value);
         if (!found) return found.error();
         if (*found && (*found)->offset < limit.value) return with_epoch(*found, scanner.header());
         if (*found) break; // beyond the limit
     }
+
     return std::optional<TimestampOffset>();
 }
 
@@ -190,12 +209,14 @@ TimestampResult SegmentSearch::latest_in(Segment& segment) const {
     if (!file) return file.error();
     const auto latest = segment.latest(config);
     if (!latest) return latest.error();
+
     // The index identifies the batch if it is within the readable range. Otherwise scan every batch.
     const bool known = latest->batch_last_offset < limit && latest->batch_last_offset >= start;
     Offset from = known ? latest->batch_last_offset : std::max(start, segment.base_offset());
     const auto place = segment.find(from, config);
     if (!place) return place.error();
     if (!*place) return std::optional<TimestampOffset>();
+
     std::optional<TimestampOffset> best;
     BatchScanner scanner(*file, (*place)->position, segment.size(), BatchScanner::Read::headers);
     for (;;) {
@@ -203,15 +224,18 @@ TimestampResult SegmentSearch::latest_in(Segment& segment) const {
         if (!step) return step.error();
         if (*step != BatchScanner::Step::batch || scanner.header().next_offset() > limit.value) break;
         if (best && scanner.header().max_timestamp <= best->timestamp) continue;
+
         const auto batch = read_batch(**file, scanner);
         if (!batch) return batch.error();
         const auto found = search.latest_record(*batch);
         if (!found) return found.error();
+
         const auto candidate = with_epoch(*found, scanner.header());
         if (candidate && candidate->timestamp >= 0 && (!best || candidate->timestamp > best->timestamp))
             best = candidate;
         if (known) break;
     }
+
     return best;
 }
 
@@ -223,16 +247,20 @@ Result<std::optional<TimestampOffset>> Log::find_by_timestamp(base::TimestampMs 
     limit = std::min(limit, log_end_offset_);
     const SegmentSearch range{config_, log_start_offset_, limit, search ? *search : direct};
     files_.used();
+
     for (std::size_t i = segment_holding(log_start_offset_); i < segments_.size(); ++i) {
         Segment& segment = *segments_[i];
         if (segment.base_offset() >= limit) break;
+
         const auto latest = segment.latest(config_);
         if (!latest) return latest.error();
         if (latest->timestamp < timestamp) continue;
+
         auto found = range.first_in(segment, timestamp);
         touch(segment);
         if (!found || *found) return found;
     }
+
     return std::optional<TimestampOffset>();
 }
 
@@ -241,18 +269,22 @@ Result<std::optional<TimestampOffset>> Log::max_timestamp(Offset limit, records:
     limit = std::min(limit, log_end_offset_);
     const SegmentSearch range{config_, log_start_offset_, limit, search ? *search : direct};
     files_.used();
+
     std::optional<TimestampOffset> best;
     for (std::size_t i = segment_holding(log_start_offset_); i < segments_.size(); ++i) {
         Segment& segment = *segments_[i];
         if (segment.base_offset() >= limit) break;
+
         const auto latest = segment.latest(config_);
         if (!latest) return latest.error();
         if (latest->timestamp < 0 || (best && latest->timestamp <= best->timestamp)) continue;
+
         const auto found = range.latest_in(segment);
         touch(segment);
         if (!found) return found.error();
         if (*found && (!best || (*found)->timestamp > best->timestamp)) best = *found;
     }
+
     return best;
 }
 

@@ -39,8 +39,10 @@ std::optional<MetaProperties> MetaProperties::decode(std::string_view text) {
         const auto at = found.find(key);
         return at == found.end() ? std::string_view() : at->second;
     };
+
     const auto node = parse_number<std::int32_t>(value("node.id"));
     if (value("version") != "1" || value("cluster.id").empty() || !node) return std::nullopt;
+
     // Kafka before 3.7 wrote no directory id.
     const auto directory = base::Uuid::parse(value("directory.id")).value_or(base::Uuid{});
     return MetaProperties{std::string(value("cluster.id")), base::BrokerId(*node), directory};

@@ -43,9 +43,11 @@ void ProducerEntry::push(const ProducerBatch& batch) {
 
 ProducerState::Check ProducerState::check(const records::BatchHeader& header, bool never_written) const {
     if (!header.has_producer()) return Accepted{};
+
     const ProducerEntry* entry = find(base::ProducerId(header.producer_id));
     if (entry == nullptr && never_written && header.base_sequence != 0) return out_of_order(header, -1);
     if (entry == nullptr) return Accepted{};
+
     if (header.producer_epoch < entry->epoch) {
         return Refused{{ErrorCode::invalid_producer_epoch,
                         fmt::format("producer {} sent epoch {} but epoch {} is current", header.producer_id,
@@ -55,12 +57,14 @@ ProducerState::Check ProducerState::check(const records::BatchHeader& header, bo
         if (header.base_sequence != 0) return out_of_order(header, -1);
         return Accepted{};
     }
+
     if (entry->transaction_start && !header.transactional()) {
         return Refused{
             {ErrorCode::invalid_txn_state,
              fmt::format("producer {} has an open transaction and cannot write non-transactional records",
                          header.producer_id)}};
     }
+
     const auto same = std::find_if(entry->begin(), entry->end(), [&](const ProducerBatch& b) {
         return b.first_sequence == header.base_sequence && b.last_sequence == header.last_sequence();
     });
@@ -68,6 +72,7 @@ ProducerState::Check ProducerState::check(const records::BatchHeader& header, bo
         return Duplicate{base::Offset(same->first_offset()), base::Offset(same->last_offset),
                          same->timestamp};
     }
+
     const std::int32_t last = entry->empty() ? -1 : entry->last().last_sequence;
     if (!follows(last, header.base_sequence)) return out_of_order(header, last);
     return Accepted{};
@@ -78,6 +83,7 @@ base::Result<> ProducerState::check_marker(base::ProducerId id, std::int16_t epo
     constexpr std::int16_t transaction_v2 = 2;
     const ProducerEntry* entry = find(id);
     if (entry == nullptr) return {};
+
     // With transaction version 2, a marker carries the next transaction's epoch, so a duplicate must not end
     // that transaction. Kafka always rejects a duplicate. We accept it while no transaction is open, because
     // the first marker may not be committed yet and its sender must wait for that.
@@ -88,6 +94,7 @@ base::Result<> ProducerState::check_marker(base::ProducerId id, std::int16_t epo
                            fmt::format("a marker for epoch {} of producer {}, which is at epoch {}", epoch,
                                        id.value, entry->epoch));
     }
+
     if (marker.coordinator_epoch < entry->coordinator_epoch) {
         return base::Error(ErrorCode::transaction_coordinator_fenced,
                            fmt::format("a marker of coordinator epoch {}, but epoch {} has written here",
@@ -100,17 +107,21 @@ std::optional<EndedTransaction>
 ProducerState::record(const records::BatchHeader& header, base::TimestampMs now,
                       const std::optional<records::TransactionMarker>& marker) {
     if (!header.has_producer()) return std::nullopt;
+
     const base::ProducerId id(header.producer_id);
     ProducerEntry& entry = entries_[id];
     if (header.producer_epoch != entry.epoch) {
         entry.epoch = header.producer_epoch;
         entry.forget_batches();
     }
+
     entry.last_timestamp = header.max_timestamp;
     entry.last_seen = now;
+
     if (header.control()) {
         if (marker) entry.coordinator_epoch = marker->coordinator_epoch;
         if (!entry.transaction_start) return std::nullopt;
+
         const base::Offset first = *entry.transaction_start;
         close(entry);
         const base::Offset last(header.last_offset());
@@ -118,6 +129,7 @@ ProducerState::record(const records::BatchHeader& header, base::TimestampMs now,
         return EndedTransaction{id, first, last, marker && marker->committed,
                                 open_transactions_.empty() ? last + 1 : open_transactions_.begin()->first};
     }
+
     entry.push({.first_sequence = header.base_sequence,
                 .last_sequence = header.last_sequence(),
                 .last_offset = header.last_offset(),
@@ -195,6 +207,7 @@ void ProducerState::restore(base::ProducerId id, const std::optional<ProducerEnt
                             base::Offset offset) {
     std::erase_if(unreplicated_transactions_, [&](const auto& one) { return one.second >= offset; });
     close(entries_[id]);
+
     if (!before) {
         entries_.erase(id);
         return;

@@ -61,12 +61,15 @@ Result<std::shared_ptr<File>> Segment::file() {
 void Segment::preallocate(std::uint64_t upto, const LogConfig& config) {
     // Skip small logs, so that thousands of partitions do not each preallocate space.
     if (upto <= allocated_ || (upto < preallocate_from && !config.preallocate)) return;
+
     auto max_size = static_cast<std::uint64_t>(std::max(config.segment_bytes, 0));
     if (!config.preallocate) max_size -= std::min(max_size, unallocated_tail);
     if (upto >= max_size) return;
+
     const std::uint64_t from = std::max(allocated_, size_);
     const std::uint64_t step = config.preallocate ? max_size : std::min(upto, preallocate_step);
     const std::uint64_t end = std::max(upto, std::min(max_size, from + step));
+
     file_->preallocate(from, end - from);
     allocated_ = end;
 }
@@ -74,14 +77,17 @@ void Segment::preallocate(std::uint64_t upto, const LogConfig& config) {
 std::optional<Segment::WriteFailure> Segment::write(std::span<const Bytes> parts, const LogConfig& config) {
     const auto opened = file();
     if (!opened) return WriteFailure{opened.error()};
+
     std::uint64_t bytes = 0;
     for (const Bytes part : parts) bytes += part.size();
     preallocate(size_ + bytes, config);
+
     if (auto written = file_->pwritev(parts, size_); !written) {
         const bool cut = file_->truncate(size_).has_value();
         allocated_ = size_;
         return WriteFailure{written.error(), cut};
     }
+
     size_ += bytes;
     return std::nullopt;
 }
@@ -107,13 +113,16 @@ void Segment::forget_index() {
 
 bool Segment::load_index() {
     if (index_files_stale_) return false;
+
     const auto offsets = read_file(disk_, path(".index"), index_file_limit);
     const auto times = read_file(disk_, path(".timeindex"), index_file_limit);
     if (!offsets || !times) return false;
+
     auto decoded = SegmentIndex::decode(*offsets, *times, size_);
     // A non-empty segment normally has a max timestamp. If none of its records has a timestamp, a scan is
     // cheap.
     if (!decoded || decoded->largest_timestamp() < 0) return false;
+
     index_ = std::move(*decoded);
     index_loaded_ = true;
     return true;
@@ -128,9 +137,11 @@ Result<const SegmentIndex*> Segment::index(const LogConfig& config) {
 Result<> Segment::rebuild_index(const LogConfig& config) {
     auto opened = file();
     if (!opened) return opened.error();
+
     const base::TimestampMs modified = modified_ms_;
     auto state = std::tie(index_, index_loaded_, latest_known_, first_timestamp_);
     const auto before = std::make_tuple(index_, index_loaded_, latest_known_, first_timestamp_);
+
     forget_index();
     BatchScanner scanner(*opened, 0, size_, BatchScanner::Read::headers);
     for (;;) {
@@ -142,6 +153,7 @@ Result<> Segment::rebuild_index(const LogConfig& config) {
         if (*step != BatchScanner::Step::batch) break;
         index_batch(scanner.header(), scanner.position(), config, modified);
     }
+
     index_loaded_ = true;
     return {};
 }
@@ -184,12 +196,15 @@ void Segment::release_file() {
 
 Result<std::optional<Segment::Place>> Segment::find(base::Offset offset, const LogConfig& config) {
     if (offset == hint_offset_) return scan_for_offset(offset, hint_position_);
+
     const auto found = index(config);
     if (!found) return found.error();
+
     const std::int64_t relative = std::clamp<std::int64_t>(offset.value - base_.value, 0, INT32_MAX);
     const std::uint64_t from = (*found)->position_before(static_cast<std::int32_t>(relative));
     auto place = scan_for_offset(offset, from);
     if (from == 0 || (place && *place && (*place)->header.base_offset <= offset.value)) return place;
+
     // The index file does not match the segment. Rebuild it and scan from the start.
     if (auto rebuilt = rebuild_index(config); !rebuilt) return rebuilt.error();
     return scan_for_offset(offset, 0);
@@ -198,6 +213,7 @@ Result<std::optional<Segment::Place>> Segment::find(base::Offset offset, const L
 Result<std::optional<Segment::Place>> Segment::scan_for_offset(base::Offset offset, std::uint64_t from) {
     auto opened = file();
     if (!opened) return opened.error();
+
     BatchScanner scanner(*opened, from, size_, BatchScanner::Read::headers);
     for (;;) {
         const auto step = scanner.next();
@@ -208,6 +224,7 @@ Result<std::optional<Segment::Place>> Segment::scan_for_offset(base::Offset offs
                          fmt::format("{} holds no valid record batch at byte {}", path().string(),
                                      scanner.position()));
         }
+
         if (scanner.header().last_offset() >= offset.value)
             return std::optional<Place>(Place{scanner.position(), scanner.header()});
     }
@@ -248,11 +265,13 @@ Result<std::vector<fs::path>> Segment::mark_deleted() {
     for (const char* suffix : {".log", ".index", ".timeindex", ".txnindex", ".snapshot"}) {
         const fs::path from = path(suffix);
         if (!disk_.exists(from)) continue;
+
         fs::path to = from;
         to += ".deleted";
         if (auto renamed = disk_.rename(from, to); !renamed) return renamed.error();
         marked.push_back(std::move(to));
     }
+
     return marked;
 }
 

@@ -16,12 +16,14 @@ void SegmentIndex::add(std::int32_t relative_last_offset, std::uint64_t position
         largest_timestamp_ = max_timestamp;
         relative_offset_of_largest_ = relative_last_offset;
     }
+
     if (bytes_since_entry_ > static_cast<std::uint64_t>(std::max(interval, 0))) {
         offsets_.push_back({relative_last_offset, static_cast<std::int32_t>(position)});
         if (largest_timestamp_ > (times_.empty() ? base::no_timestamp : times_.back().timestamp))
             times_.push_back({largest_timestamp_, relative_offset_of_largest_});
         bytes_since_entry_ = 0;
     }
+
     bytes_since_entry_ += batch_size;
 }
 
@@ -64,6 +66,7 @@ std::vector<base::Byte> SegmentIndex::encode_times() const {
     std::vector<TimeEntry> times = times_;
     if (largest_timestamp_ > (times.empty() ? base::no_timestamp : times.back().timestamp))
         times.push_back({largest_timestamp_, relative_offset_of_largest_});
+
     std::vector<base::Byte> out(times.size() * time_entry_size);
     base::Byte* p = out.data();
     for (const TimeEntry& entry : times) {
@@ -77,6 +80,7 @@ std::vector<base::Byte> SegmentIndex::encode_times() const {
 std::optional<SegmentIndex> SegmentIndex::decode(base::Bytes offsets, base::Bytes times,
                                                  std::uint64_t segment_size) {
     if (offsets.size() % offset_entry_size != 0 || times.size() % time_entry_size != 0) return std::nullopt;
+
     SegmentIndex index;
     index.offsets_.reserve(offsets.size() / offset_entry_size);
     for (const base::Byte* p = offsets.data(); p != offsets.data() + offsets.size(); p += offset_entry_size) {
@@ -87,6 +91,7 @@ std::optional<SegmentIndex> SegmentIndex::decode(base::Bytes offsets, base::Byte
         if (static_cast<std::uint64_t>(entry.position) >= segment_size) return std::nullopt;
         index.offsets_.push_back(entry);
     }
+
     index.times_.reserve(times.size() / time_entry_size);
     for (const base::Byte* p = times.data(); p != times.data() + times.size(); p += time_entry_size) {
         const TimeEntry entry{base::load_be<std::int64_t>(p), base::load_be<std::int32_t>(p + 8)};
@@ -95,6 +100,7 @@ std::optional<SegmentIndex> SegmentIndex::decode(base::Bytes offsets, base::Byte
             return std::nullopt;
         index.times_.push_back(entry);
     }
+
     if (!index.times_.empty()) {
         index.largest_timestamp_ = index.times_.back().timestamp;
         index.relative_offset_of_largest_ = index.times_.back().relative_offset;

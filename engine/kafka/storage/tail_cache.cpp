@@ -34,12 +34,14 @@ void TailCache::evict() {
         }
         order_.pop_front();
     }
+
     compact();
 }
 
 void TailCache::compact() {
     constexpr std::size_t slack = 1024;
     if (order_.size() <= 2 * slots_ + slack) return;
+
     std::deque<std::shared_ptr<LaneData>> kept;
     for (std::shared_ptr<LaneData>& lane : order_) {
         if (lane->forgotten > 0) {
@@ -56,6 +58,7 @@ void TailCache::Lane::add(base::Offset base, base::Offset next, const base::Buff
         clear(); // The cached batches must be contiguous.
         return;
     }
+
     if (!data_->entries.empty() && data_->entries.back().next != base) clear();
     data_->entries.push_back(
         {base, next, batch.size() < min_shared_batch_bytes ? base::Buffer::copy_of(batch.bytes()) : batch});
@@ -63,6 +66,7 @@ void TailCache::Lane::add(base::Offset base, base::Offset next, const base::Buff
     cache_->bytes_ += cost(batch);
     ++cache_->slots_;
     cache_->order_.push_back(data_);
+
     while (data_->bytes > cache_->lane_capacity_) {
         cache_->pop_front(*data_);
         ++data_->forgotten;
@@ -87,10 +91,12 @@ bool TailCache::Lane::holds(base::Offset offset) const {
 base::Offset TailCache::Lane::read(base::Offset from, base::Offset limit, std::size_t room, bool force_first,
                                    base::Buffers& out) const {
     if (!holds(from)) return from;
+
     const auto after = std::upper_bound(data_->entries.begin(), data_->entries.end(), from,
                                         [](base::Offset o, const Slot& slot) { return o < slot.base; });
     for (auto slot = std::prev(after); slot != data_->entries.end() && slot->next <= limit; ++slot) {
         if (slot->batch.size() > room && !force_first) break;
+
         force_first = false;
         room -= std::min(room, slot->batch.size());
         out.push_back(slot->batch);

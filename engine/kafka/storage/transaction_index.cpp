@@ -39,6 +39,7 @@ void TransactionIndex::forget(base::Offset from, base::Offset upto) {
 std::vector<base::Byte> TransactionIndex::encode(base::Offset from, base::Offset upto) const {
     const auto first = first_ending_at_or_after(entries_, from);
     const auto end = first_ending_at_or_after(entries_, upto);
+
     std::vector<base::Byte> file(static_cast<std::size_t>(end - first) * aborted_size);
     base::Byte* p = file.data();
     for (auto at = first; at != end; ++at, p += aborted_size) {
@@ -53,6 +54,7 @@ std::vector<base::Byte> TransactionIndex::encode(base::Offset from, base::Offset
 
 bool TransactionIndex::load(base::Bytes file) {
     if (file.size() % aborted_size != 0) return false;
+
     const std::size_t before = entries_.size();
     base::Offset last = entries_.empty() ? base::Offset(-1) : entries_.back().last_offset;
     for (const base::Byte* p = file.data(); p != file.data() + file.size(); p += aborted_size) {
@@ -66,6 +68,7 @@ bool TransactionIndex::load(base::Bytes file) {
             entries_.resize(before);
             return false;
         }
+
         entries_.push_back(one);
         last = one.last_offset;
     }

@@ -28,16 +28,19 @@ const RemoteLog* log_of_listed(const MetadataCache& cache, const TopicIdPartitio
 
 std::optional<Step> DeletedTopicsTask::next(const KnownTopics& topics, const MetadataCache& cache, Now now) {
     if (in_flight_ != Activity::none || !backoff_.ready(now.instant)) return std::nullopt;
+
     if (deleter_.idle()) deleter_.start(recorded_segments(topics, cache));
     if (auto step = deleter_.next(cache, options_.broker_id, now.wall_ms)) {
         in_flight_ = Activity::deletion;
         sweeps_.request(now.instant + options_.late_upload_delay);
         return step;
     }
+
     if (auto orphans = listed_segments(topics, cache); !orphans.empty()) {
         in_flight_ = Activity::orphan_removal;
         return RemoveSegments{std::move(orphans)};
     }
+
     if (!sweeps_.due(now.instant)) return std::nullopt;
     in_flight_ = Activity::sweep;
     return ListSegments();
@@ -56,11 +59,13 @@ std::vector<SegmentPtr> DeletedTopicsTask::recorded_segments(const KnownTopics& 
                                                              const MetadataCache& cache) {
     const auto& logs = cache.logs();
     std::vector<SegmentPtr> segments;
+
     auto it = logs.upper_bound(last_partition_);
     for (std::size_t visited = 0; visited < logs.size() && segments.empty(); ++visited, ++it) {
         if (it == logs.end()) it = logs.begin();
         const RemoteLog& log = it->second;
         if (log.empty() || topics.contains(it->first.topic_id)) continue;
+
         last_partition_ = it->first;
         for (const RemoteLog::Segments* group : {&log.deleting(), &log.copying(), &log.finished()}) {
             for (const auto& [key, segment] : *group) {
@@ -69,6 +74,7 @@ std::vector<SegmentPtr> DeletedTopicsTask::recorded_segments(const KnownTopics& 
             }
         }
     }
+
     return segments;
 }
 
@@ -77,6 +83,7 @@ std::vector<SegmentPtr> DeletedTopicsTask::listed_segments(const KnownTopics& to
     std::vector<SegmentPtr> segments;
     for (; !listed_.empty() && segments.size() < options_.max_deletions; listed_.pop_back()) {
         SegmentMetadata& segment = listed_.back();
+
         const bool deleted = !topics.contains(segment.partition.topic_id) && image_is_recent(topics, segment);
         const RemoteLog* log = log_of_listed(cache, segment.partition);
         // Another copy of the cluster may have created a topic that this metadata has never had.
@@ -84,6 +91,7 @@ std::vector<SegmentPtr> DeletedTopicsTask::listed_segments(const KnownTopics& to
         if ((deleted && !foreign) || (log && log->discarded(segment.id)))
             segments.push_back(std::make_shared<const SegmentMetadata>(std::move(segment)));
     }
+
     if (listed_.empty()) listed_.shrink_to_fit();
     return segments;
 }

@@ -27,10 +27,12 @@ std::int64_t local_only_bytes(const LeaderState& state, const RemoteView& view) 
         const std::int64_t counted =
             std::min(segment.offsets.end, state.high_watermark) - std::max(segment.offsets.start, start);
         if (counted <= 0) continue;
+
         const double share =
             static_cast<double>(counted) / static_cast<double>(segment.offsets.end - segment.offsets.start);
         bytes += static_cast<std::int64_t>(share * static_cast<double>(segment.size));
     }
+
     return bytes;
 }
 
@@ -50,6 +52,7 @@ Offset start_after_retention(const LeaderState& state, const RemoteView& view, b
     const TopicPolicy& policy = state.policy;
     Offset start = state.lineage.log_start;
     std::int64_t bytes = view.size() + (policy.retention_bytes >= 0 ? local_only_bytes(state, view) : 0);
+
     for (const SegmentRange& range : view.ranges()) {
         bytes -= range.size();
         const bool too_large = policy.retention_bytes >= 0 && bytes >= policy.retention_bytes;
@@ -57,9 +60,11 @@ Offset start_after_retention(const LeaderState& state, const RemoteView& view, b
         const bool too_old = policy.retention_ms >= 0 &&
                              range.max_timestamp_ms <= now_ms - policy.retention_ms &&
                              range.offsets.start <= std::max(start, state.local_log_start());
+
         if ((!too_large && !too_old) || range.offsets.end > state.high_watermark) break;
         start = range.offsets.end;
     }
+
     return start;
 }
 

@@ -24,11 +24,13 @@ base::Result<> MetadataCache::apply(base::Bytes value, std::int32_t source, std:
 base::Result<> MetadataCache::apply(const MetadataRecord& record) {
     if (std::holds_alternative<PartitionDelete>(record))
         return skipped_record(record, "only the deletion of its topic deletes a partition.");
+
     const auto* segment = std::get_if<SegmentMetadata>(&record);
     if (segment && full()) {
         complete_ = false;
         return skipped_record(record, "there are too many remote segments.");
     }
+
     auto found = logs_.find(partition_of(record));
     if (found == logs_.end()) {
         if (!segment || segment->state != SegmentState::copy_started)
@@ -36,10 +38,12 @@ base::Result<> MetadataCache::apply(const MetadataRecord& record) {
         found = logs_.try_emplace(segment->partition).first;
         bytes_ += sizeof *found + segment->partition.topic.size();
     }
+
     RemoteLog& remote = found->second;
     bytes_ -= remote.memory();
     const bool applied = segment ? remote.add(*segment) : remote.update(std::get<SegmentUpdate>(record));
     bytes_ += remote.memory();
+
     if (!applied) return skipped_record(record, "it is a duplicate or is outdated.");
     return {};
 }

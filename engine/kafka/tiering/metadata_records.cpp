@@ -153,16 +153,20 @@ std::vector<base::Byte> encode(const MetadataRecord& record) {
 base::Result<MetadataRecord> decode(base::Bytes value) {
     if (value.size() <= frame_bytes || value.size() > max_value_bytes)
         return invalid_metadata("the value is too short or too long.");
+
     const base::Byte type = value[1];
     if (value[0] != frame_version || type >= std::variant_size_v<MetadataRecord> || value[2] != 0)
         return invalid_metadata("the record type or version is unknown.");
+
     RecordFields message;
     if (type == 1) message.record.emplace<SegmentUpdate>();
     if (type == 2) message.record.emplace<PartitionDelete>();
+
     const auto decoded = wire::decode(base::Buffer::copy_of(value.subspan(frame_bytes)), 0, message);
     if (!decoded) return invalid_metadata(decoded.error().detail);
     if (auto* segment = std::get_if<SegmentMetadata>(&message.record))
         for (const EpochFields& epoch : message.epochs) segment->leader_epochs.push_back(epoch.entry);
+
     if (!is_valid(partition_of(message.record)))
         return invalid_metadata("the topic name or the partition is illegal.");
     if (!std::visit([](const auto& any) { return is_valid(any); }, message.record))
@@ -177,6 +181,7 @@ std::int32_t metadata_partition(const TopicIdPartition& partition, std::int32_t 
     for (const std::uint32_t part :
          {java_long_hash(id + 8), java_long_hash(id), static_cast<std::uint32_t>(partition.partition)})
         hash = hash * 31 + part;
+
     std::array<base::Byte, sizeof hash> key{};
     base::store_be(key.data(), hash);
     return base::partition_of_key(key, partition_count);

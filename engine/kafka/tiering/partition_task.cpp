@@ -98,12 +98,14 @@ bool PartitionTask::failing() const {
 std::optional<Step> PartitionTask::next_deletion(const LeaderState& state, const MetadataCache& cache,
                                                  const RemoteView& view, Now now) {
     if (auto step = deleter_.next(cache, options_.broker_id, now.wall_ms)) return step;
+
     const RemoteLog& log = cache.log(partition_);
     std::vector<SegmentPtr> segments = obsolete_segments(state, log);
     for (const SegmentPtr& segment : segments) {
         if (segment->state == SegmentState::copy_started)
             sweeps_.request(now.instant + options_.late_upload_delay);
     }
+
     // A gap means that metadata or leader epochs were lost. What looks like an orphan may be the missing
     // data.
     if (view.gap(state.local_log_start()) || !cache.complete())
@@ -111,6 +113,7 @@ std::optional<Step> PartitionTask::next_deletion(const LeaderState& state, const
     else if (segments.empty())
         segments = abandoned_segments(state, log, view);
     if (segments.empty()) segments = unknown_segments(log);
+
     deleter_.start(std::move(segments));
     return deleter_.next(cache, options_.broker_id, now.wall_ms);
 }
@@ -123,12 +126,14 @@ std::vector<SegmentPtr> PartitionTask::obsolete_segments(const LeaderState& stat
         segments.push_back(segment);
         return segments.size() >= options_.max_deletions;
     };
+
     for (const auto& [key, segment] : log.deleting())
         if (fills_batch(segment)) return segments;
     for (const auto& [key, segment] : log.copying()) {
         const bool own = copier_.current() && copier_.current()->id == segment->id;
         if (!own && !RIPARIUM_PLANTED(interrupted_copies_kept) && fills_batch(segment)) return segments;
     }
+
     base::Offset below = std::min(state.low_watermark, state.lineage.log_start);
     if (!state.policy.enabled && below == state.local_log_start()) below = base::Offset(INT64_MAX);
     for (const auto& [key, segment] : log.finished())
@@ -144,12 +149,14 @@ std::vector<SegmentPtr> PartitionTask::abandoned_segments(const LeaderState& sta
     const std::size_t unused = log.finished().size() - view.ranges().size();
     const bool agreed = state.all_replicas_follow && state.low_watermark >= lineage.log_start;
     if (unused == duplicates_ || !agreed || lineage.known_start() > lineage.log_start) return {};
+
     std::vector<SegmentPtr> segments;
     // Newest first: abandoned segments follow the valid ones that a leader inherits.
     for (auto it = log.finished().rbegin(); it != log.finished().rend(); ++it) {
         if (lineage.valid_range(*it->second).empty()) segments.push_back(it->second);
         if (segments.size() >= options_.max_deletions) break;
     }
+
     if (segments.empty()) duplicates_ = unused;
     return segments;
 }

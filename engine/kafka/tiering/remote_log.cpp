@@ -58,6 +58,7 @@ bool RemoteLog::add(SegmentMetadata segment) {
 bool RemoteLog::update(const SegmentUpdate& update) {
     const SegmentPtr known = segment(update.id);
     if (!known || !is_valid_transition(*known, update)) return false;
+
     unlink(*known);
     if (update.state == SegmentState::delete_started &&
         (known->state == SegmentState::copy_started || known->start_offset >= deleted_below_)) {
@@ -65,11 +66,13 @@ bool RemoteLog::update(const SegmentUpdate& update) {
         memory_ += tree_node_bytes;
     }
     if (update.state == SegmentState::delete_finished) return true;
+
     SegmentMetadata updated = *known;
     updated.state = update.state;
     updated.broker_id = update.broker_id;
     updated.event_timestamp_ms = update.event_timestamp_ms;
     updated.custom_metadata = update.custom_metadata;
+
     link(std::move(updated));
     return true;
 }
@@ -85,10 +88,12 @@ void RemoteLog::link(SegmentMetadata segment) {
     segments_in(added->state).emplace(sort_key(*added), added);
     memory_ += memory_of(*added);
     if (added->state != SegmentState::copy_finished) return;
+
     ++version_;
     size_ += added->size;
     const Offset first = added->leader_epochs.front().start;
     max_span_ = std::max(max_span_, added->end_offset - first);
+
     // The leader's log start offset was inside this segment.
     if (first > added->start_offset) deleted_below_ = std::max(deleted_below_, first);
 }
@@ -98,6 +103,7 @@ void RemoteLog::unlink(const SegmentMetadata& segment) {
         if (finished_.begin()->second->id == segment.id)
             deleted_below_ = std::max(deleted_below_, segment.end_offset + 1);
         size_ -= segment.size;
+
         removals_.push_back({++version_, segment.end_offset});
         if (removals_.size() > max_remembered_removals) {
             removals_[1].end_offset = std::max(removals_[0].end_offset, removals_[1].end_offset);
@@ -106,6 +112,7 @@ void RemoteLog::unlink(const SegmentMetadata& segment) {
             memory_ += sizeof(Removal);
         }
     }
+
     memory_ -= memory_of(segment);
     segments_in(segment.state).erase(sort_key(segment));
     by_id_.erase(segment.id);

@@ -17,14 +17,17 @@ void RemoteView::refresh(const RemoteLog& log, const Lineage& lineage) {
     if (!end_matters && log.version() == version_ && last_epoch == last_epoch_ &&
         lineage.log_start == log_start_ && lineage.known_start() == known_start_)
         return;
+
     const Offset latest = latest_tiered_offset();
     if (is_outdated(log, lineage)) *this = RemoteView();
     last_trimmed_ = latest < lineage.log_start ? latest : Offset(-1);
+
     version_ = log.version();
     last_epoch_ = last_epoch;
     log_start_ = lineage.log_start;
     known_start_ = lineage.known_start();
     log_end_ = lineage.log_end;
+
     trim();
     extend(log, lineage);
 }
@@ -55,11 +58,14 @@ void RemoteView::extend(const RemoteLog& log, const Lineage& lineage) {
     for (auto it = log.search_start(end()); it != log.finished().end(); ++it) {
         const SegmentPtr& segment = it->second;
         if (segment->end_offset < end()) continue;
+
         behind_ = behind_ || segment->end_offset >= lineage.log_end;
         if (it->first.first >= lineage.log_end) break;
+
         OffsetRange offsets = lineage.valid_range(*segment);
         offsets.start = std::max(offsets.start, end());
         if (offsets.empty()) continue;
+
         if (offsets.start > end()) gaps_.push_back({end(), offsets.start});
         if (!ranges_.empty() && ranges_.back().segment == segment) {
             size_ -= ranges_.back().size();

@@ -29,8 +29,10 @@ std::optional<Step> SegmentCopier::next(const LeaderState& state, const RemoteVi
         return WriteMetadata{{SegmentUpdate{partition_, segment_->id, broker_id_, now_ms, custom_metadata_,
                                             SegmentState::copy_finished}}};
     }
+
     const LocalSegment* local = next_segment_to_copy(state, view);
     if (!local) return std::nullopt;
+
     SegmentMetadata segment;
     segment.partition = partition_;
     segment.id = make_segment_id(partition_, {epoch_, state.image_offset}, sequence_++);
@@ -42,6 +44,7 @@ std::optional<Step> SegmentCopier::next(const LeaderState& state, const RemoteVi
     segment.leader_epochs = state.lineage.epochs_in(local->offsets);
     segment.size = static_cast<std::int32_t>(std::min<std::int64_t>(local->size, INT32_MAX));
     segment.txn_index_empty = local->txn_index_empty;
+
     segment_ = std::make_shared<const SegmentMetadata>(std::move(segment));
     phase_ = Phase::start;
     return WriteMetadata{{*segment_}};

@@ -21,6 +21,7 @@ base::Uuid make_segment_id(const TopicIdPartition& partition, SegmentOrigin orig
     base::store_be(id.bytes.data(), offset);
     base::store_be(id.bytes.data() + id_epoch_at, origin.leader_epoch.value);
     base::store_be(id.bytes.data() + id_sequence_at, sequence);
+
     const auto salt = base::crc32c(partition.topic_id.bytes, static_cast<std::uint32_t>(partition.partition));
     const std::uint64_t checksum = base::crc32c(id.bytes, salt) & id_checksum_mask;
     base::store_be(id.bytes.data(), checksum << image_offset_bits | offset);

@@ -51,13 +51,16 @@ base::Result<> Coordinator::replay(base::Bytes key, std::optional<base::Bytes> v
     auto id = decode_key(key);
     if (!id) return id.error();
     if (!*id) return {};
+
     if (!value) {
         entries_.erase(**id);
         return {};
     }
+
     auto transaction = decode_value(*value);
     if (!transaction) return transaction.error();
     entries_[**id].now = std::move(*transaction);
+
     return {};
 }
 
@@ -72,18 +75,22 @@ void Coordinator::write(const Now& now, EntryIt at, Transaction next,
                         std::optional<CoordinatorResponse> then) {
     Entry& entry = at->second;
     RIPARIUM_ASSERT(!entry.next, "one record of an id is written at a time");
+
     next.updated = std::max(now.wall, entry.now.updated);
     next.previous_producer_id = entry.now.producer_id;
+
     Append append{next_append_++, {encode_key(at->first), std::nullopt}};
     if (next.state != State::dead) append.record.value = encode_value(next);
     pending_writes_.emplace(append.id, at->first);
     ready_.append.push_back(std::move(append));
+
     if (next.decided() && RIPARIUM_PLANTED(marks_before_decided))
         ready_.mark.push_back(marker_request_for(at->first, next));
     if (then && RIPARIUM_PLANTED(answers_before_decided)) {
         ready_.responses.push_back(*then);
         then.reset();
     }
+
     entry.next = std::move(next);
     if (then) entry.requester = Requester{*then, now.clock + settings_.write_timeout};
 }
@@ -91,10 +98,12 @@ void Coordinator::write(const Now& now, EntryIt at, Transaction next,
 void Coordinator::stored(const Now& now, std::uint64_t id, ErrorCode code) {
     const auto node = pending_writes_.extract(id);
     if (node.empty()) return;
+
     const EntryIt at = entries_.find(node.mapped());
     Entry& entry = at->second;
     Transaction next = std::move(*std::exchange(entry.next, std::nullopt));
     const std::optional<Requester> requester = std::exchange(entry.requester, std::nullopt);
+
     if (code == ErrorCode::none) {
         entry.now = next.state == State::dead ? Transaction() : std::move(next);
         entry.retry_at.reset();
@@ -102,12 +111,14 @@ void Coordinator::stored(const Now& now, std::uint64_t id, ErrorCode code) {
         if (entry.now.decided()) request_markers(now, at);
         return process_queue(now, at);
     }
+
     entry.retry_at = now.clock + write_retry_delay;
     if (requester) respond(requester->answer.token, wire::client_error_for_append(code));
     if (!entry.waiting.empty() && entry.waiting.front().has_fenced) {
         respond(entry.waiting.front().token, wire::client_error_for_append(code));
         entry.waiting.pop_front();
     }
+
     process_queue(now, at);
 }
 
@@ -124,10 +135,12 @@ void Coordinator::marked(const Now& now, const std::string& id, Producer produce
                          const TopicPartition& partition) {
     const EntryIt at = entries_.find(id);
     if (at == entries_.end()) return;
+
     Entry& entry = at->second;
     if (!entry.now.decided() || entry.now.producer_id != producer.id ||
         entry.now.producer_epoch != producer.epoch || entry.unmarked.erase(partition) == 0)
         return;
+
     if (entry.unmarked.empty()) complete(now, at);
     schedule(now, at);
 }
@@ -162,11 +175,13 @@ void Coordinator::process_queue(const Now& now, EntryIt at) {
         entry.waiting.pop_front();
         handle(now, at, std::move(request));
     }
+
     if (!entry.busy() && entry.now.producer_epoch < 0) {
         unschedule(at);
         entries_.erase(at);
         return;
     }
+
     schedule(now, at);
 }
 
@@ -200,6 +215,7 @@ void Coordinator::supply_failed(const Now& now) {
     for (const std::string& waiting : std::exchange(awaiting_producer_id_, {})) {
         const EntryIt at = entries_.find(waiting);
         at->second.wants_producer_id = false;
+
         if (!at->second.waiting.empty()) {
             respond(at->second.waiting.front().token, ErrorCode::coordinator_not_available);
             at->second.waiting.pop_front();
@@ -250,22 +266,27 @@ void Coordinator::handle_timeouts(const Now& now, EntryIt at) {
         respond(entry.requester->answer.token, ErrorCode::coordinator_not_available);
         entry.requester.reset();
     }
+
     std::erase_if(entry.waiting, [&](const Request& request) {
         if (request.deadline > now.clock) return false;
         respond(request.token, ErrorCode::concurrent_transactions);
         return true;
     });
+
     if (entry.retry_at && *entry.retry_at > now.clock) return;
     entry.retry_at.reset();
     if (entry.next || entry.wants_producer_id) return;
+
     if (entry.now.decided()) {
         if (entry.unmarked.empty()) complete(now, at);
         return;
     }
+
     if (entry.now.state == State::ongoing) {
         if (entry.now.started + entry.now.timeout_ms <= now.wall) fence(now, at);
         return;
     }
+
     if (entry.now.producer_epoch < 0 || entry.now.updated + settings_.id_expiration_ms > now.wall) return;
     Transaction gone = entry.now;
     gone.state = State::dead;

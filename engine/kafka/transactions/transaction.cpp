@@ -66,8 +66,10 @@ std::vector<Byte> encode_value(const Transaction& transaction) {
     value.transaction_last_update_timestamp_ms = transaction.updated;
     value.transaction_start_timestamp_ms = transaction.started;
     value.client_transaction_version = transaction.client_version;
+
     // Partitions stay null, as in Kafka.
     if (transaction.state == State::empty) return versioned(value, value_version);
+
     auto& topics = value.transaction_partitions.emplace();
     for (const auto& [topic, partition] : transaction.partitions) {
         if (topics.empty() || topics.back().topic != topic) topics.emplace_back().topic = topic;
@@ -86,17 +88,20 @@ Result<std::optional<std::string>> decode_key(Bytes bytes) {
 
 Result<Transaction> decode_value(Bytes bytes) {
     if (bytes.size() < 2) return Error(ErrorCode::corrupt_message, "the transaction record has no version");
+
     const auto version = base::load_be<std::int16_t>(bytes.data());
     if (!wire::TransactionLogValue::api.versions.contain(version)) {
         return Error(ErrorCode::corrupt_message,
                      fmt::format("unknown transaction record version {}", version));
     }
+
     wire::TransactionLogValue value;
     if (const auto read = read_versioned(bytes, version, value); !read) return read.error();
     if (value.transaction_status < 0 || value.transaction_status >= std::ssize(state_names)) {
         return Error(ErrorCode::corrupt_message,
                      fmt::format("unknown transaction state {}", value.transaction_status));
     }
+
     Transaction transaction;
     transaction.producer_id = base::ProducerId(value.producer_id);
     transaction.previous_producer_id = base::ProducerId(value.previous_producer_id);
@@ -107,6 +112,7 @@ Result<Transaction> decode_value(Bytes bytes) {
     transaction.updated = value.transaction_last_update_timestamp_ms;
     transaction.started = value.transaction_start_timestamp_ms;
     transaction.client_version = value.client_transaction_version;
+
     if (value.transaction_partitions) {
         for (const auto& topic : *value.transaction_partitions) {
             for (const std::int32_t partition : topic.partition_ids)

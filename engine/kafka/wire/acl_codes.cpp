@@ -42,6 +42,7 @@ bool names_match_loosely(std::string_view text, std::string_view word) {
         const char c = from[i++];
         return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
     };
+
     std::size_t of_word = 0;
     while (true) {
         const char left = next(text, at);

@@ -35,6 +35,7 @@ base::Result<> decode_body(base::Buffer body, std::int16_t version, Message& mes
                            fmt::format("version {} of key {} is not between {} and {}", version, api.key,
                                        api.versions.min, api.versions.max));
     }
+
     Decoder decoder(std::move(body), version, flexible(api, version), limits);
     decoder.read(message);
     if (trailing == TrailingBytes::reject) decoder.expect_end();
@@ -96,11 +97,13 @@ base::Buffers encode_request(std::int32_t correlation_id, const std::optional<st
     const Api& api = message.info();
     RIPARIUM_ASSERT(api.key != Api::no_key && api.versions.contain(version),
                     "a request in one of its versions");
+
     RequestHeader header;
     header.request_api_key = api.key;
     header.request_api_version = version;
     header.correlation_id = correlation_id;
     header.client_id = client_id;
+
     Encoder encoder(version, flexible(api, version)); // The header fields are the same in all versions.
     encoder.append(header);
     encoder.append(message);
@@ -124,6 +127,7 @@ base::Result<ParsedResponse> parse_response(base::Buffer frame, const Api& api, 
     ResponseHeader header;
     decoder.read(header);
     if (decoder.failed()) return decoder.error();
+
     ParsedResponse response;
     response.correlation_id = header.correlation_id;
     response.body = frame.slice(decoder.position());

@@ -45,10 +45,12 @@ void Decoder::read(Struct& part) {
     const bool tagged = std::exchange(tagged_fields_, false);
     const std::size_t outer_strings = std::exchange(string_bytes_, 0);
     const std::size_t elements_before = elements_;
+
     part.fields(*this);
     if (flexible()) read_tags(part);
     count_expanded("(strings)",
                    std::exchange(string_bytes_, outer_strings) * (1 + elements_ - elements_before));
+
     plain_fields_ = plain;
     tagged_fields_ = tagged;
 }
@@ -57,12 +59,15 @@ void Decoder::read_tags(Struct& part) {
     const auto count = static_cast<std::int32_t>(uvarint("(tagged fields)"));
     plain_fields_ = false;
     tagged_fields_ = true;
+
     for (std::int32_t i = 0; i < count && charge("(tag)", tag_cost) && count_elements("(tag)", 1); ++i) {
         Tag tag{.number = uvarint("(tag)")};
         const std::uint32_t size = uvarint("(tag size)");
+
         Tag* outer = std::exchange(tag_, &tag);
         part.fields(*this);
         tag_ = outer;
+
         // As in Kafka, the declared size matters only for skipping an unknown tag.
         const std::size_t begin = position();
         if (!tag.known && !failed_ && take("(tagged field)", size) != nullptr)
@@ -114,12 +119,14 @@ std::uint32_t Decoder::uvarint(const char* name) {
         v |= (*p & 0x7fU) << shift; // Kafka also drops the bits of the fifth byte that do not fit.
         if (*p < 0x80U) return v;
     }
+
     fail(name, "a varint is longer than five bytes");
     return 0;
 }
 
 std::int64_t Decoder::checked(const char* name, std::int64_t length, bool nullable) {
     if (failed_) return -1;
+
     if (length < 0) {
         if (!nullable) fail(name, "the length is negative");
         return -1;
@@ -218,9 +225,11 @@ void Decoder::visit(const char* name, ArrayRef& v, const FieldSpec& spec) {
         if (!failed_) v.set_null();
         return;
     }
+
     constexpr std::int64_t bytes_per_element = 16;
     const std::int64_t counted = v.element_size() == 1 ? count / bytes_per_element : count;
     if (!count_elements(name, static_cast<std::size_t>(counted))) return;
+
     const std::size_t outer_strings = std::exchange(string_bytes_, 0);
     v.start(static_cast<std::size_t>(std::min(count, max_reserved_elements)));
     for (std::int64_t i = 0; i < count && !failed_; ++i) {

@@ -46,14 +46,17 @@ void Encoder::append(const Struct& part) {
 void Encoder::append_tags(std::size_t first) {
     uvarint(tags_.size() - first);
     if (tags_.size() == first) return;
+
     const auto begin = tags_.begin() + static_cast<std::ptrdiff_t>(first);
     const std::size_t payloads_before = begin->at;
+
     std::sort(begin, tags_.end(), [](const Tag& a, const Tag& b) { return a.number < b.number; });
     for (auto tag = begin; tag != tags_.end(); ++tag) {
         uvarint(static_cast<std::uint64_t>(tag->number));
         uvarint(tag->size);
         raw(Bytes(payloads_).subspan(tag->at, tag->size));
     }
+
     tags_.erase(begin, tags_.end());
     payloads_.resize(payloads_before);
 }
@@ -78,17 +81,20 @@ void Encoder::end_tag(const FieldSpec&) {
 base::Buffers Encoder::take() {
     base::Buffers buffers;
     buffers.reserve(2 * splices_.size() + 1);
+
     const base::Buffer own(buffer_, buffer_.get(), size_);
     std::size_t done = 0;
     const auto own_until = [&](std::size_t end) {
         if (end > done) buffers.push_back(own.slice(done, end - done));
         done = end;
     };
+
     for (const Splice& splice : splices_) {
         own_until(splice.after);
         buffers.insert(buffers.end(), splice.parts->begin(), splice.parts->end());
     }
     own_until(own.size());
+
     splices_.clear();
     return buffers;
 }

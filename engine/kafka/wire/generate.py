@@ -35,12 +35,15 @@ def parse(path):
         text = line.lstrip(' ')
         if not text or text.startswith('#'):
             continue
+
         depth, is_odd = divmod(len(line) - len(text), 2)
         match = (FIELD if depth else DECLARATION).fullmatch(text)
         if not match or is_odd or depth >= len(parents) or parents[depth].parts.get('type') in TYPES:
             sys.exit(f'{path}:{number}: invalid syntax or indentation. See {HERE / "messages/README.md"}.')
+
         parents[depth + 1:] = [Node(match.groupdict())]
         parents[depth].fields.append(parents[-1])
+
     return parents[0].fields
 
 
@@ -112,18 +115,22 @@ def main(folder):
         source = path.relative_to(HERE)
         includes = ['"base/uuid.h"', '"kafka/wire/message.h"', '<optional>', '<string>', '<vector>']
         declarations, definitions = [], []
+
         for node in parse(path):
             name = node.parts['type']
             if node.parts['kind'] == 'import':
                 includes.append(f'"kafka/wire/messages/{name}.h"')
                 continue
+
             messages.append(node.parts)
             declarations += declaration(node)
             definitions += definition(node)
             definitions += [line for struct in nested(node) for line in definition(struct, f'{name}::')]
+
         headers.append(f'"kafka/wire/{source.with_suffix(".h")}"')
         write(folder / source.with_suffix('.h'), source, includes, declarations)
         write(folder / source.with_suffix('.cpp'), source, [headers[-1], '"kafka/wire/visitor.h"'], definitions)
+
     write(folder / 'message_types.cpp', 'messages', ['"kafka/wire/registry.h"', *headers], registry(messages))
 
 

@@ -87,6 +87,7 @@ private:
             shortened_ = true;
             return nullptr;
         }
+
         ++fields_;
         Field& field = open_->children.emplace_back();
         field.name = *name != '\0' ? name : fmt::format("[{}]", open_->children.size() - 1);
@@ -142,6 +143,7 @@ void append_json(std::string& out, const Field& field);
 void append_children(std::string& out, const Field& field) {
     const bool named = field.kind == FieldKind::structure;
     out += named ? '{' : '[';
+
     bool first = true;
     for (const Field& child : field.children) {
         if (child.kind == FieldKind::unknown_tag) continue;
@@ -149,6 +151,7 @@ void append_children(std::string& out, const Field& field) {
         if (named) out += fmt::format("\"{}\":", json_name(child.name));
         append_json(out, child);
     }
+
     out += named ? '}' : ']';
 }
 

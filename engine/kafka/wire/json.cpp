@@ -62,6 +62,7 @@ public:
             null(name);
             return;
         }
+
         std::vector<Byte> content;
         if (records_ == RecordsAs::base64) {
             for (const base::Buffer& b : v.parts)
@@ -87,6 +88,7 @@ public:
             null(name);
             return;
         }
+
         put(name) += '[';
         first_ = true;
         for (std::size_t i = 0; i < v.size(); ++i) v.visit_at(i, *this);
@@ -133,6 +135,7 @@ std::string to_json(const Message& message, std::int16_t version, RecordsAs reco
 std::string json_name(std::string_view field_name) {
     std::string out;
     out.reserve(field_name.size());
+
     bool capital = false;
     for (const char c : field_name) {
         const bool lower = c >= 'a' && c <= 'z';

@@ -52,8 +52,10 @@ public:
         const FieldSpec* outer_spec = std::exchange(array_spec_, &spec);
         const char* outer_name = std::exchange(array_name_, name);
         array_nullable_ = v.is_null();
+
         v.start(1);
         v.visit_new(*this);
+
         array_of_ = outer;
         array_spec_ = outer_spec;
         array_name_ = outer_name;
@@ -65,8 +67,10 @@ private:
         const bool element = array_spec_ != nullptr;
         const FieldSpec& spec = element ? *array_spec_ : own_spec;
         const bool nullable = (element ? array_nullable_ : own_nullable) && spec.nullable_since < no_version;
+
         out_.append(static_cast<std::size_t>(depth_) * 2, ' ');
         out_ += fmt::format("{}: {}{}", element ? array_name_ : name, array_of_, type);
+
         if (spec.until != no_version) {
             out_ += fmt::format(" {}-{}", spec.since, spec.until);
         } else if (spec.since > 0) {
@@ -77,6 +81,7 @@ private:
             out_ += spec.nullable_since > 0 ? fmt::format(" null {}+", spec.nullable_since) : " null";
         if (spec.or_else != 0) out_ += fmt::format(" = {}", spec.or_else);
         if (spec.never_compact) out_ += " never compact";
+
         out_ += '\n';
     }
 
@@ -107,6 +112,7 @@ std::string list_schema(std::string_view name, Message& message) {
     out += fmt::format(" versions {}-{}", api.versions.min, api.versions.max);
     if (api.flexible_since != no_version) out += fmt::format(" flexible {}+", api.flexible_since);
     if (api.unstable_since != no_version) out += fmt::format(" unstable {}+", api.unstable_since);
+
     Lister lister;
     message.fields(lister);
     return out + '\n' + lister.take();

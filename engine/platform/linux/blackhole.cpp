@@ -23,8 +23,10 @@ constexpr std::uint32_t source_in_ip_header = 12;
 bool enable_blackhole(int socket, const std::string& host) {
     in_addr address{};
     if (inet_pton(AF_INET, host.c_str(), &address) != 1) return false;
+
     const std::uint32_t range = ntohl(address.s_addr) & range_mask;
     if (range >> 24 != 127 || range == default_source_range) return false;
+
     sock_filter program[] = {
         BPF_STMT(BPF_LD | BPF_W | BPF_ABS, static_cast<std::uint32_t>(SKF_NET_OFF) + source_in_ip_header),
         BPF_STMT(BPF_ALU | BPF_AND | BPF_K, range_mask),

@@ -18,6 +18,7 @@ std::optional<std::string> ca_file_for_bundle() {
         if (const char* value = std::getenv(variable); value && *value) return std::nullopt;
     auto bundled = bundled_path("share/ca-certificates.crt");
     if (!bundled) return std::nullopt;
+
     std::error_code ignored;
     for (const char* file : {"/etc/ssl/certs/ca-certificates.crt",                // Debian and Arch
                              "/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem", // Fedora

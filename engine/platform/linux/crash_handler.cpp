@@ -50,6 +50,7 @@ void on_fatal_signal(int number) {
         } catch (...) { // Reported below.
         }
     }
+
     std::fprintf(stderr, "%s: %s\n", program_name, what);
     std::abort();
 }
@@ -59,22 +60,26 @@ void on_fatal_signal(int number) {
 void install_crash_handlers(const char* program) {
     program_name = program;
     std::set_terminate(terminated);
+
     // Use an alternate stack, because the crash may be a stack overflow.
     static std::array<char, 16384> stack;
     stack_t other{};
     other.ss_sp = stack.data();
     other.ss_size = stack.size();
     ::sigaltstack(&other, nullptr);
+
     struct sigaction action{};
     action.sa_handler = on_fatal_signal;
     action.sa_flags = static_cast<int>(SA_RESETHAND | SA_ONSTACK | SA_NODEFER);
     sigemptyset(&action.sa_mask);
+
     for (const auto& [signal, words] : fatal_signals) {
         // Keep a sanitizer's handler, which reports more detail.
         struct sigaction before{};
         if (::sigaction(signal, nullptr, &before) == 0 && before.sa_handler == SIG_DFL)
             ::sigaction(signal, &action, nullptr);
     }
+
     std::signal(SIGPIPE, SIG_IGN);
     std::signal(SIGXFSZ, SIG_IGN);
 }

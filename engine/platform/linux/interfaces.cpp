@@ -33,12 +33,14 @@ std::vector<Interface> interfaces_that_are_up() {
     std::vector<Interface> found;
     ifaddrs* all = nullptr;
     if (::getifaddrs(&all) != 0) return found;
+
     for (const ifaddrs* entry = all; entry; entry = entry->ifa_next) {
         if (!entry->ifa_addr || entry->ifa_addr->sa_family != AF_INET ||
             (entry->ifa_flags & (IFF_UP | IFF_LOOPBACK)) != IFF_UP)
             continue;
         found.push_back({entry->ifa_name, ipv4_text(entry->ifa_addr)});
     }
+
     ::freeifaddrs(all);
     return found;
 }
@@ -80,6 +82,7 @@ std::string host_name() {
 std::vector<std::string> own_addresses_of(const std::string& host) {
     std::set<std::string> found;
     const addrinfo hints{.ai_family = AF_INET};
+
     if (addrinfo* all = nullptr; host.empty()) {
         found.emplace("127.0.0.1");
         for (const Interface& entry : interfaces_that_are_up()) found.insert(entry.address);
@@ -90,6 +93,7 @@ std::vector<std::string> own_addresses_of(const std::string& host) {
         }
         ::freeaddrinfo(all);
     }
+
     return {found.begin(), found.end()};
 }
 

@@ -33,6 +33,7 @@ std::optional<inet_diag_req_v2> peer_socket_query(const SocketAddress& local, co
     query.id.idiag_sport = htons(remote.port);
     query.id.idiag_dport = htons(local.port);
     query.id.idiag_cookie[0] = query.id.idiag_cookie[1] = INET_DIAG_NOCOOKIE;
+
     if (::inet_pton(query.sdiag_family, remote.host.c_str(), query.id.idiag_src) != 1 ||
         ::inet_pton(query.sdiag_family, local.host.c_str(), query.id.idiag_dst) != 1)
         return std::nullopt;
@@ -43,18 +44,22 @@ std::optional<inet_diag_req_v2> peer_socket_query(const SocketAddress& local, co
 std::optional<inet_diag_msg> look_up_socket(const SocketAddress& local, const SocketAddress& remote) {
     const auto query = peer_socket_query(local, remote);
     if (!query) return std::nullopt;
+
     const int kernel = ::socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
     if (kernel < 0) return std::nullopt;
+
     NetlinkMessage<inet_diag_req_v2> request{{}, *query};
     request.header.nlmsg_len = sizeof request;
     request.header.nlmsg_type = SOCK_DIAG_BY_FAMILY;
     request.header.nlmsg_flags = NLM_F_REQUEST;
+
     // The kernel queues its response during send(). Attributes after the fixed part are truncated.
     NetlinkMessage<inet_diag_msg> response{};
     const bool complete =
         ::send(kernel, &request, sizeof request, 0) > 0 &&
         ::recv(kernel, &response, sizeof response, MSG_DONTWAIT) == ssize_t{sizeof response};
     ::close(kernel);
+
     if (!complete || response.header.nlmsg_type != SOCK_DIAG_BY_FAMILY) return std::nullopt;
     // If the connection is gone, the kernel falls back to a listening socket, which has no destination port.
     if (response.body.id.idiag_dport != query->id.idiag_dport) return std::nullopt;
@@ -94,6 +99,7 @@ std::string proc_link_target(const std::string& link) {
 PeerKind kind_of_process(int pid) {
     constexpr std::string_view prefix = "Max file locks";
     std::ifstream limits(proc_path(pid, "limits"));
+
     for (std::string line; std::getline(limits, line);) {
         if (!line.starts_with(prefix)) continue;
         switch (static_cast<HelperKind>(std::atoi(line.c_str() + prefix.size()))) {
@@ -106,6 +112,7 @@ PeerKind kind_of_process(int pid) {
         }
         return PeerKind::owner;
     }
+
     return PeerKind::stranger;
 }
 
@@ -115,14 +122,17 @@ std::optional<Peer> peer_with_socket(int pid, std::uint32_t inode) {
     for (const int descriptor : numbered_entries(folder)) {
         const std::string link = folder + std::to_string(descriptor);
         if (proc_link_target(link) != target) continue;
+
         const PeerKind kind = kind_of_process(pid);
         // Another process may have taken the ID in the meantime.
         struct stat socket{};
         if (::stat(link.c_str(), &socket) != 0 || socket.st_ino != inode) return std::nullopt;
+
         const bool is_proxy = (socket.st_mode & ACCESSPERMS) == 0;
         const bool is_admitted = kind == PeerKind::owner && (socket.st_mode & S_ISVTX) != 0;
         return Peer{is_proxy ? PeerKind::proxy : kind, pid, is_admitted};
     }
+
     return std::nullopt;
 }
 
@@ -184,6 +194,7 @@ bool can_identify_peers() {
         sockaddr_in address{AF_INET, 0, {htonl(INADDR_LOOPBACK)}, {}};
         socklen_t size = sizeof address;
         auto* const generic = reinterpret_cast<sockaddr*>(&address);
+
         const bool listens = ::bind(probe, generic, size) == 0 && ::listen(probe, 1) == 0 &&
                              ::getsockname(probe, generic, &size) == 0;
         const bool found =
@@ -191,6 +202,7 @@ bool can_identify_peers() {
         ::close(probe);
         return found || !listens; // A lack of ports must not turn the checks off.
     }();
+
     return supported;
 }
 

@@ -57,16 +57,19 @@ public:
         std::array<iovec, 256> slots;
         std::size_t part = 0;
         std::size_t skip = 0; // bytes of parts[part] already written
+
         while (part < parts.size()) {
             std::size_t used = 0;
             for (std::size_t i = part; i < parts.size() && used < slots.size(); ++i, ++used) {
                 const Bytes rest = i == part ? parts[i].subspan(skip) : parts[i];
                 slots[used] = {const_cast<Byte*>(rest.data()), rest.size()};
             }
+
             const ssize_t n =
                 ::pwritev(fd_.get(), slots.data(), static_cast<int>(used), static_cast<off_t>(at));
             if (n < 0 && errno == EINTR) continue;
             if (n < 0) return io_error("write", path_, errno);
+
             at += static_cast<std::uint64_t>(n);
             skip += static_cast<std::size_t>(n);
             if (n == 0 && skip < parts[part].size()) return io_error("write", path_, ENOSPC);
@@ -83,6 +86,7 @@ public:
             if (n < 0 && errno == EINTR) continue;
             if (n < 0) return io_error("read", path_, errno);
             if (n == 0) break;
+
             got += static_cast<std::size_t>(n);
         }
         return got;
@@ -168,14 +172,17 @@ Result<std::vector<DirectoryEntry>> PosixDisk::list_with_sizes(const fs::path& f
                                                                std::string_view suffix) {
     DIR* const stream = ::opendir(folder.c_str());
     if (stream == nullptr) return io_error("list", folder, errno);
+
     std::vector<DirectoryEntry> entries;
     while (const dirent* entry = ::readdir(stream)) {
         const std::string_view name = entry->d_name;
         if (name == "." || name == "..") continue;
+
         if (!name.ends_with(suffix) && entry->d_type != DT_UNKNOWN) {
             entries.push_back({std::string(name), entry->d_type == DT_DIR, 0, 0});
             continue;
         }
+
         struct stat info{};
         if (::fstatat(::dirfd(stream), entry->d_name, &info, AT_SYMLINK_NOFOLLOW) != 0)
             continue; // It was removed during the listing.
@@ -183,6 +190,7 @@ Result<std::vector<DirectoryEntry>> PosixDisk::list_with_sizes(const fs::path& f
         entries.push_back(
             {std::string(name), S_ISDIR(info.st_mode), static_cast<std::uint64_t>(info.st_size), modified});
     }
+
     ::closedir(stream);
     std::sort(entries.begin(), entries.end(), [](const auto& a, const auto& b) { return a.name < b.name; });
     return entries;
@@ -231,6 +239,7 @@ Result<Space> PosixDisk::space(const fs::path& folder) {
 Result<std::unique_ptr<Lock>> PosixDisk::lock(const fs::path& path) {
     Descriptor fd(::open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, file_mode));
     if (fd.get() < 0) return io_error("open", path, errno);
+
     // Apache Kafka takes a record lock on the same file, and on Linux flock() does not conflict with that.
     struct flock whole_file{};
     whole_file.l_type = F_WRLCK;
@@ -242,6 +251,7 @@ Result<std::unique_ptr<Lock>> PosixDisk::lock(const fs::path& path) {
                 "the folder {} is in use by another process; stop that one first, or choose another folder",
                 path.parent_path().string()));
     }
+
     return std::unique_ptr<Lock>(std::make_unique<FileLock>(std::move(fd)));
 }
 

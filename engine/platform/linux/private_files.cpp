@@ -46,12 +46,14 @@ bool sync_folder(const fs::path& folder) {
 base::Result<> make_private_folder(const fs::path& folder) {
     if (::mkdir(folder.c_str(), S_IRWXU) == 0) return {};
     if (errno != EEXIST) return private_file_error("made", folder);
+
     struct stat info{};
     if (::stat(folder.c_str(), &info) != 0) return private_file_error("read", folder);
     if (!S_ISDIR(info.st_mode)) {
         errno = ENOTDIR;
         return private_file_error("made", folder);
     }
+
     if ((info.st_mode & (S_IRWXG | S_IRWXO)) == 0) return {};
     return ::chmod(folder.c_str(), S_IRWXU) == 0 ? base::Result<>()
                                                  : private_file_error("made private", folder);
@@ -61,6 +63,7 @@ void restrict_to_owner(const fs::path& folder) {
     struct stat status{};
     if (::stat(folder.c_str(), &status) != 0 || !S_ISDIR(status.st_mode)) return;
     if ((status.st_mode & (S_IRWXG | S_IRWXO)) == 0) return;
+
     const bool shared = status.st_uid != ::geteuid() || (status.st_mode & S_ISVTX) != 0;
     if (shared || ::chmod(folder.c_str(), status.st_mode & S_IRWXU) != 0) {
         base::log::warn(
@@ -83,6 +86,7 @@ base::Result<> write_private_file(const fs::path& path, std::string_view content
             return error;
         }
     }
+
     if (::rename(temporary.c_str(), path.c_str()) != 0 || !sync_folder(path.parent_path()))
         return private_file_error("written", path);
     return {};
@@ -92,6 +96,7 @@ base::Result<std::string> read_private_file(const fs::path& path) {
     const Descriptor file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
     struct stat info{};
     if (file.get() < 0 || ::fstat(file.get(), &info) != 0) return private_file_error("read", path);
+
     if ((info.st_mode & (S_IRWXG | S_IRWXO)) != 0) {
         return base::Error(kafka::ErrorCode::kafka_storage_error,
                            fmt::format("Others may read {}, so it is not used. Run `chmod 600 {}` to make it "
@@ -102,6 +107,7 @@ base::Result<std::string> read_private_file(const fs::path& path) {
         errno = EFBIG;
         return private_file_error("read", path);
     }
+
     std::string content(static_cast<std::size_t>(info.st_size), '\0');
     std::size_t filled = 0;
     while (filled < content.size()) {
@@ -109,8 +115,10 @@ base::Result<std::string> read_private_file(const fs::path& path) {
         if (count < 0 && errno == EINTR) continue;
         if (count < 0) return private_file_error("read", path);
         if (count == 0) break;
+
         filled += static_cast<std::size_t>(count);
     }
+
     content.resize(filled);
     return content;
 }

@@ -125,17 +125,20 @@ base::Result<> ProcessGroup::start(const CommandLine& command, const Options& op
 
 ProcessGroup::~ProcessGroup() {
     if (watchdog_ == 0) return;
+
     if (program_ != 0) {
         if (!exit_code_) {
             ::kill(program_, SIGKILL);
             wait_for_child(program_);
         }
+
         send_text(lifeline_.get(), "\n");
         siginfo_t info{};
         while (::waitid(P_PID, static_cast<id_t>(watchdog_), &info, WEXITED | WSTOPPED | WNOWAIT) < 0 &&
                errno == EINTR) {
         }
     }
+
     // The watchdog may have been killed or stopped. Its id cannot be reused before it is reaped.
     ::kill(-watchdog_, SIGKILL);
     wait_for_child(watchdog_);
@@ -147,6 +150,7 @@ std::optional<int> ProcessGroup::poll(base::Duration timeout, std::string& outpu
         {output_.get(), POLLIN, 0}, {error_output_.get(), POLLIN, 0}, {exit_event_.get(), POLLIN, 0}};
     const auto milliseconds = std::chrono::ceil<std::chrono::milliseconds>(timeout).count();
     ::poll(events, 3, std::max(0, static_cast<int>(milliseconds)));
+
     if (int status = 0; !exit_code_ && ::waitpid(program_, &status, WNOHANG) != 0)
         exit_code_ = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
     read_pipe(output_, events[0].revents, output);
@@ -161,20 +165,24 @@ void ProcessGroup::terminate() {
 ResourceUsage ProcessGroup::usage() const {
     // The positions of fields in /proc/PID/stat after the program's name. See proc_pid_stat(5).
     constexpr std::size_t first_time = 11, last_time = 14, resident_pages = 21;
+
     ResourceUsage total;
     std::error_code error;
     for (std::filesystem::directory_iterator entry("/proc", error), end; !error && entry != end;
          entry.increment(error)) {
         const int process = std::atoi(entry->path().filename().c_str());
         if (process <= 0 || process == watchdog_ || ::getpgid(process) != watchdog_) continue;
+
         std::string line;
         std::getline(std::ifstream(entry->path() / "stat"), line);
         const auto fields = base::split(base::trimmed(line.substr(line.rfind(')') + 1)), ' ');
         if (fields.size() <= resident_pages) continue;
+
         total.resident_bytes += std::atoll(fields[resident_pages].c_str()) * ::sysconf(_SC_PAGESIZE);
         for (std::size_t i = first_time; i <= last_time; ++i)
             total.cpu_seconds += std::atof(fields[i].c_str()) / static_cast<double>(::sysconf(_SC_CLK_TCK));
     }
+
     return total;
 }
 

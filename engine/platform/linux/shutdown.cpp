@@ -42,10 +42,12 @@ void report_unfinished_steps() {
     const std::lock_guard lock(shutdown_steps().mutex);
     for (const auto& weak : shutdown_steps().names)
         if (const auto name = weak.lock()) steps += (steps.empty() ? "" : "; ") + *name;
+
     const std::string line =
         "Riparium did not stop in time, and exits now. It was waiting for " +
         (steps.empty() ? "its main thread" : steps.substr(0, 2000)) +
         ". Check the disk and the remote store. The logs are recovered at the next start.\n";
+
     pollfd output{STDERR_FILENO, POLLOUT, 0};
     if (::poll(&output, 1, 0) <= 0) return;
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, line.data(), line.size());
@@ -56,12 +58,14 @@ void report_unfinished_steps() {
     pollfd triggers[] = {{shutdown_event, POLLIN, 0}, {signals, POLLIN, 0}};
     while (::poll(triggers, 2, -1) <= 0) {
     }
+
     const auto began = std::chrono::steady_clock::now();
     for (const auto stage : {ShutdownStage::kill_clients, ShutdownStage::kill_helpers, ShutdownStage::exit}) {
         std::this_thread::sleep_until(began +
                                       std::chrono::milliseconds(static_cast<int>(stage) * shutdown_slowdown));
         reached_shutdown_stage = static_cast<int>(stage);
     }
+
     report_unfinished_steps();
     ::_exit(1);
 }
@@ -97,12 +101,14 @@ std::shared_ptr<const void> shutdown_step(std::string what) {
 void run_or_abandon(std::chrono::milliseconds timeout, const std::function<void()>& work) {
     std::packaged_task<void()> task(work);
     const std::future<void> done = task.get_future();
+
     std::thread thread;
     try {
         thread = std::thread(std::move(task));
     } catch (const std::system_error&) { // No thread is left.
         return work();
     }
+
     if (done.wait_for(timeout) == std::future_status::ready)
         thread.join();
     else

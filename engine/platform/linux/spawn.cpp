@@ -85,6 +85,7 @@ void read_pipe(Descriptor& pipe, short events, std::string& text) {
         if (events & POLLHUP) pipe = Descriptor();
         return;
     }
+
     const std::size_t size = text.size();
     text.resize(size + static_cast<std::size_t>(available));
     const ssize_t count = ::read(pipe.get(), text.data() + size, text.size() - size);
@@ -115,10 +116,12 @@ RunResult run_to_exit(const CommandLine& command, const RunOptions& options) {
         return {.start_error = -child,
                 .failure = "did not start: " + std::generic_category().message(-child)};
     }
+
     const auto deadline = std::chrono::steady_clock::now() + options.timeout;
     RunResult result;
     int status = 0;
     bool exited = false;
+
     // This waits for the exit and not for the end of the output, because an agent that the command starts
     // can keep the pipes open.
     while (!exited && result.failure.empty()) {
@@ -127,6 +130,7 @@ RunResult run_to_exit(const CommandLine& command, const RunOptions& options) {
         exited = ::waitpid(child, &status, WNOHANG) != 0;
         read_pipe(output, pipes[0].revents, result.output);
         read_pipe(errors, pipes[1].revents, result.error_output);
+
         result.timed_out = !exited && std::chrono::steady_clock::now() >= deadline;
         if (std::max(result.output.size(), result.error_output.size()) > max_output_bytes) {
             result.failure = "printed more than 64 KiB";
@@ -139,6 +143,7 @@ RunResult run_to_exit(const CommandLine& command, const RunOptions& options) {
                                                : fmt::format("was killed by signal {}", WTERMSIG(status));
         }
     }
+
     if (!exited) {
         ::kill(options.has_own_group ? -child : child, SIGKILL);
         TEMP_FAILURE_RETRY(::waitpid(child, &status, 0));

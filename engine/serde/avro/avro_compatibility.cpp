@@ -51,6 +51,7 @@ private:
         constexpr std::size_t steps_per_pair = 10; // A pair also takes memory.
         steps_ += depth_ < max_depth ? steps_per_pair : max_steps;
         if (steps_ > max_steps) return true; // run() reports it.
+
         // A pair counts as compatible while it is being compared, which ends the recursion.
         const auto [verdict, is_new] = verdicts_.try_emplace({reader, writer, probing_}, true);
         if (is_new) {
@@ -63,17 +64,20 @@ private:
 
     bool compare(TypeIndex reader_index, TypeIndex writer_index) {
         const Type &reader = readers_[reader_index], &writer = writers_[writer_index];
+
         if (writer.kind == Kind::union_type) {
             bool all = true;
             for (const Member& branch : writer.members) all = reads(reader_index, branch.type) && all;
             return all;
         }
         if (reader.kind == Kind::union_type) return union_reads(reader, writer_index);
+
         if (!matches(reader, writer)) return report_mismatch(reader, writer);
         if (reader.kind == Kind::array || reader.kind == Kind::map)
             return reads(reader.element, writer.element);
         if (reader.kind == Kind::record) return record_reads(reader, writer);
         if (reader.kind == Kind::enumeration) return enum_reads(reader, writer);
+
         if (reader.size == writer.size) return true;
         return report("FIXED_SIZE_MISMATCH",
                       fmt::format("The size of {} is {} in the {} schema and {} in the {} one.",
@@ -112,11 +116,13 @@ private:
         std::size_t candidates = 0;
         for (const Member& branch : reader.members)
             if (matches(readers_[branch.type], writer)) ++candidates;
+
         for (const Member& branch : reader.members) {
             const Type& type = readers_[branch.type];
             if (matches(type, writer)) {
                 // The cause inside the only candidate helps more than "a branch is missing".
                 if (candidates == 1) return reads(branch.type, writer_index);
+
                 const bool was_probing = std::exchange(probing_, true);
                 const bool readable = reads(branch.type, writer_index);
                 probing_ = was_probing;
@@ -126,6 +132,7 @@ private:
                 for (const Member& field : type.members) find_source(field, writer);
             }
         }
+
         return report("MISSING_UNION_BRANCH",
                       fmt::format("No branch of the {} union {} can read the {} type {}.", reader_age_,
                                   list_members(reader), writer_age_, writer.name()),
@@ -142,6 +149,7 @@ private:
             all = field_reads(field, writer) && all;
             path_.resize(path_size);
         }
+
         return all;
     }
 
@@ -150,6 +158,7 @@ private:
     std::optional<std::uint32_t> find_source(const Member& field, const Type& writer) {
         steps_ += 1 + field.aliases.size();
         auto source = writer.find_member(field.name);
+
         for (const std::string& alias : field.aliases) {
             const auto aliased = writer.find_member(alias);
             if (aliased && source && found_.size() < max_reports) {
@@ -160,8 +169,10 @@ private:
                        fmt::format("Remove the {} {}.", backward_ ? "alias" : "field", alias));
                 probing_ = was_probing;
             }
+
             if (aliased) source = aliased;
         }
+
         return source;
     }
 
@@ -170,6 +181,7 @@ private:
             return reads(field.type, writer.members[*source].type);
         if (field.default_value) return true;
         if (probing_ || found_.size() >= max_reports) return false; // Saves formatting a message per field.
+
         return report(
             "READER_FIELD_MISSING_DEFAULT_VALUE",
             fmt::format("The field {} has no default in the {} schema and is missing from the {} one.",
@@ -180,11 +192,13 @@ private:
 
     bool enum_reads(const Type& reader, const Type& writer) {
         if (reader.has_default_symbol) return true;
+
         steps_ += writer.members.size();
         Type missing;
         for (const Member& symbol : writer.members)
             if (!reader.find_member(symbol.name)) missing.members.push_back(symbol);
         if (missing.members.empty()) return true;
+
         return report("MISSING_ENUM_SYMBOLS",
                       fmt::format("The {} enum {} lacks the symbols {}.", reader_age_, reader.name(),
                                   list_members(missing)),

@@ -107,9 +107,11 @@ private:
     void read_union(const Type& type, int depth) {
         const Member* branch = read_index(type);
         if (!branch) return;
+
         const Type& target = graph_[branch->type];
         if (!branch->wrapped && !(type.has_alternatives && has_unusual_form(target)))
             return read(target, depth);
+
         out_.open('{');
         out_.name(branch->name);
         read(target, depth + 1);
@@ -137,6 +139,7 @@ private:
     void read_blocks(const Type& type, int depth) {
         const bool map = type.kind == Kind::map;
         out_.open(map ? '{' : '[');
+
         while (can_continue()) {
             std::uint64_t left = read_block_count();
             if (left == 0) break;
@@ -145,6 +148,7 @@ private:
                 read(graph_[type.element], depth + 1);
             }
         }
+
         out_.close(map ? '}' : ']');
     }
 

@@ -50,6 +50,7 @@ std::string describe_expected(const Type& type, LogicalType logical_type) {
         write_temporal(example, type, 0);
         return "an integer or a string such as " + example.take();
     }
+
     if (type.kind == Kind::enumeration || type.kind == Kind::union_type)
         return "one of " + list_members(type);
     if (type.kind == Kind::fixed) return fmt::format("a string of {} bytes", type.size);
@@ -93,10 +94,12 @@ std::optional<std::string> to_latin1(std::string_view text) {
 std::optional<std::string> to_bytes(const Type& type, const Input& in) {
     const LogicalType logical_type = in.logical_type(type);
     if (in.kind() != JsonKind::string && logical_type != LogicalType::decimal) return std::nullopt;
+
     std::string text = in.text();
     if (logical_type == LogicalType::uuid)
         if (auto bytes = parse_uuid(text); !bytes || type.kind == Kind::fixed) return bytes;
     if (type.kind == Kind::string) return base::as_utf8(text);
+
     if (in.dialect != Dialect::record) return to_latin1(text);
     if (text.starts_with("0x")) return parse_hex(std::string_view(text).substr(2));
     if (logical_type == LogicalType::decimal) return parse_decimal(type, text);
@@ -132,6 +135,7 @@ bool append_scalar(std::string& out, const Type& type, const Input& in) {
     case Kind::bytes:
     case Kind::fixed: {
         if (in.dialect == Dialect::default_check) return in.kind() == JsonKind::string;
+
         const auto bytes = to_bytes(type, in);
         if (bytes) append_bytes(out, type.kind, *bytes);
         return bytes && (type.kind != Kind::fixed || bytes->size() == type.size);
@@ -199,6 +203,7 @@ private:
 
     bool write_blocks(const Type& type, const Input& in) {
         if (in.size() > 0) append_long(out_, in.size());
+
         for (std::uint32_t row = 0; row < in.size(); ++row) {
             const Input item = in.child(row);
             if (type.kind == Kind::map) {
@@ -207,6 +212,7 @@ private:
             }
             if (!write(graph_[type.element], item)) return false;
         }
+
         append_long(out_, 0);
         return true;
     }
@@ -215,10 +221,12 @@ private:
         constexpr std::uint32_t absent = UINT32_MAX;
         std::vector<std::uint32_t> rows(type.members.size(), absent);
         steps_ += rows.size();
+
         for (std::uint32_t row = 0; row < in.size(); ++row) {
             const Input value = in.child(row);
             const std::string name = value.name();
             if (!spend(value, name.size())) return false;
+
             if (const auto index = type.find_member(name)) {
                 rows[*index] = row;
             } else if (in.dialect == Dialect::record) {
@@ -226,6 +234,7 @@ private:
                                                excerpt(name), list_members(type)));
             }
         }
+
         for (std::size_t i = 0; i < rows.size(); ++i) {
             const Member& field = type.members[i];
             if (!(rows[i] == absent ? write_absent(type, field, in)
@@ -244,10 +253,12 @@ private:
                                      : fmt::format("the field \"{}\" is missing, and its default is invalid",
                                                    field.name));
         }
+
         const Type& type = graph_[field.type];
         const auto null = type.find_member("null");
         if (in.dialect != Dialect::record || type.kind != Kind::union_type || !null)
             return fail(in, fmt::format("the field \"{}\" is missing and has no default", field.name));
+
         append_long(out_, *null);
         return true;
     }
@@ -270,6 +281,7 @@ private:
             if (!spend(in, name.size())) return false;
             named = type.find_member(name);
         }
+
         if (!named) return write_plain_union(type, in);
         if (!type.has_alternatives)
             return write_plain_union(type, in) || write_branch(type, *named, in.child(0));
@@ -281,19 +293,23 @@ private:
         steps_ += type.members.size();
         std::size_t candidates = 0;
         Failure cause;
+
         for (const bool preferred : {true, false}) {
             for (std::uint32_t i = 0; i < type.members.size(); ++i) {
                 const bool same_form = graph_[type.members[i].type].json_kind() == in.kind();
                 if (preferred != (same_form || in.dialect != Dialect::record)) continue;
+
                 if (write_branch(type, i, in)) return true;
                 if (aborted_) return false;
                 if (same_form && ++candidates == 1) cause = failure_;
             }
         }
+
         if (candidates == 1) {
             failure_ = std::move(cause);
             return false;
         }
+
         fail_type(type, in);
         if (candidates > 1 && in.dialect == Dialect::record)
             failure_.message += " that fits none of them; write {\"TYPE\": value} to choose one";

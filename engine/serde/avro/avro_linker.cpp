@@ -24,6 +24,7 @@ public:
     std::optional<SchemaError> run() {
         for (TypeIndex i = 0; i < graph_.types.size(); ++i)
             if (is_named(graph_[i].kind)) definitions_.emplace(graph_[i].full_name, i);
+
         resolve(graph_.root);
         for (Type& type : graph_.types) {
             if (type.kind == Kind::array || type.kind == Kind::map) resolve(type.element);
@@ -33,11 +34,13 @@ public:
             index_members(type);
             if (error_) return error_;
         }
+
         check_redefinitions();
         for (const bool with_imports : {false, true}) {
             visited_.assign(graph_.types.size(), false);
             check_depth(graph_.root, 1, with_imports);
         }
+
         compute_min_depths();
         return error_;
     }
@@ -51,6 +54,7 @@ private:
     void resolve(TypeIndex& index) {
         const Type& type = graph_[index];
         if (type.kind != Kind::reference && !is_named(type.kind)) return;
+
         auto found = definitions_.find(type.full_name);
         if (found == definitions_.end()) {
             // A simple name may also mean a type without a namespace, unless that is defined later.
@@ -60,6 +64,7 @@ private:
                 (found->second > index && graph_[found->second].document == type.document))
                 return fail(type, type.node, describe_unknown(type, written));
         }
+
         index = found->second;
     }
 
@@ -78,12 +83,14 @@ private:
         const auto count = [&](JsonKind kind) -> std::size_t& {
             return branches_by_json_kind[static_cast<std::size_t>(kind)];
         };
+
         for (Member& branch : type.members) {
             const Type& target = graph_[branch.type];
             if (target.kind == Kind::union_type) fail(type, branch.node, "a union cannot contain a union");
             branch.name = target.name();
             ++count(target.json_kind());
         }
+
         type.has_alternatives = type.members.size() - count(JsonKind::null) > 1;
         for (Member& branch : type.members) {
             const JsonKind kind = graph_[branch.type].json_kind();
@@ -97,6 +104,7 @@ private:
         std::iota(order.begin(), order.end(), 0U);
         std::sort(order.begin(), order.end(),
                   [&](auto a, auto b) { return type.members[a].name < type.members[b].name; });
+
         for (std::size_t i = 1; i < order.size(); ++i) {
             const Member &a = type.members[order[i - 1]], &b = type.members[order[i]];
             if (a.name == b.name) {
@@ -124,6 +132,7 @@ private:
         for (TypeIndex i = 0; i < graph_.types.size() && !error_; ++i) {
             const Type& type = graph_[i];
             if (!is_named(type.kind) || definitions_[type.full_name] == i) continue;
+
             std::string& first = first_texts[type.full_name];
             if (first.empty() && !graph_.is_imported(graph_[definitions_[type.full_name]]) &&
                 has_forward_reference(definitions_[type.full_name]))
@@ -138,11 +147,13 @@ private:
     void check_depth(TypeIndex index, int depth, bool with_imports) {
         const Type& type = graph_[index];
         if (error_ || visited_[index] || (!with_imports && graph_.is_imported(type))) return;
+
         visited_[index] = true;
         if (depth > max_type_depth) {
             return fail(type, type.node,
                         fmt::format("types are nested deeper than the limit of {} levels", max_type_depth));
         }
+
         if (type.kind == Kind::array || type.kind == Kind::map)
             check_depth(type.element, depth + 1, with_imports);
         if (has_member_types(type))
@@ -155,17 +166,21 @@ private:
         std::vector<std::vector<TypeIndex>> users(graph_.types.size());
         std::vector<std::uint32_t> missing(graph_.types.size());
         std::vector<TypeIndex> queue;
+
         for (TypeIndex i = 0; i < graph_.types.size(); ++i) {
             Type& type = graph_.types[i];
             if (has_member_types(type))
                 for (const Member& member : type.members) users[member.type].push_back(i);
+
             if (type.kind == Kind::record) missing[i] = static_cast<std::uint32_t>(type.members.size());
             if (type.kind == Kind::union_type || (type.kind == Kind::enumeration && type.members.empty()))
                 missing[i] = 1;
             if (missing[i] > 0) continue;
+
             type.min_depth = 1;
             queue.push_back(i);
         }
+
         for (std::size_t next = 0; next < queue.size(); ++next) {
             for (const TypeIndex user : users[queue[next]]) {
                 if (missing[user] == 0 || --missing[user] > 0) continue;

@@ -111,6 +111,7 @@ private:
 
     TypeIndex parse_type(NodeIndex node, std::string_view space) {
         if (error_) return 0;
+
         Type type{.document = document_, .node = node};
         const JsonKind form = json_.node(node).kind;
         if (form == JsonKind::string) {
@@ -124,6 +125,7 @@ private:
         } else {
             fail(node, "a type must be a name in quotes, an array or an object");
         }
+
         graph_.types.push_back(std::move(type));
         return static_cast<TypeIndex>(graph_.types.size() - 1);
     }
@@ -140,11 +142,14 @@ private:
     void parse_object(Type& type, std::string_view space) {
         const auto name_node = require(type.node, "type");
         if (!name_node) return;
+
         const std::string name = read_name(*name_node);
         const auto kind = find_kind(name == "error" ? "record" : name);
         if (!kind || kind == Kind::union_type) return parse_type_name(type, *name_node, space);
+
         type.kind = *kind;
         if (is_named(type.kind)) parse_full_name(type, space);
+
         if (kind == Kind::record) {
             for (const NodeIndex field : read_array(require(type.node, "fields")))
                 type.members.push_back(parse_field(field, namespace_of(type.full_name)));
@@ -159,24 +164,29 @@ private:
             if (const auto element = require(type.node, kind == Kind::array ? "items" : "values"))
                 type.element = parse_type(*element, space);
         }
+
         parse_logical_type(type);
     }
 
     void parse_full_name(Type& type, std::string_view enclosing) {
         const auto node = require(type.node, "name");
         if (!node) return;
+
         const auto declared = string_member(json_, type.node, "namespace");
         const std::string name = read_name(*node);
         type.full_name = qualify(name, declared ? *declared : enclosing);
         if (type.full_name.rfind('.') == 0) type.full_name.erase(0, 1);
+
         const std::string_view space = namespace_of(type.full_name);
         const NodeIndex space_node = declared == space ? *json_.member(type.node, "namespace") : *node;
         if (space.size() > max_name_bytes)
             return fail(space_node, fmt::format("a namespace is longer than {} bytes", max_name_bytes));
+
         check_name(*node, simple_name(name));
         for (const std::string& part : base::split(space, '.')) check_name(space_node, part);
         if (const auto kind = find_kind(type.full_name); kind && is_primitive(*kind))
             fail(*node, name + " is a primitive type and cannot be redefined");
+
         type.aliases = parse_aliases(type.node, space);
         for (const std::string& alias : type.aliases) check_name(type.node, simple_name(alias));
     }
@@ -194,10 +204,12 @@ private:
     Member parse_field(NodeIndex node, std::string_view space) {
         const auto name = require(node, "name"), type = require(node, "type");
         if (!name || !type || error_) return {};
+
         Member field{.name = read_name(*name), .node = node, .default_value = json_.member(node, "default")};
         check_name(*name, field.name);
         field.type = parse_type(*type, space);
         field.aliases = parse_aliases(node, {});
+
         if (const auto order = json_.member(node, "order")) {
             const std::string text = base::lower_case(json_.value(*order));
             if (text != "ascending" && text != "descending" && text != "ignore")
@@ -225,13 +237,16 @@ private:
             type.logical_type = known.logical_type;
             type.scale = known.scale;
         }
+
         const bool fixed = type.kind == Kind::fixed;
         if (name == "uuid" && fixed && type.size == 16) type.logical_type = LogicalType::uuid;
         if (name != "decimal" || (!fixed && type.kind != Kind::bytes)) return;
+
         const auto scale = read_size(type.node, "scale");
         if (!scale && json_.member(type.node, "scale")) return;
         type.scale = scale.value_or(0);
         type.precision = read_size(type.node, "precision").value_or(0);
+
         if (fixed &&
             (type.size > max_decimal_bytes || type.precision > std::log10(2.0) * (8.0 * type.size - 1)))
             return;
@@ -254,12 +269,14 @@ std::string without_comments(std::string text) {
         if (c == '"') in_string = !in_string;
         if (c == '\\') ++i;
         if (c != '/' || in_string) continue;
+
         const bool block = text[i + 1] == '*';
         const std::size_t end = text.find(block ? "*/" : "\n", i + 2);
         if (block ? end == std::string::npos : text[i + 1] != '/') break;
         for (std::size_t at = i; at < text.size() && at < (block ? end + 2 : end); ++at)
             if (text[at] != '\n') text[at] = ' ';
     }
+
     return text;
 }
 
@@ -270,12 +287,14 @@ std::optional<SchemaError> parse_document(TypeGraph& graph, const std::string& r
     auto json = parse_json(without_comments(text));
     if (!json) return in_reference(reference_name, json.error());
     graph.documents.push_back({reference_name, std::move(*json)});
+
     std::size_t values = 0;
     for (const Document& document : graph.documents) values += document.json.size();
     if (values > max_json_values) {
         return SchemaError{
             fmt::format("the schema and its references exceed the limit of {} JSON values", max_json_values)};
     }
+
     return DocumentParser(graph, validation).run();
 }
 

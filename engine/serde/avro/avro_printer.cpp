@@ -23,6 +23,7 @@ constexpr std::string_view type_attributes[] = {"default", "type",    "name",  "
 /// Quotes a string with the escapes that Jackson chooses.
 std::string java_string(std::string_view text) {
     constexpr std::string_view special = "\"\\\n\t\r\b\f", escapes = "\"\\ntrbf";
+
     std::string out = "\"";
     for (const char c : base::as_utf8(text)) {
         if (const auto at = special.find(c); at != std::string_view::npos)
@@ -38,12 +39,14 @@ std::string java_string(std::string_view text) {
 /// Formats a number as Double.toString() does.
 std::string java_double(double value) {
     if (!std::isfinite(value)) return std::string(non_finite_json(value));
+
     const bool plain = value == 0 || (std::abs(value) >= 1e-3 && std::abs(value) < 1e7);
     char buffer[40];
     const std::string text(buffer,
                            std::to_chars(buffer, std::end(buffer), value,
                                          plain ? std::chars_format::fixed : std::chars_format::scientific)
                                .ptr);
+
     const std::size_t exponent = text.find('e');
     const std::string mantissa = text.substr(0, exponent) + (text.find('.') == std::string::npos ? ".0" : "");
     return plain ? mantissa : fmt::format("{}E{}", mantissa, std::stoi(text.substr(exponent + 1)));
@@ -85,10 +88,12 @@ private:
         if (is_named(type.kind) && !begin_definition(index))
             return out_.text(relative_name(type.full_name, space));
         if (type.kind == Kind::union_type) return print_members(type, space);
+
         const JsonTree& json = graph_.json_of(type);
         const auto properties = properties_of(
             json, type.node, std::span(type_attributes).subspan(type.kind == Kind::enumeration ? 0 : 1));
         if (is_primitive(type.kind) && properties.empty()) return out_.text(type.name());
+
         out_.open('{');
         if (is_named(type.kind)) {
             print_name(type, space);
@@ -100,6 +105,7 @@ private:
             out_.name(type.kind == Kind::array ? "items" : "values");
             print_type(type.element, space);
         }
+
         print_properties(json, properties);
         print_aliases(type.aliases, namespace_of(type.full_name));
         out_.close('}');
@@ -110,6 +116,7 @@ private:
             print_attribute("name", type.full_name);
             return print_attribute("type", name_of(type.kind));
         }
+
         const JsonTree& json = graph_.json_of(type);
         print_attribute("type", *string_member(json, type.node, "type")); // It may be "error".
         print_attribute("name", simple_name(type.full_name));
@@ -143,9 +150,11 @@ private:
         print_attribute("name", field.name);
         out_.name("type");
         print_type(field.type, space);
+
         if (form_ == Form::parsing_canonical) return out_.close('}');
         if (const auto doc = string_member(json, field.node, "doc"); doc && has_docs_and_aliases())
             print_attribute("doc", *doc);
+
         if (field.default_value) {
             out_.name("default");
             if (const auto number = quoted_float_default(graph_[field.type], json, *field.default_value))
@@ -153,9 +162,11 @@ private:
             else
                 print_json(json, *field.default_value);
         }
+
         const std::string order =
             base::lower_case(string_member(json, field.node, "order").value_or("ascending"));
         if (order != "ascending") print_attribute("order", order);
+
         print_aliases(field.aliases, {});
         print_properties(json, properties_of(json, field.node, field_attributes));
         out_.close('}');
@@ -175,15 +186,18 @@ private:
     std::vector<NodeIndex> properties_of(const JsonTree& json, NodeIndex object,
                                          std::span<const std::string_view> attributes) const {
         if (form_ == Form::parsing_canonical) return {};
+
         std::vector<NodeIndex> nodes, sorted;
         std::map<std::string, std::size_t> positions;
         for (std::uint32_t row = 0; row < json.node(object).child_count; ++row) {
             std::string name = json.name(json.child(object, row));
             if (std::find(attributes.begin(), attributes.end(), name) != attributes.end()) continue;
+
             const std::size_t position = positions.emplace(std::move(name), nodes.size()).first->second;
             nodes.resize(positions.size());
             nodes[position] = json.child(object, row);
         }
+
         if (form_ == Form::registered) return nodes;
         for (const auto& [name, position] : positions) sorted.push_back(nodes[position]);
         return sorted;
@@ -199,17 +213,20 @@ private:
     void print_json(const JsonTree& json, NodeIndex node) {
         const JsonKind kind = json.node(node).kind;
         if (kind == JsonKind::string) return out_.raw(java_string(json.value(node)));
+
         if (kind == JsonKind::object) {
             out_.open('{');
             print_properties(json, properties_of(json, node, {}));
             return out_.close('}');
         }
+
         if (kind == JsonKind::array) {
             out_.open('[');
             for (std::uint32_t row = 0; row < json.node(node).child_count; ++row)
                 print_json(json, json.child(node, row));
             return out_.close(']');
         }
+
         const std::string_view raw = json.raw(node);
         if (kind == JsonKind::number && raw.find_first_of(".eE") != std::string_view::npos)
             if (const auto number = parse_number<double>(raw)) return out_.raw(java_double(*number));

@@ -25,12 +25,14 @@ public:
         constexpr int max_values = 100'000, usual_values = 500, usual_depth = 7;
         if (++values_ > max_values || depth > max_json_depth || out_.size() + type.size > max_sample_bytes)
             return false;
+
         const bool minimal = depth > usual_depth || values_ > usual_values;
         if (type.kind == Kind::union_type) {
             const std::uint32_t index = choose_branch(type, minimal);
             append_long(out_, index);
             return write(graph_[type.members[index].type], field, depth + 1);
         }
+
         if (type.kind == Kind::record) {
             for (const Member& member : type.members)
                 if (!write(graph_[member.type], member.name, depth + 1)) return false;
@@ -45,6 +47,7 @@ public:
         } else {
             write_scalar(type, field);
         }
+
         return true;
     }
 
@@ -54,10 +57,12 @@ private:
     /// With `minimal`, it takes a flattest branch, which ends any recursion.
     std::uint32_t choose_branch(const Type& type, bool minimal) {
         values_ += type.members.size() / 16; // Scanning a large union is work too.
+
         std::uint32_t chosen = 0, total_weight = 0;
         for (std::uint32_t i = 0; i < type.members.size(); ++i) {
             const Type& branch = graph_[type.members[i].type];
             if (branch.min_depth == 0 || (minimal && branch.min_depth >= type.min_depth)) continue;
+
             const std::uint32_t weight = branch.kind == Kind::null ? 1 : 4;
             total_weight += weight;
             if (rng_.chance(weight, total_weight)) chosen = i;
@@ -92,12 +97,14 @@ private:
             const auto id = base::Uuid::random(rng_);
             return type.kind == Kind::string ? id.canonical_text() : std::string(base::as_text(id.bytes));
         }
+
         if (type.logical_type == LogicalType::decimal) {
             const auto amount = parse_decimal(
                 type, fmt::format("{:.{}f}", sample_double(rng_, field), std::min(type.scale, 2U)));
             return amount ? *amount : *parse_decimal(type, fmt::format("{}e-{}", below(10), type.scale));
         }
         if (type.kind == Kind::string) return sample_string(rng_, field);
+
         std::string random(type.kind == Kind::fixed ? type.size : 8, '\0');
         for (char& c : random) c = static_cast<char>(rng_.next());
         return random;
@@ -117,6 +124,7 @@ SchemaResult<std::string> sample(const TypeGraph& graph, base::Rng& rng) {
         return SchemaError{
             "no value matches the schema: a record requires itself, or an enum or union is empty"};
     }
+
     ValueSampler sampler(graph, rng);
     if (sampler.write(root, simple_name(root.full_name), 0)) {
         ByteReader in(base::as_bytes(sampler.bytes()));
@@ -124,6 +132,7 @@ SchemaResult<std::string> sample(const TypeGraph& graph, base::Rng& rng) {
         decode(graph, in, out);
         if (in.ok() && !out.full()) return {boost::system::in_place_value, out.take()};
     }
+
     return SchemaError{"the values of the schema are too large for a sample"};
 }
 

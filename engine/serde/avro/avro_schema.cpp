@@ -11,6 +11,7 @@ SchemaResult<std::shared_ptr<const AvroSchema>> AvroSchema::parse(const SchemaSo
     for (const auto& [name, text] : source.dependencies)
         if (auto error = avro::parse_document(graph, name, text, validation)) return *error;
     if (auto error = avro::parse_document(graph, {}, source.text, validation)) return *error;
+
     if (auto error = avro::link(graph)) return *error;
     if (validation == avro::Validation::strict)
         if (auto error = avro::check_defaults(graph)) return *error;

@@ -91,19 +91,23 @@ private:
 std::optional<std::string> unscaled_digits(std::string_view text, std::int64_t scale) {
     const std::size_t e = text.find_first_of("eE");
     std::string digits(text.substr(0, e));
+
     if (e != std::string_view::npos) {
         text.remove_prefix(e + 1);
         const auto exponent = parse_number<std::int32_t>(text.substr(text.starts_with('+') ? 1 : 0));
         if (!exponent) return std::nullopt;
         scale += *exponent;
     }
+
     if (const std::size_t dot = digits.find('.'); dot != std::string::npos) {
         digits.erase(dot, 1);
         scale -= static_cast<std::int64_t>(digits.size() - dot);
     }
+
     if (digits.empty() || digits.find_first_not_of(decimal_digits) != std::string::npos) return std::nullopt;
     digits.erase(0, digits.find_first_not_of('0'));
     if (digits.empty()) return digits;
+
     for (; scale < 0 && digits.back() == '0'; ++scale) digits.pop_back();
     if (scale < 0 || digits.size() + static_cast<std::size_t>(scale) > max_decimal_digits)
         return std::nullopt;
@@ -148,10 +152,12 @@ void write_temporal(JsonWriter& out, const Type& type, std::int64_t value) {
     constexpr std::int64_t year_1 = -719'162, year_10000 = 2'932'897; // In days since the epoch.
     const bool has_date = type.logical_type != LogicalType::time,
                has_time = type.logical_type != LogicalType::date;
+
     std::int64_t days = value;
     const std::int64_t fraction = take_remainder(days, power_of_ten(type.scale));
     const std::int64_t seconds = has_time ? take_remainder(days, seconds_per_day) : 0;
     if (has_date ? days < year_1 || days >= year_10000 : days != 0) return out.integer(value);
+
     char text[40];
     char* at = text;
     if (has_date) {
@@ -160,12 +166,14 @@ void write_temporal(JsonWriter& out, const Type& type, std::int64_t value) {
         at = put_digits(at, '-', static_cast<unsigned>(date.month()), 2);
         at = put_digits(at, '-', static_cast<unsigned>(date.day()), 2);
     }
+
     if (has_time) {
         at = put_digits(at, has_date ? 'T' : '"', seconds / 3600, 2);
         at = put_digits(at, ':', seconds / 60 % 60, 2);
         at = put_digits(at, ':', seconds % 60, 2);
         at = put_digits(at, '.', fraction, type.scale); // With a fixed width, the texts sort by time.
     }
+
     if (type.logical_type == LogicalType::timestamp) *at++ = 'Z';
     *at++ = '"';
     out.raw({text, at});
@@ -174,19 +182,23 @@ void write_temporal(JsonWriter& out, const Type& type, std::int64_t value) {
 std::optional<std::int64_t> parse_temporal(const Type& type, std::string_view text) {
     TimeScanner in(text);
     std::int64_t seconds = 0;
+
     if (type.logical_type != LogicalType::time) {
         const std::int64_t days = in.days();
         if (type.logical_type == LogicalType::date) return in.finished() ? std::optional(days) : std::nullopt;
         in.expect("Tt ");
         seconds = days * seconds_per_day;
     }
+
     seconds += in.seconds();
     std::int64_t fraction = in.fraction(type.scale);
     if (type.logical_type == LogicalType::timestamp) seconds -= in.offset_seconds();
+
     if (seconds < 0) { // Otherwise the product overflows for the lowest values.
         ++seconds;
         fraction -= power_of_ten(type.scale);
     }
+
     std::int64_t value = 0;
     if (!in.finished() || __builtin_mul_overflow(seconds, power_of_ten(type.scale), &value) ||
         __builtin_add_overflow(value, fraction, &value))
@@ -196,10 +208,12 @@ std::optional<std::int64_t> parse_temporal(const Type& type, std::string_view te
 
 void write_decimal(JsonWriter& out, const Type& type, base::Bytes bytes) {
     if (bytes.empty() || bytes.size() > max_decimal_bytes) return out.hex(bytes);
+
     base::Byte magnitude[max_decimal_bytes];
     std::span<base::Byte> rest(magnitude, std::copy(bytes.begin(), bytes.end(), magnitude));
     const bool negative = bytes.front() >= 0x80;
     if (negative) negate(rest);
+
     char text[max_decimal_digits + 3];
     char* at = std::end(text);
     for (std::uint32_t count = 0; !rest.empty() || count <= type.scale; ++count) {
@@ -209,10 +223,12 @@ void write_decimal(JsonWriter& out, const Type& type, base::Bytes bytes) {
             byte = static_cast<base::Byte>(value / 10);
             remainder = value % 10;
         }
+
         if (count > 0 && count == type.scale) *--at = '.';
         *--at = static_cast<char>('0' + remainder);
         while (!rest.empty() && rest.front() == 0) rest = rest.subspan(1);
     }
+
     if (negative) *--at = '-';
     out.raw({at, std::end(text)});
 }
@@ -221,6 +237,7 @@ std::optional<std::string> parse_decimal(const Type& type, std::string_view text
     const bool negative = text.starts_with('-');
     const auto digits = unscaled_digits(text.substr(negative ? 1 : 0), type.scale);
     if (!digits || digits->size() > type.precision) return std::nullopt;
+
     // The parser has checked that a fixed is large enough for the precision.
     std::vector<base::Byte> bytes(type.kind == Kind::fixed ? type.size : digits->size() / 2 + 1);
     for (const char digit : *digits) {
@@ -230,6 +247,7 @@ std::optional<std::string> parse_decimal(const Type& type, std::string_view text
             bytes[i] = static_cast<base::Byte>(carry);
         }
     }
+
     if (negative) negate(bytes);
     base::Bytes rest = bytes;
     while (type.kind != Kind::fixed && rest.size() > 1 && rest[0] == (rest[1] < 0x80 ? 0 : 0xff))
@@ -239,6 +257,7 @@ std::optional<std::string> parse_decimal(const Type& type, std::string_view text
 
 void write_uuid(JsonWriter& out, base::Bytes bytes) {
     constexpr std::string_view digits = "0123456789abcdef";
+
     char text[36];
     char* at = text;
     for (std::size_t i = 0; i < 16; ++i) {
@@ -260,6 +279,7 @@ std::optional<std::string> parse_uuid(std::string text) {
 
 std::optional<std::string> parse_hex(std::string_view digits) {
     if (digits.size() % 2 != 0) return std::nullopt;
+
     std::string bytes;
     for (; !digits.empty(); digits.remove_prefix(2)) {
         base::Byte byte = 0;

@@ -39,6 +39,7 @@ public:
         DocumentNode node;
         const char first = peek();
         node.line = line_;
+
         if (first == '"') {
             node.kind = NodeKind::string;
             node.text = string();
@@ -54,6 +55,7 @@ public:
                                                        : NodeKind::number;
             rest_.remove_prefix(node.text.size());
         }
+
         return node;
     }
 
@@ -180,8 +182,10 @@ private:
     static void merge(const YAML::Mark& mark, DocumentNode& map, std::size_t index) {
         DocumentNode merged = std::move(map.children[index]);
         map.children.erase(map.children.begin() + static_cast<std::ptrdiff_t>(index));
+
         std::set<std::string> keys;
         for (const DocumentNode& child : map.children) keys.insert(child.key);
+
         for (DocumentNode& source :
              merged.kind == NodeKind::list ? std::span(merged.children) : std::span(&merged, 1)) {
             if (source.kind != NodeKind::map) throw YAML::Exception(mark, "the merge key << takes maps");
@@ -194,6 +198,7 @@ private:
             charge_copy(mark, node, 0);
             anchors_[anchor] = node;
         }
+
         if (open_.empty()) {
             if (node.kind == NodeKind::null) return;
             if (root.kind != NodeKind::null)
@@ -201,6 +206,7 @@ private:
             root = std::move(node);
             return;
         }
+
         OpenNode& parent = open_.back();
         if (parent.node.kind == NodeKind::map && !parent.key) {
             if (node.kind == NodeKind::list || node.kind == NodeKind::map)
@@ -208,6 +214,7 @@ private:
             parent.key = std::move(node);
             return;
         }
+
         if (auto key = std::exchange(parent.key, std::nullopt)) {
             node.key = std::move(key->text);
             node.line = key->line;
@@ -243,6 +250,7 @@ base::Result<DocumentNode, SyntaxError> parse_yaml_tree(std::string_view text, c
     if (const auto at = std::min(text.find("%TAG"), text.find('\0')); at != std::string_view::npos)
         return SyntaxError{line_at(text, at), "the file must be UTF-8, without a %TAG directive."};
     if (has_too_many_values(text, options)) return SyntaxError{1, "the file has too many values."};
+
     try {
         std::istringstream stream{std::string(text)};
         YAML::Parser parser(stream);

@@ -26,6 +26,7 @@ bool is_plain_word(std::string_view text) {
     const auto is_safe = [&](char c) {
         return is_letter(c) || (c >= '0' && c <= '9') || c == '.' || c == '-' || c == '/' || c == ':';
     };
+
     constexpr std::string_view reserved[] = {"true", "false", "null", "yes", "no", "on", "off", "y", "n"};
     return !text.empty() && is_letter(text.front()) && text.back() != ':' &&
            std::ranges::all_of(text, is_safe) && std::ranges::count(reserved, base::lower_case(text)) == 0;
@@ -51,6 +52,7 @@ void append_json_node(std::string& out, const DocumentNode& node, const std::str
         out += one_line_text(node, DocumentFormat::json);
         return;
     }
+
     const bool is_map = node.kind == DocumentNode::Kind::map;
     out += is_map ? '{' : '[';
     for (const DocumentNode& child : node.children) {
@@ -67,6 +69,7 @@ void append_yaml_block(std::string& out, const DocumentNode& node, const std::st
     for (const DocumentNode& child : node.children) {
         if (&child != &node.children.front()) out += indent;
         out += is_map ? string_literal(child.key, DocumentFormat::yaml) + ':' : std::string("-");
+
         if (fits_on_one_line(child)) {
             out += ' ' + one_line_text(child, DocumentFormat::yaml) + '\n';
         } else {

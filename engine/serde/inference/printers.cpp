@@ -63,6 +63,7 @@ public:
         std::vector<std::string> branches;
         if (optional || shape.has(JsonKind::null)) branches.emplace_back(R"("null")");
         const std::size_t nulls = branches.size();
+
         if (shape.has(JsonKind::boolean)) branches.emplace_back(R"("boolean")");
         if (shape.has(JsonKind::number))
             branches.emplace_back(shape.fractional ? R"("double")" : R"("long")");
@@ -71,6 +72,7 @@ public:
             branches.push_back(
                 fmt::format(R"({{"type":"array","items":{}}})", type(shape.items[0], name, false)));
         }
+
         // A string is the best guess if no value was seen.
         if (shape.has(JsonKind::string) || branches.size() == nulls) branches.emplace_back(R"("string")");
         return branches.size() == 1 ? branches[0] : fmt::format("[{}]", fmt::join(branches, ","));
@@ -80,6 +82,7 @@ private:
     std::string object(const Shape& shape, std::string_view name) {
         for (const Shape& member : shape.members)
             if (identifier(member.name) != member.name) return map(shape, name);
+
         const std::string record = records_.take(pascal_case(name));
         std::vector<std::string> fields;
         for (const Shape& member : shape.members) {
@@ -88,6 +91,7 @@ private:
                                          type(member, member.name, optional),
                                          optional ? R"(,"default":null)" : ""));
         }
+
         return fmt::format(R"({{"type":"record","name":"{}",{}"fields":[{}]}})", record,
                            package_.empty() ? "" : fmt::format(R"("namespace":"{}",)", package_),
                            fmt::join(fields, ","));
@@ -128,6 +132,7 @@ private:
             uses_value_ = true;
             return "google.protobuf.Value";
         }
+
         if (kind == JsonKind::array) return "repeated " + type(shape.items[0], name, true);
         if (kind == JsonKind::object) return message(shape, name);
         if (kind == JsonKind::number) return shape.fractional ? "double" : "int64";
@@ -138,18 +143,22 @@ private:
         std::string name = names_.take(pascal_case(wanted)), body;
         const std::size_t index = messages_.size();
         messages_.emplace_back();
+
         UniqueNames fields;
         int number = 0;
         for (const Shape& member : shape.members) {
             const std::string field = fields.take(identifier(member.name));
+
             // By default, the JSON name of "user_id" is "userId".
             const bool same_in_json = field == member.name && field.find('_') == std::string::npos;
             const bool scalar = single_kind(member) > JsonKind::array;
             const bool optional = scalar && (shape.is_optional(member) || member.has(JsonKind::null));
+
             body += fmt::format(
                 "  {}{} {} = {}{};\n", optional ? "optional " : "", type(member, member.name, false), field,
                 ++number, same_in_json ? "" : fmt::format(" [json_name = {}]", json_string(member.name)));
         }
+
         messages_[index] = fmt::format("\nmessage {} {{\n{}}}\n", name, body);
         return name;
     }
@@ -162,21 +171,25 @@ private:
 /// Returns the members of a JSON Schema, without the braces.
 std::string json_keywords(const Shape& shape) {
     if (shape.kinds.size() == shape.kinds.count(JsonKind::null)) return ""; // No type is known.
+
     std::vector<std::string> types, properties, required;
     for (const JsonKind kind : shape.kinds) {
         const bool integer = kind == JsonKind::number && !shape.fractional;
         types.push_back(json_string(integer ? "integer" : name_of(static_cast<json_schema::Type>(kind))));
     }
+
     std::string text =
         R"("type":)" + (types.size() == 1 ? types[0] : fmt::format("[{}]", fmt::join(types, ",")));
     if (shape.has(JsonKind::array)) text += fmt::format(R"(,"items":{{{}}})", json_keywords(shape.items[0]));
     if (shape.members.empty()) return text;
+
     for (const Shape& member : shape.members) {
         properties.push_back(fmt::format("{}:{{{}}}", json_string(member.name), json_keywords(member)));
         if (!shape.is_optional(member)) required.push_back(json_string(member.name));
     }
     text += fmt::format(R"(,"properties":{{{}}})", fmt::join(properties, ","));
     if (!required.empty()) text += fmt::format(R"(,"required":[{}])", fmt::join(required, ","));
+
     // Only a closed object can get another property under the default compatibility level.
     return text + R"(,"additionalProperties":false)";
 }

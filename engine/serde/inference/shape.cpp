@@ -14,16 +14,19 @@ constexpr int max_shape_depth = 24;
 /// Adds the value at `node` to `shape`. Returns false if that exceeds a limit.
 bool observe(Shape& shape, const JsonTree& tree, std::uint32_t node, int depth, std::size_t& fields) {
     if (depth > max_shape_depth || (shape.count++ == 0 && ++fields > max_fields)) return false;
+
     const JsonKind kind = tree.node(node).kind;
     shape.kinds.insert(kind);
     if (kind == JsonKind::object) ++shape.objects;
     if (kind == JsonKind::array) shape.items.resize(1);
+
     if (kind == JsonKind::number) {
         const std::string_view text = tree.raw(node);
         std::int64_t integer = 0;
         const auto [end, error] = std::from_chars(text.begin(), text.end(), integer);
         if (error != std::errc() || end != text.end()) shape.fractional = true;
     }
+
     std::set<std::string> names;
     for (std::uint32_t row = 0; row < tree.node(node).child_count; ++row) {
         const std::uint32_t child = tree.child(node, row);
@@ -60,6 +63,7 @@ namespace serde {
 SchemaResult<std::string> infer_schema(SchemaType type, std::string_view name,
                                        std::span<const std::string> values) {
     if (values.empty()) return SchemaError{"there are no records to infer a schema from"};
+
     inference::Shape shape;
     std::size_t fields = 0;
     for (std::size_t i = 0; i < values.size(); ++i) {
@@ -72,7 +76,9 @@ SchemaResult<std::string> infer_schema(SchemaType type, std::string_view name,
                                            inference::max_fields, inference::max_shape_depth)};
         }
     }
+
     if (type == SchemaType::protobuf) return {boost::system::in_place_value, to_protobuf(shape, name)};
+
     const auto tree =
         parse_json(type == SchemaType::avro ? to_avro(shape, name) : to_json_schema(shape, name));
     if (!tree) return tree.error();

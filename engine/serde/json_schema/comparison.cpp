@@ -28,11 +28,13 @@ bool Comparison::reads(const Term& reader, const Term& writer) {
         verdict.reused = true;
         return verdict.compatible;
     }
+
     budget_.spend(10);
     const std::size_t decided_before = compatible_.size();
     Verdict* const outer = std::exchange(deciding_, &verdict);
     apply_rules(*this, reader, writer);
     deciding_ = outer;
+
     if (verdict.compatible) {
         compatible_.push_back(entry);
     } else if (verdict.reused) {
@@ -49,6 +51,7 @@ void Comparison::require(const Term& reader, const Term& writer, std::string_vie
         return;
     }
     if (reads(reader, writer) || std::exchange(verdicts_.at({reader, writer}).explained, true)) return;
+
     const Budget::Level level(budget_);
     const std::size_t size = path_.size();
     path_ = path_to(step);
@@ -61,11 +64,13 @@ void Comparison::report(std::string_view rule, std::string_view step, const Word
     budget_.spend(4);
     if (deciding_) deciding_->compatible = false;
     if (deciding_ || found_.size() == 100) return;
+
     const bool backward = direction_ == Direction::backward;
     const auto fill = [&](std::string_view text) {
         return fmt::format(fmt::runtime(text), backward ? "new" : "old", backward ? "old" : "new",
                            excerpt(first), excerpt(second));
     };
+
     const std::string path = path_to(step);
     found_.push_back({std::string(rule), path == "#" ? "#/" : path, fill(wording.message),
                       fill(backward ? wording.backward_remedy : wording.forward_remedy)});

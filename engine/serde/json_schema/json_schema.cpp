@@ -17,6 +17,7 @@ std::string with_short_escapes(std::string_view json) {
     for (std::size_t at = 0; at < json.size(); ++at) {
         out += json[at];
         if (json[at] != '\\') continue;
+
         const std::size_t index =
             json.substr(++at).starts_with(prefix) ? digits.find(json[at + prefix.size()]) : digits.npos;
         out += index == digits.npos ? json[at] : letters[index];

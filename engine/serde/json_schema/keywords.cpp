@@ -15,12 +15,15 @@ public:
         read_references();
         read_annotations();
         if (resource_.draft <= Draft::v7 && find("$ref")) return; // These drafts ignore its siblings.
+
         read_values();
         read_combinations();
+
         read_for(Type::string, &KeywordReader::read_string);
         read_for(Type::number, &KeywordReader::read_number);
         read_for(Type::array, &KeywordReader::read_array);
         read_for(Type::object, &KeywordReader::read_object);
+
         for (const auto& [name, node] : keywords_)
             if (const BoundKeyword* keyword = find_bound_keyword(name)) read_bound(*keyword, node);
     }
@@ -92,16 +95,19 @@ private:
 
     void read_references() {
         if (const Node node = find("$ref")) loader_.add_reference({&schema_, &resource_, *node, false});
+
         const bool recursive = resource_.draft == Draft::v2019_09;
         if (const Node node = find(recursive ? "$recursiveRef" : "$dynamicRef", Draft::v2019_09))
             loader_.add_reference({&schema_, &resource_, *node, true});
         if (recursive && flag(find("$recursiveAnchor")) && schema_.node == resource_.node)
             resource_.dynamic_anchors->emplace("", &schema_);
+
         if (const Node node = find("$anchor")) resource_.anchors.emplace(document_.string(*node), &schema_);
         if (const Node node = find("$dynamicAnchor", Draft::v2020_12)) {
             resource_.anchors.emplace(document_.string(*node), &schema_);
             resource_.dynamic_anchors->emplace(document_.string(*node), &schema_);
         }
+
         named_subschemas(find("definitions"));
         named_subschemas(find("$defs"));
     }
@@ -121,6 +127,7 @@ private:
                 schema_.types |= bit(type_named(name));
             if (schema_.types == 0) document_.fail(*node, "expected at least one type");
         }
+
         if (const Node node = find("const", Draft::v6)) schema_.constant = StringSet{value(*node)};
         if (const Node node = find("enum")) {
             schema_.enumeration.emplace();
@@ -148,14 +155,17 @@ private:
 
     void read_bound(const BoundKeyword& keyword, std::uint32_t node) {
         if (keyword.measure == Measure::contains && resource_.draft < Draft::v2019_09) return;
+
         bool exclusive = keyword.exclusive;
         if (resource_.draft == Draft::v4 && keyword.measure == Measure::value) {
             exclusive = flag(find(keyword.upper ? "exclusiveMaximum" : "exclusiveMinimum"));
             if (keyword.exclusive) return;
         }
+
         const Decimal limit = number(node);
         if (keyword.measure != Measure::value && (limit.sign() < 0 || !limit.is_integer()))
             document_.fail(node, "expected an integer that is not negative");
+
         schema_.bounds.push_back({&keyword, limit, exclusive});
         schema_.implied_types |= bit(keyword.type);
     }
@@ -190,6 +200,7 @@ private:
                 schema_.items = subschema(items);
             schema_.other_items.additional = subschema(find("additionalItems"));
         }
+
         schema_.other_items.unevaluated = subschema(find("unevaluatedItems", Draft::v2019_09));
         schema_.contains = subschema(find("contains", Draft::v6));
         schema_.unique_items = flag(find("uniqueItems"));
@@ -201,12 +212,15 @@ private:
             const Pattern* pattern = loader_.load_pattern(document_, node, source);
             schema_.pattern_properties.emplace_back(pattern, subschema(node));
         }
+
         schema_.other_properties = {subschema(find("additionalProperties")),
                                     subschema(find("unevaluatedProperties", Draft::v2019_09))};
         schema_.property_names = subschema(find("propertyNames", Draft::v6));
+
         // Draft 3's `"required": true` on a property is still common, so other types may have any value.
         if (schema_.types == 0 || (schema_.types & bit(Type::object)))
             schema_.required = strings(find("required"));
+
         schema_.dependent_schemas = named_subschemas(find("dependentSchemas", Draft::v2019_09));
         for (const auto& [name, node] : members(find("dependentRequired", Draft::v2019_09)))
             schema_.dependent_required[name] = strings(node);

@@ -33,6 +33,7 @@ const BoundKeyword* find_bound_keyword(std::string_view name) {
         {"minProperties", "MIN_PROPERTIES", Type::object, Measure::properties, false},
         {"maxProperties", "MAX_PROPERTIES", Type::object, Measure::properties, true},
     };
+
     for (const BoundKeyword& keyword : keywords)
         if (keyword.name == name) return &keyword;
     return nullptr;

@@ -27,11 +27,13 @@ unsigned escaped_surrogate_pair(std::string_view text) {
 std::string to_re2_syntax(std::string_view rest) {
     static constexpr std::pair<std::string_view, std::string_view> spellings[] = {
         {"(?<=", "(?<="}, {"(?<!", "(?<!"}, {"(?<", "(?P<"}, {"[^]", "[\\s\\S]"}, {"\\p{Letter}", "\\pL"}};
+
     std::string out;
     bool in_class = false;
     while (!rest.empty()) {
         std::size_t size = rest.size() > 1 && rest[0] == '\\' ? 2 : 1;
         std::string token(rest.substr(0, size));
+
         if (const unsigned character = escaped_surrogate_pair(rest)) {
             size = 12;
             token = fmt::format("\\x{{{:x}}}", character);
@@ -39,12 +41,14 @@ std::string to_re2_syntax(std::string_view rest) {
             size = rest[2] == '{' ? 2 : 6;
             token = size == 2 ? "\\x" : fmt::format("\\x{{{}}}", rest.substr(2, 4));
         }
+
         for (const auto& [from, to] : spellings) {
             if (!rest.starts_with(from) || (in_class && from[0] != '\\')) continue;
             size = from.size();
             token = to;
             break;
         }
+
         if (token == "[" || token == "]") in_class = token == "[";
         out += token;
         rest.remove_prefix(size);
@@ -60,6 +64,7 @@ public:
 
     std::string alternatives() {
         const Budget::Level level(budget_);
+
         std::string chosen;
         std::uint64_t count = 0;
         do {
@@ -98,6 +103,7 @@ private:
         if (take("*")) return rng_.below(repeats_ + 1);
         if (take("+")) return 1 + rng_.below(repeats_ + 1);
         if (!take("{")) return 1;
+
         const std::uint64_t low = take_number(4, 10);
         std::uint64_t high = low;
         if (take(",")) high = rest_.starts_with('}') ? low + repeats_ : std::max(low, take_number(4, 10));
@@ -110,6 +116,7 @@ private:
         std::string text = atom();
         const std::uint64_t count = quantifier();
         take("?");
+
         const std::string_view end = rest_;
         for (std::uint64_t i = 1; i < count; ++i) {
             rest_ = start;
@@ -123,12 +130,14 @@ private:
         budget_.spend(1);
         std::string text;
         if (take("^") || take("$") || take("\\b")) return text;
+
         if (take("(")) {
             if (take("?") && take_through(":>=!)").ends_with(')')) return text;
             text = alternatives();
             take(")");
             return text;
         }
+
         const char32_t c = take("[") ? class_member() : take(".") ? between('a', 'z') : character();
         base::append_utf8(text, c >= 0xd800 && c <= 0xdfff ? base::replacement_character : c);
         return text;
@@ -138,13 +147,16 @@ private:
         const bool negated = take("^");
         char32_t chosen = 'a';
         bool has_letters = false;
+
         for (std::uint64_t total = 0; !rest_.empty() && !take("]");) {
             const char32_t low = character();
             const char32_t high = !rest_.starts_with("-]") && take("-") ? character() : low;
             has_letters = has_letters || (low <= 'z' && high >= 'a');
+
             const std::uint64_t weight = high > low ? 10 : 1;
             if (rng_.chance(weight, total += weight)) chosen = between(low, high);
         }
+
         if (!negated) return chosen;
         return has_letters ? between('!', '9') : between('a', 'z');
     }
@@ -154,16 +166,20 @@ private:
         if (take("\\d")) return between('0', '9');
         if (take("\\w") || take("\\S") || take("\\D")) return between('a', 'z');
         if (take("\\s") || take("\\W")) return ' ';
+
         if (take("\\n")) return '\n';
         if (take("\\r")) return '\r';
         if (take("\\t")) return '\t';
+
         if (take("\\u")) return static_cast<char32_t>(take_number(4, 16));
         if (take("\\x")) return static_cast<char32_t>(take_number(2, 16));
+
         if (take("\\p{")) {
             const std::string_view name = take_through("}");
             if (name.starts_with('N')) return between('0', '9');
             return name == "Lu}" ? between('A', 'Z') : between('a', 'z');
         }
+
         take("\\");
         return rest_.empty() ? U'\\' : base::take_utf8(rest_);
     }
@@ -178,16 +194,19 @@ private:
 
 Pattern::Pattern(std::string source, int& instructions_left) : source_(std::move(source)) {
     if (instructions_left <= 0 || source_.size() > 4096) return;
+
     // RE2 expands repetitions and Unicode classes while it parses, before its memory limit applies.
     int expansions = 0;
     for (std::size_t i = 1; i < source_.size(); ++i)
         expansions += source_[i] == '{' || (source_[i - 1] == '\\' && (source_[i] | 0x20) == 'p');
     if (expansions > 100) return;
+
     RE2::Options options;
     options.set_log_errors(false);
     options.set_never_capture(true);
     options.set_max_mem(max_pattern_memory);
     auto program = std::make_shared<const RE2>(to_re2_syntax(source_), options);
+
     instructions_left -= 100 + 20 * expansions;
     switch (program->error_code()) {
     case RE2::NoError:

@@ -19,11 +19,13 @@ public:
             return comparison_.report("COMBINED_TYPE_CHANGED", "", wording::changed, reader_.name(),
                                       writer_.name());
         }
+
         std::vector<std::size_t> spare_writers, spare_readers;
         for (std::size_t w = 0; w < writers_.size(); ++w)
             if (!assign(w, w + 1)) spare_writers.push_back(w);
         for (std::size_t r = 0; r < readers_.size(); ++r)
             if (!partners_[r]) spare_readers.push_back(r);
+
         if (writer_.is_union() && writers_.size() > readers_.size())
             comparison_.report("SUM_TYPE_NARROWED", "", wording::branch, writers_[spare_writers[0]].name());
         else if (!reader_.is_union() && readers_.size() > writers_.size())
@@ -45,6 +47,7 @@ private:
         for (std::size_t i = 0; i < readers_.size(); ++i) {
             const std::size_t r = (w + i) % readers_.size(); // Branches usually keep their positions.
             if (!comparison_.reads(readers_[r], writers_[w]) || visited_[r] == round) continue;
+
             visited_[r] = round;
             if (partners_[r] && !assign(*partners_[r], round)) continue;
             partners_[r] = w;
@@ -61,6 +64,7 @@ private:
                                 writer_.implicit ? "" : fmt::format("{}/{}", writer_.name(), w));
             break;
         }
+
         const bool is_union = reader_.is_union();
         comparison_.report("COMBINED_TYPE_SUBSCHEMAS_CHANGED", "", is_union ? wording::branch : wording::part,
                            (is_union ? writers_[w] : readers_[spare_readers[0]]).name());
@@ -97,6 +101,7 @@ void compare_values(Comparison& comparison, std::string_view keyword, const Stri
         else
             lost = &value;
     }
+
     if (lost) {
         comparison.report(shared == reader.size() ? "ENUM_ARRAY_NARROWED" : "ENUM_ARRAY_CHANGED", keyword,
                           wording::value, *lost);
@@ -108,6 +113,7 @@ void compare_values(Comparison& comparison, std::string_view keyword, const Stri
 void apply_rules(Comparison& comparison, const Term& reader, const Term& writer) {
     using enum Term::Kind;
     if (reader.kind == anything || writer.kind == nothing) return;
+
     if (reader.is_combination() && writer.is_combination())
         return CombinationRules(comparison, reader, writer).apply();
     if (!reader.has_kind_of(writer)) {
@@ -115,11 +121,13 @@ void apply_rules(Comparison& comparison, const Term& reader, const Term& writer)
             comparison.report("TYPE_CHANGED", "", wording::type, reader.name(), writer.name());
         return;
     }
+
     const Subschema &r = *reader.schema, &w = *writer.schema;
     if (reader.kind == enumeration) compare_values(comparison, "enum", *r.enumeration, *w.enumeration);
     if (reader.kind == constant) compare_values(comparison, "const", *r.constant, *w.constant);
     if (reader.kind == negation && !comparison.reads(comparison.term(w.negated), comparison.term(r.negated)))
         comparison.report("NOT_TYPE_EXTENDED", "not", wording::part, "not");
+
     if (reader.kind != typed) return;
     if (reader.type == Type::integer && writer.type == Type::number)
         comparison.report("TYPE_NARROWED", "", wording::type, reader.name(), writer.name());

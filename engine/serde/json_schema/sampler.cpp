@@ -15,6 +15,7 @@ struct SampleLimits {
         for (const Subschema* schema : schemas) {
             for (const Bound& bound : schema->bounds) {
                 if (bound.keyword->measure != measure) continue;
+
                 double limit = bound.limit.to_double() / unit;
                 if (std::abs(limit - std::round(limit)) < 1e-9) limit = std::round(limit);
                 if (bound.keyword->upper)
@@ -40,11 +41,13 @@ public:
     /// Returns a candidate that should match all `schemas`.
     std::string value(const Subschemas& schemas, std::string_view field) {
         if (depth_ == max_depth) return "null";
+
         ++depth_;
         ++values_;
         std::string text = candidate(schemas, field);
         for (int retry = 0; careful_ && retry < 4 && !matches(schemas, text); ++retry)
             text = candidate(schemas, field);
+
         budget_.spend(text.size() / 4);
         --depth_;
         return text;
@@ -66,13 +69,16 @@ private:
     /// Adds `schema` and the schemas that apply with it, with one branch of each choice.
     void expand(const Subschema* schema, Subschemas& all) {
         if (!schema) return;
+
         const Budget::Level level(budget_);
         all.push_back(schema);
+
         expand(schema->ref, all);
         expand(schema->dynamic_ref, all);
         for (const Subschema* part : schema->all_of) expand(part, all);
         expand(choose(schema->any_of), all);
         expand(choose(schema->one_of), all);
+
         if (!schema->condition) return;
         const bool met = rng_.chance(1, 2);
         if (met) expand(schema->condition, all);
@@ -81,6 +87,7 @@ private:
 
     const Subschema* choose(const Subschemas& branches) {
         if (branches.empty()) return nullptr;
+
         const Subschema* chosen = nullptr;
         for (int draws = minimal() ? 8 : 2; draws > 0; --draws) {
             chosen = branches[rng_.below(branches.size())];
@@ -98,10 +105,12 @@ private:
             if (schema->types != 0) allowed &= schema->types | subtypes;
             implied |= schema->implied_types;
         }
+
         if (allowed == ~0U && !(careful_ && rng_.chance(1, 3)))
             allowed = implied != 0 ? implied : bit(Type::string);
         if (allowed & bit(Type::number)) allowed &= ~bit(Type::integer);
         if ((allowed & bit(Type::null)) && (minimal() || rng_.chance(1, 5))) return Type::null;
+
         const std::vector<Type> types = types_in(allowed & ~bit(Type::null));
         return types.empty() ? Type::null : types[rng_.below(types.size())];
     }
@@ -110,6 +119,7 @@ private:
         budget_.spend(20);
         Subschemas all;
         for (const Subschema* schema : schemas) expand(schema, all);
+
         const StringSet* listed = nullptr;
         for (const Subschema* schema : all) {
             const auto& values = schema->constant ? schema->constant : schema->enumeration;
@@ -119,10 +129,12 @@ private:
             budget_.spend(listed->size() / 8);
             return *std::next(listed->begin(), static_cast<std::ptrdiff_t>(rng_.below(listed->size())));
         }
+
         for (const Subschema* schema : all) {
             if (!schema->examples.empty() && rng_.chance(1, 2))
                 return schema->examples[rng_.below(schema->examples.size())];
         }
+
         const Type type = choose_type(all);
         if (type == Type::object) return object(all);
         if (type == Type::array) return array(all, field);
@@ -139,10 +151,12 @@ private:
             if (schema->multiple_of && (!integer || schema->multiple_of->is_integer()))
                 unit = schema->multiple_of->to_double();
         }
+
         const SampleLimits limits(all, Measure::value, unit);
         const double wanted =
             integer ? static_cast<double>(sample_int64(rng_, field)) : sample_double(rng_, field);
         double count = std::round(wanted / unit);
+
         if ((count < limits.low || count > limits.high) && limits.low <= limits.high) {
             const auto choices = static_cast<std::uint64_t>(std::min(limits.high - limits.low, 1e4)) + 1;
             const auto offset = static_cast<double>(rng_.below(choices));
@@ -160,6 +174,7 @@ private:
             if (schema->format == "duration") return fmt::format("PT{}M", 1 + rng_.below(59));
             if (!schema->format.empty()) field = schema->format;
         }
+
         std::string text = sample_string(rng_, field);
         budget_.spend(length.fit(text.size()) / 4);
         text.resize(length.fit(text.size()), 'x');
@@ -175,20 +190,24 @@ private:
             if (schema->contains) wanted = std::max(wanted, schema->tuple.size() + contained);
             unique = unique || schema->unique_items;
         }
+
         const std::size_t size = SampleLimits(all, Measure::items).fit(wanted);
         std::vector<std::string> items;
         StringSet seen;
         for (std::size_t tries = 0; items.size() < size && tries < 10 * size; ++tries) {
             budget_.spend(all.size());
+
             Subschemas schemas;
             for (const Subschema* schema : all) {
                 const Subschema* listed = schema->for_item(items.size());
                 if (listed) schemas.push_back(listed);
                 if (schema->contains && size - items.size() <= contained) schemas.push_back(schema->contains);
             }
+
             std::string item = value(schemas, tries < 3 * size ? field : "id"); // IDs rarely repeat.
             if (!unique || seen.insert(item).second) items.push_back(std::move(item));
         }
+
         return fmt::format("[{}]", fmt::join(items, ","));
     }
 
@@ -206,18 +225,22 @@ private:
         const SampleLimits limits(all, Measure::properties);
         Names names;
         for (const Subschema* schema : all) add_names(schema->required, names);
+
         bool is_map = true;
         for (const Subschema* schema : all) {
             for (const auto& [name, property] : schema->properties) {
                 budget_.spend_on(name);
                 is_map = false;
+
                 const bool wanted = !minimal() && (!careful_ || rng_.chance(2, 3));
                 const bool has_room = limits.fit(names.size() + (wanted ? 1 : 0)) > names.size();
                 if (names.contains(name) || (has_room && !property->is_false())) names[name] = property->node;
             }
         }
+
         const std::size_t size = limits.fit(is_map && !minimal() ? rng_.below(3) : 0);
         for (std::size_t i = names.size(); i < size; ++i) names.emplace(invent_name(all, i), ~0U);
+
         for (const Subschema* schema : all) {
             for (const auto& [name, needed] : schema->dependent_required) {
                 budget_.spend_on(name);
@@ -246,6 +269,7 @@ private:
                 for (const Subschema* one : schema->for_member(name, budget_)) schemas.push_back(one);
             members.emplace(position, json_string(name) + ":" + value(schemas, name));
         }
+
         std::string text = "{";
         for (const auto& [position, member] : members) text.append(text.size() > 1 ? "," : "").append(member);
         return text + "}";
@@ -266,6 +290,7 @@ SchemaResult<std::string> generate_sample(const Subschema& schema, base::Rng& rn
         for (int attempt = 0; attempt < 20; ++attempt) {
             const auto value = parse_json(Sampler(rng, budget, attempt > 1).value({&schema}, ""));
             if (!value) continue;
+
             const auto violation = validate(schema, *value, budget);
             if (!violation) return {boost::system::in_place_value, value->text()};
             error = error_at(*value, violation->node, violation->message);
@@ -273,6 +298,7 @@ SchemaResult<std::string> generate_sample(const Subschema& schema, base::Rng& rn
     } catch (const Undecidable& problem) {
         if (error.message.empty()) error.message = problem.reason;
     }
+
     return SchemaError{.message =
                            fmt::format("cannot generate a sample ({}). Write the value yourself, or add "
                                        "\"examples\" to the schema",

@@ -14,11 +14,13 @@ std::vector<Term> typed_terms(const Subschema& schema, TypeSet types) {
 std::vector<Term> keyword_groups(const Subschema& schema, Budget& budget) {
     using enum Term::Kind;
     const Budget::Level level(budget);
+
     std::vector<Term> groups;
     if (std::popcount(schema.types) > 1)
         groups.push_back({.schema = &schema, .kind = any_of, .implicit = true});
     else
         groups = typed_terms(schema, schema.types != 0 ? schema.types : schema.implied_types);
+
     if (schema.enumeration) groups.push_back({&schema, enumeration});
     if (schema.constant) groups.push_back({&schema, constant});
     if (schema.negated) groups.push_back({&schema, negation});
@@ -26,6 +28,7 @@ std::vector<Term> keyword_groups(const Subschema& schema, Budget& budget) {
     if (!schema.all_of.empty()) groups.push_back({&schema, all_of});
     if (!schema.any_of.empty()) groups.push_back({&schema, any_of});
     if (!schema.one_of.empty()) groups.push_back({&schema, one_of});
+
     for (const Subschema* target : {schema.ref, schema.dynamic_ref})
         if (target) groups.push_back(Term::of(*target, budget));
     return groups;
@@ -47,6 +50,7 @@ bool Term::has_kind_of(const Term& other) const {
 std::vector<Term> Term::branches(Budget& budget) const {
     if (!is_combination()) return {*this};
     if (implicit) return is_union() ? typed_terms(*schema, schema->types) : keyword_groups(*schema, budget);
+
     const Subschemas& alternatives = kind == Kind::any_of ? schema->any_of : schema->one_of;
     std::set<std::uint64_t> seen;
     std::vector<Term> terms;

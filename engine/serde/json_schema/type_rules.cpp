@@ -34,11 +34,13 @@ public:
             if (bound.keyword->type == type_) compare_bound(bound);
         if (type_ == Type::string && reader_.pattern) compare_pattern();
         if (type_ == Type::number && reader_.multiple_of) compare_multiple_of();
+
         if (type_ == Type::array) {
             compare_items();
             compare_contains();
             compare_remainders(reader_.other_items, writer_.other_items);
         }
+
         if (type_ == Type::object) {
             compare_properties();
             compare_dependencies();
@@ -69,6 +71,7 @@ private:
             return; // That is the default.
         if (!written)
             return report_added(fmt::format("{}_ADDED", keyword.rule), keyword.name, bound.limit.text());
+
         const int order = bound.limit.compare(written->limit);
         if (keyword.upper ? order < 0 : order > 0) {
             report_changed(fmt::format("{}_{}", keyword.rule, keyword.upper ? "DECREASED" : "INCREASED"),
@@ -182,6 +185,7 @@ private:
             report_added("UNIQUE_ITEMS_ADDED", "uniqueItems", "true");
         if (reader_.items && writer_.items) require(reader_.items, writer_.items, "items");
         if (reader_.items && !writer_.items) report_added("SCHEMA_ADDED", "items", "{…}");
+
         for (std::size_t i = 0; i < std::max(reader_.tuple.size(), writer_.tuple.size()); ++i) {
             budget_.spend(2);
             const std::string step = fmt::format("items/{}", i);
@@ -199,6 +203,7 @@ private:
             budget_.spend_on(name);
             const std::string step = "properties/" + name;
             const bool required = reader_.required.contains(name), needed = required && !schema->has_default;
+
             if (const auto written = writer_.properties.find(name); written != writer_.properties.end()) {
                 if (needed && !writer_.required.contains(name)) {
                     comparison_.report("REQUIRED_ATTRIBUTE_ADDED", "required/" + name, wording::required,
@@ -207,6 +212,7 @@ private:
                 require(schema, written->second, step);
                 continue;
             }
+
             const Coverage covered = coverage(writer_, name);
             const char* required_rule = needed ? "REQUIRED_PROPERTY" : "REQUIRED_PROPERTY_WITH_DEFAULT";
             only_in_reader(schema, covered, required ? required_rule : "OPTIONAL_PROPERTY", step);
@@ -215,6 +221,7 @@ private:
                                    name);
             }
         }
+
         for (const auto& [name, schema] : writer_.properties) {
             budget_.spend_on(name);
             if (!reader_.properties.contains(name))
@@ -225,6 +232,7 @@ private:
     void compare_dependencies() {
         for (const auto& [name, needed] : reader_.dependent_required) {
             budget_.spend_on(name);
+
             const auto written = writer_.dependent_required.find(name);
             const char* rule = "DEPENDENCY_ARRAY_ADDED";
             if (written != writer_.dependent_required.end()) {
@@ -233,12 +241,15 @@ private:
                     budget_.spend_on(other);
                     shared += written->second.count(other);
                 }
+
                 if (shared == needed.size()) continue;
                 rule = shared == written->second.size() ? "DEPENDENCY_ARRAY_EXTENDED"
                                                         : "DEPENDENCY_ARRAY_CHANGED";
             }
+
             comparison_.report(rule, "dependencies/" + name, wording::part, "a dependent property");
         }
+
         for (const auto& [name, schema] : reader_.dependent_schemas) {
             budget_.spend_on(name);
             const std::string step = "dependencies/" + name;

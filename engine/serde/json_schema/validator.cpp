@@ -28,10 +28,12 @@ public:
         const Budget::Level level(budget_);
         budget_.spend(evaluated_.size());
         if (type_ == Type::string || type_ == Type::number) budget_.spend_on(tree_.raw(node_));
+
         if (schema_.literal) {
             return *schema_.literal || fail(tree_.has_name(node_) ? "the schema does not allow this property"
                                                                   : "the schema allows no value here");
         }
+
         state_.scope.push_back(schema_.dynamic_anchors);
         const bool valid = check_type() && check_listed(schema_.constant) &&
                            check_listed(schema_.enumeration) && check_content() && check_references() &&
@@ -93,11 +95,13 @@ private:
     bool check_bounds(Measure measure, std::string_view number) {
         static constexpr const char* units[] = {"", " characters", " items", " matching items",
                                                 " properties"};
+
         for (const Bound& bound : schema_.bounds) {
             if (bound.keyword->measure != measure) continue;
             const bool upper = bound.keyword->upper;
             const int order = Decimal(number).compare(bound.limit);
             if (order == 0 ? !bound.exclusive : (order < 0) == upper) continue;
+
             const char* strict = upper ? "less than" : "more than";
             const char* inclusive = upper ? "at most" : "at least";
             return fail(fmt::format("expected {} {}{}, found {} ({})", bound.exclusive ? strict : inclusive,
@@ -139,12 +143,14 @@ private:
 
     bool check_contains() {
         if (!schema_.contains) return true;
+
         std::size_t count = 0;
         for (std::uint32_t row = 0; row < evaluated_.size(); ++row) {
             if (!matches(*schema_.contains, tree_.child(node_, row))) continue;
             ++count;
             if (schema_.contains_evaluates) evaluated_[row] = true;
         }
+
         if (count == 0 && !schema_.bound("minContains")) return fail("no item matches \"contains\"");
         return check_bounds(Measure::contains, std::to_string(count));
     }
@@ -158,13 +164,16 @@ private:
             for (const Subschema* schema : schema_.for_member(name, budget_))
                 if (!apply_to_child(schema, row)) return false;
         }
+
         for (const std::string& name : names) {
             const auto required = schema_.dependent_required.find(name);
             if (required != schema_.dependent_required.end() && !check_required(required->second, names))
                 return false;
+
             const auto dependent = schema_.dependent_schemas.find(name);
             if (dependent != schema_.dependent_schemas.end() && !apply(dependent->second)) return false;
         }
+
         return check_required(schema_.required, names) &&
                check_bounds(Measure::properties, std::to_string(names.size()));
     }
@@ -199,11 +208,13 @@ private:
         for (const Subschema* part : schema_.all_of)
             if (!apply(part)) return false;
         if (!schema_.any_of.empty() && count_matches(schema_.any_of) == 0) return false;
+
         if (!schema_.one_of.empty()) {
             const std::size_t count = count_matches(schema_.one_of);
             if (count == 0) return false;
             if (count > 1) return fail("the value matches more than one branch of \"oneOf\"");
         }
+
         if (schema_.negated && matches(*schema_.negated, node_))
             return fail("the value is excluded by \"not\"");
         return !schema_.condition || apply(apply(schema_.condition) ? schema_.then : schema_.otherwise);
@@ -214,6 +225,7 @@ private:
         std::size_t count = 0;
         TypeSet expected = 0;
         std::optional<Violation> closest;
+
         // A container's own keywords are checked after its children.
         const auto progress = [this](const Violation& one) { return one.node == node_ ? ~0U : one.node; };
         for (const Subschema* branch : branches) {
@@ -224,6 +236,7 @@ private:
             else if (!closest || progress(state_.violation) > progress(*closest))
                 closest = state_.violation;
         }
+
         if (count == 0 && closest) state_.violation = *closest;
         if (count == 0 && !closest) fail_type(expected);
         return count;

@@ -14,12 +14,14 @@ Decimal::Decimal(std::string_view text) {
     for (const char c : text.substr(e))
         if (c >= '0' && c <= '9') exponent_ = std::min<std::int64_t>(exponent_ * 10 + (c - '0'), 1LL << 50);
     if (text.find('-', e) != std::string_view::npos) exponent_ = -exponent_;
+
     bool in_fraction = false;
     for (const char c : text.substr(0, e)) {
         if (in_fraction) --exponent_;
         if (c == '.') in_fraction = true;
         if (c > '0' || (c == '0' && !digits_.empty())) digits_ += c;
     }
+
     for (; digits_.ends_with('0'); ++exponent_) digits_.pop_back();
     if (digits_.empty())
         exponent_ = 0;
@@ -36,9 +38,11 @@ int Decimal::compare(const Decimal& other) const {
 bool Decimal::is_multiple_of(const Decimal& divisor) const {
     if (sign_ == 0) return true;
     if (exponent_ < divisor.exponent_) return false;
+
     const std::uint64_t modulus = std::stoull(divisor.digits_);
     std::uint64_t rest = 0;
     for (const char c : digits_) rest = (rest * 10 + static_cast<std::uint64_t>(c - '0')) % modulus;
+
     // The modulus has fewer than 64 factors of 2 or 5, so more zeros cannot change the result.
     for (auto zeros = std::min<std::int64_t>(exponent_ - divisor.exponent_, 64); zeros > 0; --zeros)
         rest = rest * 10 % modulus;
@@ -68,11 +72,14 @@ void print(const JsonTree& tree, std::uint32_t node, PrintStyle style, JsonWrite
     if (kind == JsonKind::string) return out.text(tree.value(node));
     if (kind == JsonKind::number && style == PrintStyle::comparable)
         return out.raw(Decimal(tree.raw(node)).text());
+
     const bool object = kind == JsonKind::object;
     if (!object && kind != JsonKind::array) return out.raw(tree.raw(node));
+
     std::vector<std::pair<std::string, std::uint32_t>> members;
     for (const std::uint32_t child : children(tree, node)) members.emplace_back(tree.name(child), child);
     if (object && style != PrintStyle::compact) std::sort(members.begin(), members.end());
+
     out.open(object ? '{' : '[');
     for (const auto& [name, child] : members) {
         if (out.full()) break;
@@ -101,6 +108,7 @@ std::vector<std::uint64_t> value_hashes(const JsonTree& tree) {
         const JsonTree::Node& node = tree.node(i);
         hashes[i] += static_cast<std::uint64_t>(node.kind);
         if (node.kind != JsonKind::object && node.kind != JsonKind::array) hashes[i] += hash(tree.value(i));
+
         const std::uint64_t position = tree.has_name(i) ? hash(tree.name(i)) : node.row;
         hashes[node.parent] += base::Rng(hashes[i] * 1'000'003 + position).next();
     }

@@ -159,10 +159,12 @@ void add_newer_options(pb::FileDescriptorProto& descriptor) {
 std::optional<FileContent> bundled_file(const std::string& path) {
     for (const BundledText& file : common_types) {
         if (file.path != path) continue;
+
         std::string package = path.substr(0, path.rfind('/'));
         std::ranges::replace(package, '/', '.');
         return FileContent{"syntax = 'proto3'; package " + package + ';' + file.body};
     }
+
     for (const BundledText& file : language_features) {
         if (file.path == path) {
             return FileContent{
@@ -170,10 +172,12 @@ std::optional<FileContent> bundled_file(const std::string& path) {
                 file.body};
         }
     }
+
     const pb::FileDescriptor* file = path.starts_with("google/protobuf/")
                                          ? pb::DescriptorPool::generated_pool()->FindFileByName(path)
                                          : nullptr;
     if (!file) return {};
+
     pb::FileDescriptorProto proto;
     file->CopyTo(&proto);
     if (path.ends_with("/descriptor.proto") && !file->FindMessageTypeByName("FeatureSet"))

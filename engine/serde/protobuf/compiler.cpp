@@ -21,12 +21,14 @@ public:
     std::unique_ptr<ProtoFile> add_file(const std::string& name, const FileContent& content) {
         auto file = std::make_unique<ProtoFile>(content, budget_);
         file->proto.set_name(name);
+
         open_.insert(name);
         open_bytes_ += content.bytes.size();
         for (const std::string& path : file->proto.dependency())
             if (!pool_.FindFileByName(path)) add_import(*file, path);
         open_bytes_ -= content.bytes.size();
         open_.erase(name);
+
         link_file(*file, pool_, types_);
         return file;
     }
@@ -35,6 +37,7 @@ private:
     void add_import(const ProtoFile& importer, const std::string& path) {
         const int token = importer.token_of_import(path);
         if (open_.contains(path)) importer.fail(token, "the import of " + quote(path) + " is cyclic");
+
         std::optional<FileContent> content = load_(path);
         if (!content) content = bundled_file(path);
         // Generated code does not have the files of `import option`, so serializers cannot register them.
@@ -43,10 +46,12 @@ private:
             importer.fail(token, "the import " + quote(path) +
                                      " was not found; add the file, or a reference with this name");
         }
+
         imported_bytes_ += content->bytes.size();
         if (++imports_ > max_dependencies || imported_bytes_ > max_dependency_bytes ||
             open_.size() > max_import_depth || open_bytes_ + content->bytes.size() > max_open_bytes)
             importer.fail(token, "there are too many imports, or they are too large");
+
         try {
             add_file(path, *content);
         } catch (const SchemaError& error) {
@@ -87,11 +92,13 @@ SchemaResult<std::shared_ptr<const CompiledSchema>> compile(const FileContent& m
         TypeTable& types = schema->types;
         Compiler compiler(load, types);
         const std::unique_ptr<ProtoFile> file = compiler.add_file("this schema", main);
+
         for (auto& [name, message] : types.messages) message.well_known = classify(message);
         types.package = file->proto.package();
         for (const auto& message : file->proto.message_type())
             types.top_level.push_back(&types.messages.at(file->declaration_of(message).full_name));
         interpret_options(*file, types);
+
         schema->text = print_file(*file, compiler.pool(), types, false);
         schema->normalized_text = print_file(*file, compiler.pool(), types, true);
         schema->descriptor = file->serialize();

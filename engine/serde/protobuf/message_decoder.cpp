@@ -33,9 +33,11 @@ private:
             const WireFields parts = take_occurrences(rest, &field);
             if (parts.empty() && !field.implicit) continue;
             if (stopped()) return;
+
             out_.name(field.name);
             write_field(field, parts, depth);
         }
+
         for (const WireField& unknown : rest) {
             if (stopped()) return;
             out_.name(std::to_string(unknown.number));
@@ -70,6 +72,7 @@ private:
                                                         : format_number(key_field.type, key.bits)]
                 .assign(value.begin(), value.end());
         }
+
         out_.open('{');
         for (const auto& [key, value] : entries) {
             if (stopped()) break;
@@ -82,14 +85,17 @@ private:
     /// The parts of a message are merged. For any other type the last part wins.
     void write_value(const Field& field, WireFields parts, int depth) {
         if (field.message) return write_message(*field.message, parts, depth + 1);
+
         const WireField value = last_of(parts);
         if (field.type == FieldType::string) return out_.text(base::as_text(value.bytes));
         if (field.type == FieldType::bytes) return out_.text(base::to_base64(value.bytes));
+
         if (field.enumeration) {
             if (field.enumeration->name == null_value_type) return out_.raw("null");
             if (const auto* name = find_in(field.enumeration->names, static_cast<std::int32_t>(value.bits)))
                 return out_.text(*name);
         }
+
         const std::string number = format_number(field.type, value.bits);
         if (number == "nan" || number.ends_with("inf")) return out_.text(number);
         out_.raw(number);
@@ -102,14 +108,17 @@ private:
             out_.raw(type.well_known == WellKnown::value ? "null" : "{}");
             return true;
         }
+
         const Field* field = type.well_known == WellKnown::value ? fields[0].field : type.fields.data();
         if (!field) return false;
         const WireFields first = take_occurrences(fields, field);
+
         if (type.well_known == WellKnown::value || type.well_known == WellKnown::wrapper) {
             write_field(*field, first, depth);
             return true;
         }
         if (type.well_known == WellKnown::field_mask) return fields.empty() && write_field_mask(first);
+
         const WireField second = last_of(take_occurrences(fields, &type.fields[1]));
         if (!fields.empty()) return false;
         if (type.well_known == WellKnown::any)
@@ -125,9 +134,11 @@ private:
             out_.time(seconds, nanos);
             return true;
         }
+
         const bool negative = seconds < 0 || nanos < 0;
         if (seconds < -max_duration_seconds || seconds > max_duration_seconds) return false;
         if (negative && (seconds > 0 || nanos > 0)) return false;
+
         std::string fraction = nanos == 0 ? "" : fmt::format(".{:09}", std::abs(nanos));
         while (fraction.ends_with("000")) fraction.resize(fraction.size() - 3);
         out_.text(fmt::format("{}{}{}s", negative ? "-" : "", std::abs(seconds), fraction));
@@ -148,9 +159,11 @@ private:
     bool write_any(std::string_view url, const WireField& value, int depth) {
         const MessageType* type = types_.find_url(url);
         if (!type) return false;
+
         out_.open('{');
         out_.name("@type");
         out_.text(url);
+
         if (type->well_known == WellKnown::none) {
             write_members(*type, in_.read_message(*type, {&value, 1}, depth), depth);
         } else {

@@ -30,6 +30,7 @@ std::optional<std::string> encode_timestamp(const std::string& text) {
     } catch (const std::exception&) {
         return {};
     }
+
     if (time.seconds() < min_timestamp_seconds || time.seconds() > max_timestamp_seconds) return {};
     return encode_time(time.seconds(), time.nanos());
 }
@@ -37,12 +38,15 @@ std::optional<std::string> encode_timestamp(const std::string& text) {
 std::optional<std::string> encode_duration(std::string_view text) {
     if (!text.ends_with('s')) return {};
     text.remove_suffix(1);
+
     const std::int64_t sign = text.starts_with('-') ? -1 : 1;
     if (sign < 0) text.remove_prefix(1);
+
     const std::size_t dot = text.find('.');
     std::string fraction(dot == std::string_view::npos ? "" : text.substr(dot + 1));
     if (fraction.size() > 9) return {};
     fraction.resize(9, '0');
+
     const auto seconds = parse_number(FieldType::uint64, text.substr(0, dot));
     const auto nanos = parse_number(FieldType::uint32, fraction);
     if (!seconds || !nanos || *seconds > std::uint64_t{max_duration_seconds}) return {};
@@ -72,6 +76,7 @@ public:
 
     std::string encode(const MessageType& type, Node node, int depth) {
         if (depth > max_message_depth) fail(node, "the value is nested too deeply");
+
         std::string out;
         if (type.well_known == WellKnown::wrapper) {
             encode_field(out, type.fields[0], node, depth);
@@ -118,10 +123,12 @@ private:
             if (const auto out = encode_timestamp(json_.value(node))) return *out;
             fail(node, "expected a time such as \"2026-01-31T09:30:00Z\"");
         }
+
         if (type.well_known == WellKnown::duration) {
             if (const auto out = encode_duration(json_.value(node))) return *out;
             fail(node, "expected a duration such as \"1.5s\"");
         }
+
         if (type.well_known != WellKnown::field_mask) fail(node, "expected an object of type " + type.name);
         std::string out;
         for (const std::string& path : base::split(string_at(node), ','))
@@ -132,10 +139,12 @@ private:
     std::string encode_any(Node node, Node url, int depth) {
         const MessageType* type = types_.find_url(string_at(url));
         if (!type) fail(url, "the schema and its imports do not declare this message");
+
         const auto value = json_.member(node, "value");
         const bool plain = type->well_known == WellKnown::none;
         if (!plain && (!value || json_.node(node).child_count != 2))
             fail(node, "expected the members \"@type\" and \"value\"");
+
         const std::string payload =
             plain ? encode_members(*type, node, depth, url) : encode(*type, *value, depth);
         std::string out;
@@ -146,25 +155,30 @@ private:
 
     std::string encode_members(const MessageType& type, Node object, int depth, std::optional<Node> skip) {
         if ((visited_ += type.fields.size()) > max_visited_fields) fail(object, "the value is too large");
+
         std::map<std::uint32_t, Node> by_number;
         std::map<std::int32_t, const Field*> oneofs;
         std::string out, unknown;
         for (std::uint32_t row = 0; row < json_.node(object).child_count; ++row) {
             const Node node = json_.child(object, row);
             if (node == skip) continue;
+
             const Field* field = type.field(json_.name(node));
             if (!field) encode_unknown(unknown, type, node);
             if (!field || (kind(node) == JsonKind::null && !null_is_value(*field))) continue;
+
             if (!by_number.emplace(field->number, node).second) fail(node, "the field is set twice");
             if (field->oneof >= 0 && !oneofs.emplace(field->oneof, field).second) {
                 fail(node, fmt::format("oneof {} already has the value {}", type.oneof_of(*field),
                                        oneofs[field->oneof]->name));
             }
         }
+
         for (const Field& field : type.fields) {
             if (field.label == Label::required && !by_number.contains(field.number))
                 fail(object, "the required field " + field.name + " is missing");
         }
+
         for (const auto& [number, node] : by_number) encode_field(out, *type.field(number), node, depth);
         return out + unknown;
     }
@@ -182,6 +196,7 @@ private:
         if (!field.repeated()) return encode_value(out, field, node, depth);
         if (kind(node) != (field.is_map() ? JsonKind::object : JsonKind::array))
             fail(node, field.is_map() ? "expected an object" : "expected an array");
+
         std::string packed;
         for (std::uint32_t row = 0; row < json_.node(node).child_count; ++row) {
             const Node element = json_.child(node, row);
@@ -194,6 +209,7 @@ private:
                 encode_value(out, field, element, depth);
             }
         }
+
         if (!packed.empty()) append_field(out, field.number, WireType::sized, packed);
     }
 
@@ -206,6 +222,7 @@ private:
             append_field(out, 1, wire_type_of(key), *bits);
         else
             fail(node, fmt::format("expected a key of type {}", keyword_of(key)));
+
         encode_value(out, entry.fields[1], node, depth);
         return out;
     }
@@ -217,6 +234,7 @@ private:
             if (bits != 0 || keep_default) append_field(out, field.number, wire_type_of(field.type), bits);
             return;
         }
+
         const std::string payload = field.message                    ? encode(*field.message, node, depth + 1)
                                     : field.type == FieldType::bytes ? base64_at(node)
                                                                      : string_at(node);
@@ -227,6 +245,7 @@ private:
     std::uint64_t number_at(const Field& field, Node node) const {
         const std::string text = json_.value(node);
         if (const auto bits = parse_json_number(field.type, text)) return *bits;
+
         if (!field.enumeration)
             fail(node, fmt::format("expected a value of type {}", keyword_of(field.type)));
         if (kind(node) == JsonKind::null && field.enumeration->name == null_value_type) return 0;
@@ -247,6 +266,7 @@ SchemaResult<std::vector<base::Byte>> encode_message(const TypeTable& types, con
                                                      std::string_view json) {
     const auto tree = parse_utf8_json(json);
     if (!tree) return tree.error();
+
     try {
         const std::string bytes = MessageEncoder(types, *tree).encode(type, 0, 0);
         return std::vector<base::Byte>(bytes.begin(), bytes.end());

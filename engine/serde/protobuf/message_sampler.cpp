@@ -30,6 +30,7 @@ private:
         visited_ += type.fields.size();
         failed_ = failed_ || depth > max_message_depth || visited_ > max_visited_fields || out_.full();
         if (failed_) return;
+
         switch (type.well_known) {
         case WellKnown::timestamp:
             return out_.time(sample_timestamp_ms(rng_, name) / 1000, 0);
@@ -53,11 +54,13 @@ private:
         for (const Field& field : type.fields)
             if (field.oneof >= 0) oneofs[field.oneof].push_back(&field);
         for (auto& [index, members] : oneofs) members[0] = members[rng_.below(members.size())];
+
         out_.open('{');
         for (const Field& field : type.fields) {
             if (field.oneof >= 0 && oneofs[field.oneof][0] != &field) continue;
             const bool enough = values_ > full_values || (field.message && depth >= full_depth);
             if (enough && field.label != Label::required) continue;
+
             out_.name(field.name);
             write_field(field, field.name, depth);
         }
@@ -73,6 +76,7 @@ private:
             write_value(field.message->fields[1], name, depth);
             return out_.close('}');
         }
+
         if (!field.repeated()) return write_value(field, name, depth);
         out_.open('[');
         for (std::uint64_t left = 1 + rng_.below(3); left > 0; --left) write_value(field, name, depth);
@@ -82,6 +86,7 @@ private:
     void write_value(const Field& field, std::string_view name, int depth) {
         using enum FieldType;
         ++values_;
+
         switch (field.type) {
         case message:
         case group:

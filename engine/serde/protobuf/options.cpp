@@ -72,6 +72,7 @@ private:
 
     bool encode_value(const Field& field, std::string& out, int depth) {
         if (is_packable(field.type)) return encode_number(field, out);
+
         std::string payload;
         if (field.message) {
             const std::string_view end = peek().text == "<" ? ">" : "}";
@@ -85,6 +86,7 @@ private:
             while (peek().type == pb::io::Tokenizer::TYPE_STRING)
                 pb::io::Tokenizer::ParseStringAppend(take(), &payload);
         }
+
         append_field(out, field.number, wire_type_of(field.type), payload);
         return true;
     }
@@ -93,8 +95,10 @@ private:
         const bool extension = accept("[");
         std::string name = take();
         while (extension && !peek().text.empty() && !accept("]")) name += take();
+
         const Field* field = find(type, name, extension);
         if (!field) return false;
+
         accept(":");
         if (!field->repeated() || !accept("[")) return encode_value(*field, out, depth);
         for (; !accept("]"); accept(","))
@@ -106,10 +110,12 @@ private:
         const std::string sign = accept("-") ? "-" : "";
         const bool is_integer = peek().type == pb::io::Tokenizer::TYPE_INTEGER;
         std::string text = take();
+
         if (std::uint64_t value = 0; is_integer && pb::io::Tokenizer::ParseInteger(text, UINT64_MAX, &value))
             text = std::to_string(value);
         if (const auto* number = field.enumeration ? find_in(field.enumeration->numbers, text) : nullptr)
             text = std::to_string(*number);
+
         const auto bits = parse_number(field.type, sign + base::lower_case(text));
         if (bits) append_field(out, field.number, wire_type_of(field.type), *bits);
         return bits.has_value();
@@ -159,6 +165,7 @@ private:
             const Field* field = rest[0].field;
             by_number[field->number] = take_occurrences(rest, field);
         }
+
         for (const auto& [number, values] : by_number) {
             const Field& field = *values[0].field;
             if (field.repeated()) {
@@ -179,8 +186,10 @@ private:
                               : nullptr;
         if ((name_bytes_ += field.name.size() + (symbol ? symbol->size() : 0)) > max_schema_bytes)
             in_.fail(Why::too_many_values, value);
+
         if (is_packable(field.type)) return symbol ? *symbol : format_number(field.type, value.bits);
         if (!field.message) return quote(base::as_text(value.bytes));
+
         std::string text;
         std::set<std::string> map_entries; // Their order on the wire is arbitrary.
         for_each_value(*field.message, parts, depth + 1, [&](const Field& member, WireFields inner) {
@@ -190,6 +199,7 @@ private:
             else
                 text += line;
         });
+
         for (const std::string& entry : map_entries) text += entry;
         return text.empty() ? "{}" : '{' + text.substr(1) + " }";
     }
@@ -204,6 +214,7 @@ private:
 
 std::string quote(std::string_view bytes) {
     const bool readable = is_readable(base::as_bytes(bytes));
+
     std::string text = "\"";
     for (const char c : bytes) {
         const auto byte = static_cast<unsigned char>(c);
@@ -215,6 +226,7 @@ std::string quote(std::string_view bytes) {
         else
             text += c;
     }
+
     return text + '"';
 }
 
@@ -223,11 +235,13 @@ void interpret_options(ProtoFile& file, const TypeTable& types) {
         std::erase_if(declaration.text_options, [&](const Declaration::TextOption& text) {
             const MessageType& type = options_type(declaration);
             const std::string name = option_name(text.option);
+
             const bool feature = name.starts_with("features.") && !name.starts_with("features.(");
             if (feature && file.edition() <= Edition::proto3)
                 file.fail(text.token, "features are valid only in editions");
             if (OptionEncoder(types, declaration.full_name, text.option).encode(type, declaration.options))
                 return true;
+
             const Field* standard = type.field(name);
             if (feature || name == "features" || (standard && !standard->message))
                 file.fail(text.token, "invalid option " + name + " = " + option_value(text.option));

@@ -27,6 +27,7 @@ std::string relative_name(const pb::DescriptorPool& pool, const std::string& abs
     std::string_view common = scope;
     while (!common.empty() && !full.starts_with(std::string(common) + '.')) common = outer_scope(common);
     if (common.size() < package.size()) common = {};
+
     const std::string name = full.substr(common.empty() ? 0 : common.size() + 1);
     const std::string first = name.substr(0, name.find('.'));
     for (; scope.size() > common.size(); scope = outer_scope(scope))
@@ -52,11 +53,13 @@ struct PrintScope {
             for (const FieldProto& field : *fields)
                 if (auto& type = used[field.type_name()]; type != FieldProto::TYPE_GROUP) type = field.type();
         }
+
         const auto is_entry = [](const pb::DescriptorProto& it) { return it.options().map_entry(); };
         auto indexed_left = std::ranges::count_if(messages, std::not_fn(is_entry));
         for (const auto& message : messages) {
             indexed_left -= !is_entry(message);
             const bool is_kept = indexed_left > 0 && as_sent && as_sent->spells_out(message);
+
             const std::string absolute = '.' + qualified(name, message.name());
             const auto* type = find_in(used, absolute);
             if (type && (*type == FieldProto::TYPE_GROUP || (is_entry(message) && !is_kept)))
@@ -84,10 +87,13 @@ public:
         const pb::FileDescriptorProto& proto = file_.proto;
         line(headers[static_cast<int>(file_.edition()) - static_cast<int>(Edition::proto2)]);
         if (!proto.package().empty()) line("package " + proto.package() + ';');
+
         blank_line_ = true;
         print_imports(proto);
+
         blank_line_ = true;
         print_option_statements(proto);
+
         blank_line_ = true;
         PrintScope scope(proto.package(), proto.message_type(), {&proto.extension()});
         print_types(scope, proto.enum_type(), proto.extension());
@@ -141,6 +147,7 @@ private:
         std::map<int, std::string> modifiers;
         for (const int index : proto.public_dependency()) modifiers[index] = "public ";
         for (const int index : proto.weak_dependency()) modifiers[index] = "weak ";
+
         std::vector<std::string> imports;
         std::set<std::string> option_imports;
         for (int i = 0; i < proto.dependency_size(); ++i) {
@@ -150,6 +157,7 @@ private:
             else
                 imports.push_back(modifiers[i] + quote(path));
         }
+
         if (normalize_) std::sort(imports.begin(), imports.end());
         for (const std::string& text : imports) line("import " + text + ';');
         for (const std::string& path : option_imports) line("import option " + quote(path) + ';');
@@ -169,6 +177,7 @@ private:
                      const FieldProtos& extensions) {
         print_due_messages(scope);
         for (const auto& type : enums) print_enum(type);
+
         for (const FieldProto& field : extensions) {
             open("extend " + type_name(field.extendee(), scope.name));
             print_field(field, scope);
@@ -181,11 +190,13 @@ private:
         PrintScope scope(file_.declaration_of(message).full_name, message.nested_type(),
                          {&message.field(), &message.extension()}, normalize_ ? nullptr : &file_);
         print_option_statements(message);
+
         const int max =
             message.options().message_set_wire_format() ? INT32_MAX - 1 : static_cast<int>(max_field_number);
         print_ranges("reserved", message.reserved_range(), 1, max);
         print_reserved_names(message.reserved_name());
         print_ranges("extensions", message.extension_range(), 1, max);
+
         print_fields(message, scope);
         print_types(scope, message.enum_type(), message.extension());
         close();
@@ -194,18 +205,21 @@ private:
     void print_fields(const pb::DescriptorProto& message, PrintScope& scope) {
         std::multimap<int, const FieldProto*> fields;
         for (const FieldProto& field : message.field()) fields.emplace(sort_key(field.number()), &field);
+
         const auto in_oneof = [&](const FieldProto& field) {
             return field.has_oneof_index() && file_.declaration_of(field).label == Label::none;
         };
         std::map<int, std::vector<const FieldProto*>> oneofs;
         for (const auto& [key, field] : fields)
             if (in_oneof(*field)) oneofs[field->oneof_index()].push_back(field);
+
         for (const auto& [key, field] : fields) {
             const auto members =
                 in_oneof(*field) ? std::exchange(oneofs[field->oneof_index()], {}) : std::vector{field};
             if (members.empty()) continue;
             for (const FieldProto* member : members)
                 if (scope.generated.contains(member->type_name())) print_due_messages(scope);
+
             if (in_oneof(*field)) {
                 open("oneof " + message.oneof_decl(field->oneof_index()).name());
                 print_option_statements(message.oneof_decl(field->oneof_index()));
@@ -219,12 +233,14 @@ private:
         std::vector<std::string> options = options_of(field);
         if (field.json_name() != default_json_name(field.name()))
             options.insert(options.begin(), "json_name = " + quote(field.json_name()));
+
         if (field.has_default_value()) {
             std::string value = field.default_value();
             if (field.type() == FieldProto::TYPE_STRING) value = quote(value);
             if (field.type() == FieldProto::TYPE_BYTES) value = '"' + value + '"'; // It is already escaped.
             options.insert(options.begin(), "default = " + value);
         }
+
         return " = " + std::to_string(field.number()) + bracketed(options);
     }
 
@@ -232,14 +248,17 @@ private:
         std::string label(keyword_of(file_.declaration_of(field).label));
         if (!label.empty()) label += ' ';
         const std::string rest = number_and_options(field);
+
         const auto* found = find_in(scope.generated, field.type_name());
         const bool group = field.type() == FieldProto::TYPE_GROUP;
         if (group && !found) throw SchemaError{"the group " + field.name() + " has no message of its own"};
         if (!group && !(found && (*found)->options().map_entry()))
             return line(label + type_of(field, scope.name) + ' ' + field.name() + rest + ';');
+
         const pb::DescriptorProto& generated = **found;
         scope.generated.erase(field.type_name());
         ++scope.generated_printed;
+
         if (!group) {
             return line(fmt::format("map<{}, {}> {}{};", type_of(generated.field(0), scope.name),
                                     type_of(generated.field(1), scope.name), field.name(), rest));
@@ -275,6 +294,7 @@ private:
         print_option_statements(type);
         print_ranges("reserved", type.reserved_range(), 0, INT32_MAX);
         print_reserved_names(type.reserved_name());
+
         std::multimap<int, std::string> lines; // The first value is the default, so it stays first.
         for (const auto& value : type.value()) {
             lines.emplace(
@@ -289,6 +309,7 @@ private:
         const std::string& scope = file_.declaration_of(service).full_name;
         open("service " + service.name());
         print_option_statements(service);
+
         for (const auto& method : service.method()) {
             const std::string text = fmt::format(
                 "rpc {}({}{}) returns ({}{})", method.name(), method.client_streaming() ? "stream " : "",
@@ -298,6 +319,7 @@ private:
                 line(text + ';');
                 continue;
             }
+
             open(text);
             print_option_statements(method);
             close();

@@ -48,20 +48,24 @@ std::string default_json_name(std::string_view name) {
 template <class Proto>
 Declaration& ProtoFile::declare(Declaration::Kind kind, Proto& part, const Declaration* parent) {
     Declaration declaration{.kind = kind, .proto = &part, .parent = parent};
+
     if (part.has_options()) {
         auto& options = *part.mutable_options();
         for (const pb::UninterpretedOption& option : options.uninterpreted_option())
             declaration.text_options.push_back({option, token_of(&option, ErrorLocation::OPTION_NAME)});
         options.clear_uninterpreted_option();
+
         declaration.options = options.SerializeAsString();
         declaration.options_proto = &options;
         options.Clear();
     }
+
     return add_declaration(std::move(declaration), parent ? part.name() : proto.package());
 }
 
 ProtoFile::ProtoFile(const FileContent& content, CompileBudget& budget) : budget_(budget) {
     if (content.bytes.size() > max_schema_bytes) fail(-1, "the file is too large: the limit is 1 MiB");
+
     if (content.binary) {
         parse_binary(content.bytes);
     } else {
@@ -69,10 +73,12 @@ ProtoFile::ProtoFile(const FileContent& content, CompileBudget& budget) : budget
         text_ = content.bytes.substr(content.bytes.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
         parse_text();
     }
+
     if (proto.syntax() == "proto3" && edition() == Edition::proto2) source_.edition = Edition::proto3;
     delete proto.release_source_code_info();
     for (const std::string& path : proto.dependency())
         if (path.size() > max_name_bytes) fail(token_of_import(path), "the import path is too long");
+
     const Declaration& file = declare(Declaration::file, proto, nullptr);
     for (auto& message : *proto.mutable_message_type()) declare_message(message, file, 1);
     for (auto& type : *proto.mutable_enum_type()) declare_enum(type, file);
@@ -81,15 +87,18 @@ ProtoFile::ProtoFile(const FileContent& content, CompileBudget& budget) : budget
         const Declaration& parent = declare(Declaration::service, service, &file);
         for (auto& method : *service.mutable_method()) declare(Declaration::method, method, &parent);
     }
+
     if (content.binary) proto.DiscardUnknownFields();
 }
 
 void ProtoFile::parse_text() {
     source_ = lower(text_);
     pb::io::ArrayInputStream stream(source_.text.data(), static_cast<int>(source_.text.size()));
+
     SyntaxErrors errors;
     errors.fail = [this](int line, int, const std::string& message) { fail(line, message); };
     pb::io::Tokenizer tokenizer(&stream, &errors);
+
     pb::compiler::Parser parser;
     parser.RecordErrorsTo(&errors);
     parser.RecordSourceLocationsTo(&locations_);
@@ -103,12 +112,14 @@ void ProtoFile::parse_binary(const std::string& bytes) {
         if (proto.syntax().empty() || proto.syntax() == "proto2" || proto.syntax() == "proto3") return;
         fail(-1, "unknown syntax \"" + proto.syntax() + '"');
     }
+
     WireReader reader(base::as_bytes(bytes));
     for (const WireField& field : reader.read_message({}, reader.root(), 0)) {
         if (field.number == edition_field) source_.edition = static_cast<Edition>(field.bits);
         if (field.number == option_dependency_field)
             proto.add_dependency(*source_.option_imports.emplace(base::as_text(field.bytes)).first);
     }
+
     if (edition() != Edition::edition_2023 && edition() != Edition::edition_2024)
         fail(-1, "only the editions \"2023\" and \"2024\" are supported");
 }
@@ -121,6 +132,7 @@ Declaration& ProtoFile::add_declaration(Declaration declaration, const std::stri
         fail(token, "the full name is too large: the limits are 400 bytes and 48 parts");
     if ((budget_.declarations += 1 + declaration.text_options.size()) > max_declarations)
         fail(token, "the schema is too large: the limit is 100,000 declarations and options");
+
     if (const Visibility* visibility = find_in(source_.visibility, token))
         declaration.visibility = *visibility;
     const bool is_type =
@@ -130,6 +142,7 @@ Declaration& ProtoFile::add_declaration(Declaration declaration, const std::stri
             last_field(base::as_bytes(declaration.proto->SerializeAsString()), visibility_field(declaration))
                 .bits);
     }
+
     Declaration& added = declarations.emplace_back(std::move(declaration));
     by_proto_[added.proto] = &added;
     return added;
@@ -146,6 +159,7 @@ void ProtoFile::declare_message(pb::DescriptorProto& message, const Declaration&
     if (depth > max_nested_messages) fail(token_of(&message), "the schema is nested too deeply");
     count_range_checks(message, message.reserved_range_size() + message.extension_range_size(),
                        message.field_size());
+
     const Declaration& self = declare(Declaration::message, message, &parent);
     for (auto& range : *message.mutable_extension_range()) range.clear_options();
     for (auto& oneof : *message.mutable_oneof_decl()) declare(Declaration::oneof, oneof, &self);
@@ -181,10 +195,12 @@ int ProtoFile::token_of(const pb::Message* part, ErrorLocation location) const {
     if (locations_.Find(part, location, &line, &column) ||
         locations_.Find(part, ErrorLocation::NAME, &line, &column))
         return line;
+
     // The entry of a map has no position, so its errors go to the map field, or else to the enclosing
     // message.
     const auto* found = find_in(by_proto_, part);
     if (!found || !(*found)->parent) return -1;
+
     const Declaration& parent = *(*found)->parent;
     if ((*found)->kind == Declaration::message && parent.kind == Declaration::message) {
         for (const FieldProto& field : parent.as<pb::DescriptorProto>().field()) {
@@ -222,10 +238,12 @@ std::string ProtoFile::serialize() {
         if (one.kind == Declaration::field && one.label == Label::optional && edition() == Edition::proto3)
             one.as<FieldProto>().set_proto3_optional(true);
     }
+
     proto.set_name("default"); // As in Confluent's registry.
     if (edition() != Edition::proto2) proto.set_syntax(edition() == Edition::proto3 ? "proto3" : "editions");
     if (edition() > Edition::proto3)
         merge_number(proto, edition_field, static_cast<std::uint64_t>(edition()));
+
     std::string option_imports;
     for (const std::string& path : source_.option_imports)
         append_field(option_imports, option_dependency_field, WireType::sized, path);

@@ -37,12 +37,14 @@ const MessageType* follow_path(const TypeTable& types, std::span<const std::int3
     const MessageType* message = nullptr;
     for (std::int64_t index : path) {
         const auto& candidates = message ? message->nested : types.top_level;
+
         auto found = candidates.begin();
         for (; found != candidates.end(); ++found)
             if ((count_entries || !(*found)->map_entry) && index-- == 0) break;
         if (found == candidates.end()) return nullptr;
         message = *found;
     }
+
     return message;
 }
 
@@ -51,6 +53,7 @@ const MessageType* follow_path(const TypeTable& types, std::span<const std::int3
 
 ProtobufSchema::ParseResult ProtobufSchema::parse(const SchemaSource& source) {
     if (base::trimmed(source.text).empty()) return SchemaError{"the schema is empty", 1, 1};
+
     const protobuf::FileLoader load = [&](const std::string& path) -> std::optional<protobuf::FileContent> {
         if (const auto* text = protobuf::find_in(source.dependencies, path))
             return protobuf::content_of(*text);
@@ -58,6 +61,7 @@ ProtobufSchema::ParseResult ProtobufSchema::parse(const SchemaSource& source) {
     };
     auto compiled = protobuf::compile(protobuf::content_of(source.text), load);
     if (!compiled) return compiled.error();
+
     // A registry stores the printed text, so that text must be valid and must define the schema.
     if ((*compiled)->text != source.text) compiled = protobuf::compile({(*compiled)->text}, load);
     if (!compiled)
@@ -77,6 +81,7 @@ ProtobufSchema::ParseResult ProtobufSchema::from_file(const std::string& text, c
 
 ProtobufSchema::ParseResult ProtobufSchema::from_descriptors(base::Bytes bytes) {
     protobuf::WireReader reader(bytes);
+
     protobuf::ByName<protobuf::FileContent> files;
     const protobuf::FileContent* main = nullptr;
     for (const protobuf::WireField& file : reader.read_message({}, reader.root(), 0)) {
@@ -85,6 +90,7 @@ ProtobufSchema::ParseResult ProtobufSchema::from_descriptors(base::Bytes bytes) 
         main = &(files[name] = {std::string(base::as_text(file.bytes)), true});
     }
     if (!main) return SchemaError{"it is neither a .proto file nor a descriptor set"};
+
     return protobuf::compile_with_imports(
         *main, [&](const std::string& path) -> std::optional<protobuf::FileContent> {
             if (const auto* file = protobuf::find_in(files, path)) return *file;
@@ -99,6 +105,7 @@ ProtobufSchema::ProtobufSchema(std::shared_ptr<const protobuf::CompiledSchema> c
             indexes_.emplace(message, static_cast<MessageIndex>(messages_.size())).second)
             messages_.push_back(message);
     };
+
     protobuf::flatten(compiled_->types.top_level, glue_order_);
     std::ranges::for_each(glue_order_, add);
     std::ranges::sort(glue_order_, {}, &protobuf::MessageType::name);
@@ -169,6 +176,7 @@ std::optional<MessageIndex> ProtobufSchema::message_at_path(std::span<const std:
 
 std::vector<std::int32_t> ProtobufSchema::path_of(MessageIndex message) const {
     if (message >= messages_.size()) return {};
+
     std::vector<std::int32_t> path;
     for (const protobuf::MessageType* type = messages_[message]; type; type = type->parent) {
         const auto& siblings = type->parent ? type->parent->nested : compiled_->types.top_level;

@@ -40,6 +40,7 @@ public:
                    "Keep the package name.");
         }
         match_messages(reader.top_level, writer.top_level);
+
         // A queue instead of recursion, because a chain of message types can be very long.
         for (std::size_t next = 0, steps = 0; next < queue_.size() && found_.size() < max_reports; ++next) {
             const auto [read, written] = queue_[next];
@@ -50,11 +51,13 @@ public:
                        "Use fewer types.");
                 break;
             }
+
             compare_fields(*read, *written);
             check_missing_fields(*read, *written);
             check_merged_oneofs(*read, *written);
             match_messages(read->nested, written->nested);
         }
+
         return std::move(found_);
     }
 
@@ -77,6 +80,7 @@ private:
     void match_messages(const Messages& readers, const Messages& writers) {
         ByName<const MessageType*> by_name;
         for (const MessageType* reader : readers) by_name[reader->local_name] = reader;
+
         for (const MessageType* writer : writers) {
             if (writer->map_entry) continue;
             if (const auto* reader = find_in(by_name, writer->local_name)) {
@@ -112,6 +116,7 @@ private:
         const auto type_changed = [&](const char* rule) {
             report(rule, path, changed("type", describe_type(reader), describe_type(writer)), remedy);
         };
+
         if (reader.message || writer.message) {
             if (reader.type != writer.type || reader.is_map() != writer.is_map())
                 return type_changed("FIELD_KIND_CHANGED");
@@ -119,10 +124,12 @@ private:
                 compare_types(reader.message->fields[0], writer.message->fields[0], path + ".key");
                 return compare_types(reader.message->fields[1], writer.message->fields[1], path + ".value");
             }
+
             if (reader.message->local_name != writer.message->local_name)
                 return type_changed("FIELD_NAMED_TYPE_CHANGED");
             return enqueue(reader.message, writer.message);
         }
+
         if (scalar_group(reader.type) != scalar_group(writer.type))
             return type_changed("FIELD_SCALAR_KIND_CHANGED");
         const bool both_labelled = reader.label != Label::none && writer.label != Label::none;
@@ -140,6 +147,7 @@ private:
             const Field* written = writer.field(field.number);
             if (written && written->oneof >= 0) kept_oneofs.insert(writer.oneof_of(*written));
         }
+
         for (const Field& field : writer.fields) {
             if (declared_field(reader, field.number)) continue;
             const std::string path = writer.local_name + '.' + field.name;
@@ -160,6 +168,7 @@ private:
             if (const Field* written = declared_field(writer, field.number); written && field.oneof >= 0)
                 sources[reader.oneof_of(field)].insert(written->oneof);
         }
+
         for (const auto& [name, oneofs] : sources) {
             const bool several_plain = oneofs.count(-1) > 1;
             if (!several_plain && *oneofs.begin() == *oneofs.rbegin()) continue;

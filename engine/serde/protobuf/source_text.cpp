@@ -14,15 +14,18 @@ public:
 
     LoweredText run() {
         lower_header();
+
         bool statement_start = true;
         for (std::size_t i = 0, weight = 0; i < out_.tokens.size(); ++i) {
             if (statement_start && !scopes_.back().is_value) lower_statement(i);
             if (at(i) == "optional") check_unique_name(i);
+
             if (at(i) == "{") scopes_.push_back({.is_value = scopes_.back().is_value || at(i - 1) == "="});
             if (at(i) == "}" && scopes_.size() > 1) scopes_.pop_back();
             if (scopes_.size() > max_brace_depth) fail(i, "the schema is nested too deeply");
             if ((weight += token_weight + scopes_.size()) > max_weighted_tokens)
                 fail(i, "the schema is too large");
+
             if (at(i) == "extensions") drop_range_options(i);
             statement_start = at(i) == ";" || at(i) == "{" || at(i) == "}";
             out_.text.append(i == 0 ? "" : "\n").append(at(i));
@@ -53,6 +56,7 @@ private:
             const std::string year = string_at(2);
             if (year != "2023" && year != "2024")
                 fail(2, "only the editions \"2023\" and \"2024\" are supported");
+
             out_.edition = year == "2023" ? Edition::edition_2023 : Edition::edition_2024;
             at(0) = "syntax";
             at(2) = "'proto3'";
@@ -63,6 +67,7 @@ private:
 
     void lower_statement(std::size_t i) {
         if (out_.edition < Edition::edition_2023) return;
+
         if ((at(i) == "optional" || at(i) == "required") && at(i + 1) != "=")
             fail(i, "editions have no label \"" + at(i) + "\"; use features.field_presence");
         if (at(i) == "reserved") {
@@ -71,11 +76,13 @@ private:
                 if (at(name + 1) != ",") break;
             }
         }
+
         if (out_.edition < Edition::edition_2024) return;
         if (at(i) == "import" && at(i + 1) == "option") {
             out_.option_imports.insert(string_at(i + 2));
             at(i + 1).clear();
         }
+
         const bool declares_type = (at(i + 1) == "message" || at(i + 1) == "enum") && is_identifier(i + 2);
         if (declares_type && (at(i) == "export" || at(i) == "local")) {
             out_.visibility[static_cast<int>(i + 2)] =
@@ -130,6 +137,7 @@ std::vector<Token> tokenize(std::string_view text) {
         throw error_at_position(text, line, column, message);
     };
     pb::io::Tokenizer tokenizer(&stream, &errors);
+
     std::vector<Token> tokens;
     while (tokenizer.Next()) tokens.push_back(tokenizer.current());
     tokens.push_back(tokenizer.current());

@@ -47,14 +47,17 @@ WellKnown classify(const MessageType& message) {
         {"BoolValue bool", wrapper},
         {"StringValue string", wrapper},
         {"BytesValue bytes", wrapper}};
+
     constexpr std::string_view package = "google.protobuf.";
     if (!message.name.starts_with(package)) return none;
+
     std::string signature = message.name.substr(package.size());
     std::uint32_t number = 0;
     for (const Field& field : message.fields) {
         if (field.number != ++number) return none;
         signature.append(field.repeated() ? " *" : " ").append(keyword_of(field.type));
     }
+
     for (const auto& [known, kind] : signatures)
         if (known == signature) return kind;
     return none;

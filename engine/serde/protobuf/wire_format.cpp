@@ -15,6 +15,7 @@ void drop_overwritten_members(const MessageType& type, std::vector<WireField>& f
         const Field* field = nullptr;
         std::size_t since = 0;
     };
+
     std::vector<Winner> winners(type.oneofs.size());
     const auto winner_of = [&](const Field* field) {
         return field && field->oneof >= 0 ? &winners[static_cast<std::size_t>(field->oneof)] : nullptr;
@@ -23,6 +24,7 @@ void drop_overwritten_members(const MessageType& type, std::vector<WireField>& f
         if (Winner* winner = winner_of(fields[i].field); winner && winner->field != fields[i].field)
             *winner = {fields[i].field, i};
     }
+
     std::size_t kept = 0;
     for (std::size_t i = 0; i < fields.size(); ++i) {
         if (const Winner* winner = winner_of(fields[i].field); !winner || i >= winner->since)
@@ -36,6 +38,7 @@ std::optional<std::uint64_t> parse_bits(std::string_view text) {
     Number value{};
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
     if (error != std::errc() || end != text.data() + text.size()) return {};
+
     if constexpr (std::is_same_v<Number, float>)
         return std::bit_cast<std::uint32_t>(value);
     else if constexpr (std::is_same_v<Number, double>)
@@ -78,6 +81,7 @@ std::uint64_t WireReader::read_number(ByteReader& in, WireType wire) {
 
 base::Bytes WireReader::read_group(ByteReader& in, std::uint32_t number, int depth) {
     if (depth > max_message_depth) in.fail(Why::too_deep);
+
     ByteReader begin = in;
     while (in.ok()) {
         const std::size_t end = in.at();
@@ -91,11 +95,13 @@ base::Bytes WireReader::read_group(ByteReader& in, std::uint32_t number, int dep
 
 WireField WireReader::read_field(ByteReader& in, int depth) {
     if ((steps_ += steps_per_field) > max_steps) in.fail(Why::too_many_values);
+
     const std::size_t begin = in.at();
     const std::uint64_t tag = in.varint();
     WireField part{.number = static_cast<std::uint32_t>(tag >> 3U),
                    .wire = static_cast<WireType>(tag & 7U),
                    .bytes = in.take(0)};
+
     if (tag >> 32U != 0 || part.number == 0 || part.wire > WireType::fixed32)
         in.fail_at(Why::unexpected, begin);
     else if (part.wire == WireType::sized)
@@ -110,6 +116,7 @@ WireField WireReader::read_field(ByteReader& in, int depth) {
 std::vector<WireField> WireReader::read_message(const MessageType& type, WireFields parts, int depth) {
     if ((steps_ += type.fields.size()) > max_steps) fail(Why::too_many_values, root_);
     if (depth > max_message_depth) fail(Why::too_deep, parts.empty() ? root_ : parts.front());
+
     std::vector<WireField> fields;
     fields.reserve(std::min<std::size_t>(type.fields.size(), 16));
     for (const WireField& part : parts) {
@@ -124,8 +131,10 @@ std::vector<WireField> WireReader::read_message(const MessageType& type, WireFie
             if (!fits || read.wire == WireType::group_end) fail(Why::unexpected, read);
         }
     }
+
     if (problem_) return {};
     if (!type.oneofs.empty()) drop_overwritten_members(type, fields);
+
     const auto precedes = [](const WireField& a, const WireField& b) {
         if (a.field && b.field) return a.field < b.field;
         return a.field || (!b.field && a.number < b.number);
@@ -147,6 +156,7 @@ std::string format_number(FieldType type, std::uint64_t bits) {
     using enum FieldType;
     const auto low = static_cast<std::uint32_t>(bits);
     const auto real = [](auto value) { return std::isnan(value) ? "nan" : fmt::format("{}", value); };
+
     switch (type) {
     case float64:
         return real(std::bit_cast<double>(bits));

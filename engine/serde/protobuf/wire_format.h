@@ -45,6 +45,7 @@ public:
                 if (!visit(part)) return;
                 continue;
             }
+
             for (ByteReader in(part.bytes); in.left() > 0;) {
                 const WireType wire = wire_type_of(field.type);
                 const WireField element{.wire = wire, .bits = read_number(in, wire)};

@@ -13,6 +13,7 @@ std::vector<std::string> check_compatibility(CompatibilityLevel level, const Sch
                             "compatibility level to NONE.",
                             earlier_version, name_of(earlier.type()), name_of(proposed.type()))};
     }
+
     std::vector<std::string> messages;
     const auto add = [&](std::string_view direction, const std::vector<Incompatibility>& found) {
         for (const Incompatibility& one : found) {
@@ -20,6 +21,7 @@ std::vector<std::string> check_compatibility(CompatibilityLevel level, const Sch
                                            earlier_version, one.path, one.message, one.remedy, one.rule));
         }
     };
+
     if (level != forward && level != forward_transitive)
         add("backward", proposed.check_reads(earlier, Direction::backward));
     if (level != backward && level != backward_transitive)

@@ -15,6 +15,7 @@ base::Result<Encoder> Encoder::create(const SchemaSource& source, const SchemaId
             base::ErrorCategory::invalid_argument,
             fmt::format("Schema {} is invalid: {}", schema_id_text(id), describe(parsed.error())));
     }
+
     Encoder encoder;
     encoder.schema_ = std::move(*parsed);
     encoder.frame_ = {std::holds_alternative<base::Uuid>(id) ? Framing::glue : Framing::confluent, id};
@@ -29,6 +30,7 @@ std::vector<std::string> Encoder::message_names() const {
 base::Result<> Encoder::select_message(std::string_view name) {
     if (schema_->type() != SchemaType::protobuf)
         return base::Error(base::ErrorCategory::invalid_argument, "Only a Protobuf schema has messages.");
+
     const auto& protobuf = static_cast<const ProtobufSchema&>(*schema_);
     const auto found = protobuf.find_message(name);
     // A frame cannot name an imported message.
@@ -37,6 +39,7 @@ base::Result<> Encoder::select_message(std::string_view name) {
             base::ErrorCategory::invalid_argument,
             fmt::format("The schema has no message {}. It has: {}.", name, fmt::join(message_names(), ", ")));
     }
+
     message_ = *found;
     return {};
 }

@@ -26,9 +26,11 @@ std::optional<Frame> parse_header(base::Bytes header, base::Bytes body) {
     ByteReader in(header);
     Frame frame;
     frame.framing = Framing::confluent_header;
+
     const base::Byte magic = in.byte();
     frame.id = magic == id_magic ? SchemaId(in.big_endian<std::int32_t>()) : SchemaId(read_uuid(in));
     if (!in.ok() || magic > guid_magic) return {};
+
     frame.header_path = in.take(in.left());
     frame.body = body;
     return frame;
@@ -41,6 +43,7 @@ std::optional<Problem> decompress(base::Bytes input, ByteVector& out) {
         uLongf size = out.size();
         const int status = ::uncompress(out.data(), &size, input.data(), input.size());
         out.resize(size);
+
         if (status == Z_OK) return {};
         if (status != Z_BUF_ERROR) return Problem{Why::unexpected, 0};
         if (room >= max_inflated_bytes) return Problem{Why::too_many_values, 0};
@@ -61,8 +64,10 @@ std::optional<MessageIndex> read_message(Framing framing, const ProtobufSchema& 
         if (!in.ok() || index > UINT32_MAX) return {};
         return schema.message_at_glue_index(static_cast<std::uint32_t>(index));
     }
+
     const std::int64_t count = framing == Framing::confluent_header && in.left() == 0 ? 0 : in.zigzag();
     if (count < 0 || count > max_path_length) return {};
+
     std::vector<std::int32_t> path;
     for (std::int64_t i = 0; i < count; ++i) {
         const std::int64_t index = in.zigzag();
@@ -70,6 +75,7 @@ std::optional<MessageIndex> read_message(Framing framing, const ProtobufSchema& 
         path.push_back(static_cast<std::int32_t>(index));
     }
     if (!in.ok()) return {};
+
     if (path.empty()) path.push_back(0);
     return schema.message_at_path(path);
 }
@@ -120,9 +126,11 @@ bool omits_length(Framing framing, const Schema& schema) {
 std::optional<Frame> parse_frame(base::Bytes bytes, std::optional<base::Bytes> schema_header) {
     if (schema_header)
         if (auto frame = frame_bytes::parse_header(*schema_header, bytes)) return frame;
+
     ByteReader in(bytes);
     Frame frame;
     const base::Byte magic = in.byte();
+
     if (magic == frame_bytes::id_magic) {
         const auto id = in.big_endian<std::int32_t>();
         frame.id = id;
@@ -139,6 +147,7 @@ std::optional<Frame> parse_frame(base::Bytes bytes, std::optional<base::Bytes> s
     } else {
         return {};
     }
+
     if (!in.ok()) return {};
     frame.body = in.take(in.left());
     return frame;
@@ -155,6 +164,7 @@ std::variant<BarePayload, Problem> unframe(const Frame& frame, const Schema& sch
         (schema.type() != SchemaType::avro ||
          static_cast<const AvroSchema&>(schema).fingerprint() != frame.fingerprint))
         return Problem{Why::no_schema, 0};
+
     base::Bytes body = frame.body;
     if (frame.compressed) {
         if (const auto problem = frame_bytes::decompress(body, storage)) return *problem;
@@ -165,6 +175,7 @@ std::variant<BarePayload, Problem> unframe(const Frame& frame, const Schema& sch
         frame_bytes::append(storage, body);
         body = storage;
     }
+
     if (schema.type() != SchemaType::protobuf) return BarePayload{body};
     const bool in_header = frame.framing == Framing::confluent_header;
     ByteReader in(in_header ? frame.header_path : body);
@@ -178,6 +189,7 @@ FramedPayload write_frame(const FrameInfo& frame, const Schema& schema, BarePayl
     FramedPayload out;
     const bool in_header = frame.framing == Framing::confluent_header;
     frame_bytes::append_id(in_header ? out.schema_header : out.bytes, frame);
+
     std::vector<base::Byte> body;
     if (schema.type() == SchemaType::protobuf) {
         frame_bytes::append_message(in_header ? out.schema_header : body, frame.framing,
@@ -186,6 +198,7 @@ FramedPayload write_frame(const FrameInfo& frame, const Schema& schema, BarePayl
     ByteReader in(payload.bytes);
     if (frame_bytes::omits_length(frame.framing, schema)) in.varint();
     frame_bytes::append(body, in.take(in.left()));
+
     if (frame.compressed) body = frame_bytes::compressed(body);
     frame_bytes::append(out.bytes, body);
     return out;

@@ -13,6 +13,7 @@ inline base::Uuid parse_guid(std::string_view text) {
     std::erase(digits, '-');
     base::Uuid guid;
     if (digits.size() != 2 * guid.bytes.size()) return {};
+
     const char* next = digits.data();
     for (base::Byte& byte : guid.bytes) {
         if (std::from_chars(next, next + 2, byte, 16).ptr != next + 2) return {};

@@ -112,12 +112,14 @@ std::uint64_t pick_sample_number(base::Rng& rng, std::string_view field, std::ui
 std::string sample_string(base::Rng& rng, std::string_view field) {
     const FieldWords name(field);
     if (name.has("uuid,guid")) return base::Uuid::random(rng).canonical_text();
+
     if (name.is_time() || name.has("date,birthday,dob")) {
         JsonWriter out(100);
         out.time(sample_timestamp_ms(rng, field) / 1000, 0);
         constexpr std::size_t date_size = 10, time_size = 20;
         return out.take().substr(1, name.is_time() ? time_size : date_size);
     }
+
     for (const SampleTexts& texts : sample_texts)
         if (name.has(texts.words)) return pick_sample_text(rng, texts.choices);
     return pick_sample_text(rng, "alder-##,birch-##,cedar-##,maple-##,willow-##");

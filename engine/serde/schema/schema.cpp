@@ -22,6 +22,7 @@ SchemaResult<SchemaPtr> check_storable(SchemaResult<SchemaPtr> schema, std::stri
     const bool is_small = text.size() < max_schema_bytes / max_growth &&
                           static_cast<std::size_t>(containers) < JsonLimits().max_depth;
     if (!schema || is_small) return schema;
+
     std::string stored = (*schema)->canonical_text(false);
     if (stored.size() > max_schema_bytes) {
         return SchemaError{fmt::format("in canonical form, the schema is larger than the limit of {} bytes",
@@ -82,12 +83,14 @@ SchemaError error_at(const JsonTree& tree, std::uint32_t node, std::string messa
 static SchemaResult<SchemaPtr> parse_with(const SchemaSource& source, avro::Validation validation) {
     if (source.text.size() > max_schema_bytes)
         return SchemaError{fmt::format("the schema is larger than the limit of {} bytes", max_schema_bytes)};
+
     std::size_t dependency_bytes = 0;
     for (const auto& [name, text] : source.dependencies) dependency_bytes += name.size() + text.size();
     if (source.dependencies.size() > max_dependencies || dependency_bytes > max_dependency_bytes) {
         return SchemaError{fmt::format("the references exceed the limit of {} schemas or {} bytes",
                                        max_dependencies, max_dependency_bytes)};
     }
+
     switch (source.type) {
     case SchemaType::avro: {
         const auto schema = AvroSchema::parse(source, validation);

@@ -19,11 +19,13 @@ SchemaResult<SchemaPtr> parse_for_decoding(const SchemaSource& source) {
 
 ResolvedSchema::ResolvedSchema(SchemaLookup lookup) : SchemaLookup(std::move(lookup)) {
     if (status != Status::found) return;
+
     auto parsed = parse_for_decoding(source);
     if (parsed) {
         schema = std::move(*parsed);
         return;
     }
+
     status = Status::unusable;
     error = describe(parsed.error());
     source = {};
@@ -39,11 +41,14 @@ ResolvedSchemaPtr SchemaCache::find(const SchemaId& id) const {
 bool SchemaCache::insert(const ResolvedSchemaPtr& entry) {
     const std::lock_guard lock(mutex_);
     if (schemas_.contains(entry->id)) return true;
+
     failures_.erase(entry->id);
     if (!entry->schema) return failures_.size() < max_failures && failures_.emplace(entry->id, entry).second;
+
     std::size_t bytes = source_bytes_ + entry->source.text.size();
     for (const auto& [name, text] : entry->source.dependencies) bytes += name.size() + text.size();
     if (schemas_.size() >= max_schemas || bytes > max_source_bytes) return false;
+
     source_bytes_ = bytes;
     schemas_.emplace(entry->id, entry);
     return true;

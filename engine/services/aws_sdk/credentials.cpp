@@ -35,6 +35,7 @@ base::Result<Credentials> keys_of_environment() {
                             environment_variable("AWS_SECRET_ACCESS_KEY"),
                             environment_variable("AWS_SESSION_TOKEN"),
                             base::parse_timestamp(environment_variable("AWS_CREDENTIAL_EXPIRATION"))};
+
     if (credentials.access_key_id.empty() || credentials.secret_access_key.empty()) {
         return credentials_error(
             "The environment has no complete AWS credentials. Set both AWS_ACCESS_KEY_ID and "
@@ -69,6 +70,7 @@ public:
                 fmt::format("The AWS credentials expired at {}. Renew them and try again.",
                             base::iso_time(*credentials->expires_ms)));
         }
+
         if (!credentials || source_.role_arn.empty()) return credentials;
         return assume_role({{"role_arn", source_.role_arn},
                             {"role_session_name", source_.role_session_name},
@@ -79,13 +81,16 @@ public:
 private:
     base::Result<Credentials> from_default_chain() {
         if (!environment_variable("AWS_ACCESS_KEY_ID").empty()) return keys_of_environment();
+
         const Settings role{{"role_arn", environment_variable("AWS_ROLE_ARN")},
                             {"role_session_name", environment_variable("AWS_ROLE_SESSION_NAME")},
                             {"web_identity_token_file", environment_variable("AWS_WEB_IDENTITY_TOKEN_FILE")}};
         if (!setting(role, "role_arn").empty() && !setting(role, "web_identity_token_file").empty())
             return assume_role(role, nullptr);
+
         const std::string name = effective_profile({});
         if (name != "default" || profiles_.by_name.contains(name)) return from_profile(name);
+
         return credentials_error(fmt::format("No AWS credentials were found: AWS_ACCESS_KEY_ID and "
                                              "AWS_PROFILE are not set, and neither {} nor {} "
                                              "has a default profile. Run 'aws configure', or name a profile.",
@@ -99,9 +104,11 @@ private:
                 "The AWS profile \"{0}\" is not in {1} or {2}. Create it with 'aws configure --profile {0}'.",
                 name, profiles_.credentials_file, profiles_.config_file));
         }
+
         const Settings& profile = found->second;
         // As a source, a profile's own keys come before its role. This lets a profile be its own source.
         if (!chain_.empty() && profile.contains("aws_access_key_id")) return keys_of_profile(name, profile);
+
         const bool is_cycle = std::ranges::count(chain_, name) > 0;
         chain_.push_back(name);
         if (is_cycle) {
@@ -109,6 +116,7 @@ private:
                                                  "cycle: {}. One of them needs credentials.",
                                                  fmt::join(chain_, " -> ")));
         }
+
         if (profile.contains("role_arn")) return from_role_profile(name, profile);
         if (profile.contains("aws_access_key_id")) return keys_of_profile(name, profile);
         if (const std::string command = setting(profile, "credential_process"); !command.empty()) {
@@ -117,6 +125,7 @@ private:
             return credentials_error(fmt::format("The credential_process of the AWS profile \"{}\" {}", name,
                                                  credentials.error().detail));
         }
+
         if (profile.contains("sso_session") || profile.contains("sso_start_url"))
             return needs_aws_cli(name, "IAM Identity Center (SSO)");
         if (profile.contains("login_session")) return needs_aws_cli(name, "'aws login'");
@@ -126,6 +135,7 @@ private:
     base::Result<Credentials> from_role_profile(const std::string& name, const Settings& profile) {
         if (profile.contains("mfa_serial")) return needs_aws_cli(name, "MFA");
         if (profile.contains("web_identity_token_file")) return assume_role(profile, nullptr);
+
         const std::string parent = setting(profile, "source_profile"),
                           kind = setting(profile, "credential_source");
         if (parent.empty() == kind.empty()) {
@@ -135,6 +145,7 @@ private:
                             name));
         }
         if (!kind.empty() && kind != "Environment") return needs_aws_cli(name, "credential_source = " + kind);
+
         const auto caller = parent.empty() ? keys_of_environment() : from_profile(parent);
         if (!caller) return caller.error();
         return assume_role(profile, &*caller);
@@ -152,6 +163,7 @@ private:
             form.emplace_back("ExternalId", id);
         if (const std::string seconds = setting(role, "duration_seconds"); !seconds.empty())
             form.emplace_back("DurationSeconds", seconds);
+
         if (!caller) {
             const std::string file = setting(role, "web_identity_token_file");
             form.emplace_back("WebIdentityToken", base::trimmed(read_small_file(file)));
@@ -160,12 +172,15 @@ private:
                     fmt::format("The web identity token file {} is empty or cannot be read.", file));
             }
         }
+
         const std::string region =
             source_.sts_region.empty() ? region_of_profile(selected_) : source_.sts_region;
         const auto endpoint = endpoint_of("sts", region.empty() ? "us-east-1" : region, selected_);
         if (!endpoint) return endpoint.error();
+
         const auto xml = call_service(*endpoint, {"sts:" + action, "/", {}, std::move(form)}, caller, stop_);
         if (!xml) return xml.error();
+
         Credentials credentials{xml_text(*xml, "AccessKeyId"), xml_text(*xml, "SecretAccessKey"),
                                 xml_text(*xml, "SessionToken"),
                                 base::parse_timestamp(xml_text(*xml, "Expiration"))};

@@ -43,12 +43,14 @@ std::vector<api::Context> contexts_of_cluster(const base::JsonObject& cluster,
                                               const std::string& region) {
     const bool has_exporter =
         base::flag_at(cluster, "provisioned.openMonitoring.prometheus.jmxExporter.enabledInBroker");
+
     std::vector<api::Context> contexts;
     for (const MskListener& listener : msk_listeners) {
         api::Context context;
         context.bootstrap_servers =
             base::text_at(brokers, fmt::format("bootstrapBrokerString{}", listener.field));
         if (context.bootstrap_servers.empty()) continue;
+
         context.properties["security.protocol"] = listener.protocol;
         if (!listener.mechanism.empty()) context.properties["sasl.mechanism"] = listener.mechanism;
         if (listener.mechanism == "AWS_MSK_IAM") {
@@ -59,9 +61,11 @@ std::vector<api::Context> contexts_of_cluster(const base::JsonObject& cluster,
             if (region_of_broker(servers.substr(0, servers.find(':'))) != region)
                 context.properties["aws.region"] = region;
         }
+
         // The exporters listen only inside the VPC.
         if (has_exporter && !listener.field.starts_with("Public"))
             context.prometheus_ports = {jmx_exporter_port};
+
         contexts.push_back(std::move(context));
     }
     return contexts;
@@ -82,16 +86,20 @@ base::Result<std::vector<base::JsonObject>> list_cluster_infos(const ServiceEndp
                                                                const std::stop_token& stop) {
     std::vector<base::JsonObject> clusters;
     std::string token;
+
     for (int page = 0; page < max_pages; ++page) {
         ServiceRequest request{"kafka:ListClustersV2", "/api/v2/clusters", {{"maxResults", "100"}}, {}};
         if (!token.empty()) request.query.emplace_back("nextToken", token);
+
         const auto response = call_msk(endpoint, request, credentials, stop);
         if (!response) return response.error();
+
         for (const base::Json& cluster : base::array_at(*response, "clusterInfoList"))
             if (cluster.is_object()) clusters.push_back(cluster.get_object());
         token = base::text_at(*response, "nextToken");
         if (token.empty()) return clusters;
     }
+
     return base::Error(
         base::ErrorCategory::network,
         fmt::format("kafka:ListClustersV2 returned more than {} pages. Check the endpoint.", max_pages));
@@ -104,6 +112,7 @@ iam::Pairs presign_connect(const Credentials& credentials, const std::string& re
     request.headers = {{"host", host}};
     request.time = base::amz_time(now_ms);
     request.scope = {credentials.access_key_id, request.time.substr(0, 8), region, "kafka-cluster"};
+
     request.query = {{"Action", "kafka-cluster:Connect"},
                      {"X-Amz-Algorithm", std::string(iam::signature_algorithm)},
                      {"X-Amz-Credential", fmt::format("{}/{}/{}/kafka-cluster/aws4_request",
@@ -113,6 +122,7 @@ iam::Pairs presign_connect(const Credentials& credentials, const std::string& re
                      {"X-Amz-SignedHeaders", "host"}};
     if (!credentials.session_token.empty())
         request.query.emplace_back("X-Amz-Security-Token", credentials.session_token);
+
     const std::string signature = iam::compute_signature(request, credentials.secret_access_key);
     request.query.emplace_back("X-Amz-Signature", signature);
     return request.query;
@@ -124,6 +134,7 @@ base::Result<std::vector<api::MskListing>>
 list_msk_clusters(const std::string& profile, const std::string& region, const std::stop_token& stop) {
     const auto credentials = resolve_credentials({profile, {}, {}, {}, {}}, stop);
     if (!credentials) return credentials.error();
+
     const std::string chosen = region.empty() ? default_region(profile) : region;
     if (chosen.empty()) {
         return base::Error(
@@ -131,8 +142,10 @@ list_msk_clusters(const std::string& profile, const std::string& region, const s
             fmt::format("The AWS profile \"{}\" has no region. Choose a region, or set AWS_REGION.",
                         effective_profile(profile)));
     }
+
     const auto endpoint = endpoint_of("kafka", chosen, Profiles::load().settings_of(profile));
     if (!endpoint) return endpoint.error();
+
     const auto clusters = list_cluster_infos(*endpoint, *credentials, stop);
     if (!clusters) return clusters.error();
 
@@ -146,6 +159,7 @@ list_msk_clusters(const std::string& profile, const std::string& region, const s
         listing.state = base::text_at(cluster, "state");
         listing.kafka_version = base::text_at(cluster, "provisioned.currentBrokerSoftwareInfo.kafkaVersion");
         listing.serverless = base::text_at(cluster, "clusterType") == "SERVERLESS";
+
         if (listing.state == "CREATING" || listing.state == "DELETING" || listing.state == "FAILED") continue;
         const std::string path =
             fmt::format("/v1/clusters/{}/bootstrap-brokers", iam::percent_encoded(listing.arn));
@@ -158,10 +172,12 @@ list_msk_clusters(const std::string& profile, const std::string& region, const s
         else
             failure = brokers.error();
     }
+
     // A policy can allow only some clusters, so a failure matters only if no cluster is usable.
     if (failure &&
         std::ranges::all_of(listings, [](const api::MskListing& one) { return one.contexts.empty(); }))
         return *failure;
+
     std::ranges::sort(listings, {}, &api::MskListing::name);
     return listings;
 }
@@ -200,6 +216,7 @@ std::string msk_iam_token(const Credentials& credentials, const std::string& reg
     const std::string url =
         fmt::format("https://{}/?{}&User-Agent={}", host,
                     query_string(presign_connect(credentials, region, host, now_ms)), signer_user_agent);
+
     std::string token = base::to_base64(base::as_bytes(url));
     std::ranges::replace(token, '+', '-');
     std::ranges::replace(token, '/', '_');

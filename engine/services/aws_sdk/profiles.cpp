@@ -30,9 +30,11 @@ std::map<std::string, Settings> parse_sections(std::string_view text) {
     Settings* section = nullptr;
     std::string parent; // The last key without a value. The indented settings after it belong to it.
     std::size_t parent_indent = 0;
+
     for (const std::string& raw : base::split(text, '\n')) {
         const std::string_view line = base::trimmed(raw);
         if (line.empty() || line[0] == '#' || line[0] == ';') continue;
+
         if (line[0] == '[') {
             const std::size_t end = line.find(']');
             section =
@@ -40,8 +42,10 @@ std::map<std::string, Settings> parse_sections(std::string_view text) {
             parent.clear();
             continue;
         }
+
         const std::size_t equals = line.find('=');
         if (!section || equals == line.npos) continue;
+
         const std::string key = base::lower_case(base::trimmed(line.substr(0, equals)));
         const std::string value(base::trimmed(line.substr(equals + 1)));
         const std::size_t indent = raw.find_first_not_of(" \t");
@@ -49,10 +53,12 @@ std::map<std::string, Settings> parse_sections(std::string_view text) {
             (*section)[parent + '.' + key] = value;
             continue;
         }
+
         (*section)[key] = value;
         parent = value.empty() ? key : "";
         parent_indent = indent;
     }
+
     return sections;
 }
 
@@ -85,10 +91,12 @@ Profiles Profiles::load() {
     Profiles profiles{shared_file_path("AWS_CONFIG_FILE", "config"),
                       shared_file_path("AWS_SHARED_CREDENTIALS_FILE", "credentials"),
                       {}};
+
     const auto config = parse_sections(read_small_file(profiles.config_file));
     for (const auto& [header, settings] : config) {
         const std::string name = header == "default" ? header : section_name(header, "profile");
         if (name.empty()) continue;
+
         Settings& profile = profiles.by_name[name] = settings;
         const std::string services = setting(settings, "services");
         for (const auto& [other_header, endpoints] : config) {
@@ -96,6 +104,7 @@ Profiles Profiles::load() {
                 profile.insert(endpoints.begin(), endpoints.end());
         }
     }
+
     // The credentials file takes precedence.
     for (const auto& [name, settings] : parse_sections(read_small_file(profiles.credentials_file))) {
         Settings& profile = profiles.by_name[name];

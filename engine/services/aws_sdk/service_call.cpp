@@ -36,6 +36,7 @@ std::string next_step_for(std::string_view error, const std::string& action) {
     if (error.starts_with("SignatureDoesNotMatch") || error.starts_with("InvalidSignature") ||
         error.starts_with("RequestTimeTooSkewed"))
         return " Check the secret access key and this computer's clock.";
+
     if (error.starts_with("AccessDenied") || error.starts_with("Forbidden"))
         return fmt::format(" Ask for a policy that allows {}.", action);
     return {};
@@ -60,6 +61,7 @@ base::Error error_of_response(const ServiceEndpoint& endpoint, const std::string
         message_excerpt(first_value({error.name, fmt::format("HTTP status {}", response.status)}));
     // After a signature mismatch, AWS appends the canonical request, which contains the session token.
     const std::string message = message_excerpt(error.message.substr(0, error.message.find('\n')));
+
     const bool is_refusal = response.status == 401 || response.status == 403;
     return {is_refusal ? base::ErrorCategory::unauthenticated : base::ErrorCategory::network,
             fmt::format("{} at {} failed with {}{}{}.{}", action, http::host_and_port(endpoint.url), name,
@@ -73,6 +75,7 @@ base::Result<ServiceEndpoint> endpoint_of(const std::string& service, const std:
                            fmt::format("\"{}\" is not an AWS region. Use a name such as us-east-1.",
                                        message_excerpt(region)));
     }
+
     std::string variable = "AWS_ENDPOINT_URL_";
     for (const char letter : service)
         variable += letter < 'a' ? letter : static_cast<char>(letter - 'a' + 'A');
@@ -80,6 +83,7 @@ base::Result<ServiceEndpoint> endpoint_of(const std::string& service, const std:
         first_value({environment_variable(variable.c_str()), environment_variable("AWS_ENDPOINT_URL"),
                      setting(profile, service + ".endpoint_url"), setting(profile, "endpoint_url")});
     while (url.ends_with('/')) url.pop_back();
+
     std::string proxy;
     if (url.empty()) {
         const std::string host =
@@ -87,6 +91,7 @@ base::Result<ServiceEndpoint> endpoint_of(const std::string& service, const std:
         url = "https://" + host;
         proxy = proxy_for(host);
     }
+
     return ServiceEndpoint{
         service, region, url,
         first_value({environment_variable("AWS_CA_BUNDLE"), setting(profile, "ca_bundle")}), proxy};
@@ -99,14 +104,17 @@ http::ClientRequest make_http_request(const ServiceEndpoint& endpoint, const Ser
     out.url = endpoint.url + request.path + (request.query.empty() ? "" : '?' + query_string(request.query));
     out.body = request.json.empty() ? query_string(request.form) : request.json;
     out.method = first_value({request.method, out.body.empty() ? "GET" : "POST"});
+
     out.timeout = std::chrono::seconds(9);
     out.max_response_bytes = 8 << 20;
     out.ca_file = endpoint.ca_file;
     out.proxy = endpoint.proxy;
+
     if (!request.form.empty()) out.headers.emplace_back("content-type", "application/x-www-form-urlencoded");
     if (!request.method.empty()) out.headers.emplace_back("content-type", "application/json");
     if (!request.target.empty())
         out.headers = {{"content-type", "application/x-amz-json-1.1"}, {"x-amz-target", request.target}};
+
     if (credentials) sign_request(out, endpoint, request, *credentials, now_ms);
     return out;
 }
@@ -116,6 +124,7 @@ void sign_request(http::ClientRequest& out, const ServiceEndpoint& endpoint, con
     const std::size_t scheme_end = endpoint.url.find("://");
     const std::string address = endpoint.url.substr(scheme_end == std::string::npos ? 0 : scheme_end + 3);
     const std::size_t slash = std::min(address.find('/'), address.size());
+
     iam::SignedRequest signed_part;
     signed_part.method = out.method;
     signed_part.path = address.substr(slash) + request.path;
@@ -124,11 +133,13 @@ void sign_request(http::ClientRequest& out, const ServiceEndpoint& endpoint, con
     signed_part.time = base::amz_time(now_ms);
     signed_part.scope = {credentials.access_key_id, signed_part.time.substr(0, 8), endpoint.region,
                          endpoint.service};
+
     out.headers.emplace_back("host", address.substr(0, slash));
     out.headers.emplace_back("x-amz-date", signed_part.time);
     if (endpoint.service == "s3") out.headers.emplace_back("x-amz-content-sha256", signed_part.payload_hash);
     if (!credentials.session_token.empty())
         out.headers.emplace_back("x-amz-security-token", credentials.session_token);
+
     signed_part.headers = out.headers;
     std::ranges::sort(signed_part.headers);
     out.headers.emplace_back("authorization",
@@ -144,6 +155,7 @@ base::Result<std::string> call_service(const ServiceEndpoint& endpoint, const Se
                            fmt::format("{} failed: {}. Check the region and the network connection.",
                                        request.action, response.error().detail));
     }
+
     if (response->status / 100 != 2) return error_of_response(endpoint, request.action, *response);
     return std::move(response->body);
 }
@@ -165,6 +177,7 @@ std::string xml_text(std::string_view xml, std::string_view name) {
 std::optional<std::vector<XmlEntry>> xml_entries(std::string_view xml, const std::string& name) {
     pugi::xml_document document;
     if (!document.load_buffer(xml.data(), xml.size())) return std::nullopt;
+
     std::vector<XmlEntry> entries;
     const auto first = document.find_node([&](pugi::xml_node node) { return node.name() == name; });
     for (const pugi::xml_node element : first.parent().children(name.c_str())) {

@@ -22,6 +22,7 @@ namespace fs = std::filesystem;
 /// stays open because clients may keep the path.
 fs::path socket_path(const fs::path& folder, const std::string& name) {
     if (platform::fits_local_address(folder / name)) return folder / name;
+
     static std::mutex mutex;
     static std::map<fs::path, int> descriptors;
     const std::lock_guard lock(mutex);
@@ -48,6 +49,7 @@ std::map<std::string, std::string> emulator_environment(const AwsEmulatorOptions
     // an account with an unapproved link does not open.
     const fs::path temporary =
         layout.root / fmt::format("tmp-{:08x}", base::crc32c(base::as_bytes(state.native())));
+
     std::map<std::string, std::string> variables{
         {"HOME", temporary},
         {"TMPDIR", temporary},
@@ -65,6 +67,7 @@ std::map<std::string, std::string> emulator_environment(const AwsEmulatorOptions
         {"IOT_MTLS_ENABLED", "0"},
         {"AWS_EC2_METADATA_DISABLED", "true"},
     };
+
     for (const char* const name : {"PATH", "LANG", "LD_LIBRARY_PATH", "SSL_CERT_FILE", "SSL_CERT_DIR"})
         if (const char* const value = std::getenv(name)) variables[name] = value;
     if (!options.gateway_url.empty()) variables["AWS_ENDPOINT_URL"] = options.gateway_url;

@@ -8,6 +8,7 @@ namespace components {
 std::span<const Component> catalogue() {
     static const std::int64_t connect_bytes = embedded_package(connect_worker).download_bytes();
     static const std::int64_t sql_bytes = embedded_package(sql_server).download_bytes();
+
     static const Component all[] = {
         {aws_emulator, "MiniStack", "1.5.33", "MIT (its libraries: MIT, BSD, Apache-2.0, PSF-2.0)",
          "S3, EC2, Lambda functions, Kinesis, SQS, SNS and DynamoDB behind the AWS endpoint", 21'000'000,

@@ -55,6 +55,7 @@ std::vector<Requirement> parse_requirements(std::string_view text) {
     for (const std::string& line : base::split(text, '\n')) {
         const std::size_t equals = line.find("==");
         if (line.starts_with('#') || equals == line.npos) continue;
+
         requirements.push_back({line, line.substr(0, equals),
                                 line.substr(equals + 2, line.find(' ') - equals - 2),
                                 pip_start_cost + std::atof(line.c_str() + line.rfind('#') + 1)});
@@ -67,12 +68,14 @@ bool is_downloaded(const Requirement& requirement, const fs::path& wheels) {
     const std::string prefix = fmt::format("{}-{}-", requirement.name, requirement.version);
     for (const fs::directory_entry& wheel : fs::directory_iterator(wheels)) {
         if (!base::lower_case(wheel.path().filename().string()).starts_with(prefix)) continue;
+
         const std::string content = file_content(wheel.path());
         const auto digest = crypto::hash(crypto::Digest::sha256, base::as_bytes(content));
         if (requirement.line.find(fmt::format("{:02x}", fmt::join(digest, ""))) != std::string::npos)
             return true;
         fs::remove(wheel.path());
     }
+
     return false;
 }
 
@@ -80,6 +83,7 @@ bool is_downloaded(const Requirement& requirement, const fs::path& wheels) {
 std::string explain_pip_failure(const ProcessResult& result, const fs::path& folder) {
     const std::string& text = result.error_output;
     const auto mentions = [&](std::string_view words) { return text.find(words) != text.npos; };
+
     if (mentions("No space left on device") || mentions("Disk quota exceeded") || mentions("No usable temp"))
         return fmt::format("the disk that holds {} is full. Free some space and try again.", folder.string());
     if (mentions("DO NOT MATCH THE HASHES")) {
@@ -87,6 +91,7 @@ std::string explain_pip_failure(const ProcessResult& result, const fs::path& fol
                "settings "
                "('python3 -m pip config list') and try again.";
     }
+
     // pip's own messages are not repeated, because they can hold the password of a proxy or a mirror.
     const std::string cause =
         result.timed_out                        ? "pip did not finish in time"
@@ -147,11 +152,13 @@ private:
             return install_error("Python has no pip. Install the package python3-pip and try again.");
         if (result && result->exit_code == python_too_old)
             return install_error("The python3 in PATH is older than 3.10. Put a newer one first in PATH.");
+
         const auto lines = base::split(result ? base::trimmed(result->output) : "", '\n');
         if (lines.size() != 2) {
             return install_error("Python 3.10 or later is needed, but python3 cannot be run. Install the "
                                  "packages python3 and python3-pip and try again.");
         }
+
         python_ = lines[0];
         wheels_ = layout_.root / ("wheels-" + lines[1]);
         return {};
@@ -165,11 +172,13 @@ private:
                                  {"--requirement", "/dev/stdin", "--require-hashes", "--only-binary",
                                   ":all:", "--no-deps", "--no-input", "--no-cache-dir",
                                   "--disable-pip-version-check"});
+
         command.environment["TMPDIR"] = work_ / "tmp";
         command.environment["PIP_REQUIRE_VIRTUALENV"] = "0";
         command.environment["LC_ALL"] = "C.UTF-8";
         // Settings such as `user = true` conflict with --target.
         if (arguments.front() == "install") command.environment["PIP_CONFIG_FILE"] = "/dev/null";
+
         const auto result = run_process(command, requirements, std::chrono::hours(1), 0, stop_);
         if (!result) return result.error();
         if (result->exit_code == 0) return {};
@@ -200,8 +209,10 @@ base::Result<> install_java_component(const Component& component, const fs::path
     const PackageStore store(component, cache);
     const JavaPackage package = embedded_package(component.name, component.java_modules);
     if (store.is_built(package)) return {};
+
     const auto java = find_java(stop);
     if (!java) return java.error();
+
     return with_install_lock(component, cache, on_progress, stop, [&] {
         return PackageBuilder(store, *java, on_progress, stop).build(package, {});
     });
@@ -238,6 +249,7 @@ base::Result<> with_install_lock(const Component& component, const fs::path& cac
                                  const ProgressCallback& on_progress, const std::stop_token& stop,
                                  const std::function<base::Result<>()>& change) {
     if (cache.empty()) return install_error("There is no home folder to install into. Set XDG_CACHE_HOME.");
+
     const base::Error cancelled =
         install_error("The installation was cancelled. Finished downloads are kept.");
     const CacheLayout layout(component, cache);
@@ -246,17 +258,20 @@ base::Result<> with_install_lock(const Component& component, const fs::path& cac
     try {
         fs::create_directories(cache);
         if (const auto made = platform::make_private_folder(cache); !made) return made;
+
         while (!(lock = try_lock(layout.install_lock))) {
             if (errno != EWOULDBLOCK) return folder_error(cache, {errno, std::generic_category()});
             if (on_progress) on_progress({"Waiting for another installation", 0});
             if (stop.stop_requested()) return cancelled;
             std::this_thread::sleep_for(std::chrono::milliseconds(100));
         }
+
         fs::remove_all(layout.work);
         result = change();
     } catch (const fs::filesystem_error& error) {
         result = folder_error(cache, error.code());
     }
+
     if (std::error_code ignored; lock) fs::remove_all(layout.work, ignored);
     return !result && stop.stop_requested() ? cancelled : result;
 }
@@ -265,6 +280,7 @@ base::Result<> remove(const Component& component, const fs::path& cache) {
     const CacheLayout layout(component, cache);
     std::error_code error;
     if (cache.empty() || !fs::exists(layout.root, error)) return {};
+
     const auto refusal = [&](std::string_view reason) {
         if (errno != EWOULDBLOCK) return folder_error(cache, {errno, std::generic_category()});
         return install_error(fmt::format("Cannot remove {}: {}", component.name, reason));
@@ -273,6 +289,7 @@ base::Result<> remove(const Component& component, const fs::path& cache) {
     if (!install_lock) return refusal("it is being installed. Cancel the installation first.");
     const platform::Descriptor use_lock = try_lock(layout.use_lock);
     if (!use_lock) return refusal("it is running. Stop each Riparium process that uses it, then try again.");
+
     // The rename keeps an interrupted removal from looking like an installation.
     const fs::path removed = layout.root.string() + ".removed";
     fs::remove_all(removed, error);

@@ -26,13 +26,16 @@ void ReconcilerThread::run(const Pass& pass, const std::stop_token& stop) {
     const auto is_woken = [this] { return woken_; };
     std::unique_lock lock(mutex_);
     changed_.wait(lock, stop, is_woken);
+
     while (!stop.stop_requested()) {
         woken_ = false;
         current_pass_ = {};
         const std::stop_token interrupted = current_pass_.get_token();
+
         lock.unlock();
         const bool settled = pass(interrupted);
         lock.lock();
+
         changed_.wait_for(lock, stop, std::chrono::milliseconds(settled ? 2000 : 100), is_woken);
     }
 }

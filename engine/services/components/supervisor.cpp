@@ -68,12 +68,15 @@ struct Supervisor::State {
         for (;;) {
             const std::string cause = run_once(stop);
             if (should_stop_program(stop)) return;
+
             base::log::warn("component", "{} It will be restarted.", cause);
             std::unique_lock lock(mutex);
             status = {ProcessState::backing_off, 0, status.restarts, 0, 0, cause};
             add_line(cause);
+
             changed.wait_for(lock, stop, backoff, [] { return false; });
             if (should_stop_program(stop)) return;
+
             backoff = std::min(backoff * 2, max_backoff);
             status.state = ProcessState::starting;
             ++status.restarts;
@@ -88,6 +91,7 @@ struct Supervisor::State {
         const auto started =
             group.start(program.command, {input, true, orphan_timeout, program.temporary_folder});
         if (!started) return started.error().detail;
+
         last_line.clear();
         publish(ProcessState::starting, group.pid());
 
@@ -99,15 +103,18 @@ struct Supervisor::State {
                 break;
             }
             if (steady_now() < deadline) continue;
+
             const std::string cause = describe(fmt::format(
                 "was not ready after {:g} s", std::chrono::duration<double>(program.start_timeout).count()));
             shut_down(group);
             return cause;
         }
+
         if (!exit_code) {
             shut_down(group);
             return {};
         }
+
         publish(ProcessState::starting, 0);
         return describe(*exit_code > 128 ? fmt::format("was killed by signal {}", *exit_code - 128)
                                          : fmt::format("exited with code {}", *exit_code));
@@ -118,18 +125,23 @@ struct Supervisor::State {
         const base::Instant ready = steady_now();
         base::Instant sampled = ready;
         platform::ResourceUsage usage = group.usage();
+
         last_line.clear();
         publish(ProcessState::running, group.pid(), usage.resident_bytes);
+
         while (!should_stop_program(stop)) {
             if (const auto exit_code = poll(group, 100ms)) return exit_code;
+
             const base::Instant now = steady_now();
             if (now - sampled < usage_interval) continue;
+
             if (now - ready >= stable_run_time) backoff = min_backoff;
             const double cpu_before = std::exchange(usage, group.usage()).cpu_seconds;
             const std::chrono::duration<double> elapsed = now - std::exchange(sampled, now);
             publish(ProcessState::running, group.pid(), usage.resident_bytes,
                     std::max(0.0, usage.cpu_seconds - cpu_before) / elapsed.count());
         }
+
         return {};
     }
 
@@ -137,9 +149,11 @@ struct Supervisor::State {
         const auto last_stage = program.kill_with_parent ? platform::ShutdownStage::kill_clients
                                                          : platform::ShutdownStage::kill_helpers;
         if (!kill_requested) group.terminate();
+
         for (const auto deadline = steady_now() + program.stop_timeout;
              !kill_requested && steady_now() < deadline && !platform::has_shutdown_reached(last_stage);)
             if (poll(group, 20ms)) return;
+
         if (!kill_requested) {
             base::log::warn(
                 "component",
@@ -151,19 +165,24 @@ struct Supervisor::State {
     std::optional<int> poll(platform::ProcessGroup& group, base::Duration timeout) {
         auto exit_code = group.poll(timeout, partial_line, partial_line);
         if (!exit_code && program.has_failed && program.has_failed()) exit_code = 1;
+
         std::string_view rest = partial_line;
         std::vector<std::string> added;
         while (!rest.empty()) {
             const std::size_t end = std::min(rest.find('\n'), rest.size());
             if (end == rest.size() && end < max_line_bytes && !exit_code) break;
+
             const std::string_view line = rest.substr(0, std::min(end, max_line_bytes));
             rest.remove_prefix(line.size() + (rest.substr(line.size()).starts_with('\n') ? 1 : 0));
             if (base::trimmed(line).empty()) continue;
+
             last_line = base::as_utf8(line);
             if (program.filter_line) program.filter_line(last_line);
             added.push_back(last_line);
         }
+
         partial_line.erase(0, partial_line.size() - rest.size());
+
         if (program.on_output) {
             if (!added.empty()) program.on_output(added);
             if (added.empty() || exit_code) program.on_output({});

@@ -33,6 +33,7 @@ base::Result<> save_alarm_statuses(Database& database, const AlarmStatuses& stat
                      "value, metric, broker, topic, consumer_group, partition, latest_value, latest_metric, "
                      "latest_broker, latest_topic, latest_group, latest_partition)");
         database.run("DELETE FROM alarm_statuses");
+
         for (const auto& [name, status] : statuses) {
             const api::Series& worst = status.series;
             const api::Point latest = status.latest.value_or(api::Point());
@@ -57,10 +58,12 @@ AlarmStatuses load_alarm_statuses(Database& database, std::int64_t now_ms) {
                                                api::AlarmState::insufficient_data, api::AlarmState::alarm);
                      status.since_ms = row.number(3);
                      status.action_failure = row.text(4);
+
                      status.value = value_in(row, 5);
                      status.series = series_in(row, 6);
                      if (const auto latest = value_in(row, 11)) status.latest = {series_in(row, 12), *latest};
                  });
+
     return database.outcome() ? statuses : AlarmStatuses();
 }
 

@@ -18,8 +18,10 @@ Database::Database(const std::filesystem::path& file) {
     using std::filesystem::perms;
     check(sqlite3_open_v2(file.empty() ? ":memory:" : file.c_str(), &handle_,
                           SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX, nullptr));
+
     std::error_code ignored;
     std::filesystem::permissions(file, perms::owner_read | perms::owner_write, ignored);
+
     sqlite3_busy_timeout(handle_, 1000);
     run("PRAGMA journal_mode = WAL");
     run("PRAGMA synchronous = NORMAL"); // A power loss can drop the last rows but not corrupt the file.
@@ -41,9 +43,11 @@ void Database::check(int code) {
 void Database::run(const char* sql, std::initializer_list<Value> values,
                    const std::function<void(Row)>& each) {
     if (error_) return;
+
     sqlite3_stmt*& statement = statements_[sql];
     if (!statement) check(sqlite3_prepare_v2(handle_, sql, -1, &statement, nullptr));
     if (!statement) return;
+
     int place = 0;
     for (const Value& value : values) {
         ++place;
@@ -58,6 +62,7 @@ void Database::run(const char* sql, std::initializer_list<Value> values,
                               SQLITE_STATIC);
         }
     }
+
     int code = SQLITE_OK;
     while ((code = sqlite3_step(statement)) == SQLITE_ROW)
         if (each) each({statement});

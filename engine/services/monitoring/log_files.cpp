@@ -23,6 +23,7 @@ api::StoredBatch batch_at(const storage::BatchScanner& scanner) {
                            header.producer_id,
                            header.base_sequence,
                            std::string(records::name(header.codec()))};
+
     if (const auto marker = header.control() ? records::marker_in(scanner.buffer()) : std::nullopt)
         batch.control = marker->committed ? "COMMIT" : "ABORT";
     batch.transactional = header.transactional();
@@ -36,20 +37,24 @@ base::Result<> read_batches(const std::shared_ptr<platform::File>& file, std::in
                             api::LogFilesResponse& response) {
     using Scanner = storage::BatchScanner;
     constexpr std::int64_t max_read_bytes = 32 << 20;
+
     for (Scanner scanner(file, static_cast<std::uint64_t>(from), static_cast<std::uint64_t>(size),
                          Scanner::Read::batches);
          ;) {
         const auto step = scanner.next();
         if (!step) return step.error();
+
         const auto position = static_cast<std::int64_t>(scanner.position());
         if (*step == Scanner::Step::torn) response.torn_at = position;
         if (*step != Scanner::Step::batch) break;
+
         if (response.batches.size() == api::ReadLogFiles::page || position - from > max_read_bytes) {
             response.next_position = position;
             break;
         }
         response.batches.push_back(batch_at(scanner));
     }
+
     return {};
 }
 
@@ -59,6 +64,7 @@ void add_index_entries(base::Bytes offsets, base::Bytes times, api::LogFilesResp
         if (offset >= response.batches.front().base_offset && offset <= response.batches.back().last_offset)
             index.push_back({offset, value});
     };
+
     for (std::size_t at = 0; at + 8 <= offsets.size(); at += 8) {
         add(response.offset_index, base::load_be<std::int32_t>(&offsets[at]),
             base::load_be<std::int32_t>(&offsets[at + 4]));

@@ -31,12 +31,14 @@ LogStore::LogStore(Database& database, std::int64_t max_lines) : database_(datab
 
 base::Result<> LogStore::add(const std::vector<base::log::Line>& lines) {
     if (lines.empty()) return {};
+
     return database_.transaction([&] {
         for (const base::log::Line& line : lines) {
             database_.run(
                 "INSERT INTO lines VALUES (NULL, ?, ?, ?, ?, substr(?, 1, 1000))",
                 {line.time_ms, static_cast<std::int64_t>(line.level), line.category, line.node, line.text});
         }
+
         constexpr std::int64_t thirty_days_ms = 30 * 86'400'000LL;
         database_.run("DELETE FROM lines WHERE id <= last_insert_rowid() - ?", {max_lines_});
         database_.run(
@@ -50,6 +52,7 @@ api::LogsResponse LogStore::read(const api::ReadLogs& request) {
         "SELECT * FROM lines WHERE id > ? AND time_ms >= ? AND level >= ? AND ? IN ('', category) AND ? IN "
         "('', node) AND instr(lower(text), lower(?)) ORDER BY id ";
     static const std::string first = matching + "LIMIT ?", newest = matching + "DESC LIMIT ?";
+
     api::LogsResponse response{{}, database_.number("SELECT max(id) FROM lines")};
     database_.run((request.after < 0 ? newest : first).c_str(),
                   {request.after, request.since_ms, static_cast<std::int64_t>(request.level),
@@ -60,6 +63,7 @@ api::LogsResponse LogStore::read(const api::ReadLogs& request) {
                       response.events.push_back(
                           {row.number(0), {row.number(1), level, row.text(3), row.text(4), row.text(5)}});
                   });
+
     if (request.after < 0)
         std::ranges::reverse(response.events);
     else if (!response.events.empty() && std::ssize(response.events) == request.limit)
@@ -70,17 +74,21 @@ api::LogsResponse LogStore::read(const api::ReadLogs& request) {
 base::Result<> LogStore::deliver(api::LogKind kind, const std::filesystem::path& folder,
                                  const std::string& cluster_arn) {
     constexpr std::string_view broker = "broker-", levels[] = {"TRACE", "DEBUG", "INFO", "WARN", "ERROR"};
+
     const bool of_broker = kind == api::LogKind::broker;
     const std::string destination = folder.native() + (of_broker ? "" : "\nauthorizer");
     const api::LogsResponse fresh = read(
         {.after = database_.number("SELECT id FROM delivered WHERE folder = ?", {destination}), .limit = -1});
+
     std::map<std::pair<std::string, std::string>, std::pair<std::string, std::string>>
         files; // Keyed by hour and node; holds name and content.
     for (const auto& [id, line] : fresh.events) {
         // The node name becomes part of a file name, and the database may be untrusted.
         if (!api::is_delivered_in(kind, line) || line.node.find('/') != std::string::npos) continue;
+
         const std::tm time = fmt::gmtime(line.time_ms / 1000);
         auto& [name, content] = files[{fmt::format("{:%Y-%m-%d-%H}", time), line.node}];
+
         // Named after its first line, so that redelivery after a crash overwrites the same file.
         if (name.empty())
             name = fmt::format("Broker-{}_{:%H-%M}_{:08x}.log.gz", line.node.substr(broker.size()), time, id);
@@ -91,15 +99,18 @@ base::Result<> LogStore::deliver(api::LogKind kind, const std::filesystem::path&
     const auto root = folder / "AWSLogs/000000000000" /
                       (of_broker ? "KafkaBrokerLogs" : "KafkaAuthorizerLogs") / cluster_key(cluster_arn);
     if (const auto made = disk.make_folder(root); !made) return made;
+
     for (const auto& [key, file] : files) {
         std::vector<base::Byte> packed;
         records::compress(records::Codec::gzip, records::default_level(records::Codec::gzip),
                           base::as_bytes(file.second), packed);
+
         if (const auto made = disk.make_folder(root / key.first); !made) return made;
         if (const auto written = platform::replace_file(disk, root / key.first / file.first, packed, true);
             !written)
             return written;
     }
+
     if (!fresh.events.empty())
         database_.run("REPLACE INTO delivered VALUES (?, ?)", {destination, fresh.last});
     return database_.outcome();

@@ -45,6 +45,7 @@ void Monitor::end() {
         recorder_.end();
         timer_.cancel();
         servers_.clear();
+
         aggregator_ = {};
         clients_ = {};
         traffic_ = {};
@@ -55,13 +56,16 @@ void Monitor::end() {
 void Monitor::take(metrics::Sample reading) {
     loop_.post([this, reading = std::move(reading)]() mutable {
         if (!recorder_.is_running()) return;
+
         clients_.take(reading);
         traffic_.take(reading);
         if (reading.frozen) return;
+
         const bool is_last = cluster_.clock.wall_ms() / 1000 != last_tick_s_ &&
                              awaited_brokers_.erase(reading.broker) > 0 && awaited_brokers_.empty();
         aggregator_.take(std::move(reading));
         if (!is_last) return;
+
         const auto is_away = [](const api::BrokerRow& it) {
             return it.state == api::NodeState::offline || it.frozen;
         };
@@ -97,9 +101,11 @@ void Monitor::tick() {
     last_tick_s_ = now_ms / 1000;
     aggregator_.tick(cluster_.snapshot(), read_machine_stats(cluster_.disk, recorder_.folder()));
     schedule_tick();
+
     clients_.tick(aggregator_.points(), aggregator_.snapshot(), now_ms);
     traffic_.tick();
     request_capture_.expire(cluster_.clock.now());
+
     update_exporters(aggregator_.snapshot().brokers);
     recorder_.record(last_tick_s_, aggregator_.points());
 }
@@ -107,11 +113,14 @@ void Monitor::tick() {
 void Monitor::update_exporters(const std::vector<api::BrokerRow>& brokers) {
     auto before = std::exchange(servers_, {});
     std::string error;
+
     for (const api::BrokerRow& broker : brokers) {
         for (const std::uint16_t port : {metrics::jmx_port, metrics::node_port}) {
             if (!recorder_.is_running() || !recorder_.open_monitoring()) continue;
+
             const net::Endpoint at(metrics::host_of(broker), port);
             if (servers_.insert(before.extract(at)).inserted) continue;
+
             auto server = open_exporter(at);
             if (server) {
                 servers_[at] = std::move(*server);
@@ -121,6 +130,7 @@ void Monitor::update_exporters(const std::vector<api::BrokerRow>& brokers) {
             }
         }
     }
+
     recorder_.set_error("ports", error);
 }
 
@@ -131,10 +141,12 @@ base::Result<std::unique_ptr<http::Server>> Monitor::open_exporter(const net::En
             respond(metrics_page(at));
         });
     }
+
     const auto admit = [rules = cluster_.network_rules, port = at.port](const http::Request& request) {
         return !rules || (rules->admit(net::source_address(request.remote), port) &&
                           rules->security_groups.missing_rule(request.local, request.remote, port).empty());
     };
+
     return http::Server::open(loop_, at, std::move(router), {.admit = admit, .local_hosts_only = true});
 }
 
@@ -142,12 +154,14 @@ std::optional<http::Response> Monitor::metrics_page(const net::Endpoint& at) con
     const metrics::ClusterSnapshot& snapshot = aggregator_.snapshot();
     if (snapshot.brokers.empty())
         return http::Response{503, "text/plain", "No metrics have been collected yet.\n"};
+
     bool first = true;
     for (const api::BrokerRow& broker : snapshot.brokers) {
         // An exporter is unreachable whenever its broker is.
         if (!aggregator_.brokers().contains(broker.id) || broker.state == api::NodeState::offline ||
             broker.frozen || std::ranges::count(snapshot.cut_azs, broker.az) > 0)
             continue;
+
         if (metrics::host_of(broker) == at.host) {
             return http::Response{200, "text/plain; version=0.0.4; charset=utf-8",
                                   at.port == metrics::jmx_port
@@ -156,6 +170,7 @@ std::optional<http::Response> Monitor::metrics_page(const net::Endpoint& at) con
         }
         first = false;
     }
+
     return {};
 }
 
@@ -206,11 +221,13 @@ api::ResponseBody Monitor::handle_command(const api::ReadLogFiles& request) {
     }
     if (request.topic.find('/') != std::string::npos)
         return api::Failed{base::ErrorCategory::invalid_argument, "There is no such topic."};
+
     auto response = read_log_files(
         cluster_.disk,
         recorder_.folder() / fmt::format("broker-{}/{}-{}", request.broker, request.topic, request.partition),
         request);
     if (!response) return api::Failed{response.error()};
+
     if (const auto broker = aggregator_.brokers().find(request.broker);
         broker != aggregator_.brokers().end()) {
         if (const auto replica = broker->second.replicas.find({request.topic, request.partition});

@@ -26,13 +26,16 @@ std::string& log_folder_of(api::MonitoringSettings& settings, api::LogKind kind)
 
 std::vector<api::Approval> approvals_needed(const api::MonitoringSettings& settings, const fs::path& folder) {
     std::vector<api::Approval> approvals;
+
     const auto add = [&](api::ApprovalKind kind, const std::string& value) {
         if (!value.empty()) approvals.push_back({kind, folder, value});
     };
+
     for (const api::Alarm& alarm : settings.alarms) {
         add(api::ApprovalKind::command, alarm.command);
         add(api::ApprovalKind::webhook, alarm.webhook);
     }
+
     add(api::ApprovalKind::log_folder, settings.log_folder);
     if (settings.authorizer_log_folder != settings.log_folder)
         add(api::ApprovalKind::log_folder, settings.authorizer_log_folder);
@@ -55,6 +58,7 @@ void Recorder::begin(Run run) {
     running_ = true;
     shared_statuses_.clear();
     stores_.reset(); // They open with the first points, so that startup does not wait for the disk.
+
     (void)load_settings();
     if (!std::ranges::all_of(approvals_needed(settings_, run_.folder), cluster_.is_approved)) {
         base::log::warn("cluster",
@@ -66,10 +70,12 @@ void Recorder::begin(Run run) {
 
 void Recorder::end() {
     if (running_) flush_stores(true);
+
     running_ = false;
     last_recorded_s_.reset();
     stores_.reset();
     in_alarm_.reset();
+
     for (const metrics::AlarmEvaluator& evaluator : std::exchange(evaluators_, {}))
         actions_.forget(evaluator.alarm().name);
     errors_.clear();
@@ -79,15 +85,19 @@ void Recorder::end() {
 void Recorder::record(std::int64_t time_s, const std::vector<api::Point>& points) {
     last_recorded_s_ = time_s;
     ++ticks_;
+
     if (run_.shared) load_changed_settings();
     open_stores();
+
     if (!in_alarm_) resume_alarms();
     evaluate_alarms(points);
+
     const bool too_many = stores_->series.add(time_s, points) > 0;
     set_error("series", too_many ? fmt::format("There are more than {} metric series: some series of "
                                                "partitions and topics have no history.",
                                                SeriesStore::Limits().series)
                                  : "");
+
     flush_stores(false);
     publish_status();
 }
@@ -98,16 +108,19 @@ void Recorder::follow() {
     const AlarmStatuses before =
         std::exchange(shared_statuses_, load_alarm_statuses(stores_->database, cluster_.clock.wall_ms()));
     stores_.reset();
+
     for (const api::Alarm& alarm : settings_.alarms) {
         const auto was = before.find(alarm.name);
         const auto is = shared_statuses_.find(alarm.name);
         if (was == before.end() || is == shared_statuses_.end()) continue;
+
         const api::AlarmStatus& status = is->second;
         if ((was->second.state == api::AlarmState::alarm) != (status.state == api::AlarmState::alarm)) {
             cluster_.event(
                 api::AlarmChanged{alarm.name, status.state, status.series, status.value, alarm.notify});
         }
     }
+
     publish_status();
 }
 
@@ -140,17 +153,20 @@ void Recorder::flush_stores(bool everything) {
                 "The disk of {} is nearly full: metrics and logs are not stored until space is freed.",
                 run_.folder.string()));
     }
+
     open_stores();
     base::Result<> kept = stores_->database.outcome();
     if (kept) kept = stores_->logs.add(journal_.take());
     if (kept) kept = save_alarm_states();
     if (kept && (everything || ticks_ % 10 == 0 || errors_.contains("store"))) kept = stores_->series.flush();
+
     const std::string file = run_.folder / store_name;
     set_error("store",
               kept ? "" : fmt::format("Cannot store metrics and logs in {}: {}.", file, kept.error().detail));
     if (!kept) {
         stores_.reset();
         if (!kept.error().is(base::ErrorCategory::corruption)) return;
+
         base::log::warn("cluster", "Renamed {0} to {0}.damaged: metrics and logs start empty", file);
         for (const char* part : {"", "-wal", "-shm"})
             (void)cluster_.disk.rename(file + part, file + ".damaged" + part);
@@ -173,6 +189,7 @@ std::string Recorder::deliver_all() {
                             kind == api::LogKind::broker ? "Broker" : "Authorizer", delivered.error().detail);
         }
     }
+
     return problem;
 }
 
@@ -208,7 +225,9 @@ base::Result<> Recorder::save_alarm_states() {
             !saved)
             return saved;
     }
+
     if (!in_alarm_ || in_alarm_ == published_.alarms) return {};
+
     in_alarm_ = published_.alarms;
     return stores_->database.transaction([this] {
         stores_->database.run("DELETE FROM ringing");
@@ -255,12 +274,14 @@ void Recorder::set_error(const char* about, const std::string& error) {
 
 void Recorder::publish_status() {
     api::MonitoringRow row{.open_monitoring = open_monitoring()};
+
     for (const metrics::AlarmEvaluator& evaluator : evaluators_) {
         const auto shared = shared_statuses_.find(evaluator.alarm().name);
         const api::AlarmStatus& status =
             shared == shared_statuses_.end() ? evaluator.status() : shared->second;
         if (status.state == api::AlarmState::alarm) row.alarms.push_back(evaluator.alarm().name);
     }
+
     for (const auto& [about, error] : errors_) row.warnings.push_back(error);
     if (row != published_) cluster_.show(published_ = std::move(row));
 }
@@ -278,6 +299,7 @@ base::Result<> Recorder::load_settings() {
     const fs::path file = run_.folder / settings_name;
     base::Result<api::MonitoringSettings> read =
         api::MonitoringSettings{.alarms = metrics::recommended_alarms()};
+
     if (!run_.folder.empty() && cluster_.disk.exists(file)) {
         // The file must be private: it names commands to run, and webhook URLs are secrets.
         const auto text = platform::read_private_file(file);
@@ -287,8 +309,10 @@ base::Result<> Recorder::load_settings() {
                                                          read.error().detail));
         }
     }
+
     set_error("settings", read ? "" : "Alarms and log settings were not read. " + read.error().detail);
     apply(read ? std::move(*read) : settings_);
+
     for (const api::Approval& approval : approvals_needed(settings_, run_.folder))
         if (!cluster_.is_approved(approval)) seen_unapproved_.emplace(approval.kind, approval.value);
     return read ? base::Result<>() : read.error();
@@ -297,15 +321,18 @@ base::Result<> Recorder::load_settings() {
 void Recorder::apply(api::MonitoringSettings settings) {
     settings_ = std::move(settings);
     journal_.set_levels(settings_.log_levels);
+
     const auto before = std::exchange(evaluators_, {});
     for (const api::Alarm& alarm : settings_.alarms) {
         const auto same = std::ranges::find(before, alarm, &metrics::AlarmEvaluator::alarm);
         evaluators_.push_back(same == before.end() ? metrics::AlarmEvaluator(alarm) : *same);
     }
+
     for (const metrics::AlarmEvaluator& evaluator : before) {
         if (std::ranges::count(settings_.alarms, evaluator.alarm()) == 0)
             actions_.forget(evaluator.alarm().name);
     }
+
     if (cluster_.on_settings_applied) cluster_.on_settings_applied();
     publish_status();
 }
@@ -317,8 +344,10 @@ Recorder::change_settings(const std::function<std::string(api::MonitoringSetting
     std::optional<platform::DirectoryLock> lock;
     if (run_.shared) lock.emplace(run_.folder);
     if (const auto loaded = load_settings(); !loaded) return api::Failed(loaded.error());
+
     api::MonitoringSettings wanted = settings_;
     if (std::string problem = change(wanted); !problem.empty()) return refused(std::move(problem));
+
     const std::string text = metrics::print_settings(wanted);
     if (text.size() > 512 << 10) return refused("The alarm definitions exceed the limit of 512 KiB.");
     if (const auto again = metrics::parse_settings(text); !again) return api::Failed(again.error());
@@ -340,17 +369,21 @@ api::ResponseBody Recorder::handle_command(const api::DescribeMonitoring&) {
 api::ResponseBody Recorder::handle_command(const api::SetAlarm& command) {
     if (const auto id = metrics::broker_id_of(command.alarm.what.broker); id && !cluster_.has_broker(*id))
         return refused(fmt::format("There is no broker {}.", *id));
+
     api::ResponseBody changed = change_settings([&](api::MonitoringSettings& settings) {
         auto& alarms = settings.alarms;
         if (command.alarm.name != command.replaces &&
             std::ranges::count(alarms, command.alarm.name, &api::Alarm::name) > 0)
             return fmt::format("Alarm \"{}\" already exists.", command.alarm.name);
+
         const auto old = std::ranges::find(alarms, command.replaces, &api::Alarm::name);
         api::Alarm& alarm = old == alarms.end() ? alarms.emplace_back() : *old;
         alarm = command.alarm;
         return metrics::problem_of(alarm);
     });
+
     if (!changed.is<api::Done>()) return changed;
+
     // Editing, copying or restoring another user's alarm does not approve its command or webhook.
     for (const api::Approval& approval : approvals_needed({.alarms = {command.alarm}}, run_.folder))
         if (!seen_unapproved_.contains({approval.kind, approval.value})) cluster_.approve(approval);
@@ -401,13 +434,17 @@ api::ResponseBody Recorder::handle_command(const api::SetLogLevel& command) {
 api::ResponseBody Recorder::handle_command(const api::DeliverLogs& command) {
     if (!command.folder.empty() && !command.folder.starts_with('/'))
         return refused("The folder must be an absolute path.");
+
     if (running_) flush_stores(false);
     if (const auto first = deliver(command.kind, command.folder); !first) return api::Failed(first.error());
+
     set_error("delivery", {});
+
     api::ResponseBody changed = change_settings([&](api::MonitoringSettings& settings) {
         log_folder_of(settings, command.kind) = command.folder;
         return "";
     });
+
     if (!command.folder.empty() && changed.is<api::Done>())
         cluster_.approve({api::ApprovalKind::log_folder, run_.folder, command.folder});
     return changed;

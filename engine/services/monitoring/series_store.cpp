@@ -15,6 +15,7 @@ namespace {
 metrics::Tally combine(metrics::Aggregation how, metrics::Tally a, metrics::Tally b) {
     if (a.count < b.count) std::swap(a, b);
     if (b.count == 0) return a;
+
     const double sum = how == metrics::Aggregation::sum
                            ? a.sum + b.sum
                            : static_cast<double>(a.count) * metrics::fold(how, a.of(api::Statistic::average),
@@ -55,9 +56,11 @@ void SeriesStore::OpenRow::add(std::uint8_t step_index, double value) {
                 runs.pop_back();
             }
         }
+
         runs.emplace_back();
         step = {};
     }
+
     step.add(value);
     runs.back() = {step_index,
                    1,
@@ -74,14 +77,17 @@ SeriesStore::Rows& SeriesStore::rows_for(std::size_t tier, std::int64_t time) {
         if (rows.start == start && rows.writer == writer_id_) return rows;
         rows.finished = true;
     }
+
     constexpr std::size_t max_unwritten = 10;
     if (open_rows_.size() >= max_unwritten)
         open_rows_.erase(std::ranges::find(open_rows_, true, &Rows::finished));
+
     return open_rows_.emplace_back(Rows{tier, start, writer_id_, {}});
 }
 
 std::size_t SeriesStore::add(std::int64_t time, const std::vector<api::Point>& points) {
     if (time <= std::exchange(last_time_, time)) ++writer_id_;
+
     const std::size_t taken = std::min(points.size(), limits_.series);
     for (std::size_t tier = 0; tier < steps.size(); ++tier) {
         Rows& rows = rows_for(tier, time);
@@ -91,6 +97,7 @@ std::size_t SeriesStore::add(std::int64_t time, const std::vector<api::Point>& p
         if (rows.series.size() > 2 * limits_.series)
             ++writer_id_; // Start new rows so that obsolete series leave memory.
     }
+
     return points.size() - taken;
 }
 
@@ -103,6 +110,7 @@ void SeriesStore::write(const Rows& rows) {
                                   {series.metric, series.broker, series.topic, series.group, series.partition,
                                    series.authentication, last_time_});
         }
+
         const base::Bytes runs(reinterpret_cast<const base::Byte*>(filling.runs.data()),
                                filling.runs.size() * sizeof(Run));
         database_.run("INSERT INTO points VALUES (?, ?, ?, ?, ?5) ON CONFLICT DO UPDATE SET runs = ?5",
@@ -132,9 +140,11 @@ base::Result<> SeriesStore::flush() {
             database_.run("DELETE FROM series WHERE seen < ?",
                           {last_time_ - retention_s.back() - retention_s[0]});
         }
+
         for (const Rows& rows : open_rows_) write(rows);
         delete_expired();
     });
+
     if (written)
         std::erase_if(open_rows_, [](const Rows& rows) { return rows.finished; });
     else
@@ -149,6 +159,7 @@ void SeriesStore::each_run(std::size_t tier, const api::Series& series, std::int
         if (const auto found = rows.series.find(series); rows.tier == tier && found != rows.series.end())
             for (const Run& run : found->second.runs) on_run(rows.start + run.first * step, run);
     }
+
     for (std::int64_t start = from - from % span; id != 0 && start <= until; start += span) {
         database_.run("SELECT writer, runs FROM points WHERE step = ? AND start = ? AND series = ?",
                       {step, start, id}, [&](Database::Row row) {
@@ -157,6 +168,7 @@ void SeriesStore::each_run(std::size_t tier, const api::Series& series, std::int
                                          rows.writer == row.number(0);
                               }))
                               return;
+
                           for (base::Bytes bytes = row.bytes(1); bytes.size() >= sizeof(Run);
                                bytes = bytes.subspan(sizeof(Run))) {
                               Run run;
@@ -173,6 +185,7 @@ std::vector<metrics::Tally> SeriesStore::aggregate_by_step(std::size_t tier,
     const metrics::Aggregation how = metrics::find_metric(parts.begin()->first.metric)->fold();
     const std::int64_t oldest =
         database_.number("SELECT min(start) FROM points WHERE step = ?", {steps[tier]});
+
     std::vector<metrics::Tally> all(static_cast<std::size_t>((until - from) / steps[tier] + 1)), own;
     for (const auto& [series, id] : parts) {
         own.assign(all.size(), {});
@@ -184,8 +197,10 @@ std::vector<metrics::Tally> SeriesStore::aggregate_by_step(std::size_t tier,
                 }
             }
         });
+
         for (std::size_t i = 0; i < all.size(); ++i) all[i] = combine(how, all[i], own[i]);
     }
+
     return all;
 }
 
@@ -195,11 +210,14 @@ api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64
                        until = request.until_s;
     std::int64_t step = std::clamp<std::int64_t>(request.step_s, (span - 1) / api::ReadSeries::max_steps + 1,
                                                  retention_s.back());
+
     std::size_t finest = 0;
     while (finest + 1 < steps.size() && now - (until - span) > retention_s[finest] + steps_in_row) ++finest;
     step += (steps[finest] - step % steps[finest]) % steps[finest];
+
     std::size_t coarsest = finest;
     while (coarsest + 1 < steps.size() && step % steps[coarsest + 1] == 0) ++coarsest;
+
     const std::int64_t from = (until - span) / step * step;
     const auto count = static_cast<std::size_t>((until - from) / step + 1);
 
@@ -216,6 +234,7 @@ api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64
              at != rows.series.end() && at->first.metric == metric.name; ++at)
             known.emplace(at->first, 0);
     }
+
     std::map<api::Series, std::map<api::Series, std::int64_t>> timeseries;
     for (const auto& one : known) {
         if (const auto group_key = metrics::aggregate_series_of(metric, request.what, one.first))
@@ -225,6 +244,7 @@ api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64
     std::multimap<double, api::TimeSeries, std::greater<>> by_height;
     for (const auto& [series, parts] : timeseries) {
         if (request.omit_internal && is_internal_series(series, request.what)) continue;
+
         // Aggregate the series at the finest stored resolution first, then apply the statistic.
         const std::size_t tier = parts.size() > 1 ? finest : coarsest;
         std::vector<metrics::Tally> tallies(count);
@@ -233,18 +253,22 @@ api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64
             if (one.count > 0) tallies[static_cast<std::size_t>(passed / step)].add(one);
             passed += steps[tier];
         }
+
         std::vector<double> values;
         for (const metrics::Tally& one : tallies) values.push_back(one.of(request.statistic));
+
         double highest = metrics::no_value;
         for (const double value : values) highest = std::fmax(highest, value);
         if (!std::isnan(highest)) by_height.emplace(highest, api::TimeSeries{series, std::move(values)});
     }
+
     api::SeriesResponse response{from, static_cast<std::int32_t>(step)};
     for (auto& [height, history] : by_height) {
         if (response.timeseries.size() < api::ReadSeries::max_series)
             response.timeseries.push_back(std::move(history));
     }
     response.more = static_cast<std::int32_t>(by_height.size() - response.timeseries.size());
+
     std::ranges::sort(response.timeseries, {}, &api::TimeSeries::series);
     return response;
 }

@@ -41,6 +41,7 @@ base::Result<std::vector<FetchedBatch>> committed_batches(const wire::FetchRespo
     std::vector<FetchedBatch> batches;
     std::set<std::int64_t> aborted_producers;
     client::AbortedTxnTracker transactions(data.aborted_transactions, aborted_producers);
+
     for (const base::Buffer& part : data.records.parts) {
         records::BatchWalker walk(part.bytes());
         while (const auto at = walk.next()) {
@@ -54,6 +55,7 @@ base::Result<std::vector<FetchedBatch>> committed_batches(const wire::FetchRespo
             }
             if (!records::crc_matches(at->bytes))
                 return invalid_batch(header.base_offset, "its checksum is wrong");
+
             FetchedBatch batch{header, part.slice(at->position, at->bytes.size()), position};
             const bool aborted = transactions.hides(header);
             if (header.control()) {
@@ -64,8 +66,10 @@ base::Result<std::vector<FetchedBatch>> committed_batches(const wire::FetchRespo
             } else if (!aborted && header.record_count > 0 && header.last_offset() >= position) {
                 batches.push_back(std::move(batch));
             }
+
             position = std::max(position, header.next_offset());
         }
+
         const base::Bytes rest = part.bytes().subspan(walk.position());
         if (rest.size() > magic_position && rest[magic_position] < 2) {
             return invalid_batch(
@@ -73,6 +77,7 @@ base::Result<std::vector<FetchedBatch>> committed_batches(const wire::FetchRespo
         }
         if (walk.error()) return invalid_batch(position, walk.error()->detail);
     }
+
     return batches;
 }
 
@@ -81,18 +86,21 @@ base::Result<> for_each_record(const FetchedBatch& batch,
     const records::BatchHeader& header = batch.header;
     auto reader = records::BatchReader::open(batch.bytes, max_decompressed_bytes);
     if (!reader) return invalid_batch(header.base_offset, reader.error().detail);
+
     records::RecordView record;
     for (std::int64_t next = header.base_offset; reader->next(record); next = record.offset + 1) {
         if (record.offset < next || record.offset > header.last_offset())
             return invalid_batch(header.base_offset, "its records are out of order");
         if (record.offset >= batch.from) visit(record);
     }
+
     if (reader->error()) return invalid_batch(header.base_offset, reader->error()->detail);
     return {};
 }
 
 std::uint32_t record_checksum(const records::RecordView& record, std::uint32_t checksum) {
     const auto length = [](const std::optional<base::Bytes>& part) { return part ? std::ssize(*part) : -1; };
+
     const auto add_numbers = [&](std::initializer_list<std::int64_t> numbers) {
         std::array<base::Byte, 4 * sizeof(std::int64_t)> raw{};
         std::size_t size = 0;
@@ -102,17 +110,21 @@ std::uint32_t record_checksum(const records::RecordView& record, std::uint32_t c
         }
         checksum = base::crc32c(raw, checksum);
     };
+
     const auto add_bytes = [&](const std::optional<base::Bytes>& part) {
         if (part && !part->empty()) checksum = base::crc32c(*part, checksum);
     };
+
     add_numbers({record.timestamp, length(record.key), length(record.value), std::ssize(record.headers)});
     add_bytes(record.key);
     add_bytes(record.value);
+
     for (const records::HeaderView& header : record.headers) {
         add_numbers({std::ssize(header.key), length(header.value)});
         add_bytes(base::as_bytes(header.key));
         add_bytes(header.value);
     }
+
     return checksum;
 }
 
@@ -123,6 +135,7 @@ bool has_same_records(const FetchedBatch& stored, const OutgoingBatch& sent) {
             batch, [&](const records::RecordView& record) { checksum = record_checksum(record, checksum); });
         return read ? std::optional(checksum) : std::nullopt;
     };
+
     if (stored.header.crc == sent.after.batch_crc) return true;
     const auto checksum = checksum_of(stored);
     return checksum && checksum == checksum_of({header_of_own_batch(sent.bytes), sent.bytes, 0});
@@ -135,6 +148,7 @@ base::Result<> BatchConverter::add(const FetchedBatch& batch) {
                         !header.delete_horizon() && batch.bytes.size() <= max_bytes_;
     const bool plain = header.codec() == records::Codec::none;
     const bool large = batch.bytes.size() >= (plain ? min_forwarded_plain : min_forwarded_compressed);
+
     if (held_) {
         const FetchedBatch previous = *std::exchange(held_, std::nullopt);
         if (intact && large)
@@ -142,6 +156,7 @@ base::Result<> BatchConverter::add(const FetchedBatch& batch) {
         else if (const auto rebuilt = rebuild(previous); !rebuilt)
             return rebuilt;
     }
+
     if (!intact || (builder_ && !large)) return rebuild(batch);
     if (large)
         forward(batch);
@@ -162,6 +177,7 @@ std::int32_t BatchConverter::next_sequence() const {
 
 void BatchConverter::forward(const FetchedBatch& batch) {
     flush_builder();
+
     records::BatchHeader header = batch.header;
     header.base_offset = 0;
     header.partition_leader_epoch = -1;
@@ -169,10 +185,12 @@ void BatchConverter::forward(const FetchedBatch& batch) {
     header.producer_id = producer_id_;
     header.producer_epoch = 0;
     header.base_sequence = next_sequence();
+
     // A slice would keep the whole fetch response in memory while the batch waits.
     base::Buffer bytes = base::Buffer::copy_of(batch.bytes.bytes());
     records::write_header(bytes.writable(), header);
     records::write_crc(bytes.writable());
+
     checkpoint_.syncs.record_copied(
         OffsetSyncs::Run{batch.header.base_offset, next_.target, header.record_count});
     next_ = {batch.header.next_offset(), next_.target + header.record_count,
@@ -183,8 +201,10 @@ void BatchConverter::forward(const FetchedBatch& batch) {
 base::Result<> BatchConverter::rebuild(const FetchedBatch& batch) {
     if (batch.header.codec() != codec_) flush_builder();
     codec_ = batch.header.codec();
+
     return for_each_record(batch, [&](const records::RecordView& record) {
         if (builder_ && builder_->plain_size() + encoded_size(record) > max_bytes_) flush_builder();
+
         if (!builder_) {
             records::BatchOptions options;
             options.codec = codec_;
@@ -194,6 +214,7 @@ base::Result<> BatchConverter::rebuild(const FetchedBatch& batch) {
             options.base_sequence = next_sequence();
             builder_.emplace(options);
         }
+
         builder_->add(record.timestamp, record.key, record.value, record.headers);
         checkpoint_.syncs.record_copied(OffsetSyncs::Run{record.offset, next_.target, 1});
         next_ = {record.offset + 1, next_.target + 1, batch.header.partition_leader_epoch};

@@ -68,11 +68,14 @@ std::vector<base::Byte> encode(const Checkpoint& checkpoint) {
     writer.bytes(checkpoint.source_id.bytes);
     writer.bytes(checkpoint.target_id.bytes);
     writer.position(checkpoint.start);
+
     writer.number(std::ssize(checkpoint.positions));
     for (const Position& position : checkpoint.positions) writer.position(position);
+
     writer.number(std::ssize(checkpoint.syncs.runs()));
     for (const OffsetSyncs::Run& run : checkpoint.syncs.runs())
         for (const std::int64_t each : {run.source, run.target, run.count}) writer.number(each);
+
     for (const Position& position : checkpoint.positions) writer.number(position.batch_crc);
     writer.bytes(base::as_bytes(checkpoint.masks_fingerprint));
     return std::move(writer.out);
@@ -82,21 +85,25 @@ std::optional<Checkpoint> decode_checkpoint(base::Bytes bytes) {
     CheckpointReader reader{bytes, true};
     const std::int64_t version = reader.number(1);
     if (version != checkpoint_format_version) return std::nullopt;
+
     Checkpoint checkpoint;
     checkpoint.run = reader.number();
     checkpoint.source_cluster = base::as_text(reader.bytes());
     checkpoint.source_id = reader.uuid();
     checkpoint.target_id = reader.uuid();
     checkpoint.start = reader.position();
+
     checkpoint.positions.clear();
     for (std::int64_t left = reader.number(1); left > 0 && reader.valid; --left)
         checkpoint.positions.push_back(reader.position());
+
     std::vector<OffsetSyncs::Run> runs;
     for (std::int64_t left = reader.number(); left > 0 && reader.valid; --left)
         runs.push_back({reader.number(), reader.number(), reader.number(1)});
     for (Position& position : checkpoint.positions)
         position.batch_crc = static_cast<std::uint32_t>(reader.number());
     checkpoint.masks_fingerprint = base::as_text(reader.bytes());
+
     if (!reader.valid || !reader.rest.empty()) return std::nullopt;
     checkpoint.syncs = OffsetSyncs(std::move(runs));
     return checkpoint;
@@ -106,9 +113,11 @@ std::optional<Checkpoint> decode_checkpoint(base::Bytes bytes) {
 /// boundaries. So a checkpoint that does not list the log end leaves an earlier match in place.
 void ResumeSearch::observe(Checkpoint saved) {
     if (saved.target_id != result_.target_id) return; // The target topic was deleted since.
+
     superseded_ = superseded_ || saved.run > own_run_;
     has_other_masks_ = has_other_masks_ || saved.masks_fingerprint != result_.masks_fingerprint;
     announced_end_ = std::max(announced_end_, saved.positions.back().target);
+
     const std::int64_t log_end = result_.acknowledged().target;
     const auto at = std::ranges::find(saved.positions, log_end, &Position::target);
     if (saved.source_cluster != result_.source_cluster || saved.source_id != result_.source_id) {
@@ -122,6 +131,7 @@ void ResumeSearch::observe(Checkpoint saved) {
     } else {
         const Position position = *at;
         if (at == saved.positions.begin()) candidates_.clear(); // Its run knew which batch was written.
+
         saved.positions.assign(1, position);
         saved.syncs.truncate(log_end);
         result_ = candidates_[position.batch_crc] = std::move(saved);
@@ -157,12 +167,14 @@ std::vector<std::int64_t> divide_evenly(std::int64_t total, const std::vector<st
     std::vector<std::size_t> order(sizes.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
     std::ranges::sort(order, {}, [&](std::size_t index) { return std::pair(sizes[index], index); });
+
     std::vector<std::int64_t> shares(sizes.size());
     std::int64_t partitions_left = std::ssize(sizes);
     for (const std::size_t index : order) {
         shares[index] = std::max<std::int64_t>(0, std::min(sizes[index], total / partitions_left--));
         total -= shares[index];
     }
+
     return shares;
 }
 

@@ -21,6 +21,7 @@ wire::ProduceRequest append_request(const std::vector<records::KeyValue>& record
         builder.add(now_ms, base::Bytes(record.key),
                     record.value ? std::optional(base::Bytes(*record.value)) : std::nullopt);
     }
+
     wire::ProduceRequest request;
     request.acks = -1;
     request.timeout_ms = 20'000;
@@ -55,15 +56,18 @@ std::shared_ptr<BrokerLink> CheckpointStore::new_link() const {
 
 void CheckpointStore::open() {
     if (opened_) return;
+
     if (!target_.find(checkpoint_topic)) create_topic();
     if (run_ < 0) run_ = append(run_key, "");
     load({});
+
     if (producer_id_ < 0) {
         allocate_producer_id();
         load({}); // Another run may have been first.
     }
     if (producer_id_ < 0)
         throw CopyError{fmt::format("Topic {} on the target lost a record.", checkpoint_topic), true};
+
     opened_ = true;
 }
 
@@ -76,7 +80,9 @@ void CheckpointStore::create_topic() {
     // The lag keeps the last checkpoints of a run that was superseded while its batches were in flight.
     topic.configs = {
         {"cleanup.policy", "compact"}, {"segment.bytes", "16777216"}, {"min.compaction.lag.ms", "600000"}};
+
     auto created = target_.loop().wait(target_.client().create_topic(topic));
+
     if (!created && !kafka::retriable(created.error().code) &&
         created.error().code != kafka::ErrorCode::topic_already_exists) {
         // Managed services restrict the replication factor and the segment size.
@@ -84,6 +90,7 @@ void CheckpointStore::create_topic() {
         topic.configs = {{"cleanup.policy", "compact"}};
         created = target_.loop().wait(target_.client().create_topic(topic));
     }
+
     if (!created && created.error().code != kafka::ErrorCode::topic_already_exists) {
         throw_error(created.error(),
                     fmt::format("create the checkpoint topic {} on the target", checkpoint_topic));
@@ -124,10 +131,12 @@ void CheckpointStore::save(const std::shared_ptr<BrokerLink>& link,
 
 void CheckpointStore::load(const CheckpointCallback& visit) {
     const std::vector<PartitionRef> partition(1, locate());
+
     std::vector<ReadRange> range(1);
     range[0].partition = partition[0];
     range[0].position = target_.list_offsets(partition, Cluster::Offset::log_start)[0];
     range[0].end = loaded_to_ = target_.list_offsets(partition, Cluster::Offset::high_watermark)[0];
+
     overridden_.clear();
     const auto reader =
         Fetcher::read_records(target_, std::move(range),
@@ -149,6 +158,7 @@ std::shared_ptr<Fetcher> CheckpointStore::watch(CheckpointCallback visit) {
 void CheckpointStore::apply(const records::RecordView& record, const CheckpointCallback& visit) {
     const std::string_view key = base::as_text(record.key.value_or(base::Bytes()));
     const base::Bytes value = record.value.value_or(base::Bytes());
+
     if (key.starts_with(producer_prefix)) {
         if (producer_id_ < 0)
             std::from_chars(key.data() + producer_prefix.size(), key.data() + key.size(), producer_id_);
@@ -158,6 +168,7 @@ void CheckpointStore::apply(const records::RecordView& record, const CheckpointC
         for (const std::string& line : base::split(base::trimmed(base::as_text(value)), '\n')) {
             // Whoever can write to this topic must not get other configs altered with the copier's rights.
             if (!line.starts_with("message.timestamp.")) continue;
+
             const std::size_t equals = line.find('=');
             auto& original = overridden_[topic][line.substr(0, equals)];
             if (equals != std::string::npos) original = line.substr(equals + 1);

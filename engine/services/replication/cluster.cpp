@@ -24,13 +24,16 @@ client::Awaitable<base::Result<>> exchange_messages(boost::asio::io_context* con
     if (!connection || !connection->open() || connection->session_ends_soon()) {
         const auto made = co_await client::Connection::connect(*context, link->endpoint, link->options);
         if (!made) co_return made.error();
+
         connection = *made;
         const auto negotiated = co_await connection->negotiate();
         if (!negotiated) co_return negotiated.error();
         link->connection = connection;
     }
+
     const auto supported = connection->version_for(request->info());
     if (!supported) co_return supported.error();
+
     const std::int16_t version = std::min(*supported, newest);
     co_return co_await connection->call(*request, *response, version);
 }
@@ -67,6 +70,7 @@ PartitionRef Cluster::locate(const std::string& topic, std::size_t partition) co
                                     topic, partition, role_),
                         true};
     }
+
     const client::Partition& state = found->partitions[partition];
     if (state.leader < 0 || std::cmp_not_equal(state.index, partition)) {
         throw CopyError{fmt::format("Partition {}-{} has no leader on the {} (LEADER_NOT_AVAILABLE).", topic,
@@ -82,6 +86,7 @@ std::shared_ptr<BrokerLink> Cluster::new_link(std::int32_t broker) const {
         throw CopyError{fmt::format("Broker {} of the {} is offline (BROKER_NOT_AVAILABLE).", broker, role_),
                         true};
     }
+
     auto link = std::make_shared<BrokerLink>();
     link->broker = broker;
     link->endpoint = node->endpoint;
@@ -103,6 +108,7 @@ void Cluster::send_message(const std::shared_ptr<BrokerLink>& link,
     loop_.start(exchange_messages(&loop_.context(), link, std::move(request), std::move(response), newest),
                 [this, link, owner, on_response](const base::Result<>& result) {
                     link->busy = false;
+
                     const auto alive = owner.lock();
                     if (!alive) return;
                     if (!result) {
@@ -121,22 +127,26 @@ std::vector<std::int64_t> Cluster::list_offsets(const std::vector<PartitionRef>&
         if (which == Offset::log_end) request.replica_id = debugging_replica_id;
         request.isolation_level = which == Offset::last_stable ? 1 : 0;
         request.timeout_ms = 20'000;
+
         ResponseIndex index;
         for (const std::size_t item : items) {
             const PartitionRef& partition = partitions[item];
             if (request.topics.empty() || request.topics.back().name != partition.topic)
                 request.topics.emplace_back().name = partition.topic;
+
             auto& entry = request.topics.back().partitions.emplace_back();
             entry.partition_index = partition.index;
             entry.current_leader_epoch = partition.leader_epoch;
             entry.timestamp = which == Offset::log_start ? client::earliest : client::latest;
             index.add(partition, item);
         }
+
         const auto response = call<wire::ListOffsetsResponse>(leader, std::move(request));
         for (const auto& topic : response.topics) {
             for (const auto& entry : topic.partitions) {
                 const auto item = index.take(topic.name, {}, entry.partition_index);
                 if (!item) continue;
+
                 const bool valid = entry.offset >= 0 && entry.offset <= max_offset / 2;
                 const auto code = entry.error_code != 0 || valid
                                       ? entry.error_code
@@ -145,11 +155,14 @@ std::vector<std::int64_t> Cluster::list_offsets(const std::vector<PartitionRef>&
                     throw_error(code, fmt::format("list the offsets of {} on the {}",
                                                   partitions[*item].name(), role_));
                 }
+
                 offsets[*item] = entry.offset;
             }
         }
+
         index.require_complete(*this);
     }
+
     return offsets;
 }
 
@@ -159,10 +172,12 @@ std::vector<std::int64_t> Cluster::epoch_ends(const std::vector<PartitionRef>& p
     for (const auto& [leader, items] : group_by_leader(partitions)) {
         wire::OffsetForLeaderEpochRequest request;
         request.replica_id = -1;
+
         ResponseIndex index;
         for (const std::size_t item : items) {
             const PartitionRef& partition = partitions[item];
             if (epochs[item] < 0 || partition.leader_epoch < 0) continue;
+
             if (request.topics.empty() || request.topics.back().topic != partition.topic)
                 request.topics.emplace_back().topic = partition.topic;
             auto& entry = request.topics.back().partitions.emplace_back();
@@ -171,7 +186,9 @@ std::vector<std::int64_t> Cluster::epoch_ends(const std::vector<PartitionRef>& p
             entry.leader_epoch = epochs[item];
             index.add(partition, item);
         }
+
         if (request.topics.empty()) continue;
+
         const auto response = call<wire::OffsetForLeaderEpochResponse>(leader, std::move(request));
         for (const auto& topic : response.topics) {
             for (const auto& entry : topic.partitions) {
@@ -184,8 +201,10 @@ std::vector<std::int64_t> Cluster::epoch_ends(const std::vector<PartitionRef>& p
                 ends[*item] = entry.end_offset;
             }
         }
+
         index.require_complete(*this);
     }
+
     return ends;
 }
 

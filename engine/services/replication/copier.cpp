@@ -84,6 +84,7 @@ private:
 
 api::CopyProgress Copier::run() {
     api::CopyProgress& result = state_.progress;
+
     try {
         run_steps();
         result.phase = CopyPhase::finished;
@@ -97,10 +98,12 @@ api::CopyProgress Copier::run() {
     } catch (const std::exception& error) {
         result.failure = fmt::format("The copy failed: {}. Run it again to resume.", error.what());
     }
+
     if (!result.failure.empty()) result.phase = CopyPhase::failed;
     result.wrote_checkpoints = store_.run() >= 0;
     result.retrying.clear();
     filter_.summarize();
+
     for (auto& [name, topic] : state_.topics) {
         if (topic.verification == api::Verification::pending) topic.verification = api::Verification::skipped;
         if (store_.overridden_configs().contains(name)) {
@@ -109,6 +112,7 @@ api::CopyProgress Copier::run() {
                                     name));
         }
     }
+
     return progress();
 }
 
@@ -131,12 +135,15 @@ void Copier::run_steps() {
     do with_retries([this] { copy_records(); });
     while (state_.options.follow);
     with_retries([this] { restore_configs(state_, store_); });
+
     filter_.check_any_copied();
+
     if (state_.options.groups) {
         state_.progress.phase = CopyPhase::groups;
         with_retries([this] { groups_.sync_offsets(); });
     }
     if (state_.options.verify) verify();
+
     // ACLs come last, because the first ACL on a topic can deny the copier's own access to it.
     if (state_.options.acls) with_retries([this] { groups_.sync_acls(); });
 }
@@ -145,9 +152,11 @@ void Copier::check_clusters() {
     const api::CopyOptions& options = state_.options;
     if (const auto valid = check_patterns(options.topic_patterns); !valid)
         throw CopyError{valid.error().detail, false};
+
     source_.refresh();
     target_.refresh();
     select_topics();
+
     // Container images often share a fixed cluster id, so the id alone proves nothing.
     const bool same_id = source_.metadata().cluster_id == target_.metadata().cluster_id;
     const auto is_shared = [this](const client::Topic& topic) {
@@ -160,9 +169,11 @@ void Copier::check_clusters() {
     if (same_id && (std::ranges::any_of(source_.metadata().topics, is_shared) ||
                     std::ranges::any_of(source_.metadata().nodes, is_shared_node)))
         throw CopyError{"The source and the target are the same cluster. Choose another target.", false};
+
     std::optional<std::string> hidden;
     with_retries([&] { hidden = hidden_topics_warning(state_); });
     if (hidden) state_.warn(*hidden);
+
     for (const std::string& pattern : options.topic_patterns) {
         if (std::ranges::none_of(state_.topics,
                                  [&](const auto& topic) { return is_selected(topic.first, {pattern}); }))
@@ -192,21 +203,25 @@ void Copier::select_topics() {
         state_.warn("The source has a schema registry, and its schemas are not copied. In another registry, "
                     "the IDs in the records can mean other schemas. To copy them, add --schemas.");
     }
+
     const auto matching = matching_topics();
     for (auto it = state_.topics.begin(); it != state_.topics.end();) {
         if (matching.contains(it->first)) {
             ++it;
             continue;
         }
+
         state_.warn(fmt::format("Topic {} no longer exists on the source. Its copy is kept.", it->first));
         it = state_.topics.erase(it);
     }
+
     for (const auto& [name, partitions] : matching) state_.topics[name].partitions.resize(partitions);
 }
 
 void Copier::refresh_metadata() {
     for (Cluster* cluster : {&source_, &target_}) {
         cluster->refresh();
+
         for (const auto& [name, topic] : state_.topics) {
             const Checkpoint& checkpoint = topic.partitions.front().checkpoint;
             const base::TopicId id = cluster == &source_ ? checkpoint.source_id : checkpoint.target_id;
@@ -224,9 +239,11 @@ void Copier::refresh_metadata() {
 void Copier::with_retries(const std::function<void()>& step) {
     base::Duration pause{};
     failing_since_.reset();
+
     for (;;) {
         const std::int64_t bytes_before = state_.progress.bytes;
         const base::Instant started = loop_.now();
+
         try {
             refresh_metadata();
             step();
@@ -234,11 +251,13 @@ void Copier::with_retries(const std::function<void()>& step) {
             return;
         } catch (const CopyError& error) {
             if (!error.retriable) throw;
+
             if (!failing_since_ || state_.progress.bytes != bytes_before ||
                 loop_.now() - started > retry_timeout / 2) {
                 failing_since_ = loop_.now();
                 pause = 25ms;
             }
+
             const base::Duration failing_for = loop_.now() - *failing_since_;
             if (failing_for > retry_timeout && !state_.options.follow) {
                 throw CopyError{error.message + " The copy gave up after 5 minutes. Run it again to resume.",
@@ -247,6 +266,7 @@ void Copier::with_retries(const std::function<void()>& step) {
             // A new topic or leader takes a moment to appear, which is not worth reporting.
             if (failing_for > 1s) state_.progress.retrying = error.message;
         }
+
         loop_.sleep(pause);
         pause = std::min<base::Duration>(pause * 2, 1s);
     }
@@ -283,28 +303,33 @@ void Copier::copy_records() {
     resume_partitions(state_, store_);
     configure_topics(state_, store_);
     claim_partitions(state_, store_);
+
     const auto pipeline = std::make_shared<Pipeline>(state_, store_);
     try {
         pipeline->start();
         if (state_.progress.phase == CopyPhase::planning) state_.progress.phase = CopyPhase::copying;
+
         const std::int64_t bytes_before = state_.progress.bytes;
         const base::Instant settled = loop_.now() + 1s;
         loop_.run_until([&] {
             return pipeline->done() || state_.progress.bytes != bytes_before || loop_.now() > settled;
         });
         state_.progress.retrying.clear();
+
         if (state_.options.follow) follow();
         loop_.run_until([&] { return state_.options.follow || pipeline->done(); });
     } catch (...) {
         drain(*pipeline);
         throw;
     }
+
     drain(*pipeline);
 }
 
 /// Waiting for the responses lets the next attempt see these writes at the ends of the target's logs.
 void Copier::drain(Pipeline& pipeline) {
     pipeline.halt();
+
     const base::Instant deadline = loop_.now() + cleanup_timeout;
     if (pipeline.has_writes_in_flight()) loop_.postpone_stop(cleanup_timeout);
     while (pipeline.has_writes_in_flight() && loop_.now() < deadline) {
@@ -313,6 +338,7 @@ void Copier::drain(Pipeline& pipeline) {
         } catch (const CopyError&) { // The next attempt finds out what was written.
         }
     }
+
     loop_.postpone_stop({});
 }
 
@@ -320,12 +346,15 @@ void Copier::follow() {
     for (base::Duration pause = 500ms;;) {
         loop_.sleep(pause);
         const base::Instant started = loop_.now();
+
         std::map<std::string, std::size_t> copied;
         for (const auto& [name, topic] : state_.topics) copied[name] = topic.partitions.size();
         refresh_metadata();
         if (matching_topics() != copied) return;
+
         if (state_.options.groups) groups_.sync_offsets();
         if (state_.options.acls) groups_.sync_acls();
+
         // Large clusters are polled less often.
         pause = std::clamp<base::Duration>(10 * (loop_.now() - started), 1s, 30s);
     }
@@ -358,11 +387,13 @@ api::CopyProgress Copier::progress() {
     byte_samples_.emplace_back(now, shared.bytes);
     while (byte_samples_.size() > 2 && now - byte_samples_.front().first > rate_window)
         byte_samples_.pop_front();
+
     const std::chrono::duration<double> elapsed = now - byte_samples_.front().first;
     if (elapsed.count() > 0) {
         shared.bytes_per_second =
             static_cast<double>(shared.bytes - byte_samples_.front().second) / elapsed.count();
     }
+
     api::CopyProgress report = shared;
     bool caught_up = true;
     for (const auto& [name, topic] : state_.topics) {
@@ -372,6 +403,7 @@ api::CopyProgress Copier::progress() {
         row.skipped = topic.skipped;
         row.verification = topic.verification;
         row.detail = topic.detail;
+
         for (const PartitionCopy& copy : topic.partitions) {
             const std::int64_t start = copy.checkpoint.start.source,
                                total = std::max<std::int64_t>(0, copy.end - start);
@@ -379,9 +411,11 @@ api::CopyProgress Copier::progress() {
             row.offsets_done = std::min(
                 max_offset, row.offsets_done + std::clamp<std::int64_t>(copy.reached - start, 0, total));
         }
+
         // A busy source is always slightly ahead.
         caught_up = caught_up && row.offsets_total - row.offsets_done <= row.offsets_total / 100;
     }
+
     if (state_.options.follow && caught_up && shared.phase == CopyPhase::copying)
         report.phase = shared.phase = CopyPhase::following;
     return report;

@@ -31,10 +31,12 @@ void EventLoop::run_until(const std::function<bool()>& done) {
     while (!done()) {
         if (stop_.stop_requested() && now() >= stop_postponed_until_) throw Stopped();
         if (now() >= next_poll_) poll_tasks();
+
         if (completed_.empty()) {
             context_.run_one_for(poll_interval);
             continue;
         }
+
         const auto callback = std::move(completed_.front());
         completed_.pop_front();
         callback();

@@ -51,8 +51,10 @@ std::shared_ptr<Fetcher> Fetcher::read_records(Cluster& cluster, std::vector<Rea
             });
             if (!read) throw_error(read.error(), read_action(range.partition, role));
         }
+
         return batches.size();
     };
+
     return start(cluster, std::move(ranges), std::move(callbacks), throttle);
 }
 
@@ -64,6 +66,7 @@ void Fetcher::poll() {
 
 std::vector<std::size_t> Fetcher::due_ranges(const Broker& broker, std::size_t from) const {
     const base::Instant now = cluster_.loop().now();
+
     std::vector<std::size_t> slots;
     for (std::size_t slot = from; slot < broker.ranges.size() && slots.size() < max_fetch_partitions;
          ++slot) {
@@ -73,6 +76,7 @@ std::vector<std::size_t> Fetcher::due_ranges(const Broker& broker, std::size_t f
             (!callbacks_.wants || callbacks_.wants(index)))
             slots.push_back(slot);
     }
+
     return slots;
 }
 
@@ -80,10 +84,12 @@ void Fetcher::fetch(Broker& broker) {
     std::vector<std::size_t> slots = due_ranges(broker, broker.cursor);
     if (slots.empty() && broker.cursor > 0) slots = due_ranges(broker, 0);
     if (slots.empty()) return;
+
     wire::FetchRequest request;
     request.isolation_level = 1;
     request.max_bytes = static_cast<std::int32_t>(
         throttle_.limit(std::min(max_fetch_bytes, max_total_fetch_bytes / brokers_.size())));
+
     std::int16_t newest = any_version;
     for (const std::size_t slot : slots) {
         const ReadRange& range = ranges_[broker.ranges[slot]];
@@ -92,12 +98,14 @@ void Fetcher::fetch(Broker& broker) {
             request.topics.back().topic_id = range.partition.topic_id;
         }
         if (range.partition.topic_id.is_zero()) newest = max_version_by_name;
+
         auto& entry = request.topics.back().partitions.emplace_back();
         entry.partition = range.partition.index;
         entry.current_leader_epoch = range.partition.leader_epoch;
         entry.fetch_offset = range.position;
         entry.partition_max_bytes = request.max_bytes;
     }
+
     cluster_.send<wire::FetchResponse>(broker.link, std::move(request), newest, weak_from_this(),
                                        [this, &broker, slots](const wire::FetchResponse& response) {
                                            on_response(broker, slots, response);
@@ -107,8 +115,10 @@ void Fetcher::fetch(Broker& broker) {
 void Fetcher::on_response(Broker& broker, const std::vector<std::size_t>& slots,
                           const wire::FetchResponse& response) {
     if (response.error_code != 0) throw_error(response.error_code, "read from the " + cluster_.role());
+
     ResponseIndex index;
     for (const std::size_t slot : slots) index.add(ranges_[broker.ranges[slot]].partition, slot);
+
     std::optional<std::size_t> last_served;
     for (const auto& topic : response.responses) {
         for (const auto& data : topic.partitions) {
@@ -117,10 +127,13 @@ void Fetcher::on_response(Broker& broker, const std::vector<std::size_t>& slots,
             if (consume(broker.ranges[*slot], data)) last_served = std::max(last_served.value_or(0), *slot);
         }
     }
+
     // A broker that enforces a quota responds without partitions (KIP-219).
     const bool over_quota = response.throttle_time_ms > 0;
     if (!over_quota) index.require_complete(cluster_);
+
     broker.cursor = last_served.value_or(slots.back()) + 1;
+
     const base::Instant now = cluster_.loop().now();
     const ReadRange* behind = nullptr;
     for (const std::size_t slot : slots) {
@@ -128,6 +141,7 @@ void Fetcher::on_response(Broker& broker, const std::vector<std::size_t>& slots,
         if (!last_served || range.position >= range.last_stable) range.idle_until = now + idle_interval;
         if (range.end != max_offset || range.position < range.last_stable) behind = &range;
     }
+
     if (last_served || over_quota || !behind) {
         broker.stalled_since.reset();
     } else if (!broker.stalled_since) {
@@ -137,6 +151,7 @@ void Fetcher::on_response(Broker& broker, const std::vector<std::size_t>& slots,
                                     read_action(behind->partition, cluster_.role()), behind->position),
                         true};
     }
+
     if (callbacks_.on_response) callbacks_.on_response();
     poll();
 }
@@ -147,16 +162,20 @@ bool Fetcher::consume(std::size_t index, const wire::FetchResponse::PartitionDat
         throw_error(client::fetch_error(data.error_code, range.partition.index, range.position),
                     read_action(range.partition, cluster_.role()));
     }
+
     range.last_stable = std::clamp<std::int64_t>(
         data.last_stable_offset >= 0 ? data.last_stable_offset : data.high_watermark, 0, max_offset / 2);
     throttle_.record(data.records.size(), cluster_.loop().now());
+
     std::int64_t position = range.position;
     auto batches = committed_batches(data, position, range.end);
     if (!batches) throw_error(batches.error(), read_action(range.partition, cluster_.role()));
     if (position == range.position) return false;
+
     std::vector<FetchedBatch> kept;
     for (FetchedBatch& batch : *batches)
         if (!cluster_.filter || cluster_.filter(range.partition, batch)) kept.push_back(std::move(batch));
+
     const std::size_t used = callbacks_.consume(index, kept);
     range.position = used < kept.size() ? kept[used].from : position;
     if (range.position >= range.end) --unfinished_;

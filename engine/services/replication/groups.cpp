@@ -38,10 +38,12 @@ void rewind_truncated_commits(CopyState& state, const std::string& group,
 std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() {
     std::map<std::string, GroupOffsets> found;
     const client::ClusterClient& source = state_.source.client();
+
     // ListGroups omits the groups of an offline partition without an error. With `follow`, a later round gets
     // them.
     if (const client::Topic* log = state_.source.find("__consumer_offsets"); log && !state_.options.follow)
         for (std::size_t i = 0; i < log->partitions.size(); ++i) state_.source.locate(log->name, i);
+
     const auto groups =
         value_or_throw(state_.loop().wait(client::list_groups(source)), "list the groups of the source");
     for (const client::GroupRow& group : groups) {
@@ -51,6 +53,7 @@ std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() 
             state_.warn("The offsets of share groups are not copied.");
             continue;
         }
+
         const auto offsets = state_.loop().wait(client::group_offsets(source, group.id));
         if (!offsets && offsets.error().code == kafka::ErrorCode::group_authorization_failed) {
             state_.warn(
@@ -75,6 +78,7 @@ std::map<std::string, GroupSync::GroupOffsets> GroupSync::read_source_offsets() 
                 std::min(at.offset, max_offset);
         }
     }
+
     return found;
 }
 
@@ -87,13 +91,16 @@ void GroupSync::translate(Translations& wanted) {
         std::int64_t from, to; ///< Source offsets.
         std::int64_t records = 0;
     };
+
     std::vector<PartitionRef> partitions;
     std::vector<std::vector<Count>> counts;
     std::vector<std::pair<PartitionKey, std::int64_t>> reusable;
+
     for (auto& [key, offsets] : wanted) {
         const Checkpoint& checkpoint = state_.topics.at(key.first).partitions[key.second].checkpoint;
         const std::map<std::int64_t, std::int64_t>& earlier = counted_[key];
         std::vector<Count> needed;
+
         for (auto& [offset, result] : offsets) {
             OffsetSyncs::Pair known = checkpoint.floor(offset);
             if (const auto after = earlier.upper_bound(offset);
@@ -103,10 +110,12 @@ void GroupSync::translate(Translations& wanted) {
             if (known.source < offset) needed.push_back({&result, known.source, offset});
             if (offset <= checkpoint.acknowledged().source) reusable.emplace_back(key, offset);
         }
+
         if (needed.empty()) continue;
         partitions.push_back(state_.source.locate(key.first, key.second));
         counts.push_back(std::move(needed));
     }
+
     const auto starts = state_.source.list_offsets(partitions, Cluster::Offset::log_start);
     std::vector<ReadRange> ranges(partitions.size());
     for (std::size_t i = 0; i < ranges.size(); ++i) {
@@ -120,6 +129,7 @@ void GroupSync::translate(Translations& wanted) {
                             partitions[i].name()));
         }
     }
+
     const auto count = [&](std::size_t range, const records::RecordView& record) {
         for (Count& each : counts[range])
             if (record.offset >= each.from && record.offset < each.to) ++each.records;
@@ -127,6 +137,7 @@ void GroupSync::translate(Translations& wanted) {
     const auto reader = Fetcher::read_records(state_.source, std::move(ranges), count,
                                               Throttle(state_.options.max_bytes_per_second));
     state_.loop().run_until([&] { return reader->done(); });
+
     for (std::size_t i = 0; i < counts.size(); ++i) {
         for (const Count& each : counts[i]) {
             *each.result += each.records;
@@ -139,27 +150,32 @@ void GroupSync::translate(Translations& wanted) {
             }
         }
     }
+
     counted_.clear();
     for (const auto& [key, offset] : reusable) counted_[key][offset] = wanted[key][offset];
 }
 
 void GroupSync::commit(const std::string& group, const GroupOffsets& offsets) {
     if (const auto last = committed_.find(group); last != committed_.end() && last->second == offsets) return;
+
     const client::ClusterClient& target = state_.target.client();
     const std::string action = fmt::format("commit the offsets of group {} on the target", group);
     auto present = state_.loop().wait(client::group_offsets(target, group));
     if (!present && present.error().code != kafka::ErrorCode::group_id_not_found)
         throw_error(present.error(), action);
+
     GroupOffsets ahead = offsets;
     for (const client::GroupOffset& at : present ? *present : std::vector<client::GroupOffset>()) {
         const auto same = ahead.find({at.topic, static_cast<std::size_t>(at.partition)});
         if (same == ahead.end() || at.offset < same->second) continue;
+
         if (at.offset > same->second) {
             state_.warn(fmt::format("Group {} is further ahead in {} on the target, and is not moved back.",
                                     group, at.topic));
         }
         ahead.erase(same);
     }
+
     std::vector<client::GroupOffset> changes;
     for (const auto& [key, offset] : ahead) {
         client::GroupOffset& change = changes.emplace_back();
@@ -167,9 +183,11 @@ void GroupSync::commit(const std::string& group, const GroupOffsets& offsets) {
         change.partition = static_cast<std::int32_t>(key.second);
         change.offset = offset;
     }
+
     if (!changes.empty()) {
         // The coordinator itself refuses this commit while the group has members, so there is no race.
         const auto done = state_.loop().wait(client::commit_group_offsets(target, group, std::move(changes)));
+
         using kafka::ErrorCode;
         const ErrorCode code = done ? ErrorCode::none : done.error().code;
         if (code == ErrorCode::unknown_member_id || code == ErrorCode::rebalance_in_progress ||
@@ -180,16 +198,19 @@ void GroupSync::commit(const std::string& group, const GroupOffsets& offsets) {
         }
         value_or_throw(done, action);
     }
+
     committed_[group] = offsets;
     state_.progress.groups = static_cast<std::int32_t>(committed_.size());
 }
 
 void GroupSync::sync_offsets() {
     auto groups = read_source_offsets();
+
     Translations translations;
     for (const auto& [group, offsets] : groups)
         for (const auto& [key, offset] : offsets) translations[key][offset] = 0;
     translate(translations);
+
     for (auto& [group, offsets] : groups) {
         groups_.insert(group);
         for (auto& [key, offset] : offsets) offset = translations[key][offset];
@@ -202,8 +223,10 @@ void GroupSync::sync_acls() {
         state_.loop().wait(client::describe_acls(state_.source.client(), client::AclQuery()));
     if (!at_source && at_source.error().code == kafka::ErrorCode::security_disabled)
         return state_.warn("No ACLs were copied, because the source has no authorizer.");
+
     std::set<std::string> topics;
     for (const auto& [name, topic] : state_.topics) topics.insert(name);
+
     const auto less = [](const client::Acl& a, const client::Acl& b) {
         return std::tie(a.resource, a.name, a.pattern, a.principal, a.host, a.operation, a.permission) <
                std::tie(b.resource, b.name, b.pattern, b.principal, b.host, b.operation, b.permission);
@@ -214,11 +237,13 @@ void GroupSync::sync_acls() {
         pattern.kind = static_cast<api::ResourceKind>(acl.resource);
         pattern.name = acl.name;
         pattern.pattern = static_cast<api::PatternKind>(acl.pattern);
+
         const bool on_topic = pattern.kind == api::ResourceKind::topic;
         if (!on_topic && pattern.kind != api::ResourceKind::group) {
             state_.warn("ACLs on the cluster and on transactional IDs are not copied.");
             continue;
         }
+
         // A prefix or the wildcard would also grant or deny access to the target's other topics and groups.
         for (const std::string& name : matching_names(pattern, on_topic ? topics : groups_)) {
             client::Acl literal = acl;
@@ -235,20 +260,25 @@ void GroupSync::sync_acls() {
             wanted.insert(std::move(literal));
         }
     }
+
     if (wanted.empty()) return;
+
     const auto count = static_cast<std::int32_t>(wanted.size());
     const auto present =
         value_or_throw(state_.loop().wait(client::describe_acls(state_.target.client(), client::AclQuery())),
                        "read the ACLs of the target");
     for (const client::Acl& acl : present) wanted.erase(acl);
+
     while (!wanted.empty()) {
         constexpr std::size_t max_acls_per_request = 1000;
         std::vector<client::Acl> some;
         while (!wanted.empty() && some.size() < max_acls_per_request)
             some.push_back(std::move(wanted.extract(wanted.begin()).value()));
+
         value_or_throw(state_.loop().wait(client::create_acls(state_.target.client(), std::move(some))),
                        "create the ACLs on the target");
     }
+
     state_.progress.acls = count;
 }
 

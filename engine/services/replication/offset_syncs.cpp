@@ -18,6 +18,7 @@ void OffsetSyncs::record_copied(Run run) {
     // If either log was truncated or recreated, drop the runs that are no longer valid.
     truncate(run.target);
     while (!runs_.empty() && runs_.back().source >= run.source) runs_.pop_back();
+
     if (!runs_.empty()) {
         Run& last = runs_.back();
         last.count = std::min(last.count, run.source - last.source);
@@ -26,7 +27,9 @@ void OffsetSyncs::record_copied(Run run) {
             return;
         }
     }
+
     runs_.push_back(run);
+
     // Drop every second run of the older half, except the first. Consumers that are far behind re-read more.
     if (constexpr std::ptrdiff_t max_runs = 64; std::ssize(runs_) > max_runs)
         for (std::ptrdiff_t at = max_runs / 2 - 1; at > 0; at -= 2) runs_.erase(runs_.begin() + at);

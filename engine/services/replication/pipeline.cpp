@@ -34,6 +34,7 @@ Pipeline::Pipeline(CopyState& state, CheckpointStore& store)
             lane.contested_end = topic.compacted ? max_offset : copy.contested_end;
             lane.copy = &copy;
             lane.target = state.target.locate(name, index);
+
             Writer& writer = writers_[lane.target.leader];
             while (writer.links.size() < links_per_broker)
                 writer.links.push_back(state.target.new_link(lane.target.leader));
@@ -52,10 +53,12 @@ void Pipeline::start() {
         if (!state_.options.follow) range.end = lane.copy->end;
         names.insert(lane.target.name());
     }
+
     watcher_ =
         store_.watch([names, run = store_.run()](const std::string& partition, const Checkpoint& saved) {
             if (saved.run > run && names.contains(partition)) throw superseded_error(partition);
         });
+
     Fetcher::Callbacks callbacks;
     callbacks.wants = [this](std::size_t index) {
         return queued_bytes_ < max_queued_bytes_ && lanes_[index].queued_bytes < lane_queue_limit;
@@ -65,6 +68,7 @@ void Pipeline::start() {
     };
     callbacks.on_response = [this] { save_checkpoints(); };
     fetcher_ = Fetcher::start(state_.source, std::move(ranges), std::move(callbacks));
+
     start_confirming();
     state_.loop().add(weak_from_this());
 }
@@ -73,8 +77,10 @@ void Pipeline::start_confirming() {
     std::vector<ReadRange> ranges;
     for (const Lane& lane : lanes_)
         ranges.push_back({lane.target, lane.copy->checkpoint.acknowledged().target, lane.contested_end});
+
     Fetcher::Callbacks callbacks;
     callbacks.wants = [this](std::size_t index) { return lanes_[index].unconfirmed; };
+
     callbacks.consume = [this](std::size_t index, const std::vector<FetchedBatch>& batches) {
         Lane& lane = lanes_[index];
         if (batches.size() != 1 || !has_same_records(batches.front(), lane.queue.front())) {
@@ -82,13 +88,16 @@ void Pipeline::start_confirming() {
                                         lane.target.name()),
                             true};
         }
+
         complete_batch(index);
         return batches.size();
     };
+
     callbacks.on_response = [this] {
         poll();
         fetcher_->poll();
     };
+
     confirmer_ = Fetcher::start(state_.target, std::move(ranges), std::move(callbacks));
 }
 
@@ -115,9 +124,11 @@ bool Pipeline::has_writes_in_flight() const {
 
 void Pipeline::poll() {
     if (halted_) return;
+
     const base::TimestampMs now_ms = state_.loop().clock().wall_ms();
     if (now_ms - std::exchange(last_poll_ms_, now_ms) > max_pause_ms)
         throw CopyError{"The copy was suspended.", true};
+
     save_checkpoints();
     for (auto& [id, writer] : writers_) {
         for (const auto& link : writer.links) {
@@ -140,6 +151,7 @@ void Pipeline::update_progress() {
 std::size_t Pipeline::enqueue(std::size_t index, const std::vector<FetchedBatch>& batches) {
     Lane& lane = lanes_[index];
     const auto action = [&] { return fmt::format("read {} on the source", lane.target.name()); };
+
     BatchConverter converter(lane.copy->checkpoint, store_.producer_id(),
                              throttle_.limit(lane.topic->max_batch_bytes));
     std::size_t used = 0;
@@ -148,12 +160,14 @@ std::size_t Pipeline::enqueue(std::size_t index, const std::vector<FetchedBatch>
            queued_bytes_ + converter.output_bytes() < queue_limit + lane_queue_limit * 4;
          ++used)
         if (const auto added = converter.add(batches[used]); !added) throw_error(added.error(), action());
+
     for (OutgoingBatch& batch : converter.finish()) {
         lane.queued_bytes += batch.bytes.size();
         queued_bytes_ += batch.bytes.size();
         lane.queue.push_back(std::move(batch));
         mark_unsaved(index);
     }
+
     return used;
 }
 
@@ -163,6 +177,7 @@ void Pipeline::mark_unsaved(std::size_t index) {
 
 void Pipeline::save_checkpoints() {
     if (store_link_->busy || unsaved_.empty() || halted_) return;
+
     std::vector<records::KeyValue> records;
     std::vector<std::pair<std::size_t, std::int64_t>> announced;
     for (std::size_t bytes = 0; !unsaved_.empty() && bytes < max_checkpoint_bytes; unsaved_.pop_front()) {
@@ -172,11 +187,13 @@ void Pipeline::save_checkpoints() {
         bytes += records.back().key.size() + records.back().value->size();
         announced.emplace_back(unsaved_.front(), lane.copy->checkpoint.positions.back().target);
     }
+
     store_.save(store_link_, records, weak_from_this(), [this, announced] {
         for (const auto& [index, offset] : announced) {
             lanes_[index].announced = offset;
             schedule(index);
         }
+
         poll();
     });
 }
@@ -197,11 +214,14 @@ void Pipeline::produce(Writer& writer, const std::shared_ptr<BrokerLink>& link) 
         sent.push_back(writer.ready.front());
         bytes += lanes_[sent.back()].queue.front().bytes.size();
     }
+
     throttle_.record(bytes, state_.loop().now());
     std::ranges::sort(sent);
+
     wire::ProduceRequest request;
     request.acks = -1;
     request.timeout_ms = 20'000;
+
     std::int16_t newest = any_version;
     for (const std::size_t index : sent) {
         const Lane& lane = lanes_[index];
@@ -210,10 +230,12 @@ void Pipeline::produce(Writer& writer, const std::shared_ptr<BrokerLink>& link) 
             request.topic_data.back().topic_id = lane.target.topic_id;
         }
         if (lane.target.topic_id.is_zero()) newest = max_version_by_name;
+
         auto& entry = request.topic_data.back().partition_data.emplace_back();
         entry.index = lane.target.index;
         entry.records = wire::Records::of(lane.queue.front().bytes);
     }
+
     state_.target.send<wire::ProduceResponse>(
         link, std::move(request), newest, weak_from_this(),
         [this, sent](const wire::ProduceResponse& response) { on_produced(sent, response); });
@@ -222,19 +244,23 @@ void Pipeline::produce(Writer& writer, const std::shared_ptr<BrokerLink>& link) 
 void Pipeline::on_produced(const std::vector<std::size_t>& sent, const wire::ProduceResponse& response) {
     ResponseIndex index;
     for (const std::size_t lane : sent) index.add(lanes_[lane].target, lane);
+
     std::optional<std::pair<std::size_t, base::Error>> rejected;
     for (const auto& topic : response.responses) {
         for (const auto& result : topic.partition_responses) {
             const auto lane = index.take(topic.name, topic.topic_id, result.index);
             if (lane && result.error_code == 0) acknowledge(*lane, result.base_offset);
             if (!lane || result.error_code == 0) continue;
+
             rejected.emplace(*lane, base::Error(static_cast<kafka::ErrorCode>(result.error_code)));
             if (result.error_message && !result.error_message->empty())
                 rejected->second.detail = *result.error_message;
         }
     }
+
     if (rejected) throw_rejection(lanes_[rejected->first], rejected->second);
     index.require_complete(state_.target);
+
     poll();
     if (fetcher_) fetcher_->poll();
     if (confirmer_) confirmer_->poll();
@@ -251,9 +277,11 @@ void Pipeline::acknowledge(std::size_t index, std::int64_t base_offset) {
                 lane.target.name(), base_offset, positions.front().target),
             false};
     }
+
     const OutgoingBatch& batch = lane.queue.front();
     lane.topic->records += batch.count;
     state_.progress.bytes += static_cast<std::int64_t>(batch.bytes.size());
+
     lane.unconfirmed = base_offset < lane.contested_end;
     if (!lane.unconfirmed) return complete_batch(index);
     if (confirmer_) confirmer_->wake(index);
@@ -263,10 +291,12 @@ void Pipeline::complete_batch(std::size_t index) {
     Lane& lane = lanes_[index];
     const OutgoingBatch& batch = lane.queue.front();
     std::vector<Position>& positions = lane.copy->checkpoint.positions;
+
     positions.erase(positions.begin());
     lane.queued_bytes -= batch.bytes.size();
     queued_bytes_ -= batch.bytes.size();
     lane.queue.pop_front();
+
     lane.scheduled = lane.unconfirmed = false;
     schedule(index);
 }
@@ -275,6 +305,7 @@ void Pipeline::throw_rejection(Lane& lane, const base::Error& error) {
     using kafka::ErrorCode;
     const OutgoingBatch& batch = lane.queue.front();
     const std::string name = lane.target.name();
+
     switch (error.code) {
     case ErrorCode::out_of_order_sequence_number:
     case ErrorCode::duplicate_sequence_number:

@@ -21,15 +21,18 @@ bool RecordFilter::filter(const PartitionRef& partition, FetchedBatch& batch) {
     const auto visit = [&](const std::function<void(const records::RecordView&)>& each) {
         value_or_throw(for_each_record(batch, each), fmt::format("read {} on the source", partition.name()));
     };
+
     bool has_keyless = false;
     if (!masker_ && state_.topics.at(partition.topic).needs_keys)
         visit([&](const records::RecordView& record) { has_keyless = has_keyless || !record.key; });
     if (!masker_ && !has_keyless) return true;
+
     records::BatchOptions options;
     options.base_offset = batch.header.base_offset;
     options.last_offset_delta = batch.header.last_offset_delta;
     options.partition_leader_epoch = batch.header.partition_leader_epoch;
     options.codec = batch.header.codec();
+
     records::BatchBuilder builder(options);
     visit([&](const records::RecordView& record) {
         if (const auto kept = filter(partition, record)) {
@@ -38,6 +41,7 @@ bool RecordFilter::filter(const PartitionRef& partition, FetchedBatch& batch) {
         }
     });
     if (builder.count() == 0) return false;
+
     batch.bytes = std::move(builder).build();
     batch.header = records::BatchWalker(batch.bytes.bytes()).next().value().header;
     return true;
@@ -87,6 +91,7 @@ void RecordFilter::check_key_type(const std::string& topic, std::size_t size, bo
         kinds.other = true;
     else
         (is_text ? kinds.short_text : kinds.integer) = true;
+
     if (kinds.integer && kinds.short_text && !kinds.other) {
         throw CopyError{fmt::format("The keys of {} are integers, but some look like text. Delete the topic "
                                     "on the target, and copy it by itself with the mask @key:integer.",
@@ -100,14 +105,17 @@ void RecordFilter::leave_out(const PartitionRef& partition, std::int64_t offset,
         return fmt::format("The record at offset {} of {} is left out, because {}.", offset, partition.name(),
                            reason);
     };
+
     if (state_.progress.phase == api::CopyPhase::planning) {
         if (first_refusal_.empty()) first_refusal_ = ' ' + text();
         return;
     }
+
     TopicCopy& topic = state_.topics.at(partition.topic);
     std::int64_t& counted_to = counted_to_[partition.name()];
     if (offset < std::max(counted_to, topic.partitions.at(static_cast<std::size_t>(partition.index)).reached))
         return;
+
     counted_to = offset + 1;
     constexpr std::int64_t max_named = 3;
     if (++topic.skipped <= max_named) state_.warn(text());
@@ -187,6 +195,7 @@ void RecordFilter::summarize() {
         }
         if (masker_ && topic.records > 0 && !masked_topics_.contains(name)) unmasked.push_back(name);
     }
+
     if (!unmasked.empty()) {
         state_.progress.warnings.push_back(
             fmt::format("No mask matches a field of these topics, so their records are unchanged: {}.",

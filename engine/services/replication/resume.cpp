@@ -23,8 +23,10 @@ namespace {
 /// Returns whether the partition has a checkpoint.
 bool accept_outcome(ResumeSearch::Outcome outcome, const PartitionRef& partition) {
     using Outcome = ResumeSearch::Outcome;
+
     if (outcome == Outcome::fresh || outcome == Outcome::resumed) return outcome == Outcome::resumed;
     if (outcome == Outcome::superseded) throw superseded_error(partition.name());
+
     const char* cause = outcome == Outcome::other_source ? "it holds a copy from another cluster"
                         : outcome == Outcome::other_masks
                             ? "its copy began with other masks, other kept fields or another secret, and can "
@@ -47,12 +49,14 @@ std::vector<std::int64_t> replicated_ends(Cluster& target, const std::vector<Par
         // If the target refuses this query, only its sequence checks prevent the duplicate.
         if (error.retriable) throw;
     }
+
     const base::Instant deadline = target.loop().now() + std::chrono::seconds(2);
     for (;;) {
         auto ends = target.list_offsets(partitions, Cluster::Offset::high_watermark);
         std::size_t i = 0;
         while (i < ends.size() && ends[i] >= appended[i]) ++i;
         if (i == ends.size()) return ends;
+
         if (target.loop().now() > deadline) {
             throw CopyError{fmt::format("Partition {} on the target has not replicated its last records yet.",
                                         partitions[i].name()),
@@ -66,15 +70,18 @@ std::vector<std::int64_t> replicated_ends(Cluster& target, const std::vector<Par
 void resolve_last_batch(CopyState& state, ResumeSearch& search, const PartitionRef& target,
                         std::int64_t log_start) {
     const std::int64_t end = search.result().acknowledged().target;
+
     std::optional<std::uint32_t> crc;
     Fetcher::Callbacks callbacks;
     callbacks.consume = [&](std::size_t, const std::vector<FetchedBatch>& batches) {
         if (!batches.empty()) crc = batches.front().header.crc;
         return batches.size();
     };
+
     const auto reader =
         Fetcher::start(state.target, {{target, std::max(log_start, end - 1), end}}, callbacks);
     state.loop().run_until([&] { return reader->done(); });
+
     if (!search.resolve(crc)) {
         state.warn(
             fmt::format("Two runs of this copy sent different batches to {}, and the target has rewritten or "
@@ -91,6 +98,7 @@ std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore* store,
     const std::vector<PartitionRef> targets = state.locate_all(state.target);
     const auto starts = state.target.list_offsets(targets, Cluster::Offset::log_start);
     const auto ends = replicated_ends(state.target, targets);
+
     std::map<std::string, ResumeSearch> searches;
     for (std::size_t i = 0; i < targets.size(); ++i) {
         Checkpoint fresh;
@@ -102,11 +110,13 @@ std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore* store,
         fresh.start = fresh.positions[0] = {source_starts[i], ends[i], sources[i].leader_epoch};
         searches.try_emplace(targets[i].name(), std::move(fresh), starts[i]);
     }
+
     const auto observe = [&](const std::string& partition, Checkpoint saved) {
         if (const auto search = searches.find(partition); search != searches.end())
             search->second.observe(std::move(saved));
     };
     if (store) store->load(observe);
+
     std::set<std::string> resumed;
     std::size_t i = 0;
     state.for_each_partition(
@@ -116,13 +126,16 @@ std::set<std::string> load_checkpoints(CopyState& state, CheckpointStore* store,
             const bool found = accept_outcome(search.outcome(), target);
             if (found && search.is_ambiguous()) resolve_last_batch(state, search, target, starts[i]);
             ++i;
+
             copy.contested_end = std::max(copy.contested_end, search.announced_end());
             copy.checkpoint = std::move(search.result());
             if (!found) copy.checkpoint.run = -1; // It is not saved yet.
+
             const bool has_records = copy.checkpoint.acknowledged().target > copy.checkpoint.start.target;
             if (found && (index == 0 || has_records)) resumed.insert(name); // See claim_partitions().
             if (found && copy.checkpoint.run != run && has_records) state.progress.resumed = true;
         });
+
     return resumed;
 }
 
@@ -130,6 +143,7 @@ void start_at_newest(TopicCopy& topic, std::int64_t records) {
     std::vector<std::int64_t> sizes;
     for (const PartitionCopy& copy : topic.partitions)
         sizes.push_back(copy.end - copy.checkpoint.start.source);
+
     const auto shares = divide_evenly(records, sizes);
     for (std::size_t i = 0; i < shares.size(); ++i) {
         PartitionCopy& copy = topic.partitions[i];
@@ -137,6 +151,7 @@ void start_at_newest(TopicCopy& topic, std::int64_t records) {
             std::max(copy.checkpoint.start.source, copy.end - shares[i]);
         copy.checkpoint.positions[0] = copy.checkpoint.start;
         copy.checkpoint.run = -1; // The new start is not saved yet.
+
         // A concurrent run may have chosen another start. The first batch shows whose records were stored.
         copy.contested_end = std::max(copy.contested_end, copy.checkpoint.start.target + 1);
     }
@@ -146,13 +161,16 @@ void find_positions(CopyState& state, CheckpointStore* store, std::int64_t run) 
     const std::vector<PartitionRef> sources = state.locate_all(state.source);
     const auto starts = state.source.list_offsets(sources, Cluster::Offset::log_start);
     const std::set<std::string> resumed = load_checkpoints(state, store, run, sources, starts);
+
     const auto high_watermarks = state.source.list_offsets(sources, Cluster::Offset::high_watermark);
     const auto stable = state.source.list_offsets(sources, Cluster::Offset::last_stable);
+
     std::vector<std::int32_t> epochs;
     state.for_each_partition([&](const std::string&, TopicCopy&, std::size_t, const PartitionCopy& copy) {
         epochs.push_back(copy.checkpoint.acknowledged().leader_epoch);
     });
     const auto epoch_ends = state.source.epoch_ends(sources, epochs);
+
     std::size_t next = 0;
     state.for_each_partition([&](const std::string& name, TopicCopy&, std::size_t, PartitionCopy& copy) {
         const std::size_t i = next++;
@@ -176,6 +194,7 @@ void find_positions(CopyState& state, CheckpointStore* store, std::int64_t run) 
             position = {starts[i], position.target, sources[i].leader_epoch, position.batch_crc};
             copy.contested_end = max_offset; // An earlier run may have read those records.
         }
+
         // Only a run's first attempt checks this, because a new leader may have an earlier log start.
         if (copy.end < 0 && !state.options.newest_records && copy.checkpoint.start.source > starts[i]) {
             throw CopyError{
@@ -190,9 +209,11 @@ void find_positions(CopyState& state, CheckpointStore* store, std::int64_t run) 
                                    "for the records from there on.",
                                    sources[i].name(), stable[i]));
         }
+
         if (copy.end < 0 || state.options.follow) copy.end = stable[i];
         copy.reached = position.source;
     });
+
     for (auto& [name, topic] : state.topics) {
         if (state.options.newest_records && !resumed.contains(name))
             start_at_newest(topic, *state.options.newest_records);
@@ -206,10 +227,13 @@ bool check_target_partitions(const CopyState& state) {
     for (const auto& [name, topic] : state.topics) {
         const client::Topic* copy = state.target.find(name);
         if (!copy || copy->partitions.empty()) continue;
+
         TopicCopy& checked = existing.topics[name] = topic;
         checked.partitions.resize(std::min(topic.partitions.size(), copy->partitions.size()));
     }
+
     if (existing.topics.empty()) return false;
+
     // Registering a run is a write, so the check uses a number that no run supersedes.
     CheckpointStore store(state.target);
     find_positions(existing, state.target.find(checkpoint_topic) ? &store : nullptr, max_offset);
@@ -225,17 +249,21 @@ void resume_partitions(CopyState& state, CheckpointStore& store) {
 void claim_partitions(CopyState& state, CheckpointStore& store) {
     std::vector<records::KeyValue> records;
     std::size_t bytes = 0;
+
     for (auto& [name, topic] : state.topics) {
         for (std::size_t i = topic.partitions.size(); i-- > 0;) {
             Checkpoint& checkpoint = topic.partitions[i].checkpoint;
             if (std::exchange(checkpoint.run, store.run()) == store.run()) continue;
+
             records.push_back(key_value(state.target.locate(name, i).name(), encode(checkpoint)));
             bytes += records.back().key.size() + records.back().value->size();
             if (bytes < max_checkpoint_bytes) continue;
+
             store.append(std::exchange(records, {}));
             bytes = 0;
         }
     }
+
     if (!records.empty()) store.append(records);
 }
 

@@ -55,6 +55,7 @@ std::vector<std::string> matching_names(const api::ResourcePattern& pattern,
     const bool literal = pattern.pattern == api::PatternKind::literal,
                wildcard = literal && pattern.name == "*";
     const std::string prefix = wildcard ? "" : pattern.name;
+
     std::vector<std::string> found;
     for (auto at = names.lower_bound(prefix); at != names.end() && at->starts_with(prefix); ++at) {
         if (literal && !wildcard && *at != prefix) break;

@@ -46,6 +46,7 @@ std::map<std::string, std::string> required_configs(const TopicConfigs& source, 
         if (needed && allowed && *allowed >= 0 && (*needed < 0 || *needed > *allowed))
             required[name] = std::to_string(*needed);
     }
+
     const std::string policy = config_value(source, "cleanup.policy"),
                       target_policy = config_value(target, "cleanup.policy");
     for (const char* word : {"compact", "delete"}) {
@@ -53,6 +54,7 @@ std::map<std::string, std::string> required_configs(const TopicConfigs& source, 
             target_policy.find(word) != std::string::npos)
             required["cleanup.policy"] = policy;
     }
+
     if (std::cmp_greater(config_number(target, "min.insync.replicas").value_or(0), target_replicas))
         required["min.insync.replicas"] = std::to_string(target_replicas);
     return required;
@@ -60,6 +62,7 @@ std::map<std::string, std::string> required_configs(const TopicConfigs& source, 
 
 std::map<std::string, std::string> timestamp_configs(const TopicConfigs& target, bool lift_limits) {
     constexpr std::int64_t unlimited = std::numeric_limits<std::int64_t>::max();
+
     std::map<std::string, std::string> configs;
     if (config_value(target, timestamp_type_config) == "LogAppendTime")
         configs[timestamp_type_config] = "CreateTime";

@@ -58,10 +58,12 @@ bool try_set_config(CopyState& state, const std::string& topic, const std::strin
 void create_with_accepted_configs(CopyState& state, client::NewTopic topic) {
     std::map<std::string, std::string> postponed;
     const std::int16_t replication_factor = topic.replication_factor;
+
     for (;;) {
         const auto created = state.loop().wait(state.target.client().create_topic(topic));
         if (created) state.progress.created_topics.push_back(topic.name);
         if (created || created.error().code == ErrorCode::topic_already_exists) break;
+
         const base::Error& error = created.error();
         const bool refusal = is_config_refusal(error.code);
         auto named = topic.configs.end();
@@ -70,6 +72,7 @@ void create_with_accepted_configs(CopyState& state, client::NewTopic topic) {
                 (named == topic.configs.end() || it->first.size() > named->first.size()))
                 named = it;
         }
+
         if (refusal && named != topic.configs.end()) {
             warn_refused(state, topic.name, named->first, named->second, error);
             topic.configs.erase(named);
@@ -83,6 +86,7 @@ void create_with_accepted_configs(CopyState& state, client::NewTopic topic) {
             throw_error(error, fmt::format("create topic {} on the target", topic.name));
         }
     }
+
     if (topic.replication_factor < 0) {
         state.warn(fmt::format(
             "Topic {} has the target's default replication factor, because the target refused {}.",
@@ -98,6 +102,7 @@ void create_target_topic(CopyState& state, CheckpointStore& store, const std::st
         throw_error(base::Error(ErrorCode::unknown_topic_or_partition),
                     fmt::format("find {} on the source", name));
     }
+
     std::size_t replicas =
         std::numeric_limits<std::int16_t>::max(); // A partition has more during a reassignment.
     for (const client::Partition& partition : original->partitions)
@@ -108,6 +113,7 @@ void create_target_topic(CopyState& state, CheckpointStore& store, const std::st
             "Topic {} has replication factor {} instead of {}, because the target has no more brokers.", name,
             brokers, replicas));
     }
+
     const TopicConfigs configs = describe_configs(state, state.source, name);
     client::NewTopic topic;
     topic.name = name;
@@ -115,6 +121,7 @@ void create_target_topic(CopyState& state, CheckpointStore& store, const std::st
     topic.replication_factor =
         static_cast<std::int16_t>(std::max<std::size_t>(1, std::min(replicas, brokers)));
     topic.configs = initial_configs(configs, replicas <= brokers);
+
     client::ConfigChanges to_restore;
     if (config_value(configs, timestamp_type_config) == "LogAppendTime") {
         to_restore[timestamp_type_config] = "LogAppendTime";
@@ -122,6 +129,7 @@ void create_target_topic(CopyState& state, CheckpointStore& store, const std::st
     }
     if (!to_restore.empty() || store.overridden_configs().contains(name))
         store.save_overridden_configs(name, to_restore);
+
     create_with_accepted_configs(state, std::move(topic));
 }
 
@@ -130,6 +138,7 @@ bool override_timestamp_configs(CopyState& state, CheckpointStore& store, const 
                                 const TopicConfigs& target, bool lift_limits) {
     const auto needed = timestamp_configs(target, lift_limits);
     if (needed.empty()) return false;
+
     const auto saved = store.overridden_configs().find(name);
     client::ConfigChanges originals =
         saved == store.overridden_configs().end() ? client::ConfigChanges() : saved->second;
@@ -138,6 +147,7 @@ bool override_timestamp_configs(CopyState& state, CheckpointStore& store, const 
         originals.try_emplace(key, config_override(target, key));
         changes[key] = value;
     }
+
     store.save_overridden_configs(name, originals);
     value_or_throw(state.loop().wait(state.target.client().alter_topic_config(name, changes)),
                    fmt::format("set {} of {} on the target, which keeps the records' timestamps",
@@ -151,6 +161,7 @@ bool configure_topic(CopyState& state, CheckpointStore& store, const std::string
     const std::size_t replicas = state.target.find(name)->partitions[0].replicas.size();
     const TopicConfigs source = describe_configs(state, state.source, name),
                        target = describe_configs(state, state.target, name);
+
     bool changed = override_timestamp_configs(state, store, name, target, topic.timestamps_rejected);
     if (const auto saved = store.overridden_configs().find(name); saved != store.overridden_configs().end()) {
         for (const auto& [key, original] : saved->second) {
@@ -160,6 +171,7 @@ bool configure_topic(CopyState& state, CheckpointStore& store, const std::string
                             name, key + (key == timestamp_type_config ? "=CreateTime" : " lifted")));
         }
     }
+
     auto max_bytes = config_number(target, "max.message.bytes");
     std::string target_policy = config_value(target, "cleanup.policy");
     for (const auto& [key, value] : required_configs(source, target, replicas)) {
@@ -175,8 +187,10 @@ bool configure_topic(CopyState& state, CheckpointStore& store, const std::string
             changed = true;
         }
     }
+
     if (max_bytes && *max_bytes > 0)
         topic.max_batch_bytes = std::min(topic.max_batch_bytes, static_cast<std::size_t>(*max_bytes));
+
     const bool source_compacts = config_value(source, "cleanup.policy").find("compact") != std::string::npos,
                target_compacts = target_policy.find("compact") != std::string::npos;
     topic.compacted = source_compacts || target_compacts;
@@ -258,7 +272,9 @@ std::optional<std::string> hidden_topics_warning(CopyState& state) {
     if (connection.tls || connection.login || connection.login_provider ||
         state.source.metadata().nodes.empty() || std::ranges::all_of(patterns, is_visible))
         return std::nullopt;
+
     const auto acls = state.loop().wait(client::describe_acls(state.source.client(), client::AclQuery()));
+
     const auto warning = [](std::string_view cause) {
         return fmt::format(
             "The source is read as User:ANONYMOUS, which may not describe {}. Topics that it cannot describe "
@@ -266,8 +282,10 @@ std::optional<std::string> hidden_topics_warning(CopyState& state) {
             "copied. Allow it Read and DescribeConfigs on them, or use a context that authenticates.",
             cause);
     };
+
     if (!acls && acls.error().code == ErrorCode::cluster_authorization_failed) return warning("the ACLs");
     if (!acls && !kafka::retriable(acls.error().code)) return std::nullopt; // It has no authorizer.
+
     // Metadata omits denied topics from a full listing, but reports the denial if they are named. The
     // checkpoint topic stands for the topics that only a wildcard ACL or the broker's default covers.
     std::map<std::string, std::string> causes{{std::string(checkpoint_topic), "topics by default"}};
@@ -278,12 +296,14 @@ std::optional<std::string> hidden_topics_warning(CopyState& state) {
         else if (is_selected(acl.name, patterns) && !is_visible(acl.name))
             causes[acl.name] = "topic " + acl.name;
     }
+
     wire::MetadataRequest request;
     request.allow_auto_topic_creation = false;
     request.topics.emplace();
     for (const auto& [name, cause] : causes) request.topics->emplace_back().name = name;
     const auto response =
         state.source.call<wire::MetadataResponse>(state.source.metadata().nodes[0].id, std::move(request));
+
     constexpr std::size_t max_listed = 5;
     std::vector<std::string> denied;
     for (const auto& topic : response.topics) {
@@ -293,6 +313,7 @@ std::optional<std::string> hidden_topics_warning(CopyState& state) {
             denied.push_back(cause->second);
     }
     if (denied.empty()) return std::nullopt;
+
     if (denied.size() > max_listed) {
         denied.resize(max_listed);
         denied.emplace_back("and others");
@@ -305,21 +326,25 @@ void create_topics(CopyState& state, CheckpointStore& store) {
     for (auto& [name, topic] : state.topics) {
         const client::Topic* copy = state.target.find(name);
         const std::size_t wanted = topic.partitions.size(), present = copy ? copy->partitions.size() : 0;
+
         if (!copy && !topic.exists) create_target_topic(state, store, name, wanted);
         topic.exists = true;
         changed = changed || present < wanted;
+
         if (present > wanted) {
             state.warn(fmt::format("Topic {} has {} partitions on the target and {} on the source, so new "
                                    "records of a key may go to another partition.",
                                    name, present, wanted));
         }
         if (present == 0 || present >= wanted) continue;
+
         const auto added = state.loop().wait(
             state.target.client().create_partitions(name, static_cast<std::int32_t>(wanted)));
         if (!added &&
             added.error().code != ErrorCode::invalid_partitions) // The metadata may have been stale.
             throw_error(added.error(), fmt::format("add partitions to {} on the target", name));
     }
+
     if (changed) state.target.refresh();
 }
 
@@ -332,6 +357,7 @@ void configure_topics(CopyState& state, CheckpointStore& store) {
         else
             topic.configured = true;
     }
+
     if (!changed.empty()) state.loop().sleep(config_propagation_time);
     for (TopicCopy* topic : changed) topic->configured = true;
 }

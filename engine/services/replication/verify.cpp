@@ -24,6 +24,7 @@ ComparedRanges compared_ranges(CopyState& state) {
     const auto sources = state.locate_all(state.source), targets = state.locate_all(state.target);
     const auto source_starts = state.source.list_offsets(sources, Cluster::Offset::log_start);
     const auto target_starts = state.target.list_offsets(targets, Cluster::Offset::log_start);
+
     ComparedRanges ranges;
     state.for_each_partition([&](const std::string& name, TopicCopy&, std::size_t,
                                  const PartitionCopy& copy) {
@@ -31,6 +32,7 @@ ComparedRanges compared_ranges(CopyState& state) {
         const Checkpoint& checkpoint = copy.checkpoint;
         const OffsetSyncs::Pair end{copy.reached, checkpoint.acknowledged().target};
         OffsetSyncs::Pair from{checkpoint.start.source, checkpoint.start.target};
+
         if (from.source < source_starts[i] || from.target < target_starts[i]) {
             from = checkpoint.syncs.ceiling({source_starts[i], target_starts[i]}).value_or(end);
             if (checkpoint.floor(source_starts[i]).target < target_starts[i] &&
@@ -44,9 +46,11 @@ ComparedRanges compared_ranges(CopyState& state) {
                     name));
             }
         }
+
         ranges.source.push_back({sources[i], from.source, end.source, 0, {}});
         ranges.target.push_back({targets[i], from.target, end.target, 0, {}});
     });
+
     return ranges;
 }
 
@@ -69,6 +73,7 @@ std::size_t count_differing_keys(CopyState& state, const ReadRange& source, cons
         std::uint32_t source = 0, target = 0; ///< Record checksums; 0 for a deleted key.
     };
     std::unordered_map<std::size_t, Latest> keys;
+
     for (const bool at_source : {true, false}) {
         const auto visit = [&](std::size_t key, const records::RecordView& record) {
             if (!keys.contains(key) && keys.size() >= max_keys) return;
@@ -76,7 +81,9 @@ std::size_t count_differing_keys(CopyState& state, const ReadRange& source, cons
         };
         visit_keys(state, at_source ? state.source : state.target, at_source ? source : target, visit);
     }
+
     std::erase_if(keys, [](const auto& entry) { return entry.second.source == entry.second.target; });
+
     // A record after the copied range also removes its key from that range. It can itself be replaced while
     // it is being read, hence the rounds.
     constexpr int max_rounds = 3;
@@ -87,6 +94,7 @@ std::size_t count_differing_keys(CopyState& state, const ReadRange& source, cons
         visit_keys(state, state.source, newer,
                    [&](std::size_t key, const records::RecordView&) { keys.erase(key); });
     }
+
     return keys.size();
 }
 
@@ -110,19 +118,24 @@ void verify_topics(CopyState& state) {
         const auto target = read_digests(state, state.target, ranges.target, at_target);
         state.loop().run_until([&] { return source->done() && target->done(); });
     }
+
     std::size_t i = 0;
     for (auto& [name, topic] : state.topics) {
         constexpr int max_listed = 5;
+
         Digest total;
         std::string differences;
         int differing = 0, by_key = 0;
+
         for (std::size_t partition = 0; partition < topic.partitions.size(); ++partition, ++i) {
             const Digest &original = at_source[i], &copy = at_target[i];
             total.count += copy.count;
+
             std::array<base::Byte, sizeof copy.checksum> raw{};
             base::store_be(raw.data(), copy.checksum);
             total.checksum = base::crc32c(raw, total.checksum);
             if (original == copy) continue;
+
             const std::int64_t written = ranges.target[i].end - ranges.target[i].position;
             const bool cleaned = topic.compacted && (original.count < written || copy.count < written);
             if (cleaned && count_differing_keys(state, ranges.source[i], ranges.target[i]) == 0) {
@@ -134,6 +147,7 @@ void verify_topics(CopyState& state) {
                                            original.checksum, copy.count, copy.checksum);
             }
         }
+
         topic.verification = differing == 0 ? api::Verification::matches : api::Verification::differs;
         topic.detail = differing == 0 ? fmt::format("{} record{}, checksum {:08x}", total.count,
                                                     total.count == 1 ? "" : "s", total.checksum)

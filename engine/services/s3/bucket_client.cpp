@@ -52,11 +52,13 @@ Result<BucketAddress> bucket_address(const std::string& bucket, const api::Remot
                 "{:?} is not a bucket name. Use 3 to 63 lower-case letters, digits, hyphens and dots.",
                 bucket));
     }
+
     const aws_sdk::Settings profile = aws_sdk::Profiles::load().settings_of(config.aws_profile);
     const std::string region =
         config.s3_region.empty() ? aws_sdk::default_region(config.aws_profile) : config.s3_region;
     auto endpoint = aws_sdk::endpoint_of("s3", region.empty() ? "us-east-1" : region, profile);
     if (!endpoint) return endpoint.error();
+
     std::string& url = endpoint->url;
     if (!config.s3_endpoint.empty()) {
         url = config.s3_endpoint.substr(0, config.s3_endpoint.find_last_not_of('/') + 1);
@@ -68,11 +70,13 @@ Result<BucketAddress> bucket_address(const std::string& bucket, const api::Remot
             ErrorCategory::invalid_config,
             "The S3 endpoint must be a URL without credentials, such as http://localhost:9000.");
     }
+
     const std::string style = aws_sdk::setting(profile, "s3.addressing_style");
     const bool is_amazon = url.ends_with(".amazonaws.com") || url.ends_with(".amazonaws.com.cn");
     // Amazon's wildcard certificate does not cover a bucket name with a dot.
     if (style != "virtual" && (style == "path" || !is_amazon || bucket.find('.') != bucket.npos))
         return BucketAddress{bucket, *endpoint, '/' + bucket};
+
     url.insert(url.find("://") + 3, bucket + '.');
     return BucketAddress{bucket, *endpoint, {}};
 }
@@ -88,10 +92,12 @@ Result<http::ClientResponse> BucketClient::send(const BucketRequest& request, co
     for (int attempt = 1; !stop.stop_requested(); ++attempt) {
         const auto credentials = credentials_.get(stop);
         if (!credentials) return failure(request.key, credentials.error().detail);
+
         auto response = http::fetch(signed_request(request, *credentials), stop);
         const bool is_last = attempt >= request.max_attempts;
         if (response) {
             if (is_success(request, *response)) return response;
+
             const bool renews = attempt == 1 && refuses_credentials(*response);
             if (renews) credentials_.invalidate();
             if (is_last || !(renews || is_transient(*response))) return error_of(request, *response);
@@ -100,8 +106,10 @@ Result<http::ClientResponse> BucketClient::send(const BucketRequest& request, co
                                             ". Check the S3 endpoint, the network connection, and "
                                             "AWS_CA_BUNDLE if the server has a private CA.");
         }
+
         wait_before_retry(attempt, stop);
     }
+
     return remote_storage::cancellation_error(url_of(request.key));
 }
 
@@ -111,14 +119,17 @@ http::ClientRequest BucketClient::signed_request(const BucketRequest& request,
     call.path = address_.path;
     if (!request.key.empty() || call.path.empty()) call.path += '/' + iam::percent_encoded(request.key, "/");
     call.query = request.query;
+
     http::ClientRequest out = aws_sdk::make_http_request(address_.endpoint, call, nullptr, 0);
     out.method = request.method;
     out.headers = request.headers;
     out.body = request.body;
+
     out.keep_connection = true;
     out.max_response_bytes = std::max(request.download_bytes, max_xml_bytes);
     out.timeout = request.timeout + std::chrono::seconds((out.body.size() + request.download_bytes) /
                                                          slowest_link_bytes_per_second);
+
     aws_sdk::sign_request(out, address_.endpoint, call, credentials, base::SystemClock().wall_ms());
     return out;
 }
@@ -132,9 +143,11 @@ base::Error BucketClient::error_of(const BucketRequest& request, const http::Cli
     const std::string code = aws_sdk::xml_text(response.body, "Code");
     if (response.status == 404 && code == "NoSuchKey" && !request.key.empty())
         return {ErrorCategory::not_found, url_of(request.key) + " does not exist"};
+
     std::string message = aws_sdk::error_of_response(address_.endpoint, request.action, response).detail;
     std::string region(http::header_value(response.headers, "x-amz-bucket-region"));
     if (region.empty()) region = aws_sdk::xml_text(response.body, "Region");
+
     if (code == "NoSuchBucket")
         message += " Create the bucket, or correct its name.";
     else if (!region.empty() && region != address_.endpoint.region)

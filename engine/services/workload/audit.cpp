@@ -29,9 +29,11 @@ Audit::ReadResult Audit::read(const std::string& group, const TopicPartition& pl
     const std::lock_guard lock(mutex_);
     Read& read = read_[group][place];
     const bool new_offset = read.offsets.insert(offset);
+
     // Use the offset only if there is no number. Offsets are reused when a topic is recreated or a new leader
     // lacks the last records.
     if (!number) return new_offset ? ReadResult::first : ReadResult::redelivered;
+
     // A reader from offset 0 expects all earlier numbers.
     if (offset == 0) read.numbers[number->run].insert(-1);
     if (read.numbers[number->run].insert(number->sequence)) return ReadResult::first;
@@ -40,11 +42,14 @@ Audit::ReadResult Audit::read(const std::string& group, const TopicPartition& pl
 
 std::int64_t Audit::missing(const std::string& group, const TopicPartition& place) const {
     const std::lock_guard lock(mutex_);
+
     const auto readers = read_.find(group);
     const auto written = acknowledged_.find(place);
     if (readers == read_.end() || written == acknowledged_.end()) return 0;
+
     const auto read = readers->second.find(place);
     if (read == readers->second.end()) return 0;
+
     std::int64_t missing = 0;
     for (const auto& [run, numbers] : read->second.numbers) {
         if (const auto sent = written->second.find(run); sent != written->second.end())

@@ -7,6 +7,7 @@ namespace workload {
 std::unique_ptr<KafkaHandle> open_client(const GeneratorContext& context, rd_kafka_type_t type,
                                          Settings settings, KafkaHandle::Callbacks callbacks) {
     const TargetCluster target = context.target->get();
+
     Connection connection;
     connection.bootstrap_servers = target.bootstrap;
     connection.verification = [shared = context.target] { return shared->get().verification; };
@@ -14,12 +15,15 @@ std::unique_ptr<KafkaHandle> open_client(const GeneratorContext& context, rd_kaf
     connection.properties = {{"client.id", context.report.row.name},
                              {"allow.auto.create.topics", type == RD_KAFKA_PRODUCER ? "true" : "false"}};
     for (const auto& [name, value] : target.security) connection.properties[name] = value;
+
     callbacks.on_error = [&report = context.report](rd_kafka_resp_err_t error, std::string_view reason) {
         report.add_error(rd_kafka_err2str(error), std::string(reason));
     };
+
     auto client = std::make_unique<KafkaHandle>(std::move(connection), std::move(callbacks));
     const auto opened = client->open(type, std::move(settings));
     if (opened) return client;
+
     context.report.add_error(opened.error().detail);
     return nullptr;
 }

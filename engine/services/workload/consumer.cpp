@@ -42,19 +42,23 @@ Consumer::Consumer(const api::ConsumerPlan& plan, const GeneratorContext& contex
 
 void Consumer::run() {
     if (!open()) return report_.set_state(LoadGeneratorState::failed);
+
     while (control_.should_run()) {
         set_paused(control_.desired_state() == DesiredState::pause);
         if (const KafkaPtr<rd_kafka_message_t> message{rd_kafka_consumer_poll(client_->get(), 50)})
             handle_message(*message);
+
         if (report_.is_due()) {
             follow_target(context_, *client_);
             publish_progress();
         }
         if (!report_fatal_error(client_->get(), report_)) continue;
+
         queues_.clear();
         client_.reset();
         return report_.set_state(LoadGeneratorState::failed);
     }
+
     finish();
 }
 
@@ -74,6 +78,7 @@ void Consumer::on_rebalance(bool assigned, const Offsets& partitions) {
     const char* const protocol = rd_kafka_rebalance_protocol(client);
     const bool cooperative = protocol && protocol == std::string_view("COOPERATIVE");
     const auto list = partition_list(partitions);
+
     if (assigned) {
         on_assigned(*list);
         if (cooperative)
@@ -98,6 +103,7 @@ void Consumer::on_assigned(rd_kafka_topic_partition_list_t& partitions) {
     constexpr int timeout_ms = 1000;
     if (const auto error = rd_kafka_committed(client_->get(), &partitions, timeout_ms))
         report_.add_error(rd_kafka_err2str(error));
+
     const KafkaPtr<rd_kafka_queue_t> records(rd_kafka_queue_get_consumer(client_->get()));
     for (auto& one : std::span(partitions.elems, partitions.elems + partitions.cnt)) {
         one.err = RD_KAFKA_RESP_ERR_NO_ERROR; // The list becomes the assignment.
@@ -123,14 +129,18 @@ void Consumer::set_paused(bool paused) {
 void Consumer::handle_message(const rd_kafka_message_t& message) {
     if (message.err)
         return report_.add_error(rd_kafka_err2str(message.err), rd_kafka_message_errstr(&message));
+
     const TopicPartition place{rd_kafka_topic_name(message.rkt), message.partition};
     positions_[place] = message.offset + 1;
+
     const std::int64_t since_written = clock_.wall_ms() - rd_kafka_message_timestamp(&message, nullptr);
     report_.record_latency(std::max<std::int64_t>(0, since_written) * 1000);
     ++report_.row.read;
+
     const auto reading = context_.audit.read(plan_.group, place, message.offset, record_number_of(message));
     if (reading == Audit::ReadResult::redelivered) ++report_.row.read_again;
     if (reading == Audit::ReadResult::duplicate) ++report_.row.written_twice;
+
     if (plan_.delay_ms > 0) control_.wait(std::chrono::milliseconds(plan_.delay_ms));
 }
 
@@ -156,9 +166,11 @@ void Consumer::finish() {
                 rd_kafka_message_destroy(message);
         }
     }
+
     const bool killed = control_.killed();
     queues_.clear();
     client_.reset();
+
     positions_.clear();
     report_.row.partitions.clear();
     report_.set_state(killed ? LoadGeneratorState::killed : LoadGeneratorState::stopped);

@@ -62,10 +62,12 @@ KafkaHandle::~KafkaHandle() {
 
 base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std::string> properties) {
     if (const auto loaded = librdkafka.load(); !loaded) return loaded;
+
     properties.insert(state_->connection.properties.begin(), state_->connection.properties.end());
     properties.insert({{"bootstrap.servers", state_->connection.bootstrap_servers},
                        {"reconnect.backoff.max.ms", "1000"},
                        {"allow.auto.create.topics", "false"}});
+
     KafkaPtr<rd_kafka_conf_t> conf(rd_kafka_conf_new());
     std::array<char, 512> reason{};
     // The reason is not reported here, because it can quote a secret value.
@@ -76,14 +78,17 @@ base::Result<> KafkaHandle::open(rd_kafka_type_t type, std::map<std::string, std
                                "The value of the Kafka client property " + name + " is invalid.");
         }
     }
+
     install_callbacks(conf.get(), type);
     install_socket_callbacks(conf.get());
+
     state_->client.reset(rd_kafka_new(type, conf.get(), reason.data(), reason.size()));
     if (!get()) {
         return base::Error(base::ErrorCategory::invalid_config,
                            std::string("Cannot create the Kafka client: ") + reason.data());
     }
     (void)conf.release(); // The client owns it now.
+
     // The token must also be renewed while the caller waits for a function.
     if (state_->connection.iam_token)
         rd_kafka_error_destroy(rd_kafka_sasl_background_callbacks_enable(get()));
@@ -137,12 +142,14 @@ void KafkaHandle::install_socket_callbacks(rd_kafka_conf_t* conf) {
 void KafkaHandle::install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type) {
     using List = rd_kafka_topic_partition_list_t;
     static constexpr auto self = [](void* opaque) { return static_cast<const State*>(opaque); };
+
     rd_kafka_conf_set_opaque(conf, state_.get());
     rd_kafka_conf_set_log_cb(conf, [](const rd_kafka_t*, int, const char*, const char*) {});
     rd_kafka_conf_set_error_cb(conf, [](rd_kafka_t*, int error, const char* reason, void* opaque) {
         if (const auto& on_error = self(opaque)->callbacks.on_error)
             on_error(static_cast<rd_kafka_resp_err_t>(error), reason);
     });
+
     if (type == RD_KAFKA_PRODUCER) {
         rd_kafka_conf_set_dr_msg_cb(conf, [](rd_kafka_t*, const rd_kafka_message_t* message, void* opaque) {
             if (const auto& on_delivery = self(opaque)->callbacks.on_delivery) on_delivery(*message);
@@ -155,14 +162,17 @@ void KafkaHandle::install_callbacks(rd_kafka_conf_t* conf, rd_kafka_type_t type)
                                  list ? offsets_of(*list) : Offsets());
                 }
             });
+
         rd_kafka_conf_set_offset_commit_cb(
             conf, [](rd_kafka_t*, rd_kafka_resp_err_t error, List* list, void* opaque) {
                 if (const auto& on_commit = self(opaque)->callbacks.on_commit)
                     on_commit(error, list && !error ? offsets_of(*list) : Offsets());
             });
     }
+
     if (!state_->connection.iam_token) return;
     rd_kafka_conf_enable_sasl_queue(conf, 1);
+
     rd_kafka_conf_set_oauthbearer_token_refresh_cb(conf, [](rd_kafka_t* client, const char*, void* opaque) {
         constexpr base::TimestampMs lifetime_ms = 15 * 60 * 1000;
         const Connection& connection = self(opaque)->connection;

@@ -28,12 +28,14 @@ std::string validate_plan(const api::ProducerPlan& plan) {
     using Plan = api::ProducerPlan;
     if (plan.topic.empty()) return "A producer needs a topic.";
     if (plan.rate < 0 || plan.rate > 1'000'000) return "The rate must be at most 1000000 records per second.";
+
     if (plan.size != 0 && (plan.size < Plan::min_size || plan.size > Plan::max_size)) {
         return fmt::format("The record size must be between {} and {} bytes.", Plan::min_size,
                            Plan::max_size);
     }
     if (plan.size != 0 && !plan.value_subject.empty())
         return "The record size cannot be set for records of a schema.";
+
     if (plan.keys < 0) return "The number of keys must not be negative.";
     if (plan.acks < -1 || plan.acks > 1) return "acks must be all, 1 or 0.";
     if (plan.timeout_ms < 1000) return "The delivery timeout must be at least one second.";
@@ -113,12 +115,14 @@ base::Result<> LoadGenerators::start(const api::StartLoadGenerators& command,
         return invalid_generator_error(fmt::format(
             "There are already {} load generators. Remove some stopped ones.", generators_.size()));
     }
+
     std::shared_ptr<const serde::Encoder> encoder;
     if (value_schema) {
         auto created = api::to_encoder(*value_schema);
         if (!created) return created.error();
         encoder = std::make_shared<const serde::Encoder>(std::move(*created));
     }
+
     for (std::int32_t i = 0; i < command.count; ++i)
         launch(++last_id_, unique_name(command.name, command.count > 1), command.plan, encoder);
     return {};
@@ -130,20 +134,25 @@ void LoadGenerators::launch(std::int32_t id, std::string name, api::LoadGenerato
     row.id = id;
     row.name = std::move(name);
     row.plan = std::move(plan);
+
     auto& generator = generators_[id];
     generator.reset(); // Any previous run has ended.
+
     const Report::Callback publish = [this,
                                       last_state = row.state](const api::LoadGeneratorRow& now) mutable {
         feed_.put(now);
         if (std::exchange(last_state, now.state) != now.state && now.state != LoadGeneratorState::stopping)
             on_event_(api::LoadGeneratorChanged{now.name, now.state});
     };
+
     generator = std::make_unique<LoadGenerator>(row, publish);
     feed_.put(row);
+
     LoadGenerator& one = *generator;
     one.encoder = std::move(encoder);
     one.thread = std::thread([this, &one] {
         platform::set_niceness(niceness_);
+
         const GeneratorContext context{one.control, one.report, audit_, target_};
         if (const auto* producer = std::get_if<api::ProducerPlan>(&one.row.plan))
             Producer(*producer, context, one.encoder.get()).run();
@@ -155,8 +164,10 @@ void LoadGenerators::launch(std::int32_t id, std::string name, api::LoadGenerato
 base::Result<> LoadGenerators::apply_control(const api::ControlLoadGenerator& command) {
     const auto found = generators_.find(command.id);
     if (found == generators_.end()) return invalid_generator_error("There is no such load generator.");
+
     LoadGenerator& one = *found->second;
     const bool ended = api::has_ended(one.state);
+
     switch (command.action) {
     case LoadGeneratorAction::start:
         if (!ended) return invalid_generator_error("The load generator is still running.");
@@ -182,6 +193,7 @@ base::Result<> LoadGenerators::apply_control(const api::ControlLoadGenerator& co
         one.control.set_desired_state(DesiredState::kill);
         break;
     }
+
     return ended ? base::Result<>(invalid_generator_error("The load generator has already stopped."))
                  : base::Result<>();
 }

@@ -9,11 +9,13 @@ bool NumberSet::insert(std::int64_t number) {
     auto next = ranges_.upper_bound(number);
     const auto before = next == ranges_.begin() ? ranges_.end() : std::prev(next);
     if (before != ranges_.end() && number < before->second) return false;
+
     std::int64_t end = number + 1;
     if (next != ranges_.end() && next->first == end) { // Merge with the following range.
         end = next->second;
         next = ranges_.erase(next);
     }
+
     if (before != ranges_.end() && before->second == number)
         before->second = end;
     else

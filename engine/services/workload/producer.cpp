@@ -18,6 +18,7 @@ constexpr std::int64_t no_offset = -1;
 
 Settings settings_of(const api::ProducerPlan& plan, const std::string& name) {
     static constexpr const char* codecs[] = {"none", "gzip", "snappy", "lz4", "zstd"};
+
     const bool plain = plan.delivery == api::Delivery::plain;
     Settings settings{{"acks", std::to_string(plain ? plan.acks : -1)},
                       {"enable.idempotence", plain ? "false" : "true"},
@@ -25,6 +26,7 @@ Settings settings_of(const api::ProducerPlan& plan, const std::string& name) {
                       // Matches Java's buffer.memory. Oversized records are left for the broker to reject.
                       {"queue.buffering.max.kbytes", "32768"},
                       {"message.max.bytes", "33554432"}};
+
     std::int32_t timeout_ms = plan.timeout_ms;
     if (plan.delivery == api::Delivery::transactional) {
         constexpr std::int32_t transaction_ms = 60'000;
@@ -32,6 +34,7 @@ Settings settings_of(const api::ProducerPlan& plan, const std::string& name) {
         settings.emplace("transactional.id", name);
         settings.emplace("transaction.timeout.ms", std::to_string(transaction_ms));
     }
+
     settings.emplace("message.timeout.ms", std::to_string(timeout_ms));
     return settings;
 }
@@ -53,6 +56,7 @@ void Producer::run() {
             produce_step();
         do_periodic_work();
     }
+
     finish();
 }
 
@@ -79,32 +83,39 @@ bool Producer::prepare() {
         rd_kafka_poll(client_->get(), 100);
         return false;
     }
+
     if (!may_write_) {
         const Error error = with_retries(DesiredState::stop, [this] {
             return rd_kafka_init_transactions(client_->get(), call_timeout_ms);
         });
         if (!control_.should_run()) return false;
+
         if (error) restart_client(error);
         may_write_ = !error;
         if (error) return false;
     }
+
     report_.set_state(LoadGeneratorState::running);
     return true;
 }
 
 void Producer::find_partitions() {
     refresh_partitions_at_ = clock_.now() + 1min;
+
     const KafkaPtr<rd_kafka_topic_t> topic(rd_kafka_topic_new(client_->get(), plan_.topic.c_str(), nullptr));
     if (!topic) return report_.add_error(rd_kafka_err2str(rd_kafka_last_error()));
+
     const rd_kafka_metadata_t* raw_metadata = nullptr;
     if (const auto error = rd_kafka_metadata(client_->get(), 0, topic.get(), &raw_metadata, call_timeout_ms))
         return report_.add_error(rd_kafka_err2str(error));
+
     const KafkaPtr<const rd_kafka_metadata_t> metadata(raw_metadata);
     for (const auto& one : std::span(metadata->topics, metadata->topics + metadata->topic_cnt)) {
         if (one.topic != plan_.topic) continue;
         if (one.err) report_.add_error(rd_kafka_err2str(one.err));
         if (one.partition_cnt > 0) partitions_ = one.partition_cnt;
     }
+
     sequences_.resize(std::max(sequences_.size(), static_cast<std::size_t>(partitions_)));
 }
 
@@ -118,12 +129,14 @@ void Producer::wait_while_paused() {
 void Producer::produce_step() {
     const bool has_room = send_due();
     if (!client_) return;
+
     const auto left =
         std::chrono::ceil<std::chrono::milliseconds>(rate_limiter_.next() - clock_.now()).count();
     // Send in bursts: waking up for each record would cost more than sending it.
     rd_kafka_poll(client_->get(), !has_room   ? 20
                                   : left <= 0 ? 0
                                               : static_cast<int>(std::clamp<std::int64_t>(left, 5, 50)));
+
     if (transaction_started_at_ && clock_.now() - *transaction_started_at_ >= transaction_duration)
         end_transaction();
     if (client_ && report_fatal_error(client_->get(), report_)) restart_client(nullptr);
@@ -157,9 +170,11 @@ bool Producer::send_one() {
     const std::string key = plan_.keys > 0 ? customer : std::string();
     auto value = next_value(customer);
     if (!value) return false;
+
     const std::int32_t partition = partition_of(key);
     std::int64_t& sequence = sequences_[static_cast<std::size_t>(partition)];
     const std::string number = number_text({run_id_, sequence});
+
     const rd_kafka_resp_err_t error =
         rd_kafka_producev(client_->get(), RD_KAFKA_V_TOPIC(plan_.topic.c_str()),
                           RD_KAFKA_V_PARTITION(partition), RD_KAFKA_V_MSGFLAGS(RD_KAFKA_MSG_F_COPY),
@@ -173,12 +188,14 @@ bool Producer::send_one() {
         if (transaction_started_at_) transaction_started_at_ = clock_.now() - transaction_duration;
         return false;
     }
+
     rate_limiter_.sent(1);
     ++report_.row.sent;
     if (error == RD_KAFKA_RESP_ERR_NO_ERROR) {
         ++sequence;
         return true;
     }
+
     ++report_.row.failed;
     report_.add_error(rd_kafka_err2str(error));
     if (error == RD_KAFKA_RESP_ERR__UNKNOWN_PARTITION || error == RD_KAFKA_RESP_ERR__UNKNOWN_TOPIC)
@@ -191,6 +208,7 @@ void Producer::on_delivery(const rd_kafka_message_t& message) {
         ++report_.row.failed;
         return report_.add_error(rd_kafka_err2str(message.err));
     }
+
     // Without an offset, the write is unconfirmed: either acks=0, or librdkafka before 2.3 assumed success
     // after a lost connection (librdkafka#4438).
     const auto sequence = reinterpret_cast<std::intptr_t>(message._private);
@@ -214,12 +232,15 @@ void Producer::restart_client(const Error& error) {
         report_.add_error(rd_kafka_err2str(rd_kafka_error_code(error.get())),
                           rd_kafka_error_string(error.get()));
     }
+
     rd_kafka_purge(client_->get(), RD_KAFKA_PURGE_F_QUEUE | RD_KAFKA_PURGE_F_INFLIGHT);
     rd_kafka_flush(client_->get(), call_timeout_ms); // Delivers a failure report for each purged record.
     client_.reset();
+
     report_.row.failed += static_cast<std::int64_t>(uncommitted_.size());
     uncommitted_.clear();
     transaction_started_at_.reset();
+
     control_.wait(1s);
 }
 
@@ -230,6 +251,7 @@ void Producer::finish() {
         rd_kafka_flush(client_->get(), 100);
         do_periodic_work();
     }
+
     const bool killed = control_.killed();
     client_.reset(); // Discards unsent records.
     report_.set_state(killed ? LoadGeneratorState::killed : LoadGeneratorState::stopped);
@@ -268,6 +290,7 @@ void Producer::end_transaction() {
                           rd_kafka_error_string(error.get()));
         return abort_transaction();
     }
+
     for (const UncommittedRecord& one : uncommitted_)
         record_delivery(one.partition, one.sequence, one.latency_us);
     uncommitted_.clear();

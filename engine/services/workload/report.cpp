@@ -25,6 +25,7 @@ void Report::add_error(std::string what, std::string detail) {
         if (error.detail.empty()) error.detail = std::move(same->detail);
         row.errors.erase(same);
     }
+
     row.errors.insert(row.errors.begin(), std::move(error));
     if (row.errors.size() > api::LoadGeneratorRow::max_errors) row.errors.pop_back();
 }
@@ -43,10 +44,12 @@ void Report::publish() {
                std::chrono::duration<double>(now - last_report_at_).count();
     row.p50_us = latencies_.percentile(0.5);
     row.p99_us = latencies_.percentile(0.99);
+
     latencies_.rotate();
     records_since_report_ = 0;
     last_report_at_ = now;
     next_report_at_ = now + seconds(1);
+
     row.reported_ms = clock_.wall_ms();
     publish_(row);
 }

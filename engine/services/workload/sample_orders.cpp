@@ -57,6 +57,7 @@ std::string time_text(base::TimestampMs ms) {
 void pad_to_size(std::string& json, std::size_t size) {
     constexpr std::string_view begin = R"(,"remark":")";
     const std::size_t wanted = size - json.size();
+
     json.pop_back();
     if (wanted <= begin.size() + 1) {
         json.append(wanted, ' ');
@@ -67,6 +68,7 @@ void pad_to_size(std::string& json, std::size_t size) {
         json += remarks.substr(0, letters);
         json += '"';
     }
+
     json += '}';
 }
 
@@ -85,6 +87,7 @@ std::string SampleOrders::items(std::int64_t& cents) {
         text += fmt::format(R"({}{{"sku":"{}","name":"{}","quantity":{},"price":{}}})", i > 0 ? "," : "",
                             article.sku, article.name, quantity, format_cents(article.cents));
     }
+
     return text;
 }
 
@@ -93,10 +96,12 @@ std::string SampleOrders::order(const std::string& customer, base::TimestampMs n
     std::int64_t cents = 0;
     const std::string bought = items(cents);
     const Town& town = pick_random(towns, rng_);
+
     std::string json = fmt::format(
         R"({{"order_id":{},"customer":"{}","status":"placed","placed_at":"{}","items":[{}],"currency":"EUR",)"
         R"("total":{},"ship_to":{{"city":"{}","country":"{}"}}}})",
         id, customer, time_text(now), bought, format_cents(cents), town.city, town.country);
+
     const auto wanted = static_cast<std::size_t>(size);
     if (size == 0) return json;
     if (json.size() > wanted) json = fmt::format(R"({{"order_id":{}}})", id);

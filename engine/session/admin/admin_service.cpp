@@ -41,6 +41,7 @@ Awaitable<base::Result<api::TopicsResponse>> describe_topics(ClusterClient& clie
     if (!command.names.empty()) names = std::move(command.names);
     const auto metadata = co_await client.metadata(std::move(names));
     if (!metadata) co_return metadata.error();
+
     api::TopicsResponse response;
     for (const client::Topic& from : metadata->topics) {
         api::TopicMetadata& topic = response.topics.emplace_back();
@@ -50,6 +51,7 @@ Awaitable<base::Result<api::TopicsResponse>> describe_topics(ClusterClient& clie
         for (const client::Partition& it : from.partitions)
             topic.partitions.push_back({it.index, it.leader, it.leader_epoch, it.replicas, it.isr});
     }
+
     co_return std::move(response);
 }
 
@@ -178,15 +180,19 @@ void AdminService::register_topic_commands(router::CommandRouter& router) {
     add_action<api::AddPartitions>(router, [](ClusterClient& client, const api::AddPartitions& command) {
         return client.create_partitions(command.topic, command.total);
     });
+
     add_action<api::DeleteRecords>(router, delete_records);
     add_handler<api::ReassignPartitions>(router, reassign_partitions);
     add_action<api::ElectLeaders>(router, elect_leaders);
+
     add_query<api::DescribeConfig>(router, describe_config);
     add_action<api::AlterConfig>(router, alter_config);
+
     add_query<api::DumpResources>(router, dump_resources);
     add_query<api::ReadApplyLog>(router, read_apply_log);
     add_action<api::WriteApplyLog>(router, write_apply_log);
     add_query<api::PlanResources>(router, plan_resources);
+
     add_handler<api::ApplyResources>(router, [](const ConnectionPtr& connection, api::RequestId request_id,
                                                 api::ApplyResources command) {
         // CancelScan finishes the request.
@@ -201,6 +207,7 @@ void AdminService::register_topic_commands(router::CommandRouter& router) {
 void AdminService::register_record_commands(router::CommandRouter& router) {
     add_handler<api::ProduceRecord>(router, produce_record);
     add_handler<api::ProduceRecords>(router, produce_records);
+
     add_handler<api::ScanRecords>(
         router, std::bind_front(scan_records, router::SchemaFetcher{schema_commands_, responder_}));
     add_handler<api::AnalyzeTopic>(
@@ -208,6 +215,7 @@ void AdminService::register_record_commands(router::CommandRouter& router) {
     add_handler<api::CancelScan>(router, cancel_scan);
     add_handler<api::PauseScan>(router, pause_scan);
     add_query<api::CountByTime>(router, count_records_by_time);
+
     add_query<api::DescribeTransactions>(router, describe_transactions);
     add_action<api::AbortTransaction>(router, abort_transaction);
     add_action<api::AbortHangingTransaction>(router, abort_hanging);
@@ -229,12 +237,14 @@ void AdminService::register_security_commands(router::CommandRouter& router) {
     add_action<api::AlterQuota>(router, [](ClusterClient& client, const api::AlterQuota& command) {
         return client::alter_quota(client, command.owner, command.changes);
     });
+
     add_query<api::DescribeUsers>(
         router, [](ClusterClient& client, api::DescribeUsers) { return admin::describe_users(client); });
     add_action<api::SetUser>(router, set_user);
     add_action<api::RemoveUser>(router, [](ClusterClient& client, const api::RemoveUser& command) {
         return client::remove_user(client, command.name);
     });
+
     add_query<api::DescribeAcls>(
         router, [](ClusterClient& client, api::DescribeAcls) { return admin::describe_acls(client); });
     add_action<api::AddAcls>(router, add_acls);

@@ -29,14 +29,17 @@ collect_records(client::ClusterClient& client, client::ScanQuery query) {
     const auto executor = co_await boost::asio::this_coro::executor;
     const auto lookup = std::make_shared<RecordLookup>(executor);
     lookup->timer.expires_after(client.options().operation_timeout);
+
     const auto scan = client::Scan::start(client, std::move(query), [lookup](client::ScanPage page) {
         for (client::ScanRecord& record : page.records) lookup->records.push_back(std::move(record));
         if (!page.finished) return;
         lookup->failure = page.failure;
         lookup->timer.cancel();
     });
+
     co_await lookup->timer.async_wait(net::awaiting);
     scan->cancel();
+
     if (lookup->failure) co_return *lookup->failure;
     co_return std::move(lookup->records);
 }

@@ -49,6 +49,7 @@ api::ConfigEntry to_api_entry(client::TopicConfig& from, std::int8_t own) {
     entry.documentation = std::move(from.documentation);
     entry.default_value = std::move(from.default_value);
     entry.default_source = next_config_source(from, own);
+
     return entry;
 }
 
@@ -68,12 +69,14 @@ config_of_any_broker(client::ClusterClient& client) {
     const std::vector<std::string> no_topics;
     const auto known = co_await client.metadata(no_topics);
     if (!known) co_return known.error();
+
     base::Error last(base::ErrorCategory::unavailable, "No broker can be reached.");
     for (const client::Node& node : known->nodes) {
         auto configs = co_await client.describe_config(client::ConfigResource::broker(node.id));
         if (configs) co_return std::move(*configs);
         last = configs.error();
     }
+
     co_return last;
 }
 
@@ -88,6 +91,7 @@ Awaitable<base::Result<api::ConfigResponse>> describe_config(client::ClusterClie
     else
         configs = co_await client.describe_config(to_client_resource(command.owner));
     if (!configs) co_return configs.error();
+
     api::ConfigResponse response;
     response.owner = command.owner;
     for (client::TopicConfig& config : *configs) {

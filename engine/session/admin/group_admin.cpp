@@ -18,6 +18,7 @@ api::Group to_api_group(const client::GroupRow& row, client::GroupDetails& detai
     group.type = row.type;
     group.protocol = row.protocol;
     group.assignor = std::move(details.assignor);
+
     for (client::GroupMember& from : details.members) {
         api::GroupMember& member = group.members.emplace_back();
         member.id = std::move(from.id);
@@ -28,6 +29,7 @@ api::Group to_api_group(const client::GroupRow& row, client::GroupDetails& detai
         for (auto& [topic, partition] : from.partitions)
             member.partitions.push_back({std::move(topic), partition});
     }
+
     for (const client::GroupOffset& offset : offsets)
         group.offsets.push_back({offset.topic, offset.partition, offset.offset, offset.leader_epoch});
     return group;
@@ -40,8 +42,10 @@ Awaitable<base::Result<api::GroupsResponse>> describe_groups(const client::Clust
     // create that topic.
     bool lists = command.id.empty();
     if (!lists) lists = co_await client::lacks_offsets_topic(client);
+
     api::GroupsResponse response;
     std::vector<client::GroupRow> rows; // The groups to read one by one, with retries.
+
     base::Result<std::vector<client::GroupSnapshot>> snapshots = base::Error();
     if (command.id.empty()) snapshots = co_await client::read_all_groups(client);
     if (snapshots) {
@@ -59,15 +63,18 @@ Awaitable<base::Result<api::GroupsResponse>> describe_groups(const client::Clust
     } else {
         rows.emplace_back().id = command.id;
     }
+
     for (const client::GroupRow& row : rows) {
         auto details = co_await client::describe_group(client, row.id);
         // The group does not exist, or is not a consumer group.
         if (!details && details.error().code == kafka::ErrorCode::group_id_not_found) continue;
         if (!details) co_return details.error();
+
         const auto offsets = co_await client::group_offsets(client, row.id);
         if (!offsets) co_return offsets.error();
         response.groups.push_back(to_api_group(row, *details, *offsets));
     }
+
     std::ranges::sort(response.groups, {}, &api::Group::id);
 
     if (command.id.empty()) {
@@ -75,6 +82,7 @@ Awaitable<base::Result<api::GroupsResponse>> describe_groups(const client::Clust
         if (!is_offline) co_return is_offline.error();
         response.is_partial = *is_offline;
     }
+
     co_return std::move(response);
 }
 
@@ -82,6 +90,7 @@ Awaitable<base::Result<api::OffsetsResponse>> find_offsets(client::ClusterClient
                                                            api::FindOffsets command) {
     std::map<std::string, std::vector<std::int32_t>> topics;
     for (const api::GroupOffset& place : command.places) topics[place.topic].push_back(place.partition);
+
     api::OffsetsResponse response;
     for (const auto& [topic, partitions] : topics) {
         const auto found = co_await client.list_offsets(topic, partitions, command.timestamp_ms);
@@ -89,6 +98,7 @@ Awaitable<base::Result<api::OffsetsResponse>> find_offsets(client::ClusterClient
         for (const client::PartitionOffset& result : *found)
             if (result.offset >= 0) response.offsets.push_back({topic, result.partition, result.offset});
     }
+
     co_return std::move(response);
 }
 

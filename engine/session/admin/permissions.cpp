@@ -61,11 +61,13 @@ base::Error with_needed_permission(std::type_index command, const base::Error& e
     const auto* needed = std::ranges::find_if(
         needed_operations, [&](const NeededOperations& it) { return command == it.command; });
     if (needed == std::end(needed_operations) || !error.is_kafka_error) return error;
+
     const auto naming = [&](const char* operation, const char* resource) {
         return base::Error(error, fmt::format("{}{} This needs the permission {} on the {}.", error.detail,
                                               error.detail.ends_with('.') ? "" : ".",
                                               operation ? operation : "Describe", resource));
     };
+
     switch (error.code) {
     case kafka::ErrorCode::topic_authorization_failed:
         return naming(needed->topic, "topic");

@@ -47,14 +47,18 @@ base::Result<> check_assignments(const client::Metadata& metadata, const Reassig
 /// A broker's metadata may lag behind the controller's, so a difference counts only if it lasts.
 Awaitable<base::Result<>> verify_assignments(ConnectionPtr connection, const Reassignments& moves) {
     constexpr int max_checks = 10;
+
     std::set<std::string> topics;
     for (const client::Reassignment& move : moves) topics.insert(move.topic);
     const std::vector<std::string> names(topics.begin(), topics.end());
+
     for (int check = 1;; ++check) {
         const auto metadata = co_await connection->client.metadata(names);
         if (!metadata) co_return metadata.error();
+
         const base::Result<> matches = check_assignments(*metadata, moves);
         if (matches || check == max_checks) co_return matches;
+
         co_await pause_for(reassignment_check_interval);
     }
 }
@@ -66,23 +70,29 @@ Awaitable<void> run_reassignment(ConnectionPtr connection, api::RequestId reques
     throttle.moves = moves;
     const bool throttles = bytes_per_second > 0;
     base::Result<> result;
+
     if (throttles) {
         const std::vector<std::string> no_topics;
         const auto metadata = co_await client.metadata(no_topics);
         if (!metadata) co_return connection->fail(request_id, metadata.error());
         for (const client::Node& node : metadata->nodes) throttle.brokers.push_back(node.id);
+
         result = co_await check_unthrottled(client, throttle);
         if (!result) co_return connection->fail(request_id, result.error());
+
         throttle.bytes_per_second = bytes_per_second;
         result = co_await set_throttle(client, throttle);
     }
+
     if (result) result = co_await client.reassign(moves);
     if (result && !waits) connection->finish(request_id, api::Done());
     if (!result && !(throttles && waits)) connection->fail(request_id, result.error());
     if (!throttles && (!waits || !result)) co_return;
+
     // Some partitions may be moving although another was rejected, and they still need the throttle.
     const auto ended = co_await await_reassignments_end(connection, moves);
     if (result) result = ended;
+
     if (throttles && !connection->closed) {
         const auto removed = co_await remove_throttles_when_idle(client, throttle);
         if (!removed) {
@@ -94,6 +104,7 @@ Awaitable<void> run_reassignment(ConnectionPtr connection, api::RequestId reques
             if (result) result = base::Error(removed.error(), message);
         }
     }
+
     if (!connection->unfinished.contains(request_id)) co_return;
     if (result) result = co_await verify_assignments(connection, moves);
     if (!result) co_return connection->fail(request_id, result.error());
@@ -111,6 +122,7 @@ void reassign_partitions(const ConnectionPtr& connection, api::RequestId request
         reassignment.partition = move.partition;
         reassignment.replicas = std::move(move.replicas);
     }
+
     connection->spawn(run_reassignment(connection, request_id, std::move(moves), command.throttle,
                                        command.wait_for_completion));
 }

@@ -26,6 +26,7 @@ struct OwnThrottles {
 std::set<std::int32_t> marked_brokers(const std::map<std::string, std::string>& overrides) {
     std::set<std::int32_t> brokers;
     if (!overrides.contains(throttled_followers_key)) return brokers;
+
     for (const std::string& replica : base::split(overrides.at(throttled_followers_key), ',')) {
         if (std::int32_t id = 0;
             replica.starts_with(throttle_mark) &&
@@ -39,10 +40,12 @@ std::set<std::int32_t> marked_brokers(const std::map<std::string, std::string>& 
 client::Awaitable<base::Result<OwnThrottles>> find_own_throttles(client::ClusterClient& client) {
     const auto topics = co_await client::list_topic_shapes(client, std::nullopt);
     if (!topics) co_return topics.error();
+
     std::vector<std::string> names;
     for (const auto& topic : *topics) names.push_back(topic.first);
     const auto overrides = co_await client::describe_topic_overrides(client, names, std::nullopt);
     if (!overrides) co_return overrides.error();
+
     OwnThrottles own;
     for (const auto& [name, config] : overrides->by_topic) {
         for (const std::int32_t broker : marked_brokers(config)) {
@@ -65,6 +68,7 @@ client::ConfigChanges throttled_replicas(const std::optional<std::string>& follo
 /// By topic.
 std::map<std::string, std::string> follower_lists(const ReassignmentThrottle& throttle) {
     constexpr std::size_t max_bytes = 30'000; // Of a config value. The leaders throttle the rest.
+
     std::map<std::string, std::string> lists;
     for (const client::Reassignment& move : throttle.moves) {
         std::string& list = lists[move.topic];
@@ -75,6 +79,7 @@ std::map<std::string, std::string> follower_lists(const ReassignmentThrottle& th
         for (const std::int32_t broker : move.replicas)
             if (list.size() < max_bytes) list += fmt::format(",{}:{}", move.partition, broker);
     }
+
     return lists;
 }
 
@@ -85,6 +90,7 @@ client::Awaitable<base::Result<>> await_idle_topics(client::ClusterClient& clien
         any.emplace_back().topic = topic;
         any.back().partition = -1;
     }
+
     for (;;) {
         // The pause comes first, because a throttle is set just before its reassignment starts.
         co_await pause_for(std::chrono::milliseconds(500));
@@ -98,6 +104,7 @@ base::Result<> check_no_throttle_config(const base::Result<std::vector<client::T
                                         const std::string& resource) {
     constexpr std::int8_t topic_source = 1, broker_source = 2;
     if (!configs) return configs.error();
+
     std::string keys;
     // Kafka may hide a rate's value, so its source decides.
     for (const client::TopicConfig& config : *configs) {
@@ -106,6 +113,7 @@ base::Result<> check_no_throttle_config(const base::Result<std::vector<client::T
             keys += ' ' + config.name;
     }
     if (keys.empty()) return {};
+
     return base::Error(
         base::ErrorCategory::invalid_argument,
         fmt::format(
@@ -121,12 +129,14 @@ client::Awaitable<base::Result<>> check_unthrottled(client::ClusterClient& clien
                                                     ReassignmentThrottle wanted) {
     auto own = co_await find_own_throttles(client);
     if (!own) co_return own.error();
+
     for (const std::int32_t broker : wanted.brokers) {
         if (own->brokers.contains(broker)) continue;
         const auto configs = co_await client.describe_config(client::ConfigResource::broker(broker));
         const auto checked = check_no_throttle_config(configs, fmt::format("broker {}", broker));
         if (!checked) co_return checked;
     }
+
     for (const client::Reassignment& move : wanted.moves) {
         const std::string& topic = move.topic;
         if (!own->topics.insert(topic).second) continue;
@@ -134,6 +144,7 @@ client::Awaitable<base::Result<>> check_unthrottled(client::ClusterClient& clien
         const auto checked = check_no_throttle_config(configs, "topic " + topic);
         if (!checked) co_return checked;
     }
+
     co_return base::Result<>();
 }
 
@@ -146,6 +157,7 @@ client::Awaitable<base::Result<>> set_throttle(client::ClusterClient& client,
         if (!done) co_return done;
     }
     if (lists.empty()) co_return base::Result<>();
+
     const client::ConfigChanges rates = throttled_rates(std::to_string(throttled.bytes_per_second));
     for (const std::int32_t broker : throttled.brokers) {
         const auto done = co_await client.alter_broker_config(broker, rates);
@@ -159,16 +171,20 @@ client::Awaitable<base::Result<>> remove_throttles_when_idle(client::ClusterClie
     OwnThrottles own;
     if (!known.moves.empty()) own.brokers.insert(known.brokers.begin(), known.brokers.end());
     for (const client::Reassignment& move : known.moves) own.topics.insert(move.topic);
+
     // Reassignments share the brokers' rates, and another may start during the wait.
     for (std::size_t idle = 0;; idle = own.topics.size()) {
         auto found = co_await find_own_throttles(client);
         if (!found) co_return found.error();
+
         own.brokers.merge(found->brokers);
         own.topics.merge(found->topics);
         if (own.topics.size() == idle) break;
+
         const auto ended = co_await await_idle_topics(client, own.topics);
         if (!ended) co_return ended;
     }
+
     const client::ConfigChanges rates = throttled_rates({}), replicas = throttled_replicas({});
     base::Result<> first;
     for (const std::int32_t broker : own.brokers) {
@@ -177,10 +193,12 @@ client::Awaitable<base::Result<>> remove_throttles_when_idle(client::ClusterClie
             co_return done; // The marks stay for a later attempt.
         if (first && !done && done.error().code != kafka::ErrorCode::broker_id_not_registered) first = done;
     }
+
     for (const std::string& topic : own.topics) {
         const auto done = co_await client.alter_topic_config(topic, replicas);
         if (first && !done && done.error().code != kafka::ErrorCode::unknown_topic_or_partition) first = done;
     }
+
     co_return first;
 }
 

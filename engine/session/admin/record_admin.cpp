@@ -28,6 +28,7 @@ client::ProducerRecord to_client(const api::ProduceRecord& command) {
     record.timestamp_ms = command.timestamp_ms;
     record.codec = codec_of(command.compression);
     record.acks = command.acks;
+
     for (const api::Header& header : command.headers) {
         client::RecordHeader& one = record.headers.emplace_back();
         one.key = header.key;
@@ -39,6 +40,7 @@ client::ProducerRecord to_client(const api::ProduceRecord& command) {
 Awaitable<void> produce(ConnectionPtr connection, api::RequestId request_id, api::ProduceRecord command) {
     api::ProduceResponse response;
     response.repeat = std::max(1, command.repeat);
+
     while (response.done < response.repeat && connection->unfinished.contains(request_id)) {
         client::ProducerRecord record = to_client(command);
         const auto produced =
@@ -49,11 +51,13 @@ Awaitable<void> produce(ConnectionPtr connection, api::RequestId request_id, api
             connection->finish(request_id, response);
             co_return;
         }
+
         ++response.done;
         response.partition = produced->partition;
         response.offset = produced->offset;
         response.latency_us =
             std::chrono::duration_cast<std::chrono::microseconds>(produced->latency).count();
+
         if (response.done == response.repeat)
             connection->finish(request_id, response);
         else if (connection->unfinished.contains(request_id))
@@ -65,9 +69,11 @@ Awaitable<void> produce_all(ConnectionPtr connection, api::RequestId request_id,
                             api::ProduceRecords command) {
     api::ProduceResponse response;
     response.repeat = static_cast<std::int32_t>(command.records.size());
+
     std::vector<client::ProducerRecord> records;
     for (const api::ProduceRecord& record : command.records) records.push_back(to_client(record));
     const client::ProduceAllResult all = co_await connection->client.produce_all(std::move(records));
+
     response.done = static_cast<std::int32_t>(all.written);
     response.offset = all.first_offset;
     if (all.failure)
@@ -85,13 +91,16 @@ api::Record to_api(client::ScanRecord& from) {
     record.value = std::move(from.value);
     for (client::RecordHeader& header : from.headers)
         record.headers.push_back({std::move(header.key), std::move(header.value)});
+
     record.leader_epoch = from.leader_epoch;
     record.compression = compression_of(from.codec);
     record.batch_count = from.batch_count;
+
     record.producer_id = from.producer_id;
     record.producer_epoch = from.producer_epoch;
     record.sequence = from.sequence;
     record.transactional = from.transactional;
+
     record.size = from.size;
     record.batch_offset = from.batch_offset;
     record.transaction_status = static_cast<api::TransactionStatus>(from.transaction_status);
@@ -115,6 +124,7 @@ std::vector<client::ScanCursor> to_client(const std::vector<api::RecordPosition>
         place.time_ms = it.time_ms;
         place.leader_epoch = it.leader_epoch;
     }
+
     return places;
 }
 
@@ -133,10 +143,12 @@ api::RecordsResponse to_api(client::ScanPage& page, client::SchemaResolver* sche
     response.bytes_read = page.bytes_read;
     response.finished = page.finished;
     response.cancelled = page.cancelled;
+
     if (page.failure)
         response.failure = api::Failed{with_needed_permission(typeid(api::ScanRecords), *page.failure)};
     response.next = to_api(page.next);
     response.ends = to_api(page.ends);
+
     if (!schemas) return response;
     response.schemas = schemas->take_new();
     response.undecodable = schemas->undecodable;
@@ -146,6 +158,7 @@ api::RecordsResponse to_api(client::ScanPage& page, client::SchemaResolver* sche
 
 client::ScanQuery to_client(const api::ScanRecords& command) {
     using Start = client::ScanQuery::Start;
+
     client::ScanQuery query;
     query.topic = command.topic;
     query.partitions = command.partitions;
@@ -158,6 +171,7 @@ client::ScanQuery to_client(const api::ScanRecords& command) {
     query.read_committed = command.read_committed;
     query.control = command.control;
     query.mark_aborted = command.mark_aborted;
+
     if (const auto* newest = std::get_if<api::FromNewest>(&command.start)) {
         query.start = Start::newest;
         query.order = to_client(newest->order);
@@ -173,6 +187,7 @@ client::ScanQuery to_client(const api::ScanRecords& command) {
     } else {
         query.start = Start::live;
     }
+
     return query;
 }
 
@@ -194,9 +209,11 @@ void start_scan(const ConnectionPtr& connection, api::RequestId request_id, clie
         const auto state = weak.lock();
         if (!state || !state->unfinished.contains(request_id)) return;
         if (!page.finished) return state->responder.respond(request_id, to_response(page));
+
         state->scans.erase(request_id);
         state->finish(request_id, to_response(page));
     };
+
     connection->scans[request_id] = client::Scan::start(connection->client, std::move(query), on_page);
 }
 
@@ -212,7 +229,9 @@ struct Analysis {
             ++aborted;
             return;
         }
+
         if (record.transaction_status == Status::pending) ++pending;
+
         const auto bytes = [](const std::optional<base::Buffer>& part) {
             return part ? std::optional(part->bytes()) : std::nullopt;
         };
@@ -221,6 +240,7 @@ struct Analysis {
 
     api::AnalysisResponse response(const client::ScanPage& page) {
         for (const client::ScanCursor& end : page.ends) analyzer.add_partition(end.partition);
+
         api::AnalysisResponse result;
         result.statistics = analyzer.statistics();
         result.aborted = aborted;
@@ -229,6 +249,7 @@ struct Analysis {
         result.offsets_total = page.total;
         result.finished = page.finished;
         result.cancelled = page.cancelled;
+
         if (page.failure)
             result.failure = api::Failed{with_needed_permission(typeid(api::AnalyzeTopic), *page.failure)};
         if (schemas) result.schemas = schemas->take_new();
@@ -259,6 +280,7 @@ void analyze_topic(const router::SchemaFetcher& fetcher, const ConnectionPtr& co
                    api::RequestId request_id, const api::AnalyzeTopic& command) {
     const auto analysis = std::make_shared<Analysis>();
     if (command.resolve_schemas) analysis->schemas = schema_resolver(fetcher, connection);
+
     client::ScanQuery query;
     query.topic = command.topic;
     query.start = client::ScanQuery::Start::oldest;
@@ -266,6 +288,7 @@ void analyze_topic(const router::SchemaFetcher& fetcher, const ConnectionPtr& co
     query.mark_aborted = true;
     query.pace = std::chrono::milliseconds(250);
     query.on_record = std::bind_front(&Analysis::add, analysis);
+
     start_scan(connection, request_id, std::move(query), std::bind_front(&Analysis::response, analysis));
 }
 

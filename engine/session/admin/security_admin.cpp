@@ -15,6 +15,7 @@ security::Acl to_kafka_acl(const api::Acl& from) {
     acl.resource = static_cast<wire::ResourceType>(from.resource.kind);
     acl.name = from.resource.name;
     acl.pattern = static_cast<wire::PatternType>(from.resource.pattern);
+
     acl.principal = from.principal;
     acl.host = from.host;
     acl.operation = static_cast<wire::AclOperation>(from.operation);
@@ -27,6 +28,7 @@ api::Acl to_api_acl(const security::Acl& from) {
     acl.resource.kind = static_cast<api::ResourceKind>(from.resource);
     acl.resource.name = from.name;
     acl.resource.pattern = static_cast<api::PatternKind>(from.pattern);
+
     acl.principal = from.principal;
     acl.host = from.host;
     acl.operation = static_cast<api::Operation>(from.operation);
@@ -45,6 +47,7 @@ client::AclQuery exact_acl_query(const security::Acl& acl) {
     query.host = acl.host;
     query.operation = acl.operation;
     query.permission = acl.permission;
+
     return query;
 }
 
@@ -58,6 +61,7 @@ Awaitable<base::Result<security::Authorizer::Settings>> authorizer_settings(clie
     const std::vector<std::string> no_topics;
     const auto known = co_await client.metadata(no_topics);
     if (!known) co_return known.error();
+
     base::Error last(base::ErrorCategory::unavailable, "No broker can be reached.");
     std::optional<security::Authorizer::Settings> closed;
     for (const client::Node& node : known->nodes) {
@@ -66,6 +70,7 @@ Awaitable<base::Result<security::Authorizer::Settings>> authorizer_settings(clie
             last = configs.error();
             continue;
         }
+
         security::Authorizer::Settings settings;
         const std::string* const open = setting(*configs, "allow.everyone.if.no.acl.found");
         const std::string* const users = setting(*configs, "super.users");
@@ -73,9 +78,11 @@ Awaitable<base::Result<security::Authorizer::Settings>> authorizer_settings(clie
         const std::string* const authorizer = setting(*configs, "authorizer.class.name");
         settings.allow_without_acl = open ? *open == "true" : !authorizer || authorizer->empty();
         if (users) settings.super_users = security::parse_super_users(*users);
+
         if (settings.allow_without_acl) co_return std::move(settings);
         closed = std::move(settings);
     }
+
     if (closed) co_return std::move(*closed);
     co_return last;
 }
@@ -83,6 +90,7 @@ Awaitable<base::Result<security::Authorizer::Settings>> authorizer_settings(clie
 api::AccessVerdict to_api_verdict(const security::Verdict& from) {
     api::AccessVerdict verdict;
     verdict.allowed = from.allowed;
+
     switch (from.reason) {
     case security::DecisionReason::node:
     case security::DecisionReason::super_user:
@@ -98,6 +106,7 @@ api::AccessVerdict to_api_verdict(const security::Verdict& from) {
         verdict.reason = api::AccessReason::no_acl;
         break;
     }
+
     if (from.acl) verdict.decided = to_api_acl(*from.acl);
     return verdict;
 }
@@ -116,6 +125,7 @@ api::AccessVerdict decide(const security::Authorizer& authorizer, const api::Acc
 Awaitable<base::Result<api::UsersResponse>> describe_users(client::ClusterClient& client) {
     const auto users = co_await client::describe_users(client);
     if (!users) co_return users.error();
+
     api::UsersResponse response;
     for (const client::User& from : *users) {
         api::User& user = response.users.emplace_back();
@@ -123,17 +133,20 @@ Awaitable<base::Result<api::UsersResponse>> describe_users(client::ClusterClient
         for (const auto& [mechanism, iterations] : from.iterations)
             user.iterations[static_cast<api::ScramMechanism>(mechanism)] = iterations;
     }
+
     co_return std::move(response);
 }
 
 Awaitable<base::Result<>> set_user(client::ClusterClient& client, api::SetUser command) {
     const auto users = co_await client::describe_users(client);
     if (!users) co_return users.error();
+
     // Update every mechanism that the user has, so that the old password stops working.
     const auto known = std::ranges::find(*users, command.name, &client::User::name);
     client::User user;
     if (known != users->end()) user = *known;
     user.iterations[static_cast<security::ScramMechanism>(command.mechanism)] = command.iterations;
+
     for (const auto& credential : user.iterations) {
         const auto done = co_await client::set_password(client, command.name, command.password,
                                                         credential.first, credential.second);
@@ -171,12 +184,15 @@ Awaitable<base::Result<api::AccessResponse>> check_access(client::ClusterClient&
                                                           api::CheckAccess command) {
     auto settings = co_await authorizer_settings(client);
     if (!settings) co_return settings.error();
+
     client::AclQuery all;
     const auto acls = co_await client::describe_acls(client, std::move(all));
     if (!acls) co_return acls.error();
+
     security::Authorizer authorizer(std::move(*settings));
     auto rng = base::Rng::from_system();
     for (const security::Acl& acl : *acls) authorizer.put(base::Uuid::random(rng), acl);
+
     api::AccessResponse response;
     for (const api::AccessQuery& query : command.queries)
         response.verdicts.push_back(decide(authorizer, query));

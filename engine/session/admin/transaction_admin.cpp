@@ -38,6 +38,7 @@ api::Transaction to_api_transaction(const TransactionRow& row, const std::vector
     transaction.producer_epoch = row.producer_epoch;
     if (is_open(row) && row.started_ms > 0) transaction.started_ms = row.started_ms;
     transaction.timeout_ms = row.timeout_ms;
+
     for (const auto& [topic, partition] : row.partitions) {
         const auto open = std::ranges::find_if(producers, [&](const OpenProducer& candidate) {
             return candidate.producer_id == row.producer_id && candidate.topic == topic &&
@@ -48,6 +49,7 @@ api::Transaction to_api_transaction(const TransactionRow& row, const std::vector
         else
             transaction.places.push_back({topic, partition, {}, {}, 0});
     }
+
     return transaction;
 }
 
@@ -74,11 +76,13 @@ api::TransactionsResponse merge_transactions(const std::vector<TransactionRow>& 
         });
         if (!stays || std::ranges::any_of(known, [&](const auto& row) { return covers(row, producer); }))
             continue;
+
         api::Transaction& hanging = response.transactions.emplace_back();
         hanging.producer_id = producer.producer_id;
         hanging.producer_epoch = producer.producer_epoch;
         hanging.places.push_back(to_api_transaction_partition(producer));
     }
+
     for (const TransactionRow& row : known) response.transactions.push_back(to_api_transaction(row, after));
     return response;
 }

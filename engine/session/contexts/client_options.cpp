@@ -12,9 +12,11 @@ namespace {
 base::Result<> configure_tls(const TlsSettings& settings, client::ConnectionOptions& options) {
     const auto pem = load_tls_material(settings);
     if (!pem) return pem.error();
+
     auto verification = net::TlsVerification::chain_and_hostname;
     if (!settings.verify_hostname) verification = net::TlsVerification::chain;
     if (!settings.verify_certificate) verification = net::TlsVerification::none;
+
     auto tls = net::TlsContext::client_from_pem(*pem, verification);
     if (!tls) return config_error(tls.error().detail + " Check the ssl.* properties.");
     options.tls = std::move(*tls);
@@ -26,11 +28,13 @@ base::Result<> configure_login(const ClientSettings& settings, client::Connectio
         options.login = std::make_shared<const security::Credentials>(
             security::Credentials{settings.mechanism, login->user, login->password, login->delegation_token});
     }
+
     base::Result<std::shared_ptr<client::LoginProvider>> provider;
     if (const auto* login = std::get_if<OAuthLogin>(&settings.login))
         provider = oauth_provider(*login, settings);
     if (const auto* login = std::get_if<IamLogin>(&settings.login)) provider = iam_provider(*login, settings);
     if (!provider) return provider.error();
+
     options.login_provider = std::move(*provider);
     return {};
 }
@@ -40,16 +44,19 @@ base::Result<> configure_login(const ClientSettings& settings, client::Connectio
 base::Result<client::ClusterOptions> client_options(const api::Context& context) {
     const auto settings = client_settings(context);
     if (!settings) return settings.error();
+
     client::ClusterOptions options;
     options.bootstrap = settings->bootstrap;
     options.bootstrap_timeout = std::chrono::seconds(2);
     // Otherwise every client would send its first record without a key to the same partition.
     options.first_partition = static_cast<std::uint32_t>(base::Rng::from_system().next());
+
     client::ConnectionOptions& connection = options.connection;
     connection.client_id = settings->client_id;
     connection.socks_proxy = settings->socks_proxy;
     connection.request_timeout = settings->request_timeout.value_or(connection.request_timeout);
     connection.connect_timeout = settings->connect_timeout.value_or(connection.connect_timeout);
+
     if (settings->tls) {
         if (const auto configured = configure_tls(*settings->tls, connection); !configured)
             return configured.error();

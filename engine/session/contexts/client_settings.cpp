@@ -60,12 +60,15 @@ std::string scheme_of(std::string_view entry) {
 base::Result<net::Endpoint> parse_server(std::string_view entry, std::string_view default_port) {
     if (entry.find('@') != std::string_view::npos)
         return config_error("an address must not contain a user or a password");
+
     if (const std::size_t at = entry.find("://"); at != std::string_view::npos) entry.remove_prefix(at + 3);
     if (entry.ends_with('/')) entry.remove_suffix(1);
+
     std::string address(entry);
     if (address.find(':') == std::string::npos || address.ends_with(']'))
         address += fmt::format(":{}", default_port);
     auto endpoint = net::Endpoint::parse(address);
+
     const auto is_host_character = [](unsigned char c) {
         return std::isalnum(c) || c == '.' || c == '-' || c == '_' || c == ':' || c == '%';
     };
@@ -84,6 +87,7 @@ StoreSource store_source(const api::ClientProperties& properties, Keys inline_ke
         source.property = file_key;
         source.file = properties.at(file_key);
     }
+
     source.password = value_of(properties, password_keys);
     return source;
 }
@@ -99,6 +103,7 @@ base::Result<PasswordLogin> password_login(const api::ClientProperties& properti
                         "or sasl.jaas.config.",
                         mechanism));
     }
+
     return login;
 }
 
@@ -107,6 +112,7 @@ base::Result<IamLogin> iam_login(const api::ClientProperties& properties, const 
         return config_error("awsRoleAccessKeyId in sasl.jaas.config is not supported. Put the keys in an AWS "
                             "profile, and name it with awsProfileName.");
     }
+
     IamLogin login;
     login.source.profile = value_of(properties, {"aws.profile"}, value_of(jaas.options, {"awsProfileName"}));
     login.source.role_arn = value_of(properties, {"aws.role.arn"}, value_of(jaas.options, {"awsRoleArn"}));
@@ -114,6 +120,7 @@ base::Result<IamLogin> iam_login(const api::ClientProperties& properties, const 
     login.source.external_id = value_of(jaas.options, {"awsRoleExternalId"});
     login.source.sts_region = value_of(jaas.options, {"awsStsRegion"});
     login.region = value_of(properties, {"aws.region"}, value_of(jaas.options, {"awsRegion"}));
+
     return login;
 }
 
@@ -128,6 +135,7 @@ base::Result<> check_extensions(const std::map<std::string, std::string>& extens
                 "\"auth\", as in sasl.oauthbearer.extensions=logicalCluster=lkc-1,identityPoolId=pool-1.");
         }
     }
+
     return {};
 }
 
@@ -135,6 +143,7 @@ base::Result<OAuthLogin> oauth_login(const api::ClientProperties& properties, co
     const auto either = [&](Keys keys, Keys options) {
         return value_of(properties, keys, value_of(jaas.options, options));
     };
+
     OAuthLogin login;
     login.token_endpoint = either({"sasl.oauthbearer.token.endpoint.url"}, {"oauth.token.endpoint.uri"});
     login.client_id = either({"sasl.oauthbearer.client.credentials.client.id", "sasl.oauthbearer.client.id"},
@@ -144,12 +153,14 @@ base::Result<OAuthLogin> oauth_login(const api::ClientProperties& properties, co
                {"clientSecret", "oauth.client.secret"});
     login.scope = either({"sasl.oauthbearer.scope"}, {"scope", "oauth.scope"});
     login.fixed_token = either({"sasl.oauthbearer.token"}, {"oauth.access.token"});
+
     login.ca_file =
         either({"https.ca.location"}, {"ssl.truststore.location", "oauth.ssl.truststore.location"});
     if (login.ca_file == "probe") login.ca_file.clear();
     login.url_encode = upper_case(value_of(properties, {"sasl.oauthbearer.header.urlencode"})) == "TRUE";
     login.use_proxy =
         upper_case(value_of(properties, {"sasl.oauthbearer.token.endpoint.use.proxy"})) == "TRUE";
+
     constexpr std::string_view extension_prefix = "extension_";
     for (const auto& [key, value] : jaas.options)
         if (key.starts_with(extension_prefix)) login.extensions[key.substr(extension_prefix.size())] = value;
@@ -159,7 +170,9 @@ base::Result<OAuthLogin> oauth_login(const api::ClientProperties& properties, co
             equals == std::string::npos ? "" : base::trimmed(std::string_view(pair).substr(0, equals)));
         login.extensions[name] = base::trimmed(std::string_view(pair).substr(equals + 1));
     }
+
     if (const auto valid = check_extensions(login.extensions); !valid) return valid.error();
+
     if (!login.fixed_token.empty()) return login;
     if (login.token_endpoint.empty()) {
         return config_error("OAUTHBEARER needs sasl.oauthbearer.token.endpoint.url. For Amazon MSK, set "
@@ -190,6 +203,7 @@ base::Result<> read_login(const api::ClientProperties& properties, ClientSetting
         if (!parsed) return parsed.error();
         jaas = std::move(*parsed);
     }
+
     const std::string& mechanism = settings.mechanism;
     const std::string handler =
         value_of(properties, {"sasl.login.callback.handler.class", "sasl.client.callback.handler.class"});
@@ -199,6 +213,7 @@ base::Result<> read_login(const api::ClientProperties& properties, ClientSetting
     if (mechanism == "OAUTHBEARER") return store_login(oauth_login(properties, jaas), settings);
     if (mechanism == "PLAIN" || mechanism == "SCRAM-SHA-256" || mechanism == "SCRAM-SHA-512")
         return store_login(password_login(properties, jaas, mechanism), settings);
+
     if (mechanism.empty())
         return config_error(fmt::format("sasl.mechanism is missing. Set it to {}.", supported_mechanisms));
     return config_error(fmt::format("sasl.mechanism {} is not supported. Use a listener with {}.",
@@ -210,10 +225,12 @@ base::Result<> read_timeout(const api::ClientProperties& properties, const char*
                             std::optional<base::Duration>& timeout) {
     const std::string text = value_of(properties, {key});
     if (text.empty()) return {};
+
     std::int32_t ms = 0;
     const char* const end = text.data() + text.size();
     if (std::from_chars(text.data(), end, ms).ptr != end || ms <= 0)
         return config_error(fmt::format("{} must be a positive number of milliseconds.", key));
+
     timeout = std::chrono::milliseconds(ms);
     return {};
 }
@@ -225,11 +242,13 @@ base::Result<TlsSettings> read_tls_settings(const api::ClientProperties& propert
         if (first_set(properties, {key}))
             return config_error(fmt::format("{} is not supported. Remove it.", key));
     }
+
     TlsSettings tls;
     tls.authorities =
         store_source(properties, {"ssl.truststore.certificates", "ssl.ca.pem"},
                      {"ssl.truststore.location", "ssl.ca.location"}, {"ssl.truststore.password"});
     if (tls.authorities.file == "probe") tls.authorities = {}; // librdkafka's name for the system's CAs.
+
     tls.certificates = store_source(properties, {"ssl.keystore.certificate.chain", "ssl.certificate.pem"},
                                     {"ssl.certificate.location"}, {});
     tls.key = store_source(properties, {"ssl.keystore.key", "ssl.key.pem"},
@@ -238,11 +257,13 @@ base::Result<TlsSettings> read_tls_settings(const api::ClientProperties& propert
     tls.key.key_password = tls.key.password;
     if (tls.key.property == "ssl.keystore.location")
         tls.key.password = value_of(properties, {"ssl.keystore.password", "ssl.key.password"});
+
     if (tls.key.property.empty() && !tls.certificates.property.empty()) {
         // The certificate's file may hold the key too.
         tls.certificates.password = tls.key.password;
         std::swap(tls.key, tls.certificates);
     }
+
     if (const auto found = properties.find("ssl.endpoint.identification.algorithm");
         found != properties.end()) {
         const std::string algorithm = upper_case(found->second);
@@ -250,6 +271,7 @@ base::Result<TlsSettings> read_tls_settings(const api::ClientProperties& propert
         if (!tls.verify_hostname && !algorithm.empty() && algorithm != "NONE")
             return config_error("ssl.endpoint.identification.algorithm must be https, none or empty.");
     }
+
     tls.verify_certificate =
         upper_case(value_of(properties, {"enable.ssl.certificate.verification"})) != "FALSE";
     return tls;
@@ -267,12 +289,15 @@ base::Result<std::vector<net::Endpoint>> parse_bootstrap_servers(std::string_vie
             return config_error(
                 "bootstrap.servers has an HTTP address. Use the brokers' Kafka port, as in host:9092.");
         }
+
         const auto server = parse_server(entry, "9092");
         if (!server)
             return config_error(fmt::format("bootstrap.servers is invalid: {}.", server.error().detail));
+
         if (std::ranges::count(servers, *server) == 0) servers.push_back(*server);
         if (servers.size() == max_bootstrap_servers) break;
     }
+
     if (servers.empty())
         return config_error("bootstrap.servers is empty. Name at least one broker, as in host:9092.");
     return servers;
@@ -300,8 +325,10 @@ std::string security_protocol_of(const api::Context& context) {
 
 std::string sasl_mechanism_of(const api::Context& context) {
     if (!security_protocol_of(context).starts_with("SASL_")) return {};
+
     const std::string named = value_of(context.properties, {"sasl.mechanism", "sasl.mechanisms"});
     if (!named.empty()) return upper_case(named);
+
     const auto jaas = parse_jaas(value_of(context.properties, {"sasl.jaas.config"}));
     if (!jaas) return {};
     if (jaas->login_module.ends_with("PlainLoginModule")) return "PLAIN";
@@ -313,21 +340,25 @@ std::string sasl_mechanism_of(const api::Context& context) {
 base::Result<ClientSettings> client_settings(const api::Context& context) {
     const api::ClientProperties& properties = context.properties;
     ClientSettings settings;
+
     auto bootstrap =
         parse_bootstrap_servers(context.bootstrap_servers.empty()
                                     ? value_of(properties, {"bootstrap.servers", "metadata.broker.list"})
                                     : context.bootstrap_servers);
     if (!bootstrap) return bootstrap.error();
     settings.bootstrap = std::move(*bootstrap);
+
     if (!context.socks_proxy.empty()) {
         const auto proxy = parse_socks_proxy(context.socks_proxy);
         if (!proxy) return proxy.error();
         settings.socks_proxy = *proxy;
     }
+
     if (first_set(properties, {"config.providers"})) {
         return config_error(
             "config.providers is not supported. Remove it, and replace each ${...} with its value.");
     }
+
     const std::string protocol = security_protocol_of(context);
     if (!is_security_protocol(protocol)) {
         return config_error(fmt::format(
@@ -338,13 +369,16 @@ base::Result<ClientSettings> client_settings(const api::Context& context) {
         if (!tls) return tls.error();
         settings.tls = std::move(*tls);
     }
+
     settings.mechanism = sasl_mechanism_of(context);
     if (protocol.starts_with("SASL_"))
         if (const auto read = read_login(properties, settings); !read) return read.error();
+
     settings.client_id = value_of(properties, {"client.id"}, settings.client_id);
     constexpr std::size_t max_client_id_length = 255;
     if (settings.client_id.size() > max_client_id_length)
         return config_error("client.id is longer than 255 bytes. Shorten it.");
+
     auto read = read_timeout(properties, "request.timeout.ms", settings.request_timeout);
     if (read) read = read_timeout(properties, "socket.connection.setup.timeout.ms", settings.connect_timeout);
     if (!read) return read.error();

@@ -59,16 +59,20 @@ base::Result<> write_cluster_id(const std::filesystem::path& file, const api::Co
 base::Result<> check_cluster_id(const api::Context& context, const std::string& cluster_id,
                                 const std::string& previous_id) {
     if (cluster_id.empty()) return {};
+
     const std::string id = sanitized_cluster_id(cluster_id);
     const std::filesystem::path file = cluster_id_file(context);
     const ClusterIdRecord stored = file.empty() ? ClusterIdRecord() : read_cluster_id(file, context);
+
     ClusterIdRecord record = stored;
     if (record.accepted.empty())
         record.accepted = previous_id.empty() ? id : sanitized_cluster_id(previous_id);
     record.refused = id == record.accepted ? "" : id;
+
     // A full disk must not prevent the connection. The next one records the ID.
     if (!file.empty() && record != stored) (void)write_cluster_id(file, context, record);
     if (record.refused.empty()) return {};
+
     const std::string next_step =
         file.empty() ? "connect again."
                      : fmt::format("save the connection settings again in the window, or run: ripariumctl "

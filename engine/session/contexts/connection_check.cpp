@@ -106,7 +106,9 @@ api::ConnectionStepResult check_settings(const api::Context& context, const Clie
         result.detail += ' ' + warning;
         result.fix = "Use this context only if you trust that host.";
     }
+
     if (!settings.tls || settings.tls->key.property.empty()) return result;
+
     const auto pem = load_tls_material(*settings.tls);
     const auto certificate = crypto::describe(pem ? pem->certificates : "");
     if (certificate && certificate->period.until < base::SystemClock().wall_ms()) {
@@ -115,6 +117,7 @@ api::ConnectionStepResult check_settings(const api::Context& context, const Clie
             fmt::format(" The client certificate {} has expired.", displayable(certificate->subject));
         result.fix = "Renew the client certificate.";
     }
+
     return result;
 }
 
@@ -134,6 +137,7 @@ public:
             return std::pair(attempt.setup.stage, attempt.setup.problem != SetupProblem::timed_out);
         });
         if (best.error) return report_failure(best, diagnose(best, settings_, identify_server(best)));
+
         wire::MetadataResponse metadata;
         if (!check_protocol(best, metadata) || !check_advertised(metadata, attempts)) return;
         report(check_permissions(probe_, *best.connection));
@@ -153,6 +157,7 @@ private:
             if (settings_.socks_proxy) detail = "The SOCKS5 proxy resolves the brokers' names.";
             report(step_passed(ConnectionStep::dns, detail));
         }
+
         if (setup.stage > SetupStage::proxy && !log_.has(ConnectionStep::tcp)) {
             const std::string route =
                 settings_.socks_proxy ? " through " + settings_.socks_proxy->text() : "";
@@ -165,6 +170,7 @@ private:
             return report({ConnectionStep::tls, StepOutcome::skipped, "TLS is not used.", "", 0},
                           base::Duration());
         }
+
         auto result =
             step_passed(ConnectionStep::tls, "The broker's certificate is trusted and matches its name.");
         if (!settings_.tls->verify_certificate) {
@@ -177,6 +183,7 @@ private:
                 "Remove ssl.endpoint.identification.algorithm if the certificates have the brokers' names.",
                 0};
         }
+
         report(result, time_in(attempt.setup, SetupStage::tls, SetupStage::tls));
     }
 
@@ -207,12 +214,14 @@ private:
                              failed.setup.tls == net::TlsProblem::no_tls;
         if (!unclear || failed.setup.stage != (settings_.tls ? SetupStage::tls : SetupStage::api_versions))
             return ServerKind::unknown;
+
         client::ConnectionOptions other;
         other.socks_proxy = options_.socks_proxy;
         if (!settings_.tls) {
             if (auto tls = net::TlsContext::client_from_pem({}, net::TlsVerification::none))
                 other.tls = std::move(*tls);
         }
+
         const Attempt second =
             probe_.connect({failed.endpoint}, other, other_protocol_timeout, Probe::Until::all_ended).front();
         if (second.setup.problem == SetupProblem::speaks_http) return ServerKind::http;
@@ -221,11 +230,13 @@ private:
              second.setup.tls == net::TlsProblem::cipher))
             return ServerKind::tls;
         if (!second.error) return ServerKind::plaintext_kafka;
+
         http::ClientRequest request;
         request.url = "http://" + failed.endpoint.text() + "/";
         request.timeout = other_protocol_timeout;
         request.discard_body = true;
         if (options_.socks_proxy) request.proxy = "socks5h://" + options_.socks_proxy->text();
+
         return http::fetch(request, stop_) ? ServerKind::http : ServerKind::unknown;
     }
 
@@ -237,6 +248,7 @@ private:
             const auto mechanisms = probe_.required_mechanisms(*second.connection, later_step_timeout);
             if (!mechanisms.empty()) return diagnose_missing_sasl(mechanisms, settings_);
         }
+
         return {ConnectionStep::api_versions, StepOutcome::failed,
                 "The Metadata request failed: " + error_message_of(error),
                 "Check the broker's log, and run the test again.", 0};
@@ -248,6 +260,7 @@ private:
         wire::MetadataRequest request;
         request.topics.emplace();
         request.allow_auto_topic_creation = false;
+
         std::optional<api::ConnectionStepResult> failure;
         if (!attempt.connection->version_for(request.info())) {
             failure = {ConnectionStep::api_versions, StepOutcome::failed,
@@ -263,10 +276,12 @@ private:
         } else if (const auto same = check_cluster_id(context_, metadata.cluster_id.value_or("")); !same) {
             failure = {ConnectionStep::api_versions, StepOutcome::failed, same.error().detail, "", 0};
         }
+
         if (failure) {
             report_failure(attempt, *failure);
             return false;
         }
+
         report_network(attempt.endpoint, attempt.setup);
         report_tls(attempt);
         report_sasl(attempt);
@@ -283,6 +298,7 @@ private:
             return "Advertise addresses that lead to this cluster from this machine.";
         if (failed.setup.stage > SetupStage::proxy)
             return diagnose(failed, settings_, ServerKind::unknown).fix;
+
         if (!all) {
             return "Check that these brokers are running and that no firewall blocks them. Their partitions "
                    "cannot be read meanwhile.";
@@ -303,6 +319,7 @@ private:
             if (addresses.size() < max_tested_brokers)
                 addresses.emplace_back(displayable(broker.host), static_cast<std::uint16_t>(broker.port));
         }
+
         // Authenticating to every broker at once would run into MSK's limit on new IAM connections.
         client::ConnectionOptions anonymous = options_;
         anonymous.login = nullptr;
@@ -310,25 +327,30 @@ private:
         if (settings_.mechanism.empty()) anonymous.cluster_id = metadata.cluster_id.value_or("");
         const auto attempts =
             probe_.connect(addresses, anonymous, connect_step_timeout, Probe::Until::all_ended);
+
         std::vector<std::string> problems;
         const Attempt* failed = nullptr;
         for (std::size_t i = 0; i < attempts.size(); ++i) {
             attempts[i].connection->close();
+
             // A broker that has just answered as a bootstrap server is only slow.
             const auto has_answered = [&](const Attempt& each) {
                 return !each.error && each.endpoint == addresses[i];
             };
             if (!attempts[i].error || std::ranges::any_of(bootstrap, has_answered)) continue;
+
             if (!failed) failed = &attempts[i];
             problems.push_back(fmt::format("Broker {} at {}", metadata.brokers[i].node_id,
                                            error_message_of(*attempts[i].error)));
         }
+
         const std::size_t count = attempts.size();
         auto result = step_passed(ConnectionStep::advertised_addresses,
                                   count == 1 ? "The only broker is reachable."
                                              : fmt::format("All {} brokers are reachable.", count));
         const auto dead = std::ranges::find_if(
             bootstrap, [](const Attempt& each) { return each.error && !each.abandoned; });
+
         if (count == 0) {
             result = {result.step, StepOutcome::failed, "The cluster advertises no brokers.",
                       "Wait until the brokers have started, and run the test again.", 0};
@@ -344,6 +366,7 @@ private:
                       result.detail + " One bootstrap server is not: " + error_message_of(*dead->error),
                       "Correct that address in the bootstrap servers, or remove it.", 0};
         }
+
         report(result);
         return result.outcome != StepOutcome::failed;
     }
@@ -373,6 +396,7 @@ std::string iam_host_warning(const api::Context& context) {
                 displayable(server.host));
         }
     }
+
     return {};
 }
 
@@ -380,12 +404,14 @@ std::vector<api::ConnectionStepResult>
 test_connection(const api::Context& context, const std::stop_token& stop, const StepCallback& on_step) {
     const base::Instant deadline = std::chrono::steady_clock::now() + whole_test_timeout;
     StepLog log(on_step);
+
     const auto options = client_options(context);
     if (!options) {
         log.add({ConnectionStep::settings, StepOutcome::failed, options.error().detail,
                  "Correct the settings, and run the test again.", 0});
         return log.finish();
     }
+
     const ClientSettings settings = client_settings(context).value();
     log.add(check_settings(context, settings));
     ConnectionCheck(context, settings, options->connection, stop, deadline, log).run();

@@ -42,6 +42,7 @@ struct ContextFile {
         f.if_set("prometheus_ports", context.prometheus_ports);
         f("read_only", context.read_only);
         f("production", context.production);
+
         f.if_set("secrets.keys", context.secret_keys);
         f.if_set("secrets.id", secrets.id);
         f.if_set("secrets.keyring_items", secrets.keyring_items);
@@ -111,20 +112,25 @@ base::Result<> require_context(const fs::path& folder, const std::string& name) 
 
 base::Result<ContextFile> read_context_file(const fs::path& folder, const std::string& name) {
     if (const auto exists = require_context(folder, name); !exists) return exists.error();
+
     const fs::path path = context_path(folder, name);
     const auto unusable = [&](std::string_view why) {
         return config_error(
             fmt::format("Cannot read {}: {}. Correct the file, or remove the context and add it again.",
                         path.string(), why));
     };
+
     const auto text = read_small_file(path);
     if (!text) return unusable(text.error().detail);
+
     const auto json = base::parse_object(*text);
     if (!json) return unusable("it is not valid JSON");
+
     ContextFile file;
     if (const auto read = base::read_json(*json, file, name); !read) return unusable(read.error().detail);
     if (file.version > context_file_version) return unusable("a newer version of Riparium wrote it");
     if (!file.secrets.id.empty() && !is_valid_name(file.secrets.id)) return unusable("secrets.id is invalid");
+
     file.context.name = name;
     return file;
 }
@@ -134,6 +140,7 @@ base::Result<api::ClientProperties> read_secrets(const fs::path& folder, const S
     const auto text = secrets.keyring_items > 0 ? load_from_keyring(secrets.id, secrets.keyring_items)
                                                 : platform::read_private_file(secrets_path(folder, secrets));
     if (!text) return text.error();
+
     const auto json = base::parse_object(*text);
     SecretsFile file;
     if (!json || !base::read_json(*json, file, "secrets"))
@@ -154,9 +161,11 @@ base::Result<SecretsRef> write_secrets(const fs::path& folder, const std::string
                                        const SecretsFile& file) {
     SecretsRef secrets;
     if (file.properties.empty()) return secrets;
+
     secrets.id = fmt::format("{:02x}", fmt::join(net::secure_random(16), ""));
     const auto text = storable_text(base::to_json(file));
     if (!text) return text.error();
+
     if (is_keyring_available()) {
         const auto items = store_in_keyring(secrets.id, name, *text);
         if (!items) return items.error();
@@ -172,6 +181,7 @@ base::Result<SecretsRef> write_secrets(const fs::path& folder, const std::string
 /// A failure is only logged, because no context refers to these secrets any more.
 void delete_secrets(const fs::path& folder, const SecretsRef& secrets) {
     if (secrets.id.empty()) return;
+
     std::error_code error;
     if (secrets.keyring_items == 0)
         fs::remove(secrets_path(folder, secrets), error);
@@ -190,6 +200,7 @@ base::Result<> check_saveable(const api::Context& context) {
                         "'-', and do not start with '.' or '-'.",
                         context.name, max_context_name_length));
     }
+
     if (const auto servers = parse_bootstrap_servers(context.bootstrap_servers); !servers)
         return servers.error();
     if (!context.socks_proxy.empty())
@@ -211,11 +222,14 @@ base::Result<api::Context> add_secrets(const fs::path& folder, api::Context cont
     std::erase_if(context.secret_keys,
                   [&](const std::string& key) { return context.properties.contains(key); });
     if (context.secret_keys.empty()) return context;
+
     const auto file = read_context_file(folder, context.name);
     if (!file) return file.error();
+
     auto secrets = read_secrets(folder, file->secrets);
     if (!secrets) return secrets.error();
     for (const auto& [key, value] : file->context.properties) (*secrets)[key] = value; // See list().
+
     for (const std::string& key : std::exchange(context.secret_keys, {})) {
         const auto secret = secrets->find(key);
         if (secret == secrets->end()) {
@@ -224,6 +238,7 @@ base::Result<api::Context> add_secrets(const fs::path& folder, api::Context cont
         }
         context.properties.insert(*secret);
     }
+
     return context;
 }
 
@@ -232,6 +247,7 @@ base::Result<> split_off_secrets(const fs::path& folder, ContextFile& file) {
     auto complete = add_secrets(folder, file.context);
     if (!complete) return complete.error();
     file.context = std::move(*complete);
+
     SecretsFile secrets;
     for (const auto& [key, value] : file.context.properties)
         if (is_secret_property(key, value)) secrets.properties.emplace(key, value);
@@ -239,6 +255,7 @@ base::Result<> split_off_secrets(const fs::path& folder, ContextFile& file) {
         file.context.properties.erase(key);
         file.context.secret_keys.push_back(key);
     }
+
     const auto stored = write_secrets(folder, file.context.name, secrets);
     if (!stored) return stored.error();
     file.secrets = *stored;
@@ -258,6 +275,7 @@ base::Result<std::vector<api::Context>> ContextStore::list() const {
     const std::vector<std::string> names = context_names(folder_, error);
     if (error && error != std::errc::no_such_file_or_directory)
         return config_error(fmt::format("Cannot read {}: {}.", folder_.string(), error.message()));
+
     std::vector<api::Context> contexts;
     for (const std::string& name : names) {
         auto file = read_context_file(folder_, name);
@@ -266,6 +284,7 @@ base::Result<std::vector<api::Context>> ContextStore::list() const {
                             file.error().detail); // One damaged file must not hide the others.
             continue;
         }
+
         // The user may have written a secret into the file.
         for (const auto& [key, value] : std::exchange(file->context.properties, {})) {
             if (is_secret_property(key, value))
@@ -275,6 +294,7 @@ base::Result<std::vector<api::Context>> ContextStore::list() const {
         }
         contexts.push_back(std::move(file->context));
     }
+
     return contexts;
 }
 
@@ -299,14 +319,17 @@ base::Result<> ContextStore::save(const api::Context& context) const {
     (void)create_private_folder(state_folder(context.name).parent_path()); // Its user reports a failure.
     const platform::DirectoryLock lock(folder_);
     const auto previous = read_context_file(folder_, context.name);
+
     ContextFile file;
     file.context = context;
     make_paths_absolute(file.context.properties);
+
     const bool kept = previous && keeps_secrets(context, previous->context);
     if (kept)
         file.secrets = previous->secrets;
     else if (const auto split = split_off_secrets(folder_, file); !split)
         return split;
+
     const auto text = storable_text(base::to_json(file));
     if (!text) {
         if (!kept) delete_secrets(folder_, file.secrets);
@@ -314,6 +337,7 @@ base::Result<> ContextStore::save(const api::Context& context) const {
     }
     const auto written = platform::write_private_file(context_path(folder_, context.name), *text);
     if (kept) return written;
+
     // The file may have been replaced even if syncing it failed.
     const auto saved = read_context_file(folder_, context.name);
     if (!written && (!saved || saved->secrets.id != file.secrets.id))
@@ -327,11 +351,13 @@ base::Result<> ContextStore::remove(const std::string& name) const {
     if (const auto exists = require_context(folder_, name); !exists) return exists;
     const platform::DirectoryLock lock(folder_);
     const auto file = read_context_file(folder_, name);
+
     std::error_code error;
     if (const auto in_use = current(); in_use && *in_use == name) fs::remove(folder_ / "current", error);
     if (!error) fs::remove(context_path(folder_, name), error);
     if (!error && file) delete_secrets(folder_, file->secrets);
     if (!error) fs::remove_all(state_folder(name), error);
+
     if (!error) return {};
     return base::Error(base::ErrorCategory::io,
                        fmt::format("Cannot remove all files of context \"{}\": {}.", name, error.message()));

@@ -48,6 +48,7 @@ api::ConnectionStepResult diagnose_tcp(const Attempt& attempt, const ClientSetti
     } else if (settings.socks_proxy) {
         fix = "Check the broker's name and port, and that the host of the SOCKS5 proxy can reach them.";
     }
+
     return failure_at(ConnectionStep::tcp, error_message_of(*attempt.error), fix);
 }
 
@@ -98,6 +99,7 @@ api::ConnectionStepResult diagnose_tls(const Attempt& attempt, const ClientSetti
             attempt.endpoint.text() + " accepted the connection, but did not respond to the TLS handshake.",
             "Check that this is the port of a Kafka listener with TLS, and that the broker is not stalled.");
     }
+
     std::string detail = error_message_of(*attempt.error);
     if (!attempt.setup.rejected_subject.empty())
         detail += fmt::format(" Its subject is {}.", attempt.setup.rejected_subject);
@@ -111,6 +113,7 @@ api::ConnectionStepResult diagnose_api_versions(const Attempt& attempt, const Cl
             attempt.endpoint.text() + " accepted the connection, but did not respond.",
             "Check that this is the port of a Kafka listener, and that the broker is not stalled.");
     }
+
     std::string fix = "Check that this is the port of a Kafka listener, and not of ZooKeeper, JMX or another "
                       "service. Kafka 2.8 or later is required.";
     // With TLS 1.3, a broker checks the client's certificate after the client has finished the handshake.
@@ -131,6 +134,7 @@ std::string credentials_fix(const Attempt& attempt, const ClientSettings& settin
         return fmt::format("Check the user name and the password, and that the user has credentials for {}.",
                            settings.mechanism);
     }
+
     if (base::lower_case(attempt.error->detail).find("expired") != std::string::npos) {
         return "Renew the AWS credentials, for example with `aws sso login`, and check this computer's "
                "clock.";
@@ -144,6 +148,7 @@ std::string credentials_fix(const Attempt& attempt, const ClientSettings& settin
 api::ConnectionStepResult diagnose_sasl(const Attempt& attempt, const ClientSettings& settings) {
     const kafka::ErrorCode code = attempt.error->code;
     std::string detail = error_message_of(*attempt.error), fix = credentials_fix(attempt, settings);
+
     if (attempt.setup.stage == SetupStage::credentials) {
         if (attempt.setup.problem == SetupProblem::timed_out)
             detail = "The credentials were not obtained in time.";
@@ -157,6 +162,7 @@ api::ConnectionStepResult diagnose_sasl(const Attempt& attempt, const ClientSett
         detail = fmt::format("{} rejected the credentials (SASL_AUTHENTICATION_FAILED): {}",
                              attempt.endpoint.text(), detail);
     }
+
     return failure_at(ConnectionStep::sasl, detail, fix);
 }
 
@@ -172,6 +178,7 @@ api::ConnectionStepResult diagnose(const Attempt& attempt, const ClientSettings&
     const client::ConnectionSetup& setup = attempt.setup;
     const std::string address = attempt.endpoint.text();
     const bool sasl = !settings.mechanism.empty();
+
     if (server == ServerKind::http || setup.problem == SetupProblem::speaks_http) {
         return failure_at(setup.stage == SetupStage::tls ? ConnectionStep::tls : ConnectionStep::api_versions,
                           address + " is an HTTP server, not a Kafka broker.",
@@ -188,6 +195,7 @@ api::ConnectionStepResult diagnose(const Attempt& attempt, const ClientSettings&
                           fmt::format("Use the port of a TLS listener, or set security.protocol to {}.",
                                       sasl ? "SASL_PLAINTEXT" : "PLAINTEXT"));
     }
+
     if (setup.stage == SetupStage::dns) return diagnose_dns(attempt, settings);
     if (setup.stage <= SetupStage::proxy) return diagnose_tcp(attempt, settings);
     if (setup.stage == SetupStage::tls || setup.problem == SetupProblem::tls)

@@ -31,6 +31,7 @@ base::Result<http::ClientRequest> http_prototype(const api::Context& context, co
     api::ClientProperties own;
     for (const auto& [key, value] : context.properties)
         if (key.starts_with(prefix)) own[key.substr(prefix.size())] = value;
+
     http::ClientRequest request;
     request.authority = http::Authority::owner;
     request.url = aws_sdk::setting(own, "url");
@@ -38,10 +39,12 @@ base::Result<http::ClientRequest> http_prototype(const api::Context& context, co
         if (!is_http_url(base::trimmed(url)))
             return config_error(prefix + "url must start with https:// or http://.");
     }
+
     const auto proxy = proxy_url_of(context);
     if (!proxy) return proxy.error();
     request.proxy = *proxy;
     request.timeout = std::chrono::seconds(10);
+
     if (const std::string token = aws_sdk::setting(own, "bearer.auth.token"); !token.empty()) {
         request.headers.emplace_back("authorization", "Bearer " + token);
     } else if (const std::string login = aws_sdk::setting(own, "basic.auth.user.info"); !login.empty()) {
@@ -49,9 +52,11 @@ base::Result<http::ClientRequest> http_prototype(const api::Context& context, co
             return config_error(prefix + "basic.auth.user.info must be USER:PASSWORD.");
         request.headers.emplace_back("authorization", "Basic " + base::to_base64(base::as_bytes(login)));
     }
+
     const auto tls = read_tls_settings(own);
     const auto pem = tls ? load_tls_material(*tls) : tls.error();
     if (!pem) return config_error(prefix + pem.error().detail);
+
     request.ca_pem = pem->authorities;
     request.certificate_pem = pem->certificates;
     request.key_pem = pem->key;
@@ -62,23 +67,28 @@ base::Result<AwsService> aws_service(const api::Context& context, const std::str
                                      const std::string& prefix) {
     const auto login = read_aws_login(context.properties);
     if (!login) return login.error();
+
     std::string region = aws_sdk::setting(context.properties, prefix + "region");
     if (region.empty()) region = login->region;
     if (const auto servers = parse_bootstrap_servers(context.bootstrap_servers); servers && region.empty())
         region = aws_sdk::region_of_broker(servers->front().host);
     if (region.empty()) region = aws_sdk::default_region(login->source.profile);
     if (region.empty()) return config_error("The AWS Region is unknown. Set " + prefix + "region.");
+
     auto endpoint =
         aws_sdk::endpoint_of(service, region, aws_sdk::Profiles::load().settings_of(login->source.profile));
     if (!endpoint) return endpoint.error();
+
     // AWS's public endpoint is reached directly, and a private one as the brokers are.
     if (const std::string url = aws_sdk::setting(context.properties, prefix + "endpoint"); !url.empty()) {
         if (!is_http_url(url)) return config_error(prefix + "endpoint must start with https:// or http://.");
         const auto proxy = proxy_url_of(context);
         if (!proxy) return proxy.error();
+
         endpoint->url = url.substr(0, url.find_last_not_of('/') + 1);
         endpoint->proxy = *proxy;
     }
+
     return AwsService{*endpoint, std::bind_front(aws_sdk::resolve_credentials, login->source)};
 }
 

@@ -23,14 +23,17 @@ base::Result<AwsCredentialCache::Entry> fetch_aws_credentials(const aws_sdk::Cre
         if (kafka::retriable(credentials.error().code)) return credentials.error();
         return base::Error(base::ErrorCategory::unauthenticated, credentials.error().detail);
     }
+
     const base::TimestampMs now = base::SystemClock().wall_ms();
     if (!credentials->expires_ms)
         return AwsCredentialCache::Entry{*credentials, now + aws_refresh_ms, now + 2 * aws_refresh_ms};
+
     const base::TimestampMs expiry = *credentials->expires_ms;
     if (expiry <= now) {
         return base::Error(base::ErrorCategory::unauthenticated,
                            "The AWS credentials have expired. Renew them, for example with `aws sso login`.");
     }
+
     // A session is renewed after 85% of the credentials' remaining life, so by then new ones must be due.
     return AwsCredentialCache::Entry{*credentials, expiry - std::max(aws_refresh_ms, (expiry - now) / 5),
                                      expiry};
@@ -81,6 +84,7 @@ base::Result<std::shared_ptr<client::LoginProvider>> iam_provider(const IamLogin
             "IAM authentication needs the cluster's AWS Region, and the brokers' names do not "
             "contain it. Set the property aws.region, or AWS_REGION in the environment.");
     }
+
     return std::shared_ptr<client::LoginProvider>(
         std::make_shared<IamProvider>(settings.mechanism, region, login.source));
 }

@@ -50,19 +50,23 @@ private:
     }
     std::optional<std::string> quoted(char quote) {
         constexpr std::string_view escapes = "abfnrtv", escaped = "\a\b\f\n\r\t\v";
+
         std::string value;
         for (std::size_t i = 0; i < rest_.size(); ++i) {
             if (rest_[i] == quote) {
                 rest_.remove_prefix(i + 1);
                 return value;
             }
+
             if (rest_[i] != '\\' || i + 1 == rest_.size()) {
                 value += rest_[i];
                 continue;
             }
+
             const std::size_t known = escapes.find(rest_[++i]);
             value += known == std::string_view::npos ? rest_[i] : escaped[known];
         }
+
         return std::nullopt;
     }
 
@@ -80,13 +84,16 @@ base::Result<JaasConfig> take_login_module(JaasTokens& tokens) {
     const std::string flag = base::lower_case(tokens.text().value_or(""));
     if (flag != "required" && flag != "requisite" && flag != "sufficient" && flag != "optional")
         return jaas_error("it must start with a login module and the word \"required\"");
+
     while (!tokens.at_end() && !tokens.take(';')) {
         const auto key = tokens.text();
         if (!key || !tokens.take('=')) return jaas_error("an option has no \"=\"");
+
         auto value = tokens.text();
         if (!value) return jaas_error("an option has no value, or its closing quote is missing");
         config.options[*key] = std::move(*value);
     }
+
     return config;
 }
 
@@ -107,12 +114,14 @@ base::Result<JaasFile> parse_jaas_file(std::string_view text) {
             return config_error(
                 "The JAAS file is invalid. Write each section as: NAME { MODULE required ...; };");
         }
+
         while (!tokens.take('}')) {
             auto module = take_login_module(tokens);
             if (!module) return module.error();
             sections.emplace(*name, std::move(*module));
         }
     }
+
     return sections;
 }
 

@@ -34,14 +34,17 @@ http::ClientRequest token_request(const OAuthLogin& login, const std::optional<n
     const std::string user = login.url_encode
                                  ? form_encoded(login.client_id) + ':' + form_encoded(login.client_secret)
                                  : login.client_id + ':' + login.client_secret;
+
     http::ClientRequest request;
     request.method = "POST";
     request.url = login.token_endpoint;
     request.headers = {{"Authorization", "Basic " + base::to_base64(base::as_bytes(user))},
                        {"Content-Type", "application/x-www-form-urlencoded"},
                        {"Accept", "application/json"}};
+
     request.body = "grant_type=client_credentials";
     if (!login.scope.empty()) request.body += "&scope=" + form_encoded(login.scope);
+
     request.timeout = token_request_timeout;
     request.ca_file = login.ca_file;
     if (login.use_proxy && proxy) request.proxy = "socks5h://" + proxy->text();
@@ -56,6 +59,7 @@ bool is_visible_ascii(std::string_view text) {
 base::Error token_refusal(const std::string& server, int status, const base::JsonObject& body) {
     std::string code = base::text_at(body, "error");
     code = code.empty() || code.size() > 40 || !is_visible_ascii(code) ? "" : ", " + code;
+
     if (status >= 500 || status == 429) {
         return {base::ErrorCategory::network,
                 fmt::format("The token endpoint {} is unavailable (HTTP {}{}). Try again later.", server,
@@ -75,14 +79,17 @@ base::Result<TokenCache::Entry> fetch_token(const http::ClientRequest& request, 
         return base::Error(response.error(),
                            "The token endpoint cannot be reached: " + response.error().detail);
     }
+
     const base::JsonObject body = base::parse_object(response->body).value_or(base::JsonObject());
     const std::string token = base::text_at(body, "access_token");
     if (response->status != 200 || token.empty() || !is_visible_ascii(token))
         return token_refusal(http::host_and_port(request.url), response->status, body);
+
     std::int64_t lifetime_s = base::number_at(body, "expires_in", default_token_lifetime_s);
     const std::string quoted = base::text_at(body, "expires_in"); // As Microsoft Entra ID v1 writes it.
     std::from_chars(quoted.data(), quoted.data() + quoted.size(), lifetime_s);
     const std::int64_t lifetime_ms = std::clamp<std::int64_t>(lifetime_s, 0, max_token_lifetime_s) * 1000;
+
     // A session is renewed after 85% of the token's remaining life, so by then a new token must be due.
     return TokenCache::Entry{token, now + lifetime_ms * 8 / 10, now + lifetime_ms};
 }
@@ -121,6 +128,7 @@ base::Result<std::shared_ptr<client::LoginProvider>> oauth_provider(const OAuthL
                                             text ? "it is not in PEM format" : text.error().detail));
         }
     }
+
     TokenCache::Fetch fetch = std::bind_front(fetch_token, token_request(login, settings.socks_proxy));
     if (!login.fixed_token.empty()) {
         fetch = [token = login.fixed_token](const std::stop_token&) {
@@ -128,6 +136,7 @@ base::Result<std::shared_ptr<client::LoginProvider>> oauth_provider(const OAuthL
             return base::Result<TokenCache::Entry>(TokenCache::Entry{token, never, never});
         };
     }
+
     return std::shared_ptr<client::LoginProvider>(
         std::make_shared<OAuthProvider>(std::move(fetch), login.extensions));
 }

@@ -46,13 +46,16 @@ public:
     Permission topics() {
         wire::MetadataRequest request;
         request.allow_auto_topic_creation = false;
+
         wire::MetadataResponse all, named;
         if (!call(request, all)) return Permission::unknown;
+
         for (const auto& topic : all.topics) {
             if (topic.name && topic.name->size() < 256 && (visible_topic_.empty() || !topic.is_internal))
                 visible_topic_ = *topic.name;
         }
         if (!all.topics.empty()) return Permission::allowed;
+
         request.topics.emplace().emplace_back().name = made_up_name;
         return call(request, named) && !named.topics.empty() ? permission_of(named.topics[0].error_code)
                                                              : Permission::unknown;
@@ -86,6 +89,7 @@ private:
         resource.resource_type = type;
         resource.resource_name = name;
         resource.configuration_keys.emplace(1, "compression.type");
+
         wire::DescribeConfigsResponse response;
         return call(request, response) && !response.results.empty()
                    ? permission_of(response.results[0].error_code)
@@ -113,12 +117,14 @@ api::ConnectionStepResult check_permissions(client::Probe& probe, client::Connec
         {may.groups(), "consumer groups", "Describe on the groups"},
         {may.broker_configs(), "broker configurations", "DescribeConfigs on the cluster"},
         {may.topic_configs(), "topic configurations", "DescribeConfigs on the topics"}};
+
     std::map<Permission, std::vector<std::string_view>> subjects;
     std::vector<std::string_view> missing_acls;
     for (const PermissionFinding& finding : findings) {
         subjects[finding.permission].push_back(finding.what);
         if (finding.permission == Permission::denied) missing_acls.push_back(finding.acl);
     }
+
     api::ConnectionStepResult result{api::ConnectionStep::authorization, api::StepOutcome::passed, "", "", 0};
     const auto mention = [&](Permission permission, std::string_view start) {
         if (subjects.contains(permission)) {
@@ -126,9 +132,11 @@ api::ConnectionStepResult check_permissions(client::Probe& probe, client::Connec
                                          fmt::join(subjects[permission], ", "));
         }
     };
+
     mention(Permission::denied, "You are not authorized to describe");
     mention(Permission::allowed, "You may describe");
     mention(Permission::unknown, "The broker did not answer whether you may describe");
+
     if (!missing_acls.empty()) {
         result.outcome =
             subjects.contains(Permission::allowed) ? api::StepOutcome::warning : api::StepOutcome::failed;
@@ -139,6 +147,7 @@ api::ConnectionStepResult check_permissions(client::Probe& probe, client::Connec
         result.outcome = api::StepOutcome::warning;
         result.fix = "Run the test again. If the result stays, the cluster does not support these requests.";
     }
+
     return result;
 }
 

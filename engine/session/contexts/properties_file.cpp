@@ -39,6 +39,7 @@ base::Result<api::ClientProperties> parse_properties(std::string_view text) {
     const auto read = base::read_properties(text, is_librdkafka_file(text) ? base::PropertySyntax::literal
                                                                            : base::PropertySyntax::java);
     if (!read) return read.error();
+
     api::ClientProperties properties;
     for (const auto& [key, value, line] : *read) {
         if (key == "sasl.jaas.config" && !value.empty()) {
@@ -47,6 +48,7 @@ base::Result<api::ClientProperties> parse_properties(std::string_view text) {
         }
         properties[key] = value;
     }
+
     return properties;
 }
 
@@ -54,12 +56,14 @@ void make_paths_absolute(api::ClientProperties& properties, const fs::path& fold
     for (auto& [key, value] : properties) {
         if (!key.ends_with(".location") || value.empty() || value == "probe" || value.starts_with('/'))
             continue;
+
         std::error_code ignored;
         fs::path file = value;
         if (value.starts_with("~/"))
             file = environment("HOME") + value.substr(1);
         else if (fs::exists(folder / file, ignored))
             file = folder / file;
+
         value = fs::absolute(file, ignored).lexically_normal().string();
     }
 }
@@ -77,12 +81,15 @@ base::Result<api::Context> import_properties(const fs::path& file) {
     // A pipe is allowed, so that a shell can pass <(command).
     const auto text = read_small_file(file, true);
     if (!text) return config_error(fmt::format("Cannot read {}: {}.", file.string(), text.error().detail));
+
     auto properties = parse_properties(*text);
     if (!properties) return config_error(fmt::format("{}, {}", file.string(), properties.error().detail));
+
     api::Context context;
     context.properties = std::move(*properties);
     for (const char* key : {"metadata.broker.list", "bootstrap.servers"})
         if (const auto entry = context.properties.extract(key)) context.bootstrap_servers = entry.mapped();
+
     make_paths_absolute(context.properties, file.parent_path());
     return context;
 }

@@ -30,10 +30,12 @@ ToolResult run_secret_tool(std::vector<std::string> words, std::string_view inpu
     words.insert(words.begin(), "secret-tool");
     const auto result = platform::run_to_exit({std::move(words), platform::current_environment(), {}},
                                               {.timeout = timeout, .input = input, .has_own_group = false});
+
     if (result.start_error == ENOENT)
         return {false, "", "secret-tool is not installed (package libsecret-tools)"};
     if (result.start_error != 0) return {false, "", "secret-tool cannot be started"};
     if (result.timed_out) return {false, "", "it did not respond in time"};
+
     return {result.failure.empty(), result.output,
             std::string(base::trimmed(result.error_output).substr(0, 300))};
 }
@@ -47,11 +49,13 @@ base::Error keyring_error(std::string_view action, const ToolResult& result, std
 
 bool is_keyring_available() {
     if (environment("RIPARIUM_SECRET_STORE") == "file") return false;
+
     const std::string runtime = environment("XDG_RUNTIME_DIR");
     const bool has_bus =
         !environment("DBUS_SESSION_BUS_ADDRESS").empty() ||
         (!runtime.empty() && platform::can_access(runtime + "/bus", platform::Access::exists));
     if (!has_bus) return false;
+
     // A search for a missing item succeeds whenever the service answers, even if the keyring is locked.
     return run_secret_tool({"search", "application", "riparium", "id", "none"}, "", keyring_probe_timeout)
         .succeeded;
@@ -60,6 +64,7 @@ bool is_keyring_available() {
 base::Result<std::int32_t> store_in_keyring(const std::string& id, const std::string& context,
                                             std::string_view secret) {
     const std::string encoded = base::to_base64(base::as_bytes(secret));
+
     std::int32_t items = 0;
     for (std::size_t at = 0; at < encoded.size(); at += max_item_bytes) {
         const ToolResult result =
@@ -72,6 +77,7 @@ base::Result<std::int32_t> store_in_keyring(const std::string& id, const std::st
                 "save the secrets in", result,
                 "Unlock it, or set RIPARIUM_SECRET_STORE=file to use a file that only you can read.");
         }
+
         ++items;
     }
     return items;
@@ -80,6 +86,7 @@ base::Result<std::int32_t> store_in_keyring(const std::string& id, const std::st
 base::Result<std::string> load_from_keyring(const std::string& id, std::int32_t items) {
     constexpr std::string_view fix =
         "Unlock it in your desktop session, or enter the context's secrets again.";
+
     std::string encoded;
     for (std::int32_t part = 0; part < items; ++part) {
         const ToolResult result =
@@ -88,6 +95,7 @@ base::Result<std::string> load_from_keyring(const std::string& id, std::int32_t 
         if (!result.succeeded) return keyring_error("read the secrets from", result, fix);
         encoded += base::trimmed(result.output);
     }
+
     const auto bytes = base::from_base64(encoded);
     if (!bytes) return keyring_error("read the secrets from", {false, "", "the entry is damaged"}, fix);
     return std::string(base::as_text(*bytes));

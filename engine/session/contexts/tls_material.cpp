@@ -19,6 +19,7 @@ base::Error unusable_source(const StoreSource& source, std::string_view why, std
 /// librdkafka's ssl.ca.location may be a folder of PEM files.
 std::string pem_files_in(const fs::path& folder) {
     constexpr std::size_t max_bytes = 8 << 20;
+
     std::string all;
     std::error_code error;
     for (fs::directory_iterator at(folder, error), end; !error && at != end && all.size() < max_bytes;
@@ -54,11 +55,14 @@ enum class StoreRole { certificates, key };
 
 base::Result<crypto::Identity> load_store(const StoreSource& source, StoreRole role) {
     if (source.property.empty()) return crypto::Identity();
+
     const auto bytes = bytes_of(source);
     if (!bytes) return bytes.error();
+
     const crypto::StoreFormat format = crypto::store_format(*bytes);
     const bool is_key = role == StoreRole::key;
     if (is_key && format == crypto::StoreFormat::jceks) return must_convert(source, "JCEKS");
+
     auto content = is_key && format == crypto::StoreFormat::jks
                        ? crypto::read_jks_key(*bytes, source.key_password)
                        : crypto::read_store(*bytes, source.password);
@@ -70,6 +74,7 @@ base::Result<crypto::Identity> load_store(const StoreSource& source, StoreRole r
         return unusable_source(source, content.error().detail,
                                by_password ? fmt::format("Check {}.", password_key) : "Export it again.");
     }
+
     if (is_key && content->key.empty()) {
         return unusable_source(source, "it has no private key",
                                "Set ssl.key.location, or use a key store that has the key.");
@@ -84,12 +89,15 @@ base::Result<crypto::Identity> load_store(const StoreSource& source, StoreRole r
 base::Result<net::TlsPem> load_tls_material(const TlsSettings& settings) {
     const auto authorities = load_store(settings.authorities, StoreRole::certificates);
     if (!authorities) return authorities.error();
+
     const auto key = load_store(settings.key, StoreRole::key);
     if (!key) return key.error();
+
     StoreSource chain_source = settings.certificates;
     chain_source.password = settings.key.password; // Both may name one file with an encrypted key.
     const auto chain = load_store(chain_source, StoreRole::certificates);
     if (!chain) return chain.error();
+
     net::TlsPem pem{chain->certificates.empty() ? key->certificates : chain->certificates, key->key,
                     authorities->certificates};
     if (!pem.key.empty() && pem.certificates.empty()) {

@@ -31,6 +31,7 @@ const MessageTypes& all_message_types() {
         }
         return all;
     }();
+
     return types;
 }
 
@@ -64,6 +65,7 @@ void Archive::transfer(std::shared_ptr<const serde::Filter>& filter) {
     std::vector<std::string> texts;
     if (filter) texts = {filter->text(), filter->key_decoder().spec(), filter->value_decoder().spec()};
     transfer(texts);
+
     if (mode_ != Mode::read || texts.size() != 3) return;
     const auto key = serde::Decoder::from_spec(texts[1]), value = serde::Decoder::from_spec(texts[2]);
     auto parsed = key && value ? serde::Filter::parse(texts[0], *key, *value) : serde::FilterProblem();

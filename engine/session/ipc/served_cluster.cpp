@@ -30,6 +30,7 @@ ServedCluster::~ServedCluster() {
 
 api::RequestId ServedCluster::submit(api::Command command) {
     const api::RequestId request_id = ++last_request_id_;
+
     loop_.post([this, request_id, command = std::move(command)]() mutable {
         if (auto known = !pipe_ && offline_handler_ ? offline_handler_(command) : std::nullopt)
             return feed_.respond(request_id, std::move(*known));
@@ -37,18 +38,22 @@ api::RequestId ServedCluster::submit(api::Command command) {
             return feed_.respond(request_id,
                                  api::Failed{base::ErrorCategory::unavailable, disconnect_reason_});
         }
+
         pending_requests_[request_id] = command.is<api::StopCluster>();
         std::string message = encode(IpcRequest{request_id, std::move(command)});
         handshake_done_ ? pipe_->send(message) : queued_.push_back(std::move(message));
     });
+
     return request_id;
 }
 
 void ServedCluster::attach() {
     const auto socket = connect_();
     if (!socket) return disconnect(socket.error().detail, api::ClusterState::stopped);
+
     const std::string line = fmt::format("{{\"command\":\"attach\",\"args\":{{\"rows\":{}}}}}\n", with_rows_);
     platform::send_text(*socket, line); // The read side reports errors.
+
     pipe_.emplace(loop_, *socket,
                   Pipe::Callbacks{[this](std::string_view message) { on_message(message); }, [] {},
                                   [this] {
@@ -57,6 +62,7 @@ void ServedCluster::attach() {
                                                      : "The process that served the cluster has ended.",
                                                  api::ClusterState::stopped);
                                   }});
+
     timer_.set_after(std::chrono::seconds(10), [this] {
         disconnect("The process that serves the cluster is not responding. It may be suspended.",
                    api::ClusterState::failed);
@@ -82,21 +88,26 @@ void ServedCluster::on_message(std::string_view message) {
             "Another version of Riparium serves this cluster. Use the same version for both programs.",
             api::ClusterState::failed);
     }
+
     timer_.cancel();
     if (std::exchange(seconds_since_message_, 0) >= liveness_timeout_s) feed_.put(row_);
     if (with_rows_) check_liveness();
     std::erase_if(batch.responses, [](const api::Response& response) { return response.request_id == 0; });
+
     handshake_done_ = true;
     for (const std::string& waiting : std::exchange(queued_, {})) pipe_->send(waiting);
+
     if (batch.cluster) {
         batch.cluster->capabilities.served = true;
         row_ = *batch.cluster;
     }
+
     if (batch.full) {
         std::erase_if(batch.events,
                       [this](const api::Event& event) { return event.time_ms <= last_event_ms_; });
     }
     if (!batch.events.empty()) last_event_ms_ = batch.events.back().time_ms;
+
     for (const api::Response& response : batch.responses)
         if (api::is_last(response.body)) pending_requests_.erase(response.request_id);
     feed_.take(std::move(batch));
@@ -107,6 +118,7 @@ void ServedCluster::disconnect(std::string why, api::ClusterState state) {
     pipe_.reset();
     queued_.clear();
     timer_.set_after(std::chrono::seconds(1), [this] { attach(); });
+
     if (std::exchange(handshake_done_, false) || row_.state != state) {
         row_ = {.name = row_.name,
                 .cluster_id = row_.cluster_id,
@@ -116,15 +128,18 @@ void ServedCluster::disconnect(std::string why, api::ClusterState state) {
                 .capabilities = row_.capabilities,
                 .layout = row_.layout};
         if (disconnect_reason_ == server_died_message) row_.watch.warnings = {server_died_message};
+
         feed_.reset();
         for (const api::AzLayout& az : row_.layout->azs) {
             feed_.put(api::AzRow{az.name});
             for (const api::BrokerLayout& broker : az.brokers)
                 feed_.put(api::BrokerRow{.id = broker.id, .az = az.name, .disk_size = broker.storage_bytes});
         }
+
         feed_.put(row_);
         feed_.event(api::ClusterStateChanged{state, disconnect_reason_}, base::SystemClock().wall_ms());
     }
+
     for (const auto& [request_id, stops] : std::exchange(pending_requests_, {})) {
         feed_.respond(request_id, stops && state == api::ClusterState::stopped
                                       ? api::ResponseBody(api::Done{})

@@ -28,9 +28,11 @@ void SessionServer::add_session(int socket, bool with_rows) {
         loop_, socket,
         Pipe::Callbacks{[this, number](std::string_view message) { on_message(number, message); },
                         [this, number] { flush(number); }, [this, number] { close_session(number); }});
+
     (void)remote.feed.drain(); // Discard the first batch, which is marked as full.
     remote.feed.set_wake([this, number] { loop_.post([this, number] { flush(number); }); });
     remote.pipe->send(std::to_string(fingerprint()));
+
     if (!with_rows) return;
     // Mirror before taking the snapshot, so that concurrent changes are duplicated rather than lost.
     host_.feed.mirror_to(remote.feed);
@@ -41,6 +43,7 @@ void SessionServer::on_message(std::uint64_t number, std::string_view message) {
     const auto global_id = [number](api::RequestId request_id) {
         return number << request_id_bits | request_id % (1ULL << request_id_bits);
     };
+
     IpcRequest request;
     if (!decode(message, request)) {
         return respond(
@@ -49,25 +52,30 @@ void SessionServer::on_message(std::uint64_t number, std::string_view message) {
                 base::ErrorCategory::invalid_argument,
                 "The process that serves the cluster cannot read this request, or a schema that it names."});
     }
+
     if (auto* cancel = request.command.get_if<api::CancelScan>()) cancel->scan = global_id(cancel->scan);
     if (auto* pause = request.command.get_if<api::PauseScan>()) pause->scan = global_id(pause->scan);
     if (request.command.is<api::ScanRecords>() || request.command.is<api::AnalyzeTopic>() ||
         request.command.is<api::ProduceRecord>())
         sessions_.at(number)->streaming_requests.insert(global_id(request.request_id));
+
     host_.run(global_id(request.request_id), std::move(request.command));
 }
 
 void SessionServer::respond(api::RequestId request_id, api::ResponseBody body) {
     const auto found = sessions_.find(request_id >> request_id_bits);
     if (found == sessions_.end()) return;
+
     RemoteSession& remote = *found->second;
     if (api::is_last(body)) remote.streaming_requests.erase(request_id);
+
     remote.unread += static_cast<std::int64_t>(sizeof(api::Response) + body.value_size());
     if (const auto* page = body.get_if<api::RecordsResponse>()) {
         for (const api::Record& record : page->records)
             remote.unread += record.size + std::int64_t{sizeof record};
     }
     remote.feed.respond(request_id % (1ULL << request_id_bits), std::move(body));
+
     constexpr std::int64_t max_unread = 512 << 20;
     if (remote.unread > max_unread) loop_.post([this, number = found->first] { close_session(number); });
 }

@@ -53,6 +53,7 @@ base::Result<> ClusterContext::change_layout(const std::function<void(api::Clust
     }
     // A link would redirect the lock files, and any approval that the caller grants.
     if (auto safe = fleet ? base::Result<>() : check_safe_to_write(data_dir.path()); !safe) return safe;
+
     if (!fleet && !options.document.empty() && !is_hand_written(options.document)) {
         auto stored = load_document(options.document);
         if (!stored) return stored.error();
@@ -60,6 +61,7 @@ base::Result<> ClusterContext::change_layout(const std::function<void(api::Clust
         const auto lock = data_dir.lock();
         if (auto saved = lock ? save_document(options.document, *stored) : lock.error(); !saved) return saved;
     }
+
     const api::ClusterLayout previous = layout;
     change(layout);
     if (auto saved = fleet ? save_topology() : base::Result<>(); !saved) {
@@ -73,6 +75,7 @@ base::Result<> ClusterContext::change_layout(const std::function<void(api::Clust
 void ClusterContext::refresh_row() {
     row.name = layout.name;
     row.layout = layout;
+
     const std::vector<node::Config> brokers = active_broker_configs();
     row.bootstrap = bootstrap_of(brokers);
     row.security = security_row(layout, brokers);
@@ -80,6 +83,7 @@ void ClusterContext::refresh_row() {
     row.default_replication_factor = default_replication_factor(layout);
     row.max_replication_factor =
         std::min(metadata::max_replication_factor, static_cast<std::int32_t>(layout.broker_count()));
+
     for (ClusterService* service : services) service->update_row();
 }
 

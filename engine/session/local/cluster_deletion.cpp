@@ -78,7 +78,9 @@ bool belongs_to_cluster(const fs::path& entry) {
         is_numbered_name(exact, "broker-") || is_numbered_name(exact, "lost-broker-") ||
         is_numbered_name(exact, "controller-"))
         return !is_regular_file(fs::symlink_status(entry, error));
+
     if (is_real_folder(entry)) return false;
+
     const std::string name = name_without_temporary_suffix(entry);
     for (const std::string_view known :
          {node_list_name, loss_list_name, event_history_name, control_socket_name, account_file,
@@ -94,11 +96,13 @@ bool is_security_file(std::string_view name) {
          {"ca.pem", "ca.key", "ca.crl", "ca.cross", "trusted.pem", "account-ca.pem", "client-cas.pem",
           "keyring.json", "master-key-place", "oldest-remote-key", ".turn", "owner.pem", "owner.key"})
         if (name == known) return true;
+
     for (const Extension& extension : base::extensions<Extension>()) {
         if (const std::string stem(extension.certificate);
             !stem.empty() && (name == stem + ".pem" || name == stem + ".key"))
             return true;
     }
+
     for (const std::string_view prefix : {"broker-", "controller-", "former-ca-"}) {
         for (const std::string_view suffix : {".pem", ".key", ".own.pem", ".own.key", ".signers"})
             if (is_numbered_name(name, prefix, suffix)) return true;
@@ -121,6 +125,7 @@ base::Error deletion_error(const fs::path& path, const std::error_code& error) {
 /// Deletes the files in `folder` whose names are known, and then the folder if it is empty.
 base::Result<> delete_known_files(const fs::path& folder, bool (*is_known)(std::string_view)) {
     if (!is_real_folder(folder)) return {};
+
     std::vector<fs::path> own;
     std::error_code error;
     for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
@@ -128,6 +133,7 @@ base::Result<> delete_known_files(const fs::path& folder, bool (*is_known)(std::
             own.push_back(at->path());
     }
     if (error) return deletion_error(folder, error);
+
     for (const fs::path& path : own)
         if (fs::remove(path, error); error) return deletion_error(path, error);
     platform::remove_empty_folder(folder);
@@ -195,6 +201,7 @@ base::Result<std::vector<std::string>>
 delete_cluster_files(const fs::path& document, const fs::path& data_dir, const ApprovalStore& approvals) {
     const fs::path folder = data_dir.has_filename() ? data_dir : data_dir.parent_path();
     std::error_code error;
+
     if (fs::is_symlink(folder, error)) {
         return base::Error(
             base::ErrorCategory::refused,
@@ -222,13 +229,16 @@ delete_cluster_files(const fs::path& document, const fs::path& data_dir, const A
         if (!rest) return rest;
         kept = std::move(*rest);
     }
+
     approvals.revoke_all(folder);
     if (!fs::exists(folder / own_account_folder, error)) approvals.revoke_all(folder / own_account_folder);
+
     std::error_code document_error;
     if (!document.empty()) {
         fs::remove(document, document_error);
         if (document.parent_path() == folder) std::erase(kept, document.filename().string());
     }
+
     // The lock file goes last: once it is unlinked, another process can lock the folder. An interrupted
     // deletion may have left nothing else.
     if (is_cluster || (kept.size() == 1 && kept.front() == ".lock")) {

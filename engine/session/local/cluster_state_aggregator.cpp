@@ -28,14 +28,17 @@ void ClusterStateAggregator::publish_initial_rows(const std::vector<api::AzRow>&
     const std::lock_guard lock(mutex_);
     for (const auto& [id, broker] : std::exchange(brokers_, {})) feed_.remove(api::BrokerKey{id.value});
     for (const auto& [id, row] : std::exchange(controllers_, {})) feed_.remove(api::ControllerKey{id.value});
+
     for (const auto& row : azs) {
         azs_[row.name] = row;
         feed_.put(row);
     }
+
     for (const auto& row : brokers) {
         brokers_[base::BrokerId(row.id)].row = row;
         feed_.put(row);
     }
+
     for (const auto& row : controllers) {
         controllers_[base::BrokerId(row.id)] = row;
         feed_.put(row);
@@ -45,6 +48,7 @@ void ClusterStateAggregator::publish_initial_rows(const std::vector<api::AzRow>&
 void ClusterStateAggregator::mark_all_offline() {
     const std::lock_guard lock(mutex_);
     events_.on_cluster_stopped();
+
     for (auto& [id, broker] : brokers_) {
         api::BrokerRow row;
         row.id = broker.row.id;
@@ -52,10 +56,12 @@ void ClusterStateAggregator::mark_all_offline() {
         row.address = broker.row.address;
         row.disk_size = broker.row.disk_size;
         row.disk_used = broker.row.disk_used;
+
         broker = {};
         broker.row = row;
         feed_.put(row);
     }
+
     for (auto& [id, row] : controllers_) {
         row.state = api::NodeState::offline;
         row.role = api::QuorumRole::unknown;
@@ -63,20 +69,24 @@ void ClusterStateAggregator::mark_all_offline() {
         row.disk = api::DiskState::ok;
         feed_.put(row);
     }
+
     for (auto& [name, row] : azs_) {
         row.bytes_in_rate = row.bytes_out_rate = 0;
         row.cut = false;
         feed_.put(row);
     }
+
     for (auto& [key, row] : links_) {
         row = {key, 0, {}};
         feed_.put(row);
     }
+
     for (const auto& [name, topic] : topics_) {
         for (const auto& partition : topic.partitions) feed_.remove(partition.key);
         feed_.remove(api::TopicKey{name});
     }
     topics_.clear();
+
     for (const auto& [id, row] : std::exchange(groups_, {})) feed_.remove(api::GroupKey{id});
     previous_run_.clear();
 }
@@ -120,6 +130,7 @@ void ClusterStateAggregator::set_node_state(api::NodeRef node, api::NodeState st
         if (node.kind == api::NodeKind::broker && brokers_.contains(id)) {
             Broker& broker = brokers_[id];
             broker.reported_state = state;
+
             if (state == api::NodeState::offline || state == api::NodeState::starting) {
                 broker.row.frozen = broker.fenced = false;
                 broker.row.connections = broker.row.leaders = broker.reported_leaders = 0;
@@ -127,6 +138,7 @@ void ClusterStateAggregator::set_node_state(api::NodeRef node, api::NodeState st
                 broker.row.clients.clear();
                 clear_rates(id);
             }
+
             change = update_state(broker);
             feed_.put(broker.row);
             publish_az(broker.row.az);
@@ -139,6 +151,7 @@ void ClusterStateAggregator::set_node_state(api::NodeRef node, api::NodeState st
             feed_.put(row);
         }
     }
+
     emit_change(change);
     notify_changed();
 }
@@ -151,11 +164,13 @@ void ClusterStateAggregator::clear_rates(base::BrokerId id) {
             node::PartitionReport& report = topic.reports[i];
             const std::int32_t leader = topic.partitions[i].leader;
             if ((leader >= 0 && leader != id.value) || report.bytes_in_rate == 0) continue;
+
             report.bytes_in_rate = report.records_in_rate = 0;
             topic.partitions[i].bytes_in_rate = 0;
             feed_.put(topic.partitions[i]);
             flowed = true;
         }
+
         if (flowed) publish_topic(topic);
     }
 }
@@ -167,13 +182,16 @@ void ClusterStateAggregator::set_frozen(api::NodeRef node, bool frozen) {
         row.frozen = frozen;
         feed_.put(row);
     };
+
     if (node.kind == api::NodeKind::broker && frozen && brokers_.contains(id)) {
         api::BrokerRow& row = brokers_[id].row;
         row.bytes_in_rate = row.bytes_out_rate = row.records_in_rate = 0;
         row.clients.clear();
+
         clear_rates(id);
         publish_az(row.az);
     }
+
     if (node.kind == api::NodeKind::broker && brokers_.contains(id)) mark(brokers_[id].row);
     if (node.kind == api::NodeKind::controller && controllers_.contains(id)) mark(controllers_[id]);
 }
@@ -185,6 +203,7 @@ void ClusterStateAggregator::set_disk_state(api::NodeRef node, api::DiskState st
         row.disk = state;
         feed_.put(row);
     };
+
     if (node.kind == api::NodeKind::broker && brokers_.contains(id)) {
         brokers_[id].injected_disk = state;
         mark(brokers_[id].row);
@@ -317,6 +336,7 @@ std::vector<PartitionLossState> ClusterStateAggregator::loss_state() const {
     const std::lock_guard lock(mutex_);
     std::vector<PartitionLossState> all;
     for (const auto& [key, entry] : previous_run_) all.push_back(entry);
+
     for (const auto& [name, topic] : topics_) {
         for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             const api::PartitionRow& row = topic.partitions[i];
@@ -325,6 +345,7 @@ std::vector<PartitionLossState> ClusterStateAggregator::loss_state() const {
             all.push_back({topic.row.id, row.key.partition, known.epoch, known.end, row.lost});
         }
     }
+
     return all;
 }
 
@@ -337,14 +358,17 @@ void ClusterStateAggregator::restore_partition(Topic& topic, std::size_t index,
         topic.evidence[index].in_sync_at_start = first.isr;
         std::ranges::copy(first.eligible, std::back_inserter(topic.evidence[index].in_sync_at_start));
     }
+
     const auto found = previous_run_.find({topic.row.id, static_cast<std::int32_t>(index)});
     if (found == previous_run_.end()) return;
+
     const PartitionLossState& entry = found->second;
     api::PartitionRow& row = topic.partitions[index];
     row.high_watermark = row.log_end_offset = entry.committed;
     row.lost = entry.lost;
     // If the folder was restored from an older backup, the saved epoch is too high ever to be reported.
     topic.evidence[index].committed = {std::min(entry.leader_epoch, first.leader_epoch), entry.committed};
+
     previous_run_.erase(found);
 }
 
@@ -364,6 +388,7 @@ std::string ClusterStateAggregator::topic_name(const base::TopicId& id) const {
 
 api::Batch ClusterStateAggregator::rows() const {
     const std::lock_guard lock(mutex_);
+
     api::Batch batch;
     batch.full = true;
     for (const auto& [name, row] : azs_) batch.azs.push_back(row);
@@ -371,6 +396,7 @@ api::Batch ClusterStateAggregator::rows() const {
     for (const auto& [id, row] : controllers_) batch.controllers.push_back(row);
     for (const auto& [key, row] : links_) batch.links.push_back(row);
     for (const auto& [id, row] : groups_) batch.groups.push_back(row);
+
     for (const auto& [name, topic] : topics_) {
         batch.topics.push_back(topic.row);
         batch.partitions.insert(batch.partitions.end(), topic.partitions.begin(), topic.partitions.end());
@@ -394,17 +420,22 @@ ClusterStateAggregator::StateChange ClusterStateAggregator::update_state(Broker&
     const api::NodeState state = fenced        ? api::NodeState::fenced
                                  : unconfirmed ? api::NodeState::online
                                                : broker.reported_state;
+
     if (broker.row.state == state) return {};
+
     const api::NodeState before = broker.row.state;
     broker.row.state = state;
     broker.row.state_since_ms = clock_.wall_ms();
+
     auto reason = api::StateReason::unknown;
     if (state == api::NodeState::starting) reason = api::StateReason::started;
     if (state == api::NodeState::online) reason = api::StateReason::caught_up;
     if (state == api::NodeState::stopping) reason = api::StateReason::shutting_down;
     if (fenced) reason = broker.fencing_report.reason;
+
     broker.row.state_reason = reason;
     broker.row.session_ms = fenced ? broker.fencing_report.session_ms : 0;
+
     // A starting broker is always fenced until it has caught up, so that is not an event.
     if (before == api::NodeState::starting && state == api::NodeState::fenced) return {};
     return api::BrokerStateChanged{broker.row.id, state, reason, broker.row.session_ms};
@@ -414,13 +445,16 @@ ClusterStateAggregator::StateChange
 ClusterStateAggregator::apply_fencing(Broker& broker, const node::BrokerStatusReport& report) {
     const bool fenced = report.state == api::NodeState::fenced;
     const bool newly_fenced = fenced && !broker.fenced;
+
     broker.fenced = fenced;
     if (newly_fenced) broker.fencing_report = report;
     // Its heartbeats arrived, so it requested fencing itself because it cannot write.
     if (newly_fenced && report.reason == api::StateReason::unknown && broker.row.disk == api::DiskState::full)
         broker.fencing_report.reason = api::StateReason::disk_full;
+
     const StateChange change = update_state(broker);
     if (change || !newly_fenced || report.reason == api::StateReason::unknown) return change;
+
     // The broker is already known to be down, but the event explains why its leaders move now.
     return api::BrokerStateChanged{broker.row.id, report.state, report.reason, report.session_ms};
 }
@@ -432,10 +466,12 @@ void ClusterStateAggregator::emit_change(const StateChange& change) {
 void ClusterStateAggregator::broker(const node::BrokerReport& report) {
     StateChange change;
     std::vector<api::RecordsLost> lost;
+
     {
         const std::lock_guard lock(mutex_);
         const auto found = brokers_.find(report.id);
         if (found == brokers_.end()) return; // removed meanwhile
+
         Broker& broker = found->second;
         api::BrokerRow& row = broker.row;
         // The control thread reports the end of a shutdown, because it knows the cause.
@@ -443,6 +479,7 @@ void ClusterStateAggregator::broker(const node::BrokerReport& report) {
             broker.reported_state == api::NodeState::stopping && report.state == api::NodeState::offline;
         if (!done) broker.reported_state = report.state;
         change = update_state(broker);
+
         broker.reported_leaders = report.leaders;
         broker.count_leaders();
         row.connections = report.connections;
@@ -456,6 +493,7 @@ void ClusterStateAggregator::broker(const node::BrokerReport& report) {
         row.bytes_out_rate = report.bytes_out_rate;
         row.records_in_rate = report.records_in_rate;
         row.clients = report.clients;
+
         feed_.put(row);
         publish_az(row.az);
 
@@ -464,16 +502,19 @@ void ClusterStateAggregator::broker(const node::BrokerReport& report) {
         std::set<std::string> touched;
         for (const auto& partition : report.partitions) apply_report(partition, report.state, touched, lost);
         for (const auto& name : touched) publish_topic(topics_.at(name));
+
         for (const auto& group : report.groups) apply_report(group);
         if (has_new_epochs) {
             for (auto& [id, group] : groups_)
                 if (check_commits(group)) feed_.put(group);
         }
     }
+
     for (api::RecordsLost& entry : lost) {
         entry.broker = report.id.value;
         event(std::move(entry));
     }
+
     if (!change) return;
     emit_change(change);
     notify_changed();
@@ -487,10 +528,12 @@ void ClusterStateAggregator::apply_report(const node::PartitionReport& report, a
     // A report may be older than the deletion (or re-creation) of its topic.
     if (found == topics_.end() || found->second.row.id != report.topic_id) return;
     if (index >= found->second.partitions.size()) return;
+
     Topic& topic = found->second;
     api::PartitionRow& row = topic.partitions[index];
     Committed& known = topic.evidence[index].committed;
     if (report.leader_epoch < known.epoch) return;
+
     // A broker that has just started may still lead in a stale epoch, so only an online leader can prove a
     // loss. A stopping leader reports its final high watermark.
     const bool ends = leader == api::NodeState::stopping || leader == api::NodeState::offline;
@@ -499,13 +542,16 @@ void ClusterStateAggregator::apply_report(const node::PartitionReport& report, a
         topic.evidence[index].in_sync_at_start.clear();
         if (auto entry = detect_lost_records(known, report)) {
             record_loss(row, *entry, clock_.wall_ms());
+
             losses_changed_ = true;
             lost.push_back(std::move(*entry));
             feed_.put(row);
         }
     }
+
     // A former leader's report counts for the committed offset, but does not update the row.
     if (report.leader_epoch < row.leader_epoch) return;
+
     topic.reports[index] = report;
     row.awaits_leader_report = false;
     row.log_start_offset = report.log_start_offset;
@@ -513,6 +559,7 @@ void ClusterStateAggregator::apply_report(const node::PartitionReport& report, a
     row.high_watermark = std::max(report.high_watermark, std::min(known.end, report.log_end_offset));
     row.last_stable_offset =
         report.last_stable_offset == report.high_watermark ? row.high_watermark : report.last_stable_offset;
+
     row.log_end_offset = report.log_end_offset;
     row.size = report.size;
     row.bytes_in_rate = report.bytes_in_rate;
@@ -521,6 +568,7 @@ void ClusterStateAggregator::apply_report(const node::PartitionReport& report, a
     row.unreadable = report.unreadable;
     row.remote = report.remote;
     row.observed_ms = clock_.wall_ms();
+
     feed_.put(row);
     touched.insert(report.topic);
 }
@@ -530,12 +578,16 @@ void ClusterStateAggregator::apply_report(api::ReplicaTruncated& cut) {
     const auto found = topics_.find(cut.topic);
     const auto index = static_cast<std::size_t>(cut.partition);
     if (found == topics_.end() || index >= found->second.partitions.size()) return;
+
     api::PartitionRow& row = found->second.partitions[index];
     LossEvidence& evidence = found->second.evidence[index];
+
     const api::ReplicaTruncated lost = without_unacknowledged(cut, evidence.handover);
     cut.planned = lost.planned;
     if (!record_truncation(row, evidence.committed, evidence.last_cut, lost, clock_.wall_ms())) return;
+
     losses_changed_ = true;
+
     feed_.put(row);
 }
 
@@ -545,8 +597,10 @@ void ClusterStateAggregator::handed_over(const node::HandoverReport& report) {
     const auto index = static_cast<std::size_t>(report.partition);
     if (found == topics_.end() || found->second.row.id != report.topic_id) return;
     if (index >= found->second.partitions.size()) return;
+
     api::PartitionRow& row = found->second.partitions[index];
     if (!record_handover(row, found->second.evidence[index], report)) return;
+
     losses_changed_ = true;
     feed_.put(row);
 }
@@ -556,11 +610,13 @@ bool ClusterStateAggregator::resumes_after_crash(const api::PartitionKey& key, b
     const auto found = topics_.find(key.topic);
     const auto index = static_cast<std::size_t>(key.partition);
     if (found == topics_.end() || index >= found->second.partitions.size()) return false;
+
     const std::vector<std::int32_t>& in_sync = found->second.evidence[index].in_sync_at_start;
     const auto runs = [this](std::int32_t id) {
         const auto other = brokers_.find(base::BrokerId(id));
         return other != brokers_.end() && other->second.reported_state != api::NodeState::offline;
     };
+
     return api::contains(in_sync, broker.value) &&
            !events_.conditions().emptied_brokers.contains(broker.value) && std::ranges::all_of(in_sync, runs);
 }
@@ -573,6 +629,7 @@ void ClusterStateAggregator::publish_topic(Topic& topic) {
 void ClusterStateAggregator::publish_az(const std::string& name) {
     const auto found = azs_.find(name);
     if (found == azs_.end()) return;
+
     api::AzRow& row = found->second;
     row.bytes_in_rate = row.bytes_out_rate = 0;
     for (const auto& [id, broker] : brokers_) {
@@ -580,6 +637,7 @@ void ClusterStateAggregator::publish_az(const std::string& name) {
         row.bytes_in_rate += broker.row.bytes_in_rate;
         row.bytes_out_rate += broker.row.bytes_out_rate;
     }
+
     feed_.put(row);
 }
 
@@ -588,6 +646,7 @@ void ClusterStateAggregator::controller(const node::ControllerReport& report) {
         const std::lock_guard lock(mutex_);
         const auto found = controllers_.find(report.id);
         if (found == controllers_.end()) return;
+
         api::ControllerRow& row = found->second;
         if (row.state != report.state) row.state_since_ms = clock_.wall_ms();
         row.state = report.state;
@@ -596,8 +655,10 @@ void ClusterStateAggregator::controller(const node::ControllerReport& report) {
         row.log_end_offset = report.log_end_offset;
         row.high_watermark = report.high_watermark;
         row.role = report.role;
+
         feed_.put(row);
     }
+
     notify_changed();
 }
 
@@ -606,31 +667,38 @@ void ClusterStateAggregator::metadata(const node::MetadataReport& report) {
     {
         const std::lock_guard lock(mutex_);
         if (report.authorization) authorization_ = report.authorization;
+
         if (report.has_all_users) users_.clear();
         for (const auto& [name, credentials] : report.users) {
             users_.erase(name);
             if (!credentials.empty()) users_.emplace(name, credentials);
         }
+
         for (const auto& [name, id] : report.gone) {
             const auto found = topics_.find(name);
             if (found == topics_.end() || found->second.row.id != id) continue;
+
             count_replicas(found->second, -1);
             for (const auto& partition : found->second.partitions) feed_.remove(partition.key);
             feed_.remove(api::TopicKey{name});
             topic_names_.erase(id);
             topics_.erase(found);
         }
+
         for (const auto& topic : report.topics) apply_report(topic);
+
         for (const auto& standing : report.brokers) {
             const auto found = brokers_.find(standing.id);
             if (found == brokers_.end()) continue;
             changes.push_back(apply_fencing(found->second, standing));
         }
+
         for (auto& [id, broker] : brokers_) {
             broker.count_leaders();
             feed_.put(broker.row);
         }
     }
+
     for (const auto& change : changes) emit_change(change);
     notify_changed();
 }
@@ -638,26 +706,32 @@ void ClusterStateAggregator::metadata(const node::MetadataReport& report) {
 void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
     Topic& topic = topics_[report.name];
     count_replicas(topic, -1);
+
     if (topic.row.id != report.id) topic = {};
     topic_names_[report.id] = report.name;
     update_topic_row(report, topic.row);
+
     const std::size_t known = topic.partitions.size();
     topic.partitions.resize(report.partitions.size());
     topic.reports.resize(report.partitions.size());
     topic.evidence.resize(report.partitions.size());
+
     for (std::size_t i = 0; i < report.partitions.size(); ++i) {
         api::PartitionRow& row = topic.partitions[i];
         const auto& partition = report.partitions[i];
         if (i >= known) restore_partition(topic, i, partition);
+
         // A former leader that leads again can acknowledge new records at the offsets that were in flight.
         node::HandoverReport& handover = topic.evidence[i].handover;
         if (partition.leader == handover.broker && partition.leader_epoch >= handover.leader_epoch)
             handover = {};
+
         row.key = {report.name, static_cast<std::int32_t>(i)};
         row.leader = partition.leader;
         if (row.leader < 0) topic.reports[i].bytes_in_rate = topic.reports[i].records_in_rate = 0;
         row.bytes_in_rate = topic.reports[i].bytes_in_rate;
         if (row.leader < 0 && row.remote) row.remote->fetch_bytes_rate = 0;
+
         row.leader_epoch = partition.leader_epoch;
         row.replicas = partition.replicas;
         row.isr = partition.isr;
@@ -666,10 +740,13 @@ void ClusterStateAggregator::apply_report(const node::TopicReport& report) {
         row.removing = partition.removing;
         row.eligible = partition.eligible;
         row.min_insync_replicas = report.min_insync_replicas;
+
         row.awaits_leader_report = topic.reports[i].leader_epoch < row.leader_epoch;
         row.offsets_unknown = row.size_unknown = row.leader < 0 && topic.reports[i].topic.empty();
+
         feed_.put(row);
     }
+
     count_replicas(topic, 1);
     publish_topic(topic);
 }

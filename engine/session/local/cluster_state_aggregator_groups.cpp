@@ -33,12 +33,14 @@ void ClusterStateAggregator::apply_report(const node::GroupReport& report) {
         if (groups_.erase(report.id) > 0) feed_.remove(api::GroupKey{report.id});
         return;
     }
+
     api::GroupRow row{report.id, report.state, static_cast<std::int32_t>(report.members.size()), {}};
     for (const auto& entry : report.partitions) {
         if (entry.committed >= 0)
             row.offsets.push_back({entry.topic, entry.partition, entry.committed, entry.leader_epoch});
     }
     check_commits(row);
+
     groups_[row.id] = row;
     feed_.put(std::move(row));
 }

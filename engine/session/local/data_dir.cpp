@@ -31,12 +31,15 @@ base::Result<> DataDir::prepare() {
             return base::Error(base::ErrorCategory::io,
                                "Cannot create a temporary folder. Specify a data folder for the cluster.");
         }
+
         path_ = name;
         return {};
     }
+
     std::error_code error;
     const fs::path absolute = fs::absolute(path_, error);
     if (!error) path_ = absolute;
+
     const auto made = disk_.make_folder(path_);
     if (made) platform::restrict_to_owner(path_);
     return made;
@@ -66,15 +69,18 @@ base::Result<std::optional<base::Uuid>> DataDir::cluster_id() const {
     std::optional<base::Uuid> found;
     const auto entries = disk_.list(path_);
     if (!entries) return entries.error();
+
     for (const auto& entry : *entries) {
         const fs::path file = path_ / entry.name / meta_file;
         if (!entry.directory || !disk_.exists(file)) continue;
         const auto content = platform::read_file(disk_, file);
         if (!content) return content.error();
+
         const std::string_view text = base::as_text(*content);
         constexpr std::string_view key = "cluster.id=";
         const auto at = text.find(key);
         if (at == std::string_view::npos) continue;
+
         const auto id = base::Uuid::parse(text.substr(at + key.size(), 22));
         if (!id || (found && *found != *id)) {
             return base::Error(
@@ -85,6 +91,7 @@ base::Result<std::optional<base::Uuid>> DataDir::cluster_id() const {
         }
         found = id;
     }
+
     return found;
 }
 
@@ -115,6 +122,7 @@ std::size_t DataDir::controller_folders() const {
 base::Result<std::size_t> DataDir::controllers() const {
     const auto list = load_node_list(disk_, path_);
     if (!list) return controller_folders(); // The folder is new, or the list will be rewritten.
+
     std::size_t known = 0;
     std::vector<std::string> missing;
     for (const NodeList::Node& node : list->nodes) {
@@ -122,6 +130,7 @@ base::Result<std::size_t> DataDir::controllers() const {
         ++known;
         if (!has_node(node.name)) missing.push_back(node.name);
     }
+
     if (missing.empty() || 2 * missing.size() < known || !had_metadata()) return known;
     return base::Error(
         base::ErrorCategory::io,

@@ -36,8 +36,10 @@ struct EmbeddedCluster::Services {
                             &tiered_storage, &remote_segments, &workload, &default_port};
         for (const Extension& extension : base::extensions<Extension>()) extension.add_services(features);
         cluster.services.insert(cluster.services.end(), {&access, &history, &ipc});
+
         lifecycle.register_commands(cluster.commands);
         for (ClusterService* service : cluster.services) service->register_commands(cluster.commands);
+
         cluster.row.capabilities = router::capabilities_of(cluster.commands);
         lifecycle.publish_initial_state();
     }
@@ -89,6 +91,7 @@ EmbeddedCluster::~EmbeddedCluster() {
         services->shutting_down = true;
         services->lifecycle.stop();
     });
+
     stopped.wait();
     services_->cluster.control.stop();
 }

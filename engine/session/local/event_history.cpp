@@ -81,9 +81,11 @@ bool has_valid_enums(const T& value) {
 /// Rejects extreme values, because the file is untrusted and readers do arithmetic on these numbers.
 bool is_plausible_event(const api::Event& event, std::int64_t now_ms) {
     constexpr std::int64_t max_clock_skew_ms = 24 * 3'600'000, max_amount = std::int64_t{1} << 40;
+
     if (event.time_ms < now_ms - EventHistory::max_age_ms || event.time_ms > now_ms + max_clock_skew_ms)
         return false;
     if (!std::visit([](const auto& body) { return has_valid_enums(body); }, event.body)) return false;
+
     const auto in_range = [](std::int64_t value) { return value > -max_amount && value < max_amount; };
     if (const auto* rebalance = std::get_if<api::GroupRebalanced>(&event.body))
         return in_range(rebalance->pause_ms);
@@ -100,15 +102,18 @@ EventHistory EventHistory::parse(std::string_view bytes, std::int64_t now_ms) {
     const std::string signature = history_signature();
     if (!bytes.starts_with(signature)) return history;
     bytes.remove_prefix(signature.size());
+
     for (HistoryEntryHeader header; bytes.size() >= sizeof header; bytes.remove_prefix(header.size)) {
         std::memcpy(&header, bytes.data(), sizeof header);
         bytes.remove_prefix(sizeof header);
         if (header.size > std::min(bytes.size(), max_bytes)) break;
+
         const std::string_view encoded = bytes.substr(0, header.size);
         api::Event event;
         if (base::crc32c(base::as_bytes(encoded)) != header.crc || !ipc::decode(encoded, event)) break;
         if (is_plausible_event(event, now_ms)) history.add(event);
     }
+
     return history;
 }
 

@@ -53,6 +53,7 @@ void EventHistoryFile::flush() {
     const std::string bytes = std::exchange(queued_, {});
     const bool replaces = std::exchange(replace_pending_, false);
     lock.unlock();
+
     // A failed append may have left a partial entry, and nothing after that could be read.
     if (bytes.empty() || (failed_ && !replaces)) return;
     const auto written =

@@ -33,6 +33,7 @@ std::string denying_rule(const api::AccessRefused& denial) {
                            api::kafka_name(pattern.kind), pattern.name, api::kafka_name(pattern.pattern),
                            principal, host, api::kafka_name(operation));
     }
+
     switch (denial.cause) {
     case api::RefusalCause::acl_missing:
         return "DefaultDeny";

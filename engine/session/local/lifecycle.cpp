@@ -62,12 +62,14 @@ void Lifecycle::start(api::RequestId request_id, const api::StartCluster& comman
         return cluster_.responder.fail(request_id, base::ErrorCategory::aborted,
                                        "The cluster is still stopping. Start it again in a moment.");
     }
+
     start_requests_.push_back(request_id);
     if (state == api::ClusterState::starting) return;
     platform::raise_file_limit();
     keep_freed_memory();
     planner_.reset(command.new_addresses);
     findings_reported_ = false;
+
     set_state(api::ClusterState::starting);
     attempt_start();
 }
@@ -86,8 +88,10 @@ base::Result<> Lifecycle::prepare() {
     cluster_.row.data_dir = cluster_.data_dir.path().string();
     if (!planner_.is_loaded())
         if (const auto loaded = lock_and_load(); !loaded) return loaded;
+
     const auto stored_id = cluster_.data_dir.cluster_id();
     if (!stored_id) return stored_id.error();
+
     auto rng = base::Rng::from_system();
     const std::optional<base::Uuid>& wanted_id = cluster_.options.cluster_id;
     cluster_.cluster_id = stored_id->value_or(wanted_id.value_or(base::Uuid::random(rng)));
@@ -97,10 +101,12 @@ base::Result<> Lifecycle::prepare() {
                                        cluster_.row.data_dir, cluster_.cluster_id.text(), wanted_id->text()));
     }
     cluster_.row.cluster_id = cluster_.cluster_id.text();
+
     if (const auto planned = planner_.plan(); !planned) return planned;
     for (ClusterService* service : cluster_.services)
         if (const auto prepared = service->prepare(); !prepared) return prepared;
     cluster_.publish_row();
+
     if (const auto& taken = cluster_.addresses.occupied_endpoint) {
         return base::Error(base::ErrorCategory::network,
                            fmt::format("{} belongs to this cluster, and another program listens there. Stop "
@@ -108,6 +114,7 @@ base::Result<> Lifecycle::prepare() {
                                        taken->text()));
     }
     planner_.mark_addresses_in_use();
+
     std::vector<std::string> azs;
     for (const api::AzLayout& az : cluster_.layout.azs) azs.push_back(az.name);
     cluster_.fleet.emplace(
@@ -132,8 +139,10 @@ void Lifecycle::run_step(const std::vector<NodeHost*>& nodes, Fleet::Operation o
     step_in_progress_ = true;
     cluster_.fleet->run_on_each(nodes, operation, [this, next](const base::Result<>& result) {
         step_in_progress_ = false;
+
         if (!result && !failure_) failure_ = result.error();
         if (!failure_) return (this->*next)();
+
         retrying_ = next == &Lifecycle::await_online && planner_.retry_with_other_addresses(*failure_);
         if (retrying_) return tear_down();
         fail(*failure_);
@@ -146,6 +155,7 @@ void Lifecycle::open_other_nodes() {
         if (cluster_.layout.tiered_storage) return fail(saved.error());
         base::log::warn("cluster", "{}", saved.error().detail);
     }
+
     if (!findings_reported_) report_ineffective_configs(cluster_, cluster_.layout.broker_config);
     if (!std::exchange(findings_reported_, true)) {
         for (const api::Finding& finding : cluster_.row.findings) {
@@ -153,7 +163,9 @@ void Lifecycle::open_other_nodes() {
             cluster_.state.event(api::StartupFindingReported{finding});
         }
     }
+
     for (ClusterService* service : cluster_.services) service->on_opened();
+
     std::vector<NodeHost*> others = cluster_.fleet->all();
     std::erase(others, cluster_.fleet->controllers().front());
     run_step(others, &NodeHost::open, &Lifecycle::start_nodes);
@@ -171,8 +183,10 @@ void Lifecycle::await_online() {
             return cluster_.state.online(node->ref());
         });
     };
+
     cluster_.waits.until(all_online, no_timeout, [this](bool online) {
         if (!online) return;
+
         // After an unclean shutdown, leaders are elected one round of heartbeats later (decision 0047).
         const auto all_have_leaders = [this] { return !cluster_.state.has_offline_partitions(); };
         cluster_.waits.until(all_have_leaders, std::chrono::seconds(2), [this](bool) {
@@ -183,14 +197,17 @@ void Lifecycle::await_online() {
 
 void Lifecycle::start_services() {
     for (ClusterService* service : cluster_.services) service->start();
+
     const auto is_cancelled = [this] {
         return failure_ || cluster_.row.state != api::ClusterState::starting;
     };
+
     const auto finish = [this, is_cancelled](const base::Result<>& applied) {
         if (is_cancelled()) return;
         if (!applied) return fail(applied.error());
         finish_start();
     };
+
     restore_replaced_quotas(cluster_, quota_values(document_.quotas()), [this, is_cancelled, finish] {
         if (!is_cancelled()) document_.apply(finish);
     });
@@ -221,16 +238,19 @@ void Lifecycle::fail(const base::Error& error) {
 void Lifecycle::stop() {
     if (cluster_.row.state == api::ClusterState::stopping) return;
     if (!cluster_.fleet) return finish_stop();
+
     if (std::exchange(retrying_, false)) { // The teardown for the retry is in progress already.
         failure_ = base::Error(ErrorCode::none, {});
         return set_state(api::ClusterState::stopping);
     }
+
     if (cluster_.row.state == api::ClusterState::starting) {
         // A failed or cancelled start tears down by itself, and finish_stop() then responds to this request.
         if (failure_) return;
         failure_ = base::Error(ErrorCode::none, {});
         if (step_in_progress_) return; // The step tears down when it has finished.
     }
+
     set_state(api::ClusterState::stopping);
     tear_down();
 }
@@ -264,21 +284,27 @@ void Lifecycle::finish_stop() {
         cluster_.faults.clear_all();
         cluster_.state.mark_all_offline();
     }
+
     for (ClusterService* service : reversed(cluster_.services)) service->on_stopped();
     planner_.release_addresses();
     if (std::exchange(retrying_, false)) return attempt_start();
+
     const bool failed = failure_ && failure_->code != ErrorCode::none;
     const base::Error start_error = failed ? *failure_ : cluster_stopped();
+
     if (!failed) cluster_.data_dir.remove_if_temporary();
     data_dir_lock_ = {};
     cluster_.clear_addresses();
+
     cluster_.row.addresses_taken = start_error.is(base::ErrorCategory::network);
     set_state(failed ? api::ClusterState::failed : api::ClusterState::stopped,
               failed ? start_error.detail : "");
+
     for (const api::RequestId request_id : std::exchange(start_requests_, {}))
         cluster_.responder.fail(request_id, start_error);
     for (const api::RequestId request_id : std::exchange(stop_requests_, {}))
         cluster_.responder.respond(request_id, api::Done{});
+
     failure_.reset();
     stop_step_.reset();
     on_stopped_();

@@ -20,9 +20,11 @@ std::int32_t OverloadDetector::sample(base::Instant now, base::Duration stalled)
         stall_percentages_.back() =
             static_cast<std::int32_t>(std::min<std::int64_t>(100 * lost / (now - *previous), 100));
     }
+
     auto sorted = stall_percentages_;
     std::ranges::sort(sorted);
     const std::int32_t median = sorted[sorted.size() / 2];
+
     overloaded_ = median >= (overloaded_ ? overload_ends_percent : overload_begins_percent);
     return overloaded_ ? median / 10 * 10 : 0;
 }

@@ -10,6 +10,7 @@ void RecentEvents::add(const api::Event& event) {
         events_.pop_front();
         ++first_;
     }
+
     if (const auto* it = std::get_if<api::FaultStarted>(&event.body)) {
         if (it->fault.kind == api::FaultKind::link) conditions_.link_faults[it->fault.key] = it->fault;
         if (it->fault.kind == api::FaultKind::volume_lost)
@@ -17,6 +18,7 @@ void RecentEvents::add(const api::Event& event) {
     }
     if (const auto* it = std::get_if<api::FaultLifted>(&event.body))
         conditions_.link_faults.erase(it->fault.key);
+
     if (const auto* it = std::get_if<api::MaintenanceChanged>(&event.body)) {
         conditions_.maintenance = api::MaintenanceProgress{.broker = it->broker.value_or(0)};
         if (it->step == api::MaintenanceStep::finished || it->step == api::MaintenanceStep::stopped)

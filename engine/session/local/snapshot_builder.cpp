@@ -12,6 +12,7 @@ SnapshotBuilder::SnapshotBuilder(api::RowStore nodes) : nodes_(std::move(nodes))
         snapshot_.controller_is_active |= row.active && !row.frozen;
     for (const auto& [name, row] : nodes_.azs)
         if (row.cut) snapshot_.cut_azs.push_back(name);
+
     for (const auto& [key, row] : nodes_.brokers) {
         snapshot_.brokers.push_back(row);
         if (reach_.is_reachable(row.id)) continue;
@@ -23,13 +24,16 @@ SnapshotBuilder::SnapshotBuilder(api::RowStore nodes) : nodes_(std::move(nodes))
 void SnapshotBuilder::add_topic(const std::string& name, const std::vector<api::PartitionRow>& partitions) {
     ++snapshot_.topics;
     topics_[name] = &partitions;
+
     for (const api::PartitionRow& row : partitions) {
         ++snapshot_.partitions;
         snapshot_.offline += row.leader < 0;
         snapshot_.non_preferred_leaders += row.leader >= 0 && row.leader != row.replicas.front();
         if (!row.adding.empty() || !row.removing.empty()) ++snapshot_.reassigning[row.leader];
+
         const api::PartitionState state = api::state_of(row, reach_);
         if (state != api::PartitionState::offline && state != api::PartitionState::writes_wait) continue;
+
         metrics::TopicOutage& outage = snapshot_.outages[name];
         ++(state == api::PartitionState::offline ? outage.offline : outage.writes_wait);
         if (outage.broker < 0) name_cause(outage, row);

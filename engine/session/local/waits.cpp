@@ -29,6 +29,7 @@ void Waits::close() {
 
 void Waits::check() {
     const base::Instant now = control_.liveness_time();
+
     std::vector<std::pair<std::function<void(bool)>, bool>> over;
     for (auto it = waits_.begin(); it != waits_.end();) {
         const bool holds = it->condition();
@@ -36,9 +37,11 @@ void Waits::check() {
             ++it;
             continue;
         }
+
         over.emplace_back(std::move(it->done), holds);
         it = waits_.erase(it);
     }
+
     arm_timer();
     for (const auto& [done, holds] : over) done(holds);
 }

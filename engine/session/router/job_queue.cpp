@@ -38,6 +38,7 @@ private:
 
     void work(const std::stop_token& stop) {
         platform::set_thread_name(queue_.thread_name_);
+
         std::unique_lock lock(mutex_);
         while (has_task_.wait(lock, stop, [this] { return next() != waiting_.end(); }) &&
                !stop.stop_requested()) {
@@ -45,10 +46,12 @@ private:
             const Task task = std::move(entry->task);
             const auto key = running_keys_.insert(std::move(entry->key));
             waiting_.erase(entry);
+
             lock.unlock();
             queue_.loop_.post([stop, done = task(stop)] {
                 if (!stop.stop_requested()) done(); // Otherwise the service may be gone.
             });
+
             lock.lock();
             running_keys_.erase(key);
         }
@@ -79,6 +82,7 @@ void JobQueue::run(api::RequestId request_id, Job job, std::string key) {
         return responder_.fail(request_id, base::ErrorCategory::timed_out,
                                "Too many requests are waiting for the server. Try again later.");
     }
+
     Task task = [this, request_id, work = std::move(job),
                  cancelled = unfinished_[request_id]](const std::stop_token& closed) mutable {
         const std::stop_callback on_closed(closed, [&] { cancelled.request_stop(); });
@@ -87,6 +91,7 @@ void JobQueue::run(api::RequestId request_id, Job job, std::string key) {
             responder_.respond(request_id, std::move(body));
         };
     };
+
     post(std::move(task), std::move(key));
 }
 

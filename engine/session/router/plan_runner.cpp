@@ -22,14 +22,17 @@ std::optional<api::RequestId> PlanRunner::cancel(api::RequestId request_id) {
 void PlanRunner::advance(api::RequestId request_id, api::ResponseBody last) {
     const auto found = runs_.find(request_id);
     if (found == runs_.end()) return;
+
     Run& run = found->second;
     const auto* plan = last.get_if<api::PlanResponse>();
     if (plan) run.result.changes.insert(run.result.changes.end(), plan->changes.begin(), plan->changes.end());
+
     if (!plan || run.stages.empty()) {
         if (plan) last = std::move(run.result);
         runs_.erase(found);
         return responder_.respond(request_id, std::move(last));
     }
+
     const Stage stage = std::move(run.stages.front());
     run.stages.pop_front();
     run.current = responder_.request_with_callback(std::bind_front(&PlanRunner::advance, this, request_id));

@@ -23,17 +23,21 @@ base::Result<> check_applicable(const api::PlanResponse& plan, const api::ApplyR
 void ResourceExtension::register_commands(CommandRouter& router) {
     using Next = const CommandRouter::Handler&;
     router_ = &router;
+
     router.decorate<api::DumpResources>({}, [this](api::RequestId id, api::DumpResources command, Next next) {
         next(responder_.request_with_callback(std::bind_front(&ResourceExtension::extend_dump, this, id)),
              command);
     });
+
     router.decorate<api::PlanResources>({}, [this](api::RequestId id, api::PlanResources command, Next next) {
         start({id, {std::move(command.resources), command.prune}, false, next});
     });
+
     router.decorate<api::ApplyResources>({},
                                          [this](api::RequestId id, api::ApplyResources command, Next next) {
                                              start({id, std::move(command), true, next});
                                          });
+
     router.decorate<api::CancelScan>({}, [this](api::RequestId id, api::CancelScan command, Next next) {
         command.scan = runner_.cancel(command.scan).value_or(command.scan);
         next(id, command);
@@ -68,17 +72,20 @@ void ResourceExtension::plan_own_steps(const RunPtr& run, api::RequestId stage) 
 void ResourceExtension::schedule_own_steps(const RunPtr& run, api::RequestId stage,
                                            const base::Result<Plan>& planned) {
     if (!planned) return responder_.fail(stage, planned.error());
+
     api::ClusterResources& resources = run->command.resources;
     std::ranges::copy(planned->retained_topics, std::back_inserter(resources.retained_topics));
     std::ranges::sort(resources.retained_topics);
     if (planned->takes_pipelines)
         resources.functions = resources.mappings = resources.firehose = std::nullopt;
+
     api::PlanResponse own;
     for (const Step& step : planned->steps) {
         own.changes.push_back(step.change);
         if (run->applies && step.change.action != api::ResourceChange::Action::keep)
             runner_.append(run->request_id, std::bind_front(&ResourceExtension::carry_out, this, step));
     }
+
     if (!run->applies)
         runner_.append(run->request_id, [this, own](api::RequestId last) { responder_.respond(last, own); });
     else if (const auto applicable = check_applicable(own, run->command); !applicable)

@@ -37,6 +37,7 @@ def _run_scenario(scenario: str | os.PathLike[str], command: Sequence[object], a
     __tracebackhide__ = True  # pytest then shows the summary without this source.
     if isinstance(command, str) or isinstance(args, str):
         raise TypeError("command and args are lists, as in ['python3', 'billing.py'].")
+
     options = {'report': f'scenario-report/{Path(scenario).stem}-{uuid.uuid4().hex[:8]}', **options}
     with subprocess.Popen([executable(), 'scenario', 'run', os.fspath(scenario), *_flags(**options), *args, '--', *map(str, command)],
                           env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, errors='replace') as process:
@@ -44,6 +45,7 @@ def _run_scenario(scenario: str | os.PathLike[str], command: Sequence[object], a
             summary = process.communicate()[0]
         finally:
             process.terminate()  # After an interrupt, SIGKILL would not let it heal the faults.
+
     if process.returncode == 1:
         raise AssertionError(summary)
     if process.returncode != 0:
@@ -71,13 +73,16 @@ class Cluster:
                  schema_registry: bool = False, aws: bool = False, aws_identity: str | None = None, args: Sequence[str] = ()) -> None:
         if any(isinstance(value, str) for value in (topics, listeners, args)):
             raise TypeError("topics, listeners and args are lists, as in topics=['orders:6'].")
+
         options = _flags(preset=preset, file=file, listeners=','.join(listeners) or None, schema_registry=schema_registry,
                          aws=aws, aws_identity=aws_identity)
         self._program = executable()
         self._stderr = tempfile.TemporaryFile('a+', errors='replace')
+
         # In a session of its own, the cluster survives a Ctrl+C that is meant for a debugger.
         self._process = subprocess.Popen([self._program, 'run', *options, *(f'--topic={topic}' for topic in topics), *_config_flags(config), *args],
                                          stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=self._stderr, start_new_session=True)
+
         try:
             assert self._process.stdout
             line = self._process.stdout.readline()
@@ -86,6 +91,7 @@ class Cluster:
         except BaseException:
             self.close()
             raise
+
         self.info: dict[str, Any] = json.loads(line)
         """The JSON line of `ripariumctl run`."""
         self.bootstrap_servers: str = self.info['bootstrap']

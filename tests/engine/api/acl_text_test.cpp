@@ -31,10 +31,12 @@ private slots:
         const auto lint = [](const char* topic, const char* principal, const char* host) {
             return api::lint_acl({{api::ResourceKind::topic, topic}, principal, host});
         };
+
         for (const char* host : {"*", "127.0.0.1", "0:0:0:0:0:0:0:1"})
             QCOMPARE(lint("*", "User:bob", host), api::AclLintWarning::none);
         for (const char* host : {"localhost", "127.0.0.0/8", "127.0.0.1:9092", "127.000.0.1", "127.1"})
             QCOMPARE(lint("a", "User:bob", host), api::AclLintWarning::host_not_an_address);
+
         QCOMPARE(lint("a", "user:bob", "*"), api::AclLintWarning::principal_type);
         QCOMPARE(lint("a", "User:CN=a, O=b", "*"), api::AclLintWarning::space_in_subject);
         QCOMPARE(lint("a", "User:CN=a\\, b", "*"), api::AclLintWarning::none);
@@ -51,6 +53,7 @@ private slots:
             "patternType=LITERAL)`: \n"
             " \t(principal=User:alice, host=*, operation=WRITE, permissionType=ALLOW)\n"
             "\t(principal=User:alice, host=*, operation=DESCRIBE, permissionType=DENY) \n\n");
+
         QVERIFY(parsed);
         QCOMPARE(parsed->size(), std::size_t{2});
         QCOMPARE((*parsed)[0].resource.kind, api::ResourceKind::transactional_id);
@@ -64,11 +67,13 @@ private slots:
             "ResourcePattern(resourceType=TOPIC, name=t, patternType=LITERAL)\n"
             "(principal=User:a, host=*, operation=COOK, permissionType=ALLOW)",
             "ResourcePattern(resourceType=TOPIC, name=t, patternType=LITERAL)\n(principal="};
+
         for (const char* text : texts) {
             const auto parsed = api::parse_acl_list(text);
             QVERIFY2(!parsed, text);
             QVERIFY2(parsed.error().detail.starts_with("Line "), text);
         }
+
         VERIFY_EMPTY(*api::parse_acl_list("nothing of the kind\n"));
     }
 };

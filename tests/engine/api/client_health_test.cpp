@@ -79,14 +79,18 @@ private slots:
             .topics = {{.topic = "orders", .success_age_s = 8, .unavailable = 2, .outage_s = 8, .az = "b"}}};
         QCOMPARE(judged(waiting), Judgement(ClientState::failing, ClientCause::no_response));
         QCOMPARE(health_of(waiting).az, "b");
+
         ClientEvidence client = waiting;
         client.topics[0].success_age_s = 0;
         QCOMPARE(judged(client), Judgement(ClientState::degraded, ClientCause::no_response));
+
         client.topics[0].success_age_s = 100;
         QCOMPARE(judged(client), is_healthy);
+
         client = waiting;
         client.topics[0].outage_s = 1;
         QCOMPARE(judged(client), is_healthy);
+
         client = waiting;
         client.left = true;
         client.connected = false;
@@ -98,19 +102,25 @@ private slots:
             .activity_age_s = 20, .stalls = {{.broker = 2, .az = "b", .age_s = 20, .carried_records = true}}};
         QCOMPARE(judged(waiting), is_failing);
         QCOMPARE(health_of(waiting).broker, 2);
+
         ClientEvidence client = waiting;
         client.activity_age_s = 0;
         QCOMPARE(judged(client), Judgement(ClientState::degraded, ClientCause::no_response));
+
         client = waiting;
         client.stalls[0].age_s = 1;
         QCOMPARE(judged(client), is_healthy);
+
         client = waiting;
         client.stalls[0].wait_age_s = 10;
         QCOMPARE(judged(client), is_healthy);
+
         client.stalls[0].in_metadata = true;
         QCOMPARE(judged(client), is_failing);
+
         client.connected = false;
         QCOMPARE(judged(client), is_failing);
+
         client.stalls[0].wait_age_s = 60;
         QCOMPARE(judged(client), is_disconnected);
     }
@@ -120,20 +130,25 @@ private slots:
         QCOMPARE(judged(consumer_with_lags(100, {9000, 9001, 9002, 9003})), is_healthy);
         QCOMPARE(judged(consumer_with_lags(100, {9000, 8000, 7000, 6000})), is_healthy);
         QCOMPARE(judged(consumer_with_lags(50'000, {0, 9000, 18'000, 27'000})), is_healthy);
+
         ClientEvidence client = consumer_with_lags(0, {500});
         client.groups[0].idle_s = 60;
         QCOMPARE(judged(client), Judgement(ClientState::degraded, ClientCause::lag_stalled));
+
         client.groups[0].lag = 3; // One transaction marker in each partition.
         QCOMPARE(judged(client), is_healthy);
     }
     void planned_work_explains_retries_but_not_throttling_or_a_failure() {
         ClientEvidence client{.misdirected = every_second};
         QCOMPARE(judged(client), Judgement(ClientState::degraded, ClientCause::retrying));
+
         client.planned = true;
         client.topics = {{"orders", true, 0, every_second, kafka::ErrorCode::not_enough_replicas}};
         QCOMPARE(judged(client), is_healthy);
+
         client.throttles = every_second;
         QCOMPARE(judged(client), Judgement(ClientState::degraded, ClientCause::throttled));
+
         client.topics[0].success_age_s = 9;
         QCOMPARE(judged(client), Judgement(ClientState::failing, ClientCause::errors));
     }
@@ -141,6 +156,7 @@ private slots:
         const RowStore rows = row_fixtures::three_azs();
         std::vector<Client> clients(30, Client{.health = {ClientState::degraded, ClientCause::throttled}});
         QCOMPARE(summary_of(rows, problems_of(rows, clients)).verdict, Verdict::healthy);
+
         clients.push_back({.name = {"shop"}, .health = {ClientState::failing, ClientCause::denied}});
         const std::vector<Problem> problems = problems_of(rows, clients);
         QCOMPARE(problems.size(), max_client_problems);

@@ -46,11 +46,13 @@ private slots:
     void a_steady_load_in_batches_gives_a_steady_forecast() {
         api::RowStore rows = two_empty_disks();
         add_written_topic(rows, "orders", {1}, 0);
+
         api::DiskForecaster forecaster;
         for (std::int64_t second = 0; second < 400; ++second) {
             // The load starts late, and has 1 byte/s on average.
             rows.partitions[{"orders", 0}].bytes_in_rate = second >= 100 && second % 3 == 0 ? 3 : 0;
             forecaster.sample(rows, {{"orders", 0}}, second * 1000);
+
             if (second < 130 || second % 7 != 0) continue;
             QCOMPARE_LT(std::abs(forecaster.forecast(rows, second * 1000).seconds - 1e6), 0.08e6);
         }
@@ -59,13 +61,16 @@ private slots:
         api::RowStore rows = two_empty_disks();
         add_written_topic(rows, "orders", {1}, 1);
         api::DiskForecaster forecaster;
+
         const auto write_from = [&](std::int64_t second, double rate) {
             rows.partitions[{"orders", 0}].bytes_in_rate = rate;
             forecaster.sample(rows, {{"orders", 0}}, second * 1000);
         };
+
         write_from(0, 1);
         write_from(1000, 10'000);
         QCOMPARE_LT(std::abs(forecaster.forecast(rows, 1'030'000).seconds - 100), 10);
+
         write_from(1030, 0);
         QCOMPARE(forecaster.forecast(rows, 1'040'000).outcome, DiskOutcome::fills);
         QCOMPARE(forecaster.forecast(rows, 1'091'000).outcome, DiskOutcome::idle);

@@ -49,10 +49,12 @@ private slots:
         api::Feed feed;
         int wakes = 0;
         feed.set_wake([&] { ++wakes; });
+
         feed.put(topic("a", 1));
         feed.put(topic("b", 1));
         feed.respond(1, api::Done{});
         QCOMPARE(wakes, 1);
+
         (void)feed.drain();
         feed.put(topic("a", 2));
         QCOMPARE(wakes, 2);
@@ -69,20 +71,24 @@ private slots:
         std::atomic<bool> inside{false};
         std::atomic<bool> release{false};
         std::atomic<bool> finished{false};
+
         feed.set_wake([&] {
             inside = true;
             inside.notify_all();
             release.wait(false);
             finished = true;
         });
+
         std::thread engine([&] { feed.put(topic("a", 1)); });
         inside.wait(false);
+
         std::thread releaser([&] {
             release = true;
             release.notify_all();
         });
         feed.set_wake({});
         QVERIFY(finished);
+
         engine.join();
         releaser.join();
     }

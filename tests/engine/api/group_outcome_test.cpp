@@ -16,11 +16,14 @@ struct GroupScenario {
         put(rows, "orders", 0, {1, 2, 3}, {1, 2, 3}, 1);
         put(rows, "orders", 1, {2, 3, 1}, {1, 2, 3}, 2);
         put(rows, "scratch", 0, {2}, {2}, 2, 1);
+
         rows.topics[{"__consumer_offsets"}].partitions = offsets_partitions;
         put(rows, "__consumer_offsets", base::partition_of_id("billing", offsets_partitions), {2, 3, 1},
             {1, 2, 3}, 2);
+
         billing.id = "billing";
         billing.offsets = {{"orders", 0, 7}, {"orders", 1, 8}};
+
         rows.azs["b"].name = "b";
         rows.azs["b"].subnet = "127.10.2.0/24";
     }
@@ -41,12 +44,14 @@ private slots:
     void the_coordinator_and_partition_leaders_move_to_another_broker() {
         GroupScenario scenario;
         const auto affected = scenario.after(az_b);
+
         QCOMPARE(affected.size(), std::size_t{1});
         QVERIFY(affected[0].coordinator_moves);
         QCOMPARE(affected[0].coordinator, 3);
         QCOMPARE(affected[0].moved, 1);
         QCOMPARE(affected[0].unread, 0);
         QCOMPARE(affected[0].partitions, 2);
+
         VERIFY_EMPTY(scenario.after({.kind = LossKind::node, .az = {}, .node = broker(3)}));
     }
     void partitions_without_a_leader_are_counted() {

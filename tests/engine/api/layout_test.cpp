@@ -58,10 +58,12 @@ private slots:
         layout.azs[1].brokers.clear();
         layout.azs[2].brokers[0].id = 1;
         layout.azs[0].brokers[0].storage_bytes = 5;
+
         const auto problems = api::problems_of(layout);
         const auto has = [&](const std::string& path) {
             return std::ranges::any_of(problems, [&](const auto& problem) { return problem.path == path; });
         };
+
         QVERIFY(has("name"));
         QVERIFY(has("azs[1].brokers"));
         QVERIFY(has("azs[2].brokers[0].id"));

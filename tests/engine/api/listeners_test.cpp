@@ -40,6 +40,7 @@ private slots:
         plan.scram = true;
         QVERIFY(violates_listener_rule(plan, ListenerRule::login_needs_in_cluster_tls));
         QCOMPARE(api::violated_listener_rules(plan).size(), 1U);
+
         plan = api::nearest_msk_plan(plan);
         QVERIFY(plan.scram);
         QVERIFY(plan.in_cluster_tls);
@@ -49,11 +50,13 @@ private slots:
     void public_access_needs_authentication_everywhere_and_deny_by_default() {
         ListenerPlan plan{.scram = true, .in_cluster_tls = true, .reach = api::ListenerReach::network};
         QVERIFY(violates_listener_rule(plan, ListenerRule::public_access_excludes_unauthenticated));
+
         plan = api::nearest_msk_plan(plan);
         QVERIFY(!plan.plaintext);
         VERIFY_EMPTY(api::violated_listener_rules(plan, false));
         QCOMPARE(api::violated_listener_rules(plan, true),
                  std::vector{ListenerRule::public_access_needs_deny_by_default});
+
         plan.scram = false;
         plan.iam = true; // IAM does not use ACLs.
         VERIFY_EMPTY(api::violated_listener_rules(plan, true));
@@ -71,9 +74,11 @@ private slots:
     void every_plan_can_be_adjusted_to_one_that_msk_allows() {
         for (int bits = 0; bits < 128 * 3; ++bits) {
             const ListenerPlan plan = plan_of(bits), adjusted = api::nearest_msk_plan(plan);
+
             QVERIFY2(api::violated_listener_rules(adjusted).empty(), qPrintable(QString::number(bits)));
             QCOMPARE_GE(adjusted.scram, plan.scram);
             QCOMPARE_GE(adjusted.certificate, plan.certificate);
+
             if (plan.reach == api::ListenerReach::machine) {
                 QCOMPARE_GE(adjusted.tls, plan.tls);
                 QCOMPARE(adjusted.certificate, plan.certificate);

@@ -42,12 +42,15 @@ private slots:
         rows.brokers[{2}].state = NodeState::fenced;
         put(rows, "orders", 0, {1, 2, 3}, {1, 3}, 1);
         put(rows, "orders", 1, {2, 3, 1}, {3, 1}, 3);
+
         const auto all = problems_of(rows);
         QCOMPARE(kinds(rows), (std::vector{ProblemKind::az_cut, ProblemKind::quorum_at_minimum,
                                            ProblemKind::under_replicated, ProblemKind::at_min_isr}));
+
         QCOMPARE(all[0].az, "b");
         QCOMPARE(all[0].since_ms, std::optional<std::int64_t>(noon));
         QVERIFY(all[0].fault);
+
         QCOMPARE(all[2].partitions.count, 2);
         QCOMPARE(all[2].partitions.in_sync, std::optional(2));
         QCOMPARE(all[2].causes.size(), 1U);
@@ -71,6 +74,7 @@ private slots:
         rows.brokers[{2}].state_since_ms = noon + 5;
         rows.brokers[{2}].state_reason = StateReason::session_expired;
         rows.brokers[{2}].session_ms = 600;
+
         const Problem problem = find_problem(problems_of(rows), ProblemKind::broker_lost);
         QCOMPARE(problem.condition, NodeCondition::fenced);
         QCOMPARE(problem.reason, StateReason::session_expired);
@@ -92,9 +96,11 @@ private slots:
         RowStore rows = three_azs();
         rows.brokers[{2}].state = NodeState::fenced;
         put(rows, "orders", 3, {2, 3, 1}, {3}, 3);
+
         const Problem problem = find_problem(problems_of(rows), ProblemKind::writes_refused);
         QCOMPARE(problem.partitions.in_sync, std::optional(1));
         QCOMPARE(problem.partitions.needed, std::optional(2));
+
         QCOMPARE(problem.causes.size(), 2U);
         QCOMPARE(problem.causes[0].node, broker(1));
         // The broker is alive but still catching up.
@@ -116,6 +122,7 @@ private slots:
         rows.controllers[{103}].state = NodeState::offline;
         rows.controllers[{103}].active = false;
         rows.controllers[{102}].state = NodeState::offline;
+
         const Problem problem = find_problem(problems_of(rows), ProblemKind::no_active_controller);
         QCOMPARE(problem.alive, 1);
         QCOMPARE(problem.total, 3);
@@ -156,11 +163,13 @@ private slots:
         put(rows, "orders", 1, {1, 2, 3}, {1, 2, 3}, 1).lost = {.committed = 86, .at_ms = noon - 1};
         put(rows, "orders", 2, {1, 2, 3}, {1, 2, 3}, 1).lost = {.uncommitted = 7, .at_ms = noon};
         put(rows, "orders", 3, {1, 2, 3}, {1, 2, 3}, 1);
+
         const Problem lost = find_problem(problems_of(rows), ProblemKind::records_lost);
         QCOMPARE(lost.records, 89);
         QCOMPARE(lost.partitions.count, 2);
         QCOMPARE(lost.losses, (std::vector<PartitionLoss>{{{"orders", 1}, 86}, {{"orders", 0}, 3}}));
         QCOMPARE(lost.since_ms, std::optional<std::int64_t>(noon));
+
         const Problem cut = find_problem(problems_of(rows), ProblemKind::records_truncated);
         QCOMPARE(cut.severity, Severity::info); // These records were never committed.
         QCOMPARE(cut.records, 7);
@@ -209,11 +218,14 @@ private slots:
         rows.brokers[{2}].state = NodeState::offline;
         rows.cluster.maintenance = MaintenanceProgress{.broker = 2, .total = 3};
         put(rows, "orders", 0, {1, 2, 3}, {1, 3}, 1);
+
         QCOMPARE(kinds(rows).size(), 3U);
         for (const Problem& problem : problems_of(rows)) QCOMPARE(problem.severity, Severity::info);
+
         put(rows, "clicks", 0, {1, 3}, {1}, 1);
         rows.partitions[{"clicks", 0}].min_insync_replicas = 1;
         put(rows, "lone", 0, {2}, {}, -1);
+
         const auto all = problems_of(rows);
         QCOMPARE(find_problem(all, ProblemKind::under_replicated).severity, Severity::warning);
         QCOMPARE(find_problem(all, ProblemKind::partitions_offline).severity, Severity::bad);

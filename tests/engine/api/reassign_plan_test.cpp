@@ -25,6 +25,7 @@ private slots:
         add_broker(rows, 4, "a");
         put(rows, "orders", 0, {1, 2, 3}, {1, 2, 3}, 1).size = 100;
         put(rows, "orders", 1, {2, 3, 4}, {2, 3, 4}, 2);
+
         const ReassignPlan plan = plan_drain(rows, 1);
         QCOMPARE(plan.moves.size(), 1U);
         QCOMPARE(plan.moves[0].to,

@@ -22,6 +22,7 @@ private slots:
             with_topic(6, 3, {{"cleanup.policy", "compact,delete"}, {"ratio", "1.0E-4"}, {"on", "true"}});
         const auto desired =
             with_topic(-1, -1, {{"cleanup.policy", "compact, delete"}, {"ratio", "0.0001"}, {"on", "TRUE"}});
+
         VERIFY_EMPTY(api::plan_changes(current, desired, true));
         QCOMPARE(api::plan_changes(with_topic(1, 1, {{"n", "9223372036854775807"}}),
                                    with_topic(1, 1, {{"n", "9223372036854775806"}}), false)
@@ -33,9 +34,11 @@ private slots:
         current.topics->push_back({"old", 1, 1, {}, {}});
         current.topics->push_back({"__consumer_offsets", 1, 1, {}, {}});
         current.acls = {api::Acl()};
+
         const auto kept = api::plan_changes(current, with_topic(1, 1), false);
         QCOMPARE(kept.size(), 1U);
         QCOMPARE(kept[0].action, StepKind::keep);
+
         const auto pruned = api::plan_changes(current, with_topic(1, 1), true);
         QCOMPARE(pruned.size(), 2U); // Neither the internal topic nor the undeclared list of ACLs.
         QCOMPARE(pruned[0].fields,
@@ -46,9 +49,11 @@ private slots:
     void fewer_partitions_and_another_replication_factor_are_impossible() {
         auto fewer = with_topic(9, 3);
         fewer.locations[api::location_key(api::ResourceType::topic, "orders", "partitions")] = "a.yaml:3";
+
         const auto plan = api::plan_changes(with_topic(10, 3), fewer, false);
         QCOMPARE(plan.at(0).action, StepKind::impossible);
         VERIFY_STARTS_WITH(plan[0].note, "a.yaml:3: ");
+
         QCOMPARE(api::plan_changes(with_topic(9, 3), with_topic(9, 2), false).at(0).action,
                  StepKind::impossible);
         QCOMPARE(api::plan_changes(with_topic(9, 3), with_topic(10, 3), false).at(0).action,
@@ -61,16 +66,19 @@ private slots:
             dump.azs.push_back({"rack " + std::to_string(rack), {}});
             for (int i = 0; i < 8; ++i) dump.azs.back().brokers.push_back({.id = rack * 100 + i});
         }
+
         dump.resources = with_topic(1, 35, {{"confluent.tier.enable", "true"}, {"retention.ms", "1"}});
         dump.resources.users = {api::UserSpec()};
         dump.foreign_configs["orders"] = {"confluent.tier.enable"};
         dump.broker_config = {{"num.io.threads", "64"}, {"min.insync.replicas", "2"}};
+
         const api::ClusterDocument clone = api::clone_of(dump, "prod.eu").document;
         VERIFY_EMPTY(api::problems_of(*clone.layout));
         QCOMPARE(clone.layout->broker_config.size(), 1U);
         QCOMPARE(clone.resources.topics->at(0).replication_factor, 30);
         QCOMPARE(clone.resources.topics->at(0).config.size(), 1U);
         QVERIFY(!clone.resources.users);
+
         VERIFY_EMPTY(api::compare_resources(api::document_of(dump, "x").document.resources, dump.resources));
     }
 };

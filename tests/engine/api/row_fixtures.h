@@ -15,9 +15,11 @@ inline api::RowStore three_azs() {
     api::RowStore rows;
     rows.cluster.state = api::ClusterState::running;
     rows.cluster.capabilities.local_cluster = true;
+
     for (std::int32_t n = 1; n <= 3; ++n) {
         const std::string az(1, static_cast<char>('a' + n - 1));
         rows.azs[az] = api::AzRow{.name = az, .subnet = {}};
+
         api::BrokerRow broker;
         broker.id = n;
         broker.az = az;
@@ -25,6 +27,7 @@ inline api::RowStore three_azs() {
         broker.disk_size = 100;
         broker.disk_used = 12;
         rows.brokers[{n}] = broker;
+
         api::ControllerRow controller;
         controller.id = 100 + n;
         controller.az = az;
@@ -33,6 +36,7 @@ inline api::RowStore three_azs() {
         controller.epoch = 6;
         rows.controllers[{100 + n}] = controller;
     }
+
     return rows;
 }
 
@@ -45,6 +49,7 @@ inline api::PartitionRow& put(api::RowStore& rows, const std::string& topic, std
     row.isr = std::move(isr);
     row.leader = leader;
     row.min_insync_replicas = min_isr;
+
     return rows.partitions[row.key] = row;
 }
 

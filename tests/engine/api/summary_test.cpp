@@ -46,6 +46,7 @@ private slots:
             rows.brokers[{n}].state = NodeState::offline;
             rows.controllers[{100 + n}].state = NodeState::offline;
         }
+
         const Summary summary = summarize(rows);
         QCOMPARE(summary.verdict, Verdict::offline);
         QCOMPARE(summary.partitions.count(PartitionState::offline), 3);
@@ -77,10 +78,12 @@ private slots:
         RowStore rows = healthy();
         rows.brokers[{2}].disk = DiskState::full;
         put(rows, "single", 0, {2}, {2}, 2, 1);
+
         QCOMPARE(state(rows, "single"), PartitionState::under_min_isr);
         QCOMPARE(state(rows, "orders", 2), PartitionState::under_min_isr);
         // Writes block until broker 2 leaves the ISR.
         QCOMPARE(state(rows, "orders", 1), PartitionState::writes_wait);
+
         rows.partitions[{"orders", 1}].isr = {1, 3};
         QCOMPARE(state(rows, "orders", 1), PartitionState::at_min_isr);
     }
@@ -90,6 +93,7 @@ private slots:
         link.to_az = "b";
         link.link.latency_ms = 20;
         QCOMPARE(summarize(rows).verdict, Verdict::healthy);
+
         link.link.cut = true; // Cutting one direction is enough.
         QCOMPARE(state(rows, "orders", 1), PartitionState::writes_wait);
         QCOMPARE(state(rows, "orders", 2), PartitionState::writes_wait);
@@ -118,6 +122,7 @@ private slots:
         put(rows, "a", 2, {1, 2, 3}, {1, 2}, 1, 1);
         put(rows, "a", 3, {1, 2, 3}, {1}, 1);
         put(rows, "a", 4, {2}, {}, -1, 1);
+
         const PartitionCounts counts = summarize(rows).partitions;
         QCOMPARE(counts.all(), 5);
         QCOMPARE(counts.count(PartitionState::healthy), 1);
@@ -131,9 +136,11 @@ private slots:
         put(rows, "__consumer_offsets", 0, {1, 2, 3}, {1, 2, 3}, 1);
         put(rows, "elsewhere", 0, {1, 3}, {1, 3}, 1);
         rows.brokers[{2}].volume_full = true;
+
         QCOMPARE(state(rows, "orders", 1), PartitionState::volume_full);
         QCOMPARE(summarize(rows).partitions.count(PartitionState::healthy), 2);
         QCOMPARE(summarize(rows).partitions.count(PartitionState::under_replicated), 0);
+
         put(rows, "orders", 1, {1, 2, 3}, {1, 2}, 1);
         QCOMPARE(state(rows, "orders", 1), PartitionState::under_min_isr);
     }
@@ -141,16 +148,22 @@ private slots:
         RowStore rows = healthy();
         rows.partitions[{"orders", 1}].lost = {.uncommitted = 5, .at_ms = noon};
         QCOMPARE(summarize(rows).verdict, Verdict::healthy);
+
         rows.brokers[{1}].disk_used = 95;
         QCOMPARE(summarize(rows).verdict, Verdict::at_risk);
+
         rows.partitions[{"orders", 1}].lost.committed = 5;
         QCOMPARE(summarize(rows).verdict, Verdict::records_lost);
+
         for (auto& [key, row] : rows.controllers) row.active = false;
         QCOMPARE(summarize(rows).verdict, Verdict::no_controller);
+
         put(rows, "orders", 2, {2, 3, 1}, {2}, 2);
         QCOMPARE(summarize(rows).verdict, Verdict::writes_refused);
+
         put(rows, "orders", 3, {3, 1, 2}, {}, -1);
         QCOMPARE(summarize(rows).verdict, Verdict::offline);
+
         rows.cluster.state = ClusterState::stopped;
         QCOMPARE(summarize(rows).verdict, Verdict::not_running);
     }

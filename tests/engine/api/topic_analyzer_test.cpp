@@ -33,6 +33,7 @@ private slots:
         analyzer.add(0, {}, base::as_bytes("abc"));
         analyzer.add(0, {}, base::as_bytes("abcde"));
         analyzer.add(0, base::Bytes(), {});
+
         const api::TopicStatistics statistics = analyzer.statistics();
         QCOMPARE(statistics.records, 3);
         QCOMPARE(statistics.keys.nulls, 2);
@@ -47,8 +48,10 @@ private slots:
             small.push_back(i);
             large.push_back(i * 1237);
         }
+
         const Sizes ranks{1, 500, 750, 900, 950, 990, 999, 1000};
         QCOMPARE(percentiles_of(small), ranks);
+
         const Sizes found = percentiles_of(large);
         for (std::size_t i = 0; i < ranks.size(); ++i) {
             QCOMPARE_LE(found[i], ranks[i] * 1237);
@@ -71,10 +74,12 @@ private slots:
         api::TopicAnalyzer analyzer;
         for (int key = 1; key <= 30; ++key) add(analyzer, 1, std::to_string(key), key);
         add(analyzer, 2, "29", 2);
+
         const api::TopicStatistics statistics = analyzer.statistics();
         QVERIFY(statistics.distinct_keys_exact);
         QCOMPARE(statistics.distinct_keys, 30);
         QCOMPARE(statistics.hot_key_error, 0);
+
         QCOMPARE(statistics.hot_keys.size(), api::TopicAnalyzer::max_hot_keys);
         QCOMPARE(base::as_text(statistics.hot_keys[0].prefix), "29");
         QCOMPARE(statistics.hot_keys[0].records, 31);
@@ -95,9 +100,11 @@ private slots:
             add(analyzer, 0, std::to_string(i % 500'000));
             if (i >= 600'000 && i % 100 == 0) add(analyzer, 0, "hot");
         }
+
         const api::TopicStatistics statistics = analyzer.statistics();
         QVERIFY(!statistics.distinct_keys_exact);
         QCOMPARE_LT(std::abs(statistics.distinct_keys - 500'001), 5000);
+
         QCOMPARE(statistics.hot_keys.size(), 1U);
         QCOMPARE_LE(statistics.hot_keys[0].records, 4000);
         QCOMPARE_GE(statistics.hot_keys[0].records + statistics.hot_key_error, 4000);

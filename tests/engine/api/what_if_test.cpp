@@ -28,10 +28,12 @@ private slots:
         RowStore rows = three_azs();
         put(rows, "orders", 0, {1, 2, 3}, {1, 2, 3}, 1);
         put(rows, "orders", 1, {2, 3, 1}, {1, 2, 3}, 2);
+
         const WhatIf result = what_if(rows, az("b"));
         QCOMPARE(result.lost, (std::vector{broker(2), controller(102)}));
         QCOMPARE(result.quorum(), QuorumOutcome::survives);
         QVERIFY(!result.active_controller_lost);
+
         QCOMPARE(outcome_of(result, "orders", 0).outcome, Outcome::loses_replica);
         QCOMPARE(outcome_of(result, "orders", 1).outcome, Outcome::leader_moves);
         QCOMPARE(outcome_of(result, "orders", 1).leader, 3); // The next replica in assignment order.
@@ -40,6 +42,7 @@ private slots:
         RowStore rows = three_azs();
         rows.brokers[{2}].state = NodeState::fenced;
         put(rows, "orders", 0, {1, 2, 3}, {1, 3}, 1);
+
         const WhatIf result = what_if(rows, node(broker(1)));
         const PartitionOutcome p = outcome_of(result, "orders", 0);
         QCOMPARE(p.outcome, Outcome::writes_refused);
@@ -83,10 +86,12 @@ private slots:
         put(rows, "orders", 0, {2, 3, 1}, {1, 2, 3}, 2);
         put(rows, "orders", 1, {3, 1, 2}, {1, 2, 3}, 3);
         put(rows, "orders", 2, {3, 1}, {1, 3}, 3);
+
         const WhatIf result = what_if(rows, az("b"));
         QCOMPARE(result.quorum(), QuorumOutcome::lost);
         QCOMPARE(result.controllers_left, 1);
         QCOMPARE(result.controllers_needed, 2);
+
         // No controller can elect a new leader.
         QCOMPARE(outcome_of(result, "orders", 0).outcome, Outcome::offline);
         // No controller can remove broker 2 from the ISR.
@@ -132,6 +137,7 @@ private slots:
             fault(rows, FaultKind::node_killed, broker(id));
             fault(rows, FaultKind::node_killed, controller(100 + id));
         }
+
         const PartitionOutcome result = outcome_of(what_if(rows, node(broker(3))), "orders", 0);
         QCOMPARE(result.before, Outcome::stalled);
         QCOMPARE(result.outcome, Outcome::offline);

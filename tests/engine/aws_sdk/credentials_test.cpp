@@ -28,6 +28,7 @@ http::Router echoing_sts() {
         if (const std::string_view header = http::header_value(request.headers, "authorization");
             !header.empty())
             caller = header.substr(header.find('=') + 1, header.find('/') - header.find('=') - 1);
+
         if (iam::value_of(form, "RoleArn") == "denied") {
             return respond(
                 http::Response{403,
@@ -36,6 +37,7 @@ http::Router echoing_sts() {
                                {},
                                {}});
         }
+
         respond(http::Response{
             200,
             "text/xml",
@@ -58,17 +60,22 @@ private slots:
             "s3 =\n  region = nested\n[sso-session other]\n",
             "[default]\naws_access_key_id=DEFAULT\naws_secret_access_key=s\n"
             "[dev]\nAWS_ACCESS_KEY_ID = DEV\naws_secret_access_key = s\n");
+
         QCOMPARE(aws_sdk::profile_names(), (std::vector<std::string>{"default", "dev"}));
         QCOMPARE(aws_sdk::default_region(""), "eu-west-1");
         QCOMPARE(aws_sdk::default_region("dev"), "");
         QCOMPARE(key_of_profile(""), u"DEFAULT");
+
         qputenv("AWS_PROFILE", "dev");
         QCOMPARE(key_of_profile(""), u"DEV");
+
         qputenv("AWS_ACCESS_KEY_ID", "ENV");
         VERIFY_CONTAINS(key_of_profile(""), u"AWS_SECRET_ACCESS_KEY");
+
         qputenv("AWS_SECRET_ACCESS_KEY", "s");
         QCOMPARE(key_of_profile(""), u"ENV");
         QCOMPARE(key_of_profile("dev"), u"DEV");
+
         qputenv("AWS_CREDENTIAL_EXPIRATION", "2020-01-01T00:00:00+00:00");
         VERIFY_CONTAINS(key_of_profile(""), u"expired at 2020");
     }
@@ -78,6 +85,7 @@ private slots:
             "[profile sso]\nsso_session=x\n[profile mfa]\nrole_arn=r\nmfa_serial=1\n"
             "[profile a]\nrole_arn=r\nsource_profile=b\n[profile b]\nrole_arn=r\nsource_profile=a\n"
             "[profile role]\nrole_arn=r\n");
+
         VERIFY_STARTS_WITH(key_of_profile(""), u"No AWS credentials were found");
         VERIFY_CONTAINS(key_of_profile("missing"), u"aws configure --profile missing");
         VERIFY_CONTAINS(key_of_profile("sso"), u"export-credentials --profile sso");
@@ -96,13 +104,16 @@ private slots:
             "[profile chain]\nrole_arn=r3\nsource_profile=env\n"
             "[profile web]\nrole_arn=r4\nweb_identity_token_file=" +
                 aws.write("token", "JWT\n"));
+
         qputenv("AWS_ENDPOINT_URL_STS", sts.url("").c_str());
         qputenv("AWS_ACCESS_KEY_ID", "ENV");
         qputenv("AWS_SECRET_ACCESS_KEY", "s");
+
         QCOMPARE(key_of_profile("own"), u"KEY>r1+");
         QCOMPARE(key_of_profile("chain"), u"ENV>r2+x>r3+");
         QCOMPARE(key_of_profile("web"), u"JWT>r4+");
         QCOMPARE(key_of(aws_sdk::resolve_credentials({"own", "r5", {}, "y", {}})), u"KEY>r1+>r5+y");
+
         VERIFY_ENDS_WITH(key_of(aws_sdk::resolve_credentials({{}, "denied", {}, {}, {}})),
                          u"AccessDenied: No 'way'. Ask for a policy that allows sts:AssumeRole.");
         VERIFY_CONTAINS(key_of(aws_sdk::resolve_credentials({{}, "r", {}, {}, "evil.example/"})),
@@ -113,10 +124,12 @@ private slots:
         const auto run = [](const std::string& command) {
             return aws_sdk::run_credential_process(command, {});
         };
+
         const auto valid = run(R"(echo '{"Version":1,"AccessKeyId":"K","SecretAccessKey":"s",)"
                                R"("Expiration":"1970-01-01T00:00:01Z"}')");
         QCOMPARE(key_of(valid), u"K");
         QCOMPARE(valid->expires_ms.value_or(0), 1000);
+
         QCOMPARE(key_of(run("echo secret; echo log in first >&2; exit 3")),
                  u"exited with code 3: log in first.");
         QCOMPARE(key_of(run("echo secret")), u"did not print a JSON object with \"Version\": 1.");
@@ -124,6 +137,7 @@ private slots:
         VERIFY_STARTS_WITH(
             key_of(aws_sdk::run_credential_process("tail -f /dev/null", {}, std::chrono::milliseconds(1))),
             u"did not finish in time");
+
         std::stop_source stop;
         stop.request_stop();
         QCOMPARE(key_of(aws_sdk::run_credential_process("tail -f /dev/null", stop.get_token())),

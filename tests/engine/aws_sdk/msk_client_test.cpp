@@ -16,11 +16,13 @@ http::Response msk_response(const http::Request& request) {
     const auto json = [](int status, const char* body) {
         return http::Response{status, "application/json", body, {}, {}};
     };
+
     if (request.target.ends_with("nextToken=a%2Bb")) {
         return json(
             200, R"({"clusterInfoList":[{"clusterName":"a-new","state":"CREATING","clusterType":"SERVERLESS"},
                             {"clusterName":"z-hidden","clusterArn":"hidden","state":"ACTIVE"}]})");
     }
+
     if (request.target.starts_with("/api/v2/clusters")) {
         return json(200,
                     R"({
@@ -37,6 +39,7 @@ http::Response msk_response(const http::Request& request) {
             ]
         })");
     }
+
     if (request.target != "/v1/clusters/arn%3Aorders/bootstrap-brokers") return json(403, "{}");
     return json(200,
                 R"({
@@ -91,6 +94,7 @@ private slots:
         const http::Handler handler = [](const http::Request& request, const http::Responder& respond) {
             respond(msk_response(request));
         };
+
         const http_test::TestServer msk(http::Router()
                                             .add("GET", "/api/v2/clusters", handler)
                                             .add("GET", "/v1/clusters/{arn}/bootstrap-brokers", handler));
@@ -98,11 +102,13 @@ private slots:
             "[profile dev]\naws_access_key_id=K\naws_secret_access_key=s\nregion=eu-west-1\n"
             "services=own\n[services own]\nkafka =\n  endpoint_url = " +
             msk.url("/"));
+
         const auto clusters = aws_sdk::list_msk_clusters("dev", "").value();
         QCOMPARE(clusters.size(), 3U);
         QVERIFY(clusters[0].serverless);
         VERIFY_EMPTY(clusters[0].contexts);
         VERIFY_EMPTY(clusters[2].contexts);
+
         std::string listeners;
         for (const api::Context& context : clusters[1].contexts)
             listeners += aws_sdk::listener_name(context) + (context.prometheus_ports.empty() ? " " : "+ ");

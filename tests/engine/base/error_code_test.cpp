@@ -28,8 +28,10 @@ private slots:
     void every_code_has_a_unique_name_and_message() {
         std::set<std::string_view> names;
         std::set<std::string_view> messages;
+
         for (int i = -1; i <= highest_code; ++i) {
             if (i == retired_code) continue;
+
             const auto code = static_cast<kafka::ErrorCode>(i);
             QVERIFY2(names.insert(kafka::name(code)).second, std::to_string(i).c_str());
             QVERIFY2(messages.insert(kafka::message(code)).second, std::to_string(i).c_str());

@@ -20,8 +20,10 @@ private slots:
     void keys_and_ids_map_to_the_same_partitions_as_in_apache_kafka() {
         int keys = 0;
         int ids = 0;
+
         for (const support::Columns& line : support::read_vectors("hashes.tsv.gz")) {
             const auto number = [&](std::size_t column) { return std::stoi(line.at(column)); };
+
             if (line[0] == "key") {
                 ++keys;
                 const auto key = support::from_hex(line[1]);
@@ -37,6 +39,7 @@ private slots:
                 QCOMPARE(base::partition_of_id(id, 16), number(4));
             }
         }
+
         QCOMPARE_GT(keys, 0);
         QCOMPARE_GT(ids, 0);
     }

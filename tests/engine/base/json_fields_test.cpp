@@ -45,6 +45,7 @@ private slots:
         constexpr std::string_view json =
             R"({"name": "a", "shape": {"size": 3, "colour": "GREEN", "depth": 2},
             "labels": ["x"], "series": {"a.b": [0.5]}, "flags": {"on": true}, "note": [1]})";
+
         Sample sample;
         QCOMPARE(merge_error(json, sample), "");
         QCOMPARE(sample.size, 3);

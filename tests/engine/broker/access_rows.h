@@ -209,6 +209,7 @@ inline const std::vector<AccessRow>& controller_rows() {
         {67, {0, 0}, {node}, R"({"brokerId":77})"},
         {70, {0, 0}, {node}, R"({"controllerId":77})"},
     };
+
     return rows;
 }
 // clang-format on

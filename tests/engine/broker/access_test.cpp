@@ -99,15 +99,19 @@ public:
 
     void prepare() {
         QTRY_VERIFY_WITH_TIMEOUT(ready(), access_timeout_ms);
+
         std::vector<std::string> names{"orders"};
         for (int version = 1; version <= 6; ++version) names.push_back(fmt::format("doomed-{}", version));
+
         for (const std::string& name : names) {
             client::NewTopic topic;
             topic.name = name;
             topic.partitions = topic.replication_factor = 1;
+
             const auto created = run(client().create_topic(topic));
             QVERIFY(created);
         }
+
         // Looking up both coordinator types creates their internal topics.
         for (const char* json : {R"({"key":"billing"})", R"({"key":"tx","keyType":1})"}) {
             const auto found = [&] {
@@ -115,6 +119,7 @@ public:
             };
             QTRY_VERIFY_WITH_TIMEOUT(found(), access_timeout_ms);
         }
+
         orders_ = on_loop([this] { return broker(1).image().topic(std::string_view("orders"))->id; }).text();
     }
 
@@ -166,6 +171,7 @@ private:
         acl.host = "*";
         acl.operation = static_cast<std::int8_t>(operation);
         acl.permission_type = static_cast<std::int8_t>(permission);
+
         pending_acls_.insert(fmt::format("{} {} {} {} {}", acl.resource_type, acl.resource_name, principal,
                                          acl.operation, acl.permission_type));
     }
@@ -177,15 +183,19 @@ private:
         const std::string error =
             support::fill_from_json(*request, version, expand_request_template(json, version, orders_));
         if (!error.empty()) return "no request: " + error;
+
         const auto connection = std::make_shared<FakeConnection>(principal, is_node);
         auto reply = connection->response();
         base::Buffer frame = joined(wire::encode_request(1, "test", *request, version));
         loop().run([&] { dispatch(net::Exchange(connection, 1), std::move(frame)); });
+
         const bool answered = reply.wait_for(access_timeout) == std::future_status::ready;
         on_loop([&] { return broker::Clients::record_close(*connection), true; }); // As a listener would.
         if (!answered) return "no answer";
+
         auto parts = reply.get();
         if (!parts) return "closed";
+
         const auto response = wire::make_response(key);
         const auto parsed = wire::parse_response(joined(*parts), response->info(), version);
         if (!parsed || !wire::decode(parsed->body, version, *response))
@@ -227,15 +237,18 @@ void add_acls_for_row(AclCheckFixture& rig, const AccessRow& row, const Principa
                       std::int16_t version) {
     for (const RequiredAcl& need : row.required_acls)
         rig.allow(principals.allowed(), need.operation, need, version);
+
     for (std::size_t k = 0; k < row.required_acls.size(); ++k) {
         const RequiredAcl& missing = row.required_acls[k];
         for (const RequiredAcl& need : row.required_acls) {
             rig.allow(principals.denied(k), Op::all, need, version);
             if (&need != &missing) rig.allow(principals.without(k), need.operation, need, version);
         }
+
         rig.deny(principals.denied(k), missing.operation, missing, version);
         if (missing.alternative != Op::unknown)
             rig.deny(principals.denied(k), missing.alternative, missing, version);
+
         for (const Op other : wire::operations_on(missing.type)) {
             if (!implied_by(missing.operation, other) && other != missing.alternative)
                 rig.allow(principals.without(k), other, missing, version);
@@ -253,6 +266,7 @@ void check_row(const AccessRow& row, const Principals& principals, std::int16_t 
         if (!understood) qWarning("API %d version %d: %s", row.key, version, reply.c_str());
         return understood ? authorization_error_in(reply) : ErrorCode::unknown_server_error;
     };
+
     const auto expect = [&](const std::string& principal, ErrorCode expected, bool is_node = false) {
         const ErrorCode actual = send_as(principal, is_node);
         QVERIFY2(actual == expected,
@@ -260,10 +274,12 @@ void check_row(const AccessRow& row, const Principals& principals, std::int16_t 
                              principal, kafka::name(actual), kafka::name(expected))
                      .c_str());
     };
+
     for (std::size_t k = 0; k < row.required_acls.size(); ++k) {
         expect(principals.without(k), row.required_acls[k].denial_code);
         expect(principals.denied(k), row.required_acls[k].denial_code);
     }
+
     expect("no-acls", row.required_acls.empty() ? ErrorCode::none : row.required_acls.front().denial_code);
     expect(principals.allowed(), with_permission);
     expect("ANONYMOUS", with_permission);     // A super user.
@@ -274,6 +290,7 @@ template <class Apis>
 void check_all_have_rows(const Apis& apis, const std::vector<AccessRow>& rows, bool forwardable_too) {
     for (const auto& api : apis) {
         if (api.forwardable && !forwardable_too) continue;
+
         const auto messages = wire::make_request(api.key)->info().versions;
         for (auto version = std::max(api.versions.min, messages.min); version <= api.versions.max;
              ++version) {
@@ -299,6 +316,7 @@ private slots:
     void each_request_is_authorized_only_with_the_required_acls() {
         AclCheckFixture rig;
         rig.prepare();
+
         const auto each = [](const std::vector<AccessRow>& rows, std::string_view prefix, const auto& act) {
             for (std::size_t i = 0; i < rows.size(); ++i) {
                 for (auto v = rows[i].versions.min; v <= rows[i].versions.max; ++v)
@@ -308,13 +326,16 @@ private slots:
         const auto grant = [&](const AccessRow& row, const Principals& principals, std::int16_t version) {
             add_acls_for_row(rig, row, principals, version);
         };
+
         each(broker_rows, "b", grant);
         each(controller_rows(), "c", grant);
         rig.write_acls();
+
         each(broker_rows, "b", [&](const AccessRow& row, const Principals& principals, std::int16_t version) {
             check_row(row, principals, version, ErrorCode::none,
                       [&](auto&&... args) { return rig.call_broker(args...); });
         });
+
         each(controller_rows(), "c",
              [&](const AccessRow& row, const Principals& principals, std::int16_t version) {
                  // No ACL lets a stranger act as a node.
@@ -329,8 +350,10 @@ private slots:
     void an_oversized_token_request_is_not_forwarded() {
         AclCheckFixture rig;
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), access_timeout_ms);
+
         base::Buffers parts = wire::encode_request(1, "test", wire::CreateDelegationTokenRequest(), 3);
         parts.push_back(base::Buffer::of(std::vector<base::Byte>(wire::client_limits.max_expanded_bytes)));
+
         const auto connection = std::make_shared<FakeConnection>("mallory", false);
         QVERIFY(rig.on_loop([&] {
             node::dispatch<broker::BrokerContext>(rig.broker(1), broker::broker_apis(),
@@ -342,6 +365,7 @@ private slots:
     void topic_existence_is_hidden_from_unauthorized_principals() {
         AclCheckFixture rig;
         rig.prepare();
+
         const std::pair<std::int16_t, std::string> requests[] = {
             {0, R"({"acks":-1,"topicData":[{"name":"NAME","partitionData":[{"index":0}]}]})"},
             {1, R"({"topics":[{"topic":"NAME","partitions":[{"partition":0}]}]})"},
@@ -355,18 +379,23 @@ private slots:
             {61, R"({"topics":[{"name":"NAME","partitionIndexes":[0]}]})"},
             {75, R"({"topics":[{"name":"NAME"}]})"},
         };
+
         for (const auto& [key, json] : requests) {
             const auto response_for = [&, key = key](std::string text, const std::string& name) {
                 text.replace(text.find("NAME"), 4, name);
+
                 const std::int16_t version = node::find_api(broker::broker_apis(), key)->versions.min;
                 const std::int16_t min_version = wire::make_request(key)->info().versions.min;
                 std::string reply = rig.call_broker(key, std::max(version, min_version), text, "no-acls");
+
                 for (auto at = reply.find(name); at != std::string::npos; at = reply.find(name))
                     reply.replace(at, name.size(), "NAME");
                 return reply;
             };
+
             QCOMPARE(response_for(json, "orders"), response_for(json, "nothing"));
         }
+
         const std::string all = rig.call_broker(3, 12, R"({"topics":null})", "no-acls");
         VERIFY_CONTAINS(all, "\"topics\":[]");
     }
@@ -377,6 +406,7 @@ private slots:
         rig.allow("reader", Op::read, topic(Op::read), 0);
         rig.allow("reader", Op::describe, cluster(Op::describe), 0);
         rig.write_acls();
+
         const char* const everything = R"({"topics":null,"includeTopicAuthorizedOperations":true,)"
                                        R"("includeClusterAuthorizedOperations":true})";
         const std::string all = rig.call_broker(3, 10, everything, "reader");
@@ -384,9 +414,11 @@ private slots:
         VERIFY_NOT_CONTAINS(all, "doomed");
         VERIFY_CONTAINS(all, "\"topicAuthorizedOperations\":264"); // READ and DESCRIBE.
         VERIFY_CONTAINS(all, "\"clusterAuthorizedOperations\":256");
+
         const char* const bits = R"({"includeClusterAuthorizedOperations":true})";
         const std::string response = rig.call_broker(60, 0, bits, "no-acls");
         VERIFY_CONTAINS(response, "\"clusterAuthorizedOperations\":0");
+
         const std::string log_dirs = rig.call_broker(35, 1, "{}", "no-acls");
         VERIFY_CONTAINS(log_dirs, "\"results\":[]");
     }

@@ -50,12 +50,14 @@ private slots:
         int forwarded = 0;
         for (const auto& api : controller::controller_apis()) {
             if (!api.forwardable) continue;
+
             const auto* handler = node::find_api(broker::broker_apis(), api.key);
             QVERIFY(handler);
             QCOMPARE(handler->versions.min, api.versions.min);
             QCOMPARE(handler->versions.max, api.versions.max);
             ++forwarded;
         }
+
         QCOMPARE(forwarded, 18);
     }
 };

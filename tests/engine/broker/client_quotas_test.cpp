@@ -21,10 +21,12 @@ private slots:
         Instant now{seconds(1000)};
         const Instant begun = now;
         double sent = 0;
+
         while (now < begun + seconds(600)) {
             sent += 700;
             now += window.use(700, 1000, now) + std::chrono::milliseconds(10);
         }
+
         const double rate = sent / std::chrono::duration<double>(now - begun).count();
         QCOMPARE_GT(rate, 900);
         QCOMPARE_LT(rate, 1100);

@@ -37,11 +37,13 @@ struct OneTopic : NodeFixture {
         wire::ProduceRequest request;
         request.acks = -1;
         request.timeout_ms = fetch_timeout_ms;
+
         auto& topic = request.topic_data.emplace_back();
         topic.name = "orders";
         auto& data = topic.partition_data.emplace_back();
         data.index = partition;
         data.records = wire::Records::of(base::Buffers{std::move(batch)});
+
         wire::ProduceResponse response;
         if (!call(1, request, response, 9)) return -1;
         return response.responses.at(0).partition_responses.at(0).error_code;
@@ -53,6 +55,7 @@ wire::FetchRequest fetch_of(std::int32_t min_bytes, std::int32_t partition_max_b
     wire::FetchRequest request;
     request.max_wait_ms = endless_wait_ms;
     request.min_bytes = min_bytes;
+
     auto& topic = request.topics.emplace_back();
     topic.topic = "orders";
     for (std::int32_t i = 0; i < partitions; ++i) {
@@ -60,6 +63,7 @@ wire::FetchRequest fetch_of(std::int32_t min_bytes, std::int32_t partition_max_b
         partition.partition = i;
         partition.partition_max_bytes = partition_max_bytes;
     }
+
     return request;
 }
 
@@ -111,9 +115,11 @@ private slots:
         OneTopic rig(2);
         QVERIFY(rig.created);
         QCOMPARE(rig.produce(100'000, 0), std::int16_t{0});
+
         auto connection = rig.run(
             client::Connection::connect(rig.client_context(), rig.endpoint(1), client::ConnectionOptions()));
         QVERIFY(connection);
+
         // Each partition counts for at most 150,000 bytes, so the first alone never reaches 200,000.
         wire::FetchResponse response;
         std::optional<base::Result<>> result;
@@ -121,8 +127,10 @@ private slots:
         boost::asio::co_spawn(
             rig.client_context(), (*connection)->call(request, response, 12),
             [&](const std::exception_ptr&, base::Result<> done) { result = std::move(done); });
+
         for (int i = 0; i < 3; ++i) QCOMPARE(rig.produce(100'000, 0), std::int16_t{0});
         QVERIFY(!result);
+
         while (!result) QCOMPARE(rig.produce(60'000, 1), std::int16_t{0});
         QVERIFY(*result);
         QCOMPARE_GT(response.responses.at(0).partitions.at(1).records.size(), 0);
@@ -133,6 +141,7 @@ private slots:
         for (const std::int64_t claimed : {-1, 1000}) {
             OneTopic rig;
             QVERIFY(rig.created);
+
             records::BatchOptions options;
             options.codec = records::Codec::zstd;
             records::BatchBuilder builder(options);
@@ -141,10 +150,12 @@ private slots:
             base::Buffer batch = std::move(builder).build();
             records::set_max_timestamp(batch.writable(), claimed, false);
             QCOMPARE(rig.produce(std::move(batch)), std::int16_t{0});
+
             const auto found = rig.run(rig.client().list_offsets("orders", {0}, 2500));
             QVERIFY(found);
             QCOMPARE(found->at(0).offset, std::int64_t{1});
             QCOMPARE(found->at(0).timestamp, std::int64_t{3000});
+
             const auto latest = rig.run(rig.client().list_offsets("orders", {0}, client::max_timestamp));
             QCOMPARE(latest->at(0).timestamp, std::int64_t{3000});
         }

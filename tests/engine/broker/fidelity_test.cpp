@@ -29,9 +29,11 @@ std::string join(const std::vector<std::string>& words) {
 QByteArray api_table_markdown() {
     std::string table = "| Key | API | Versions | Apache Kafka 4.3.1 |\n| --: | --- | --- | --- |\n";
     std::vector<std::string> unadvertised, inter_node, missing;
+
     for (const wire::ApiInfo& info : wire::api_table()) {
         const std::string name = fmt::format("{} ({})", info.name, info.api.key);
         const auto* handler = node::find_api(broker::broker_apis(), info.api.key);
+
         if (handler && handler->advertised) {
             const wire::Versions kafka_versions = released(info.api);
             const bool same =
@@ -46,6 +48,7 @@ QByteArray api_table_markdown() {
             missing.push_back(name);
         }
     }
+
     table +=
         fmt::format("\nSupported but not advertised: {}.\n\nBetween nodes only: {}.\n\nNot supported: {}.\n",
                     join(unadvertised), join(inter_node), join(missing));
@@ -60,18 +63,22 @@ private slots:
     void the_documented_api_table_matches_the_handler_tables() {
         const QByteArray begin = "<!-- from the handler tables: tests/engine/broker/fidelity_test.cpp -->\n";
         const QByteArray end = "<!-- end -->\n";
+
         QFile file(QStringLiteral(RIPARIUM_TEST_DATA "/../../engine/FIDELITY.md"));
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QByteArray page = file.readAll();
         file.close();
+
         const qsizetype from = page.indexOf(begin) + begin.size(), to = page.indexOf(end);
         QCOMPARE_GE(from, begin.size());
         QCOMPARE_GE(to, from);
+
         if (qEnvironmentVariableIsSet("RIPARIUM_REGENERATE")) {
             QVERIFY(file.open(QIODevice::WriteOnly));
             QCOMPARE_GT(file.write(page.left(from) + api_table_markdown() + page.mid(to)), 0);
             return;
         }
+
         const QList<QByteArray> documented = page.mid(from, to - from).split('\n');
         const QList<QByteArray> actual = api_table_markdown().split('\n');
         for (qsizetype i = 0; i < qMin(documented.size(), actual.size()); ++i)

@@ -93,11 +93,13 @@ private slots:
     void a_reader_resumes_from_the_committed_offsets() {
         GroupReaderFixture rig(1);
         rig.prepare();
+
         Member few(rig, false);
         few.remaining = 3;
         QVERIFY(rig.run_until([&] { return few.result.has_value(); }));
         QVERIFY(*few.result);
         QCOMPARE(rig.committed(), std::int64_t{3});
+
         Member rest(rig, false);
         QVERIFY(rig.run_until([&] { return rest.result.has_value(); }));
         QCOMPARE(rest.seen.size(), std::size_t{5});
@@ -137,16 +139,20 @@ private slots:
     void a_reader_continues_after_coordinator_failover() {
         GroupReaderFixture rig(3);
         rig.prepare();
+
         Member member(rig, true);
         QVERIFY(rig.run_until([&] { return member.seen.size() == 8; }));
+
         const auto takeovers = [&] { return rig.reports().facts<api::GroupCoordinatorLoaded>(); };
         const std::int32_t coordinator = rig.reports().facts<api::GroupRebalanced>().at(0).coordinator;
         rig.kill(coordinator);
         QVERIFY(rig.run_until([&] { return !takeovers().empty(); }));
         QCOMPARE(takeovers().back().members, 1);
         QCOMPARE_NE(takeovers().back().coordinator, coordinator);
+
         rig.write(1);
         QVERIFY(rig.run_until([&] { return member.seen.size() == 10; }));
+
         member.reader.stop();
         QVERIFY(rig.run_until([&] { return member.result.has_value(); }));
         QCOMPARE(rig.committed(), std::int64_t{10});

@@ -57,8 +57,10 @@ struct BrokerGroupFixture : NodeFixture {
         auto& topic = entry.topics.emplace().emplace_back();
         topic.name = "orders";
         topic.partition_indexes = {0};
+
         wire::OffsetFetchResponse response;
         if (!call(broker_id, request, response, 8)) return -1000;
+
         const auto& result = response.groups.at(0);
         return result.error_code != 0 ? -result.error_code
                                       : result.topics.at(0).partitions.at(0).committed_offset;
@@ -73,13 +75,16 @@ private slots:
     void a_committed_offset_survives_coordinator_failover() {
         BrokerGroupFixture rig(3, {{"min.insync.replicas", "2"}});
         rig.create_topic();
+
         const std::int32_t first = rig.coordinator("readers", 1);
         QCOMPARE_GT(first, 0);
         QCOMPARE(rig.commit("readers", first, 7), ErrorCode::none);
         QCOMPARE(rig.committed("readers", first), std::int64_t{7});
+
         const std::int32_t other = first % 3 + 1;
         QCOMPARE(rig.committed("readers", other),
                  std::int64_t{-static_cast<int>(ErrorCode::not_coordinator)});
+
         rig.kill(first);
         std::int32_t next = -1;
         QTRY_VERIFY_WITH_TIMEOUT((next = rig.coordinator("readers", other)) > 0 && next != first,
@@ -91,24 +96,29 @@ private slots:
     void a_corrupt_offsets_partition_affects_only_its_own_groups() {
         BrokerGroupFixture rig(1, {{"offsets.topic.replication.factor", "1"}, {"min.insync.replicas", "1"}});
         rig.create_topic();
+
         QCOMPARE(rig.coordinator("readers", 1), 1);
         QCOMPARE(rig.commit("readers", 1, 7), ErrorCode::none);
         QCOMPARE(rig.commit("readers", 1, 8), ErrorCode::none);
         QCOMPARE(rig.commit("writers", 1, 9), ErrorCode::none);
+
         rig.stop(1);
         const auto folder =
             rig.config(1).folder / fmt::format("{}-{}", offsets_topic, base::partition_of_id("readers", 50));
         QFile log(QString::fromStdString((folder / "00000000000000000000.log").string()));
+
         QVERIFY(log.open(QIODevice::ReadWrite));
         constexpr qint64 in_a_record = 80;
         QVERIFY(log.seek(in_a_record));
         QVERIFY(log.putChar('?'));
         log.close();
+
         rig.start(1);
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), groups_timeout_ms);
         QTRY_COMPARE_WITH_TIMEOUT(rig.committed("writers", 1), std::int64_t{9}, groups_timeout_ms);
         QCOMPARE(rig.committed("readers", 1),
                  std::int64_t{-static_cast<int>(ErrorCode::coordinator_not_available)});
+
         const auto damaged = [&](const char* group) {
             const auto report = rig.reports().partition(1, offsets_topic, base::partition_of_id(group, 50));
             return report && report->damaged;
@@ -122,6 +132,7 @@ private slots:
         rig.create_topic();
         QCOMPARE(rig.coordinator("readers", 1), 1);
         QCOMPARE(rig.commit("readers", 1, 7), ErrorCode::none);
+
         QTRY_VERIFY_WITH_TIMEOUT(rig.reports().group("readers").has_value(), groups_timeout_ms);
         const auto reported = [&] {
             const auto group = rig.reports().group("readers");
@@ -129,6 +140,7 @@ private slots:
         };
         QTRY_COMPARE_WITH_TIMEOUT(reported(), std::int64_t{7}, groups_timeout_ms);
         QCOMPARE(rig.reports().group("readers")->state, std::string("Empty"));
+
         // Groups are reported at most once a second, but the latest state is always reported.
         for (std::int64_t next = 8; next <= 12; ++next)
             QCOMPARE(rig.commit("readers", 1, next), ErrorCode::none);
@@ -139,18 +151,21 @@ private slots:
         BrokerGroupFixture rig(1, {{"offsets.topic.replication.factor", "1"}, {"min.insync.replicas", "1"}});
         rig.create_topic();
         QCOMPARE(rig.coordinator("assigned", 1), 1);
+
         wire::ConsumerGroupHeartbeatRequest heartbeat;
         heartbeat.group_id = "assigned";
         heartbeat.member_id = "only";
         heartbeat.rebalance_timeout_ms = 10'000;
         heartbeat.subscribed_topic_regex = "ord.*";
         heartbeat.topic_partitions.emplace();
+
         wire::ConsumerGroupHeartbeatResponse joined;
         const auto has_joined = [&] {
             return rig.call(1, heartbeat, joined, 1).has_value() && joined.error_code == 0;
         };
         QTRY_VERIFY_WITH_TIMEOUT(has_joined(), groups_timeout_ms);
         QCOMPARE(joined.assignment->topic_partitions.at(0).partitions, std::vector<std::int32_t>{0});
+
         const auto is_reported = [&] {
             const auto group = rig.reports().group("assigned");
             return group && group->state == "Stable" && !group->partitions.empty();
@@ -159,11 +174,14 @@ private slots:
         const auto report = *rig.reports().group("assigned");
         QCOMPARE(report.type, std::string("consumer"));
         QCOMPARE(report.partitions.at(0).member, 0);
+
         rig.stop(1);
         rig.start(1); // The coordinator reloads the group.
+
         wire::ConsumerGroupDescribeRequest describe;
         describe.group_ids = {"assigned"};
         wire::ConsumerGroupDescribeResponse described;
+
         const auto is_loaded = [&] {
             return rig.call(1, describe, described, 1).has_value() && described.groups.at(0).error_code == 0;
         };
@@ -175,10 +193,12 @@ private slots:
         BrokerGroupFixture rig(3, {{"offsets.topic.num.partitions", "7"}});
         rig.create_topic();
         QCOMPARE_GT(rig.coordinator("readers", 1), 0);
+
         const auto topic =
             rig.on_loop([&] { return *rig.broker(1).image().topic(std::string_view(offsets_topic)); });
         QCOMPARE(topic.partitions.size(), std::size_t{7});
         QCOMPARE(topic.partitions[0].replicas.size(), std::size_t{3});
+
         const bool compacted = rig.on_loop([&] {
             const auto* replica = rig.replica(1, offsets_topic, 0);
             return replica && replica->config().cleanup_compact && !replica->config().cleanup_delete;

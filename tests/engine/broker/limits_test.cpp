@@ -29,15 +29,18 @@ struct SizeLimitsFixture : NodeFixture {
 
     void create_topic() {
         QTRY_VERIFY_WITH_TIMEOUT(ready(), limits_timeout_ms);
+
         client::NewTopic new_topic;
         new_topic.name = "orders";
         new_topic.partitions = 1;
         new_topic.replication_factor = 1;
         QVERIFY(run(client().create_topic(new_topic)));
+
         for (const std::int8_t type : {std::int8_t{0}, std::int8_t{1}}) {
             wire::FindCoordinatorRequest request;
             request.key_type = type;
             request.coordinator_keys = {max_length_name};
+
             wire::FindCoordinatorResponse response;
             QVERIFY(call(1, request, response, 5));
             QCOMPARE(response.coordinators.at(0).node_id, 1);
@@ -46,12 +49,14 @@ struct SizeLimitsFixture : NodeFixture {
     ErrorCode commit(const std::string& group, std::size_t metadata, std::string_view character = "m") {
         wire::OffsetCommitRequest request;
         request.group_id = group;
+
         auto& topic = request.topics.emplace_back();
         topic.name = "orders";
         auto& partition = topic.partitions.emplace_back();
         partition.committed_offset = 7;
         partition.committed_metadata.emplace();
         for (; metadata > 0; --metadata) *partition.committed_metadata += character;
+
         wire::OffsetCommitResponse response;
         if (!call(1, request, response, 8)) return ErrorCode::network_exception;
         return static_cast<ErrorCode>(response.topics.at(0).partitions.at(0).error_code);
@@ -75,12 +80,15 @@ struct SizeLimitsFixture : NodeFixture {
         auto& protocol = join.protocols.emplace_back();
         protocol.name = "range";
         protocol.metadata.resize(metadata);
+
         wire::JoinGroupResponse joined;
         if (!call(1, join, joined, 3) || joined.error_code != 0) return ErrorCode::network_exception;
+
         wire::SyncGroupRequest sync;
         sync.group_id = group;
         sync.generation_id = joined.generation_id;
         sync.member_id = joined.member_id;
+
         wire::SyncGroupResponse synced;
         if (!call(1, sync, synced, 2)) return ErrorCode::network_exception;
         return static_cast<ErrorCode>(synced.error_code);
@@ -105,10 +113,12 @@ private slots:
     void maximum_length_names_survive_a_restart() {
         SizeLimitsFixture rig;
         rig.create_topic();
+
         QTRY_COMPARE_WITH_TIMEOUT(rig.commit(max_length_name, 4096), ErrorCode::none, limits_timeout_ms);
         QCOMPARE(rig.commit(max_length_name, 4097), ErrorCode::offset_metadata_too_large);
         QTRY_COMPARE_WITH_TIMEOUT(rig.init_producer(max_length_name), ErrorCode::none, limits_timeout_ms);
         QCOMPARE(rig.init_producer(""), ErrorCode::invalid_request);
+
         rig.stop(1);
         rig.start(1);
         QTRY_COMPARE_WITH_TIMEOUT(rig.committed(max_length_name), std::int64_t{7}, limits_timeout_ms);
@@ -127,11 +137,13 @@ private slots:
         SizeLimitsFixture rig;
         rig.create_topic();
         QTRY_COMPARE_WITH_TIMEOUT(rig.commit("", 0), ErrorCode::none, limits_timeout_ms);
+
         wire::DescribeGroupsRequest describe;
         describe.groups = {""};
         wire::DescribeGroupsResponse described;
         QVERIFY(rig.call(1, describe, described, 5));
         QCOMPARE(described.groups.at(0).group_state, std::string("Empty"));
+
         wire::DeleteGroupsRequest remove;
         remove.groups_names = {""};
         wire::DeleteGroupsResponse removed;

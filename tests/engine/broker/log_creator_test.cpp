@@ -113,19 +113,23 @@ private slots:
     void staged_batches_are_written_once_the_folder_exists() {
         LogCreatorFixture rig;
         rig.hold_pool();
+
         rig.loop.run([&] {
             for (int i = 0; i < folder_count; ++i) QVERIFY(rig.leader_with_a_batch(i).awaits_folder());
             // Does not queue a second job.
             for (Partition& orders : rig.partitions) QVERIFY(orders.awaits_folder());
         });
+
         rig.loop.run([&] {
             for (const Partition& orders : rig.partitions) {
                 QVERIFY(orders.has_staged());
                 QVERIFY(!rig.has_folder(orders));
             }
         });
+
         rig.release_pool.set_value();
         QTRY_COMPARE_WITH_TIMEOUT(done(rig), folder_count, 20'000);
+
         rig.loop.run([&] {
             for (Partition* orders : rig.done) {
                 QVERIFY(!orders->awaits_folder());
@@ -139,12 +143,15 @@ private slots:
         LogCreatorFixture rig;
         rig.loop.run([&] { QVERIFY(rig.leader_with_a_batch(0).awaits_folder()); });
         QTRY_COMPARE_WITH_TIMEOUT(done(rig), 1, 20'000);
+
         rig.loop.run([&] {
             rig.write(rig.partitions[0]);
+
             rig.context->creator = nullptr;
             Partition& other = rig.leader_with_a_batch(1);
             QVERIFY(!other.awaits_folder());
             rig.write(other);
+
             const auto files = rig.files_of(rig.partitions[0]);
             QCOMPARE(files.size(), std::size_t{3});
             QCOMPARE(files, rig.files_of(other));
@@ -154,11 +161,13 @@ private slots:
     void a_job_cancelled_before_it_runs_creates_no_folder() {
         LogCreatorFixture rig;
         rig.hold_pool();
+
         rig.loop.run([&] {
             for (int i = 0; i < folder_count; ++i) QVERIFY(rig.leader_with_a_batch(i).awaits_folder());
             for (Partition& orders : rig.partitions)
                 if (orders.name().partition.value != 7) rig.creator->cancel_job(orders);
         });
+
         rig.release_pool.set_value();
         QTRY_COMPARE_WITH_TIMEOUT(done(rig), 1, 20'000);
         for (const Partition& orders : rig.partitions)
@@ -170,12 +179,15 @@ private slots:
         rig.loop.run([&] {
             Partition& orders = rig.leader_with_a_batch(0);
             QVERIFY(orders.awaits_folder());
+
             const auto segment = rig.dir->folder_of(orders.name()) / "00000000000000000000.log";
             QVERIFY(QTest::qWaitFor([&] { return std::filesystem::exists(segment); }, 60'000));
+
             rig.write(orders); // The loop has not received the completion yet.
             QVERIFY(!rig.creator->is_creating(orders));
             QCOMPARE(orders.log_end(), Offset(1));
         });
+
         rig.loop.run([] {}); // Runs the completion that the pool posted.
         QCOMPARE(done(rig), 0);
     }
@@ -185,12 +197,14 @@ private slots:
         rig.disk.set(rig.folder, {.full = true});
         rig.loop.run([&] { QVERIFY(rig.leader_with_a_batch(0).awaits_folder()); });
         QTRY_COMPARE_WITH_TIMEOUT(done(rig), 1, 20'000);
+
         Partition& orders = rig.partitions[0];
         rig.loop.run([&] {
             QVERIFY(!orders.awaits_folder());
             rig.write(orders);
         });
         QCOMPARE(rig.error_codes, std::vector{ErrorCode::kafka_storage_error});
+
         rig.disk.heal(rig.folder);
         rig.loop.run([&] {
             (void)orders.append(batch(),
@@ -198,6 +212,7 @@ private slots:
             QVERIFY(orders.awaits_folder());
         });
         QTRY_COMPARE_WITH_TIMEOUT(done(rig), 2, 20'000);
+
         rig.loop.run([&] { rig.write(orders); });
         QCOMPARE(rig.error_codes.back(), ErrorCode::none);
         QCOMPARE(orders.log_end(), Offset(1));
@@ -207,6 +222,7 @@ private slots:
         LogCreatorFixture rig;
         Partition& orders = rig.partition(0);
         rig.hold_pool();
+
         rig.loop.run([&] {
             (void)orders.follow(LogCreatorFixture::led_by(2));
             for (int i = 0; i < 2; ++i) {
@@ -216,8 +232,10 @@ private slots:
             }
             QCOMPARE(orders.high_watermark(), Offset(0));
         });
+
         rig.release_pool.set_value();
         QTRY_COMPARE_WITH_TIMEOUT(done(rig), 1, 20'000);
+
         rig.loop.run([&] {
             const auto replicated = orders.append_fetched(orders.fetch_state(), fetched_batch());
             QVERIFY(!replicated.awaits_folder);

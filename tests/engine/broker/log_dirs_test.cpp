@@ -47,6 +47,7 @@ struct LogDirsFixture : NodeFixture {
         auto& topic = dir.topics.emplace_back();
         topic.name = "orders";
         topic.partitions = {0};
+
         wire::AlterReplicaLogDirsResponse response;
         if (!call(1, request, response, 2)) return ErrorCode::network_exception;
         return static_cast<ErrorCode>(response.results.at(0).partitions.at(0).error_code);
@@ -62,11 +63,13 @@ private slots:
         LogDirsFixture rig;
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), log_dirs_timeout_ms);
         QCOMPARE(rig.create("orders"), ErrorCode::none);
+
         const auto partitions = [&] {
             const auto dir = rig.described();
             return dir && dir->topics.size() == 1 ? dir->topics[0].partitions.size() : 0;
         };
         QTRY_COMPARE_WITH_TIMEOUT(partitions(), std::size_t{2}, log_dirs_timeout_ms);
+
         const auto dir = rig.described();
         QVERIFY(dir);
         QCOMPARE(dir->error_code, std::int16_t{0});
@@ -80,16 +83,20 @@ private slots:
         LogDirsFixture rig;
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), log_dirs_timeout_ms);
         QCOMPARE(rig.create("orders"), ErrorCode::none);
+
         const std::string folder = rig.config(1).folder.string();
         QTRY_COMPARE_WITH_TIMEOUT(rig.move_to(folder), ErrorCode::none, log_dirs_timeout_ms);
+
         QVERIFY(rig.cordon("*"));
         QTRY_VERIFY_WITH_TIMEOUT(rig.cordoned(), log_dirs_timeout_ms);
         QCOMPARE(rig.move_to(folder), ErrorCode::invalid_replica_assignment);
+
         // The controller learns of the change with the next heartbeat. Each attempt uses a new topic name.
         int attempts = 0;
         const auto create_another = [&] { return rig.create("late-" + std::to_string(++attempts)); };
         QTRY_COMPARE_WITH_TIMEOUT(create_another(), ErrorCode::invalid_replication_factor,
                                   log_dirs_timeout_ms);
+
         QVERIFY(rig.cordon(""));
         QTRY_COMPARE_WITH_TIMEOUT(create_another(), ErrorCode::none, log_dirs_timeout_ms);
     }

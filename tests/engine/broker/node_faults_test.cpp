@@ -43,15 +43,19 @@ public:
         const std::vector<net::AddressRequest> requests{{1, 1, {9092}}, {2, 101, {9093}}};
         const auto plan = net::plan_addresses(requests, net::can_bind, test_support::process_range());
         RIPARIUM_ASSERT(plan.has_value(), "addresses are free");
+
         broker_config = config(1, "broker-1", plan->endpoints[0][0]);
         controller_config = config(101, "controller-101", plan->endpoints[1][0]);
         for (auto* node_config : {&broker_config, &controller_config})
             node_config->controllers = {{controller_config.id, controller_config.endpoint}};
+
         links.place(broker_config.endpoint, broker_az);
         links.place(controller_config.endpoint, controller_az);
+
         loop.start();
         start_controller();
         start_broker();
+
         options.bootstrap = {broker_config.endpoint};
         options.operation_timeout = 20s;
     }
@@ -179,6 +183,7 @@ private slots:
         NodeFaultsFixture rig;
         rig.create_topic();
         for (int i = 0; i < 5; ++i) QVERIFY(rig.produce());
+
         for (int round = 0; round < 3; ++round) {
             rig.kill(rig.broker);
             const auto started = rig.start_broker();
@@ -192,8 +197,10 @@ private slots:
         NodeFaultsFixture rig;
         rig.create_topic();
         QVERIFY(rig.produce());
+
         rig.kill(rig.broker);
         QVERIFY(!rig.real.exists(rig.broker_config.folder / ".kafka_cleanshutdown"));
+
         rig.options.operation_timeout = 50ms;
         rig.fresh_client();
         const auto produced = rig.produce();
@@ -203,6 +210,7 @@ private slots:
     void acknowledged_records_survive_a_kill_during_produce() {
         NodeFaultsFixture rig;
         rig.create_topic();
+
         std::int64_t acknowledged = 0;
         for (int round = 0; round < 5; ++round) {
             rig.fresh_client();
@@ -210,12 +218,15 @@ private slots:
                 QVERIFY(rig.produce());
                 ++acknowledged;
             }
+
             Attempt interrupted(rig, rig.record("perhaps"));
             (void)interrupted.ended(0ms);
+
             rig.kill(rig.broker);
             rig.client->close();
             QVERIFY(interrupted.ended(20s));
             if (*interrupted.result) ++acknowledged;
+
             QVERIFY(rig.start_broker());
             QTRY_COMPARE_GE(rig.end_offset(), acknowledged);
         }
@@ -224,13 +235,16 @@ private slots:
     void a_broker_reconnects_to_a_restarted_controller() {
         NodeFaultsFixture rig;
         rig.create_topic();
+
         rig.kill(rig.controller);
         QVERIFY(rig.produce());
+
         QVERIFY(rig.start_controller());
         client::NewTopic topic;
         topic.name = "more";
         topic.partitions = 1;
         topic.replication_factor = 1;
+
         const auto created = test_support::run(rig.context, rig.fresh_client().create_topic(topic));
         QVERIFY(created);
     }
@@ -239,9 +253,11 @@ private slots:
         NodeFaultsFixture rig;
         rig.create_topic();
         QVERIFY(rig.produce());
+
         rig.loop.run([&] { rig.broker->freeze(); });
         Attempt attempt(rig, rig.record("late"));
         QVERIFY(!attempt.ended(100ms));
+
         rig.loop.run([&] { rig.broker->thaw(); });
         QVERIFY(attempt.ended(20s));
         QVERIFY(*attempt.result);
@@ -262,6 +278,7 @@ private slots:
         NodeFaultsFixture rig;
         rig.create_topic();
         QVERIFY(rig.produce());
+
         const auto done = std::make_shared<std::promise<void>>();
         rig.loop.run([&] {
             rig.broker->stop([] {});
@@ -269,6 +286,7 @@ private slots:
         });
         done->get_future().wait();
         rig.loop.run([&] { rig.broker.reset(); });
+
         QVERIFY(rig.start_broker());
         QTRY_COMPARE(rig.end_offset(), std::int64_t{1});
     }
@@ -277,8 +295,10 @@ private slots:
         NodeFaultsFixture rig;
         rig.create_topic();
         QTRY_COMPARE(rig.observer.state.load(), api::NodeState::online);
+
         rig.links.cut_az(controller_az, true);
         QTRY_COMPARE(rig.observer.state.load(), api::NodeState::fenced);
+
         rig.links.heal();
         QTRY_COMPARE(rig.observer.state.load(), api::NodeState::online);
         QVERIFY(rig.produce());
@@ -289,16 +309,20 @@ private slots:
         NodeFaultsFixture rig;
         rig.create_topic();
         QVERIFY(rig.produce());
+
         storage::DiskFault full;
         full.full = true;
         rig.disk.set(rig.broker_config.folder, full);
+
         rig.options.operation_timeout = 100ms;
         rig.fresh_client();
         const auto refused = rig.produce();
         QVERIFY(!refused.has_value());
+
         rig.options.operation_timeout = 20s;
         rig.fresh_client();
         QCOMPARE(rig.end_offset(), 1); // Reads still work.
+
         rig.disk.heal(rig.broker_config.folder);
         QVERIFY(rig.produce());
         QCOMPARE(rig.end_offset(), std::int64_t{2});
@@ -307,29 +331,35 @@ private slots:
     void a_broker_with_a_full_disk_still_applies_metadata_updates() {
         NodeFaultsFixture rig;
         rig.create_topic();
+
         const auto fetches = [&] {
             broker::ControllerChannel::FetchCounters now;
             rig.loop.run([&] { now = rig.broker->channel().fetches(); });
             return now;
         };
         const std::uint64_t connections = fetches().connections;
+
         storage::DiskFault full;
         full.full = true;
         rig.disk.set(rig.broker_config.folder, full);
+
         client::NewTopic later;
         later.name = "later";
         later.partitions = 1;
         later.replication_factor = 1;
         const auto created = test_support::run(rig.context, rig.fresh_client().create_topic(later));
         QVERIFY(created);
+
         const auto known = [&](std::string_view name) {
             bool found = false;
             rig.loop.run([&] { found = rig.broker->image().topic(name) != nullptr; });
             return found;
         };
+
         QTRY_VERIFY(known("later"));
         QTRY_COMPARE_GE(fetches().failed_writes, 3);
         QCOMPARE(fetches().connections, connections);
+
         rig.disk.heal(rig.broker_config.folder);
         const std::uint64_t refused = fetches().failed_writes;
         later.name = "last";
@@ -337,6 +367,7 @@ private slots:
         QTRY_VERIFY(known("last"));
         QCOMPARE_LE(fetches().failed_writes, refused + 1); // One write may have been in flight.
         QCOMPARE(fetches().connections, connections);
+
         // All metadata is on disk now, so it survives killing both nodes.
         rig.kill(rig.controller);
         rig.kill(rig.broker);
@@ -348,9 +379,11 @@ private slots:
     void a_broker_snapshots_its_metadata_log_and_restarts_from_the_snapshot() {
         NodeFaultsFixture rig;
         rig.create_topic();
+
         rig.kill(rig.broker);
         rig.broker_config.settings["metadata.log.max.record.bytes.between.snapshots"] = "2000";
         QVERIFY(rig.start_broker());
+
         const auto folder = rig.broker_config.folder / "__cluster_metadata-0";
         const auto snapshots = [&] {
             std::vector<std::string> names;
@@ -358,11 +391,13 @@ private slots:
                 if (entry.path().extension() == ".checkpoint") names.push_back(entry.path().filename());
             return names;
         };
+
         const auto topics = [&] {
             std::size_t count = 0;
             rig.loop.run([&] { count = rig.broker->image().topics().size(); });
             return count;
         };
+
         client::NewTopic topic;
         topic.partitions = 10;
         topic.replication_factor = 1;
@@ -373,15 +408,18 @@ private slots:
             QVERIFY(created);
         }
         QTRY_COMPARE(topics(), std::size_t{21});
+
         // Older snapshots are deleted.
         QVERIFY(QTest::qWaitFor([&] {
             const auto names = snapshots();
             return names.size() == 1 && names[0] > "00000000000000000050-";
         }));
+
         rig.kill(rig.controller); // The broker must load the metadata from its own disk.
         rig.kill(rig.broker);
         QVERIFY(rig.start_controller());
         QVERIFY(rig.start_broker());
+
         QTRY_COMPARE(topics(), std::size_t{21});
         QTRY_COMPARE(rig.observer.state.load(), api::NodeState::online);
         QVERIFY(rig.produce());
@@ -390,13 +428,16 @@ private slots:
     void a_starting_broker_queues_requests_until_it_has_metadata() {
         NodeFaultsFixture rig;
         rig.create_topic();
+
         rig.kill(rig.broker);
         rig.kill(rig.controller);
         QVERIFY(rig.start_broker());
+
         auto connected = test_support::run(
             rig.context,
             client::Connection::connect(rig.context, rig.broker_config.endpoint, rig.connection));
         QVERIFY(connected);
+
         wire::MetadataRequest request;
         request.topics.emplace().emplace_back().name = "orders";
         wire::MetadataResponse response;
@@ -404,6 +445,7 @@ private slots:
         boost::asio::co_spawn(rig.context, (*connected)->call(request, response, 12, 20s),
                               [&](const std::exception_ptr&, base::Result<> done) { result = done; });
         rig.context.restart();
+
         const auto arrived = [&] {
             rig.context.poll();
             std::size_t waiting = 0;
@@ -412,11 +454,13 @@ private slots:
         };
         QTRY_COMPARE(arrived(), std::size_t{1});
         QVERIFY(!result);
+
         QVERIFY(rig.start_controller());
         while (!result && rig.context.run_one() > 0) {
         }
         QVERIFY(result);
         QVERIFY(*result);
+
         QCOMPARE(response.topics.size(), std::size_t{1});
         QCOMPARE(response.topics[0].error_code, std::int16_t{0});
         QCOMPARE(response.topics[0].partitions.size(), std::size_t{1});
@@ -426,13 +470,16 @@ private slots:
         NodeFaultsFixture rig("2000"); // The session timeout must outlast a pause on a busy machine.
         rig.create_topic();
         const int fenced = rig.observer.fenced;
+
         storage::DiskFault slow;
         slow.latency = 2500ms; // Longer than the session timeout.
         rig.disk.set(rig.controller_config.folder, slow);
+
         client::NewTopic later;
         later.name = "later";
         later.partitions = 1;
         later.replication_factor = 1;
+
         const auto created = test_support::run(rig.context, rig.fresh_client().create_topic(later));
         QVERIFY(created);
         QCOMPARE(rig.observer.fenced.load(), fenced);
@@ -443,17 +490,21 @@ private slots:
         NodeFaultsFixture rig;
         rig.create_topic();
         QVERIFY(rig.produce());
+
         storage::DiskFault slow;
         slow.latency = 2s;
         rig.disk.set(rig.broker_config.folder, slow);
+
         const auto before = std::chrono::steady_clock::now();
         Attempt attempt(rig, rig.record("slow"));
         QVERIFY(!attempt.ended(50ms));
         for (int turns = 0; turns < 100; ++turns) rig.loop.run([] {});
         QVERIFY(!attempt.ended(10ms)); // A hundred loop iterations took less time than one write.
+
         QVERIFY(attempt.ended(20s));
         QVERIFY(*attempt.result);
         QCOMPARE_GE(std::chrono::steady_clock::now() - before, 2s);
+
         rig.disk.heal(rig.broker_config.folder);
     }
 
@@ -461,18 +512,22 @@ private slots:
         NodeFaultsFixture rig;
         rig.create_topic();
         QVERIFY(rig.produce());
+
         const auto log = rig.broker_config.folder / "orders-0" / "00000000000000000000.log";
         // The first record is synced within 100 ms. Later records may still be unsynced when the power fails.
         QVERIFY(rig.real.exists(log));
         for (int i = 0; i < 20; ++i) QVERIFY(rig.produce());
+
         rig.kill(rig.broker);
         const auto lost = rig.disk.power_loss(rig.broker_config.folder);
         QVERIFY(lost);
+
         const auto started = rig.start_broker();
         QVERIFY(started);
         QTRY_COMPARE_GE(rig.end_offset(), 0);
         const std::int64_t left = rig.end_offset();
         QCOMPARE_LE(left, 21);
+
         const auto produced = rig.produce();
         QVERIFY(produced);
         QCOMPARE(produced->offset, left);

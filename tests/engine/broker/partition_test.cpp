@@ -122,10 +122,12 @@ struct LeaderFollowerFixture {
         Partition& leader = *from.partition;
         data.high_watermark = leader.high_watermark().value;
         data.log_start_offset = leader.log_start().value;
+
         if (!leader.leads()) {
             data.error_code = static_cast<std::int16_t>(ErrorCode::not_leader_or_follower);
             return data;
         }
+
         const auto diverging = replica::divergence(leader.view(), state.last_fetched_epoch, state.offset);
         if (state.offset < leader.log_start() || (!diverging && state.offset > leader.log_end())) {
             data.error_code = static_cast<std::int16_t>(ErrorCode::offset_out_of_range);
@@ -141,6 +143,7 @@ struct LeaderFollowerFixture {
             }
             copy(data.records);
         }
+
         return data;
     }
     /// Copies the records, because over a network the receiver gets its own bytes.
@@ -177,6 +180,7 @@ private slots:
         LeaderFollowerFixture pair;
         pair.produce(pair.one, 3);
         pair.produce(pair.one, 2);
+
         const auto done = pair.fetch(pair.two, pair.one);
         QCOMPARE(done.code, ErrorCode::none);
         QCOMPARE(done.records, 5);
@@ -189,8 +193,10 @@ private slots:
         const auto effects = pair.produce(pair.one, 3);
         QVERIFY(!effects.high_watermark_moved);
         QCOMPARE(effects.readable_bytes, 0);
+
         pair.fetch(pair.two, pair.one);
         VERIFY_EMPTY(pair.completed);
+
         const auto done = pair.fetch(pair.two, pair.one);
         QCOMPARE(pair.completed.size(), std::size_t{1});
         QCOMPARE(pair.completed[0].code, ErrorCode::none);
@@ -204,6 +210,7 @@ private slots:
         const std::int64_t first = pair.one.partition->size();
         pair.fetch(pair.two, pair.one);
         pair.produce(pair.one, 9, 1);
+
         const auto state = pair.two.partition->fetch_state();
         const auto effects = pair.one.partition->fetched_by({BrokerId(2), 12, state.offset});
         QVERIFY(effects.high_watermark_moved);
@@ -213,13 +220,16 @@ private slots:
         LeaderFollowerFixture pair;
         pair.produce(pair.one, 3);
         pair.produce(pair.one, 2);
+
         const auto state = pair.two.partition->fetch_state();
         auto response = pair.fetch_response(pair.one, state, BrokerId(2));
         response.records.parts[0].writable().back() ^= 0xff;
+
         const auto done = pair.two.partition->append_fetched(state, response);
         QCOMPARE(done.code, ErrorCode::corrupt_message);
         QCOMPARE(pair.two.end().value, 3);
         QCOMPARE_GT(pair.two.partition->follower()->fetch_at(), pair.clock.now());
+
         QCOMPARE(pair.fetch(pair.two, pair.one).code, ErrorCode::none);
         QCOMPARE(content(pair.two), content(pair.one));
     }
@@ -228,12 +238,14 @@ private slots:
         pair.produce(pair.one, 3);
         const auto state = pair.two.partition->fetch_state();
         const auto good = pair.fetch_response(pair.one, state, BrokerId(2));
+
         const auto append_modified = [&](auto change) {
             auto response = good;
             LeaderFollowerFixture::copy(response.records);
             change(response.records.parts[0].writable());
             return pair.two.partition->append_fetched(state, response).code;
         };
+
         QCOMPARE(append_modified([](auto bytes) { records::set_leader_epoch(bytes, 4); }),
                  ErrorCode::corrupt_message);
         QCOMPARE(append_modified([](auto bytes) { records::set_leader_epoch(bytes, -1); }),
@@ -256,12 +268,15 @@ private slots:
         pair.fetch(pair.two, pair.one);
         pair.fetch(pair.two, pair.one);
         pair.produce(pair.one, 5);
+
         pair.elect(2, 1);
         QCOMPARE(pair.completed.back().code, ErrorCode::not_leader_or_follower);
+
         pair.produce(pair.two, 1);
         const auto truncation = pair.fetch(pair.one, pair.two);
         QVERIFY(truncation.truncated);
         QCOMPARE(truncation.truncated_to.value, 2);
+
         QCOMPARE(pair.fetch(pair.one, pair.two).records, 1);
         QCOMPARE(content(pair.one), content(pair.two));
     }
@@ -269,11 +284,13 @@ private slots:
         LeaderFollowerFixture pair;
         QVERIFY(pair.stage(pair.one, 2, 1).waits);
         QVERIFY(pair.stage(pair.one, 2, -1).waits);
+
         pair.elect(2, 1);
         QCOMPARE(pair.completed.size(), std::size_t{2});
         for (const auto& completed : pair.completed)
             QCOMPARE(completed.code, ErrorCode::not_leader_or_follower);
         QVERIFY(!pair.one.partition->has_staged());
+
         pair.produce(pair.two, 1);
         QVERIFY(pair.fetch(pair.one, pair.two).truncated);
         pair.fetch(pair.one, pair.two);
@@ -283,8 +300,10 @@ private slots:
         LeaderFollowerFixture pair;
         pair.produce(pair.one, 2);
         QVERIFY(pair.stage(pair.one, 2).waits);
+
         pair.elect(1, 1);
         VERIFY_EMPTY(pair.completed);
+
         pair.fetch(pair.two, pair.one);
         pair.fetch(pair.two, pair.one);
         QCOMPARE(pair.completed.size(), std::size_t{2});
@@ -298,11 +317,13 @@ private slots:
         pair.fetch(pair.two, pair.one);
         pair.produce(pair.one, 3);
         pair.fetch(pair.two, pair.one);
+
         pair.two.checkpoint();
         pair.two.stop();
         pair.two.start();
         QCOMPARE(pair.two.end().value, 6);
         QCOMPARE(pair.two.committed().value, 3);
+
         pair.elect(2, 1);
         QCOMPARE(pair.two.committed().value, 3); // Unchanged until the other broker fetches.
         pair.fetch(pair.one, pair.two);
@@ -313,9 +334,11 @@ private slots:
         pair.elect(1, 1, {1});
         pair.produce(pair.one, 10, 1);
         QVERIFY(pair.one.partition->delete_records(4));
+
         const auto done = pair.fetch(pair.two, pair.one);
         QVERIFY(done.truncated);
         QCOMPARE(pair.two.end().value, 4);
+
         QCOMPARE(pair.fetch(pair.two, pair.one).code, ErrorCode::none);
         QCOMPARE(pair.two.end().value, 10);
         QCOMPARE(pair.two.partition->log_start().value, 4);
@@ -326,10 +349,13 @@ private slots:
         pair.produce(pair.one, 6);
         pair.fetch(pair.two, pair.one);
         pair.fetch(pair.two, pair.one);
+
         QVERIFY(pair.one.partition->delete_records(5));
         QCOMPARE(pair.one.partition->leader()->low_watermark().value, 0);
+
         pair.fetch(pair.two, pair.one);
         QCOMPARE(pair.two.partition->log_start().value, 5);
+
         pair.fetch(pair.two, pair.one);
         QCOMPARE(pair.one.partition->leader()->low_watermark().value, 5);
     }
@@ -339,7 +365,9 @@ private slots:
         config.min_insync_replicas = 2;
         pair.one.partition->configure(config);
         pair.elect(1, 1, {1});
+
         QCOMPARE(pair.stage(pair.one, 1).code, ErrorCode::not_enough_replicas);
+
         pair.produce(pair.one, 1, 1);
         QCOMPARE(pair.one.end().value, 1);
         QCOMPARE(pair.one.committed().value, 0);
@@ -349,19 +377,23 @@ private slots:
         pair.produce(pair.one, 2);
         pair.fetch(pair.two, pair.one);
         pair.fetch(pair.two, pair.one);
+
         pair.produce(pair.one, 50);
         pair.one.sync();
         pair.one.checkpoint();
+
         pair.elect(2, 1);
         pair.produce(pair.two, 3);
         QVERIFY(pair.fetch(pair.one, pair.two).truncated); // This also writes the checkpoint.
         QCOMPARE(pair.fetch(pair.one, pair.two).records, 3);
+
         for (std::uint64_t seed = 1; seed < 30; ++seed) {
             Node& node = pair.one;
             node.stop();
             base::Rng rng(seed);
             node.disk.power_cut(&rng);
             node.start();
+
             pair.elect(2, 1);
             for (int i = 0; i < 4; ++i) pair.fetch(pair.one, pair.two);
             QCOMPARE(content(pair.one), content(pair.two));
@@ -379,11 +411,13 @@ private slots:
         pair.produce(pair.one, 2);
         pair.fetch(pair.two, pair.one);
         pair.produce(pair.one, 2);
+
         pair.two.disk.fail_operation(1);
         const auto done = pair.fetch(pair.two, pair.one);
         QCOMPARE_NE(done.code, ErrorCode::none);
         QCOMPARE_GT(pair.two.partition->follower()->fetch_at(), pair.clock.now());
         QCOMPARE(pair.two.end().value, 2);
+
         pair.two.disk.heal();
         pair.fetch(pair.two, pair.one);
         QCOMPARE(content(pair.two), content(pair.one));
@@ -392,10 +426,12 @@ private slots:
         LeaderFollowerFixture pair;
         pair.elect(1, 1, {1});
         pair.produce(pair.one, 4, 1);
+
         pair.elect(2, 2, {2}); // An unclean election: broker 2 has no log yet.
         const auto truncation = pair.fetch(pair.one, pair.two);
         QVERIFY(truncation.truncated);
         QCOMPARE(pair.one.end().value, 0);
+
         pair.produce(pair.two, 1, 1);
         QCOMPARE(pair.fetch(pair.one, pair.two).records, 1);
         QCOMPARE(content(pair.one), content(pair.two));

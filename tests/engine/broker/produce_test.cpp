@@ -28,6 +28,7 @@ struct OneBroker : NodeFixture {
     ErrorCode produce(const records::BatchOptions& options, std::optional<std::string> transaction = {}) {
         records::BatchBuilder builder(options);
         builder.add(1, std::nullopt, base::as_bytes("value"));
+
         wire::ProduceRequest request;
         request.transactional_id = std::move(transaction);
         request.acks = -1;
@@ -36,6 +37,7 @@ struct OneBroker : NodeFixture {
         topic.name = "orders";
         topic.partition_data.emplace_back().records =
             wire::Records::of(base::Buffers{std::move(builder).build()});
+
         wire::ProduceResponse response;
         if (!call(1, request, response, 9)) return ErrorCode::network_exception;
         return static_cast<ErrorCode>(response.responses[0].partition_responses[0].error_code);

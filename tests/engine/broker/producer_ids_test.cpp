@@ -13,6 +13,7 @@ private slots:
             done(ProducerIdBlock{next_block, 3});
             next_block += 1000;
         });
+
         std::vector<std::int64_t> allocated;
         for (int i = 0; i < 7; ++i)
             ids.next([&](base::Result<std::int64_t> id) { allocated.push_back(*id); });
@@ -21,13 +22,16 @@ private slots:
     void concurrent_requests_share_one_block_allocation() {
         std::vector<ProducerIds::OnBlock> requests;
         ProducerIds ids([&](ProducerIds::OnBlock done) { requests.push_back(std::move(done)); });
+
         std::vector<std::int64_t> allocated;
         for (int i = 0; i < 3; ++i)
             ids.next([&](base::Result<std::int64_t> id) { allocated.push_back(*id); });
         QCOMPARE(requests.size(), std::size_t{1});
+
         requests[0](ProducerIdBlock{10, 2});
         QCOMPARE(allocated, (std::vector<std::int64_t>{10, 11}));
         QCOMPARE(requests.size(), std::size_t{2});
+
         requests[1](ProducerIdBlock{20, 2});
         QCOMPARE(allocated.back(), 20);
     }
@@ -37,8 +41,10 @@ private slots:
             ++requests;
             done(base::Error(kafka::ErrorCode::coordinator_load_in_progress));
         });
+
         int failed = 0;
         const auto count = [&](const base::Result<std::int64_t>& id) { failed += id ? 0 : 1; };
+
         ids.next(count);
         ids.next(count);
         QCOMPARE(failed, 2);

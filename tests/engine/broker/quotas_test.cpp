@@ -65,16 +65,20 @@ private slots:
     void exceeding_the_controller_mutation_rate_is_rejected_or_throttled() {
         BrokerQuotaFixture rig;
         rig.limit({{"client-id", "riparium"}}, "controller_mutation_rate", 1);
+
         const auto first = rig.create("first", 30, 7); // The burst allowance is eleven partitions.
         QCOMPARE(first.code, ErrorCode::none);
         QCOMPARE(first.wait_ms, 0);
+
         const auto refused = rig.create("second", 1, 7);
         QCOMPARE(refused.code, ErrorCode::throttling_quota_exceeded);
         QCOMPARE_GT(refused.wait_ms, 10'000);
         QCOMPARE_LE(refused.wait_ms, 19'000);
+
         const auto older = rig.create("second", 1, 5); // Version 5 predates THROTTLING_QUOTA_EXCEEDED.
         QCOMPARE(older.code, ErrorCode::none);
         QCOMPARE_GT(older.wait_ms, 10'000);
+
         wire::DeleteTopicsRequest removal;
         removal.topics.emplace_back().name = "first";
         wire::DeleteTopicsResponse removed;
@@ -86,14 +90,17 @@ private slots:
     void exceeding_the_request_percentage_throttles_the_client() {
         BrokerQuotaFixture rig;
         rig.limit({{"client-id", "busy"}}, "request_percentage", 1e-6);
+
         const auto busy = rig.connect("busy");
         const auto other = rig.connect("other");
         QVERIFY(busy);
         QVERIFY(other);
+
         const auto began = std::chrono::steady_clock::now();
         QVERIFY(rig.responds(*busy)); // Uses up an hour's quota.
         QVERIFY(rig.responds(*busy)); // Throttled for the maximum of one second.
         QCOMPARE_GT(std::chrono::steady_clock::now() - began, std::chrono::milliseconds(900));
+
         QVERIFY(rig.responds(*other));
         QVERIFY(rig.responds(*other));
     }
@@ -101,19 +108,23 @@ private slots:
     void admin_requests_succeed_while_produce_is_throttled() {
         BrokerQuotaFixture rig;
         rig.limit({{"client-id", std::nullopt}}, "producer_byte_rate", 1);
+
         client::ClusterOptions options;
         options.bootstrap.push_back(rig.endpoint(1));
         options.connection.request_timeout = response_timeout;
         base::SystemClock clock;
         client::ClusterClient admin(rig.client_context(), clock, options);
+
         client::NewTopic topic;
         topic.name = "orders";
         topic.partitions = topic.replication_factor = 1;
         QVERIFY(rig.run(admin.create_topic(topic)));
+
         client::ProducerRecord record;
         record.topic = "orders";
         record.value = std::vector<base::Byte>(100);
         QVERIFY(rig.run(admin.produce_one(record))); // Throttles produce for a minute or more.
+
         for (int i = 0; i < 3; ++i) QVERIFY(rig.run(client::describe_quotas(admin)));
         QVERIFY(rig.run(client::alter_quota(admin, {{"client-id", std::nullopt}},
                                             {{"producer_byte_rate", std::nullopt}})));

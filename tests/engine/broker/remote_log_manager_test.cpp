@@ -73,6 +73,7 @@ struct Cluster : Stores, test_support::NodeFixture {
             return replica(id, "orders", 0)->config().remote_storage_enable == enabled;
         };
         if (!QTest::qWaitFor([&] { return on_loop(applied); }, timeout)) return false;
+
         const auto done = std::make_shared<std::atomic<bool>>(false);
         loop().run([&] {
             broker(id).remote_tier()->sync_metadata(*replica(id, "orders", 0),
@@ -107,38 +108,47 @@ private slots:
         QVERIFY(rig.create_topic(3));
         QVERIFY(rig.produce_and_offload());
         QCOMPARE(rig.partition(tiered_broker::metadata_topic, 49).value().replicas.size(), std::size_t{3});
+
         rig.start(3);
         QTRY_VERIFY_WITH_TIMEOUT(rig.offloaded(1) && rig.offloaded(2) && rig.offloaded(3), timeout);
+
         rig.stop(rig.leader("orders", 0));
         QVERIFY(rig.produce_and_offload());
         QTRY_COMPARE_WITH_TIMEOUT(rig.remote().highest_remote_offset, 1, timeout);
         QCOMPARE(rig.remote().segments, 2);
+
         const auto set_tiering = [&](const char* enabled) {
             return rig.run(rig.client().alter_topic_config(
                 "orders", {{"remote.storage.enable", enabled}, {"remote.log.delete.on.disable", "true"}}));
         };
         QVERIFY(set_tiering("false"));
         QTRY_VERIFY_WITH_TIMEOUT(rig.memory->objects().empty(), timeout);
+
         QVERIFY(set_tiering("true"));
         QVERIFY(rig.produce_and_offload());
+
         QVERIFY(rig.run(rig.client().delete_topic("orders")));
         QTRY_VERIFY_WITH_TIMEOUT(rig.memory->objects().empty(), timeout);
     }
 
     void a_deletion_that_commits_after_tiering_is_enabled_again_loses_no_records() {
         using tiered_broker::metadata_topic;
+
         Cluster rig(3);
         rig.stop(3);
+
         const auto both_synced = [&](bool enabled) {
             return rig.synced_with_tiering(1, enabled) && rig.synced_with_tiering(2, enabled);
         };
         const auto set = [&](const std::string& topic, const char* key, const char* value) {
             return rig.run(rig.client().alter_topic_config(topic, {{key, value}})).has_value();
         };
+
         QVERIFY(rig.create_topic(3));
         QVERIFY(set("orders", "local.retention.ms", "-2"));
         QVERIFY(set("orders", "segment.bytes", "1048576"));
         QVERIFY(set("orders", "remote.log.delete.on.disable", "true"));
+
         QTRY_VERIFY_WITH_TIMEOUT(rig.on_loop([&] {
             return std::ranges::all_of(std::array{1, 2}, [&](std::int32_t id) {
                 const broker::Partition* orders = rig.replica(id, "orders", 0);
@@ -146,6 +156,7 @@ private slots:
             });
         }),
                                  timeout);
+
         // One closed segment is in both tiers.
         QVERIFY(rig.produce("orders", 600'000));
         QVERIFY(rig.produce("orders", 600'000));
@@ -156,13 +167,16 @@ private slots:
         QVERIFY(set(metadata_topic, "min.insync.replicas", "3")); // Delays writes, but not reads.
         QVERIFY(set("orders", "remote.storage.enable", "false"));
         QVERIFY(both_synced(false));
+
         QVERIFY(set("orders", "local.retention.ms", "1"));
         QVERIFY(set("orders", "remote.storage.enable", "true"));
         QVERIFY(both_synced(true));
+
         // The further round trips give a wrongly started local deletion the time to finish.
         for (int round = 0; round < 20; ++round) QVERIFY(both_synced(true));
         for (const std::int32_t id : {1, 2})
             QCOMPARE(rig.on_loop([&] { return rig.replica(id, "orders", 0)->local_log_start().value; }), 0);
+
         QVERIFY(set(metadata_topic, "min.insync.replicas", "1"));
         QTRY_VERIFY_WITH_TIMEOUT(rig.offloaded(1) && rig.offloaded(2), timeout);
         QCOMPARE(rig.on_loop([&] { return rig.replica(1, "orders", 0)->log_start().value; }), 0);
@@ -173,17 +187,21 @@ private slots:
         rig.stop(2);
         QVERIFY(rig.create_topic(2));
         QVERIFY(rig.produce_and_offload());
+
         rig.stop(1);
         rig.start(1);
         QVERIFY(rig.produce_and_offload());
+
         rig.memory->change([](auto& all) {
             std::erase_if(all, [](const auto& object) {
                 return object.first.ends_with(".snapshot") ||
                        object.first.ends_with(".leader_epoch_checkpoint");
             });
         });
+
         rig.start(2);
         QTRY_VERIFY_WITH_TIMEOUT(rig.offloaded(2) && rig.isr_size("orders", 0) == 2, timeout);
+
         const auto epochs_of = [&](std::int32_t id) {
             return rig.on_loop([&] { return rig.replica(id, "orders", 0)->log()->epochs(); });
         };
@@ -195,6 +213,7 @@ private slots:
 
     void metadata_is_committed_only_after_every_in_sync_replica_has_synced_it() {
         using tiered_broker::metadata_topic;
+
         for (const std::int32_t brokers : {1, 2}) {
             std::atomic<int> unsynced = -1;
             Cluster rig(brokers);
@@ -203,6 +222,7 @@ private slots:
                 return rig.replica(1, metadata_topic, 49) && rig.replica(brokers, metadata_topic, 49);
             }),
                                      timeout);
+
             const std::int32_t leader = rig.leader(metadata_topic, 0);
             rig.loop().run([&] {
                 records::BatchBuilder batch;
@@ -219,6 +239,7 @@ private slots:
                             }));
                     });
             });
+
             QTRY_COMPARE_GE_WITH_TIMEOUT(unsynced, 0, timeout);
             QCOMPARE(unsynced.load(), 0);
         }
@@ -227,15 +248,19 @@ private slots:
     void clients_cannot_damage_the_metadata_topic() {
         using enum kafka::ErrorCode;
         using tiered_broker::code_of, tiered_broker::metadata_topic;
+
         Cluster rig(1);
         client::ClusterClient& admin = rig.client();
+
         client::NewTopic expiring;
         expiring.name = metadata_topic;
         QCOMPARE(code_of(rig.run(admin.create_topic(expiring))), invalid_config);
+
         QVERIFY(rig.create_topic());
         QVERIFY(rig.produce_and_offload());
         QCOMPARE(rig.on_loop([&] { return rig.broker(1).records_in().total(); }), 1);
         QCOMPARE(rig.on_loop([&] { return rig.broker(1).bytes_out().total(); }), 0);
+
         QCOMPARE(code_of(rig.produce(metadata_topic)), invalid_topic_exception);
         QCOMPARE(code_of(rig.run(admin.delete_topic(metadata_topic))), invalid_topic_exception);
         QCOMPARE(code_of(rig.run(admin.delete_records(metadata_topic, 0, -1))), invalid_topic_exception);
@@ -248,10 +273,12 @@ private slots:
 
     void the_metadata_topic_gets_no_unclean_leader() {
         using tiered_broker::metadata_topic;
+
         Cluster rig(2);
         rig.stop(1);
         QVERIFY(rig.create_topic());
         QVERIFY(rig.produce_and_offload());
+
         rig.kill(2);
         rig.start(1);
         QTRY_VERIFY_WITH_TIMEOUT(rig.online(1) && rig.leader(metadata_topic, 0) == -1, timeout);
@@ -264,10 +291,12 @@ private slots:
         rig.faults->set_fault({.unavailable = true});
         QVERIFY(rig.create_topic());
         QVERIFY(rig.produce());
+
         QTRY_VERIFY_WITH_TIMEOUT(rig.copying() == 1 && rig.remote().copy_lag_segments == 1 &&
                                      !rig.remote().store_error.empty(),
                                  timeout);
         QVERIFY(!rig.offloaded(1));
+
         rig.kill(1);
         rig.faults->set_fault({});
         rig.start(1);
@@ -282,9 +311,11 @@ private slots:
         QVERIFY(rig.run(rig.client().alter_broker_config(1, {{quota, "1"}})));
         QVERIFY(rig.create_topic());
         QVERIFY(rig.produce_and_offload());
+
         QVERIFY(rig.produce());
         QTRY_VERIFY_WITH_TIMEOUT(rig.copying() == 1 && rig.remote().copy_lag_segments == 1, timeout);
         QVERIFY(!rig.offloaded(1));
+
         QVERIFY(rig.run(rig.client().alter_broker_config(1, {{quota, "1000000"}})));
         QTRY_VERIFY_WITH_TIMEOUT(rig.offloaded(1), timeout);
     }
@@ -293,15 +324,18 @@ private slots:
         std::atomic<int> ended = 0, completed = 0;
         Cluster rig(1);
         rig.faults->set_fault({.delay = 1h});
+
         const auto hang = [&](const std::stop_token& stop) {
             ended += rig.faults->list("", stop).has_error();
         };
         const auto submit = [&] {
             return rig.broker(1).remote_tier()->run_reader(hang, [&] { ++completed; });
         };
+
         QVERIFY(rig.on_loop(submit));
         QVERIFY(rig.on_loop(submit));
         QVERIFY(!rig.on_loop(submit));
+
         rig.kill(1);
         QCOMPARE(ended.load(), 1);
         QCOMPARE(completed.load(), 0);

@@ -17,8 +17,10 @@ struct CopiedLog : test::LogFixture {
     CopiedLog() {
         config.segment_bytes = 240;
         const auto log = open();
+
         for (int offset = 0; offset < 10; ++offset) {
             snapshots.push_back(log->producers().encode_snapshot());
+
             records::BatchOptions options;
             options.transactional = true;
             options.producer_id = offset;
@@ -27,6 +29,7 @@ struct CopiedLog : test::LogFixture {
             (void)test::append(*log, offset == 4 ? records::build_marker({false, 4}, 1, 0, 1000)
                                                  : test::batch_of(1, "x", 1000, options));
         }
+
         const auto closed = log->tiering().closed_segments(base::Offset(0));
         for (const auto& segment : *closed)
             copy(segment, *(*log->tiering().upload_job(segment.base_offset))());
@@ -40,10 +43,12 @@ struct CopiedLog : test::LogFixture {
                                                .leader_epochs = {{base::LeaderEpoch(0), closed.base_offset}},
                                                .size = static_cast<std::int32_t>(closed.size),
                                                .txn_index_empty = true};
+
         const auto custom = remote_storage::copy_segment(
             *store, segment,
             {.log = {upload.size, upload.read}, .producer_snapshot = upload.producer_snapshot}, {});
         QVERIFY(custom);
+
         QVERIFY(remote.add(segment));
         QVERIFY(remote.update({.id = segment.id, .custom_metadata = *custom}));
     }
@@ -72,6 +77,7 @@ private slots:
             log.store->change([&](auto& all) { all[object->first].pop_back(); });
             QCOMPARE(log.state_at(9).value(), log.snapshots[9]);
         }
+
         log.store->change([](auto& all) { all.clear(); });
         QVERIFY(!log.state_at(9));
     }

@@ -33,6 +33,7 @@ public:
             if (!stop.stop_requested()) ++released;
             --blocked;
         }
+
         return MemoryStore::read(key, into, at, stop);
     }
     void hold(bool holds) {
@@ -53,12 +54,14 @@ wire::FetchRequest fetch_request(const std::vector<std::string>& topics, std::in
     wire::FetchRequest request;
     request.min_bytes = 1;
     request.isolation_level = 1;
+
     for (const std::string& name : topics) {
         request.topics.emplace_back().topic = name;
         auto& partition = request.topics.back().partitions.emplace_back();
         partition.fetch_offset = offset;
         partition.partition_max_bytes = max_bytes;
     }
+
     return request;
 }
 
@@ -106,25 +109,31 @@ struct Cluster : test_support::NodeFixture {
             options.producer_id = producer;
             options.base_sequence = options.producer_epoch = 0;
         }
+
         records::BatchBuilder builder(options);
         builder.add(timestamp, std::nullopt, std::vector<base::Byte>(100));
+
         request.acks = -1;
         request.timeout_ms = 60'000;
         request.topic_data.emplace_back().name = name;
         request.topic_data[0].partition_data.emplace_back().records =
             wire::Records::of(base::Buffers{std::move(builder).build()});
+
         wire::ProduceResponse response;
         call(1, request, response, 9).value();
         QCOMPARE(response.responses.at(0).partition_responses.at(0).error_code, 0);
     }
+
     void abort(const std::string& name, std::int64_t producer) {
         wire::WriteTxnMarkersRequest request;
         request.markers.emplace_back().producer_id = producer;
         request.markers[0].topics.emplace_back().name = name;
         request.markers[0].topics[0].partition_indexes = {0};
+
         wire::WriteTxnMarkersResponse response;
         call(1, request, response, 1).value();
     }
+
     /// Removes the local segments that are older than `age_ms`, which must end at `local_start`.
     void offload(const std::string& name, std::int64_t local_start, const std::string& age_ms = "1") {
         run(client().alter_topic_config(name, {{"local.retention.ms", age_ms}})).value();
@@ -132,6 +141,7 @@ struct Cluster : test_support::NodeFixture {
             return on_loop([&] { return replica(1, name, 0)->local_log_start().value == local_start; });
         });
     }
+
     void create_offloaded(const std::string& name, const std::vector<std::int64_t>& timestamps) {
         create(name);
         for (const std::int64_t timestamp : timestamps) produce(name, timestamp);
@@ -141,11 +151,13 @@ struct Cluster : test_support::NodeFixture {
     ConnectionPtr connect() {
         return run(client::Connection::connect(client_context(), endpoint(1), {})).value();
     }
+
     wire::FetchResponse fetch(const ConnectionPtr& connection, const wire::FetchRequest& request) {
         wire::FetchResponse response;
         run(connection->call(request, response, 12)).value();
         return response;
     }
+
     /// Repeats a fetch until its first partition has records or an error.
     PartitionData consume(const wire::FetchRequest& request, ConnectionPtr connection = nullptr) {
         const ConnectionPtr used = connection ? connection : connect();
@@ -155,21 +167,26 @@ struct Cluster : test_support::NodeFixture {
                 data = fetch(used, request).responses.at(0).partitions.at(0);
             return data.records.size() > 0 || data.error_code != 0;
         });
+
         if (!connection) used->close();
         return data;
     }
+
     auto list(const std::string& name, std::int64_t timestamp, std::int32_t timeout_ms = 0) {
         wire::ListOffsetsRequest request;
         request.timeout_ms = timeout_ms;
         request.topics.emplace_back().name = name;
         request.topics[0].partitions.emplace_back().timestamp = timestamp;
+
         wire::ListOffsetsResponse response;
         call(1, request, response, 11).value();
         return response.topics.at(0).partitions.at(0);
     }
+
     std::size_t buffered() {
         return on_loop([&] { return broker(1).remote_reads().buffer().bytes(); });
     }
+
     std::string segment_error(const std::string& name) {
         const auto report = reports().partition(1, name, 0);
         return report && report->remote ? report->remote->segment_error : "";

@@ -47,6 +47,7 @@ std::string describe_replicas(NodeFixture& rig, const char* name, std::int32_t i
                                replica->assignment().leader.value, replica->log_end().value);
         });
     }
+
     return text;
 }
 
@@ -56,6 +57,7 @@ std::string describe_brokers(NodeFixture& rig) {
     for (std::int32_t id = 1; id <= 3; ++id) {
         text += rig.on_loop([&] {
             if (!rig.running(id)) return fmt::format("{} is down; ", id);
+
             broker::Broker& node = rig.broker(id);
             std::string seen = fmt::format("{} (state {}, epoch {}) sees", id, static_cast<int>(node.state()),
                                            node.channel().broker_epoch());
@@ -66,6 +68,7 @@ std::string describe_brokers(NodeFixture& rig) {
             return seen + "; ";
         });
     }
+
     return text;
 }
 
@@ -83,14 +86,17 @@ std::vector<base::Byte> replica_content(NodeFixture& rig, std::int32_t broker, c
         std::vector<base::Byte> all;
         broker::Partition* replica = rig.replica(broker, name, 0);
         if (!replica || !replica->log()) return all;
+
         base::Offset from = replica->log_start();
         while (from < replica->log_end()) {
             const auto read = replica->log()->read(from, 1 << 20, replica->log_end(), true);
             if (!read || read->data.empty()) break;
+
             for (const base::Buffer& part : read->data)
                 all.insert(all.end(), part.bytes().begin(), part.bytes().end());
             from = read->next_offset;
         }
+
         return all;
     });
 }
@@ -99,6 +105,7 @@ std::vector<base::Byte> replica_content(NodeFixture& rig, std::int32_t broker, c
 std::vector<std::string> values(NodeFixture& rig, std::int32_t broker, const char* name) {
     std::vector<std::string> all;
     const std::vector<base::Byte> bytes = replica_content(rig, broker, name);
+
     records::BatchWalker walk(bytes);
     while (const auto at = walk.next()) {
         auto reader = records::BatchReader::open(base::Buffer::copy_of(at->bytes));
@@ -106,6 +113,7 @@ std::vector<std::string> values(NodeFixture& rig, std::int32_t broker, const cha
         while (reader && reader->next(view))
             if (view.value) all.emplace_back(base::as_text(*view.value));
     }
+
     return all;
 }
 
@@ -138,16 +146,20 @@ private slots:
         QVERIFY2(rig.started(), rig.failure().c_str());
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), replication_timeout_ms);
         QVERIFY(rig.run(rig.client().create_topic(topic("orders"))));
+
         for (int i = 0; i < 20; ++i) {
             const auto produced = rig.run(rig.client().produce_one(record("orders", std::to_string(i))));
             QVERIFY2(produced, produced.has_value() ? "" : produced.error().detail.c_str());
             QCOMPARE(produced->offset, std::int64_t{i});
+
             // No waiting: every replica must already have the record.
             for (std::int32_t broker = 1; broker <= 3; ++broker)
                 QCOMPARE(values(rig, broker, "orders").size(), static_cast<std::size_t>(i + 1));
         }
+
         QVERIFY(replicas_identical(rig, "orders", 20));
         QCOMPARE(rig.isr_size("orders", 0), std::size_t{3});
+
         const std::int32_t leader = rig.leader("orders", 0);
         QTRY_COMPARE_WITH_TIMEOUT(high_watermark(rig, other_than(leader), "orders"), 20,
                                   replication_timeout_ms);
@@ -163,19 +175,23 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), replication_timeout_ms);
         QVERIFY(rig.run(rig.client().create_topic(topic("orders"))));
         QVERIFY(rig.run(rig.client().produce_one(record("orders", "before"))));
+
         const std::int32_t first = rig.leader("orders", 0);
         rig.stop(first);
         QTRY_VERIFY_WITH_TIMEOUT(rig.leader("orders", 0) > 0 && rig.leader("orders", 0) != first,
                                  replication_timeout_ms);
         QCOMPARE(rig.isr_size("orders", 0), std::size_t{2});
         for (int i = 0; i < 10; ++i) QVERIFY(produce_until_acked(rig, record("orders", "during")));
+
         rig.start(first);
         QTRY_COMPARE_WITH_TIMEOUT(rig.isr_size("orders", 0), std::size_t{3}, replication_timeout_ms);
         QVERIFY(replicas_identical(rig, "orders", 11));
+
         const auto moved = rig.reports().facts<api::LeaderChanged>();
         QCOMPARE(moved.size(), std::size_t{1});
         QCOMPARE(moved[0].from, first);
         QCOMPARE(moved[0].reason, api::LeaderChangeReason::broker_shutdown);
+
         const auto isr = rig.reports().facts<api::IsrChanged>();
         QCOMPARE_GE(isr.size(), 2);
         QCOMPARE(isr.front().reason, api::IsrChangeReason::broker_shutdown);
@@ -189,21 +205,26 @@ private slots:
         QVERIFY(rig.run(rig.client().create_topic(topic("orders"))));
         for (int i = 0; i < 50; ++i)
             QVERIFY(produce_until_acked(rig, record("orders", "before " + std::to_string(i))));
+
         const std::int32_t first = rig.leader("orders", 0);
         rig.kill(first, [&] {
             // Simulate an acks=1 write that is not replicated before the leader dies.
             broker::Partition& leader = *rig.replica(first, "orders", 0);
+
             records::BatchBuilder builder;
             builder.add(1, std::nullopt, base::as_bytes("lost"));
+
             broker::ProduceOptions options;
             options.version = 9;
             (void)leader.append(std::move(builder).build(), options);
             (void)leader.write_staged();
         });
+
         QTRY_VERIFY2_WITH_TIMEOUT(rig.leader("orders", 0) > 0 && rig.leader("orders", 0) != first,
                                   describe_brokers(rig).c_str(), replication_timeout_ms);
         for (int i = 0; i < 50; ++i)
             QVERIFY(produce_until_acked(rig, record("orders", "after " + std::to_string(i))));
+
         // The new leader has had no fetch from this broker, so its lag is unknown (-1).
         const auto lag_of_first = [&] {
             const auto report = rig.reports().partition(rig.leader("orders", 0), "orders", 0);
@@ -212,9 +233,11 @@ private slots:
             return progress == report->progress.end() ? 0 : progress->lag;
         };
         QTRY_COMPARE_WITH_TIMEOUT(lag_of_first(), std::int64_t{-1}, replication_timeout_ms);
+
         rig.start(first);
         QTRY_COMPARE_WITH_TIMEOUT(rig.isr_size("orders", 0), std::size_t{3}, replication_timeout_ms);
         QVERIFY(produce_until_acked(rig, record("orders", "together")));
+
         const auto all = values(rig, first, "orders");
         QCOMPARE(std::ranges::find(all, "lost"), all.end());
         for (int i = 0; i < 50; ++i) {
@@ -222,6 +245,7 @@ private slots:
             QCOMPARE_NE(std::ranges::find(all, "after " + std::to_string(i)), all.end());
         }
         QVERIFY(replicas_identical(rig, "orders", all.size()));
+
         const auto truncations = rig.reports().facts<api::ReplicaTruncated>();
         QCOMPARE(truncations.size(), std::size_t{1});
         QCOMPARE(truncations[0].broker, first);
@@ -234,12 +258,15 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), replication_timeout_ms);
         QVERIFY(rig.run(rig.client().create_topic(topic("orders"))));
         QVERIFY(produce_until_acked(rig, record("orders", "followers are connected")));
+
         const std::int32_t first = rig.leader("orders", 0);
         rig.kill(first);
+
         wire::MetadataRequest request;
         request.topics.emplace().emplace_back().name = "orders";
         wire::MetadataResponse response;
         QVERIFY(rig.call(other_than(first), request, response, 12));
+
         const std::int32_t next = response.topics[0].partitions[0].leader_id;
         QCOMPARE_GT(next, 0);
         QCOMPARE_NE(next, first);
@@ -250,11 +277,13 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), replication_timeout_ms);
         QVERIFY(rig.run(rig.client().create_topic(topic("orders"))));
         QVERIFY(produce_until_acked(rig, record("orders", "followers are connected")));
+
         const std::int32_t first = rig.leader("orders", 0);
         storage::DiskFault slow;
         slow.latency = std::chrono::milliseconds(400);
         rig.set_disk(NodeFixture::controller_id, slow);
         rig.kill(first);
+
         wire::MetadataRequest request;
         request.topics.emplace().emplace_back().name = "orders";
         wire::MetadataResponse response;
@@ -268,11 +297,13 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), replication_timeout_ms);
         QVERIFY(rig.run(rig.client().create_topic(topic("orders"))));
         for (int i = 0; i < 20; ++i) QVERIFY(produce_until_acked(rig, record("orders", std::to_string(i))));
+
         for (std::int32_t id = 1; id <= 3; ++id) rig.kill(id);
         for (std::int32_t id = 1; id <= 3; ++id)
             QVERIFY(std::filesystem::remove(rig.config(id).folder / "orders-0" / "partition.metadata"));
         for (std::int32_t id = 1; id <= 3; ++id) rig.start(id);
         QTRY_VERIFY2_WITH_TIMEOUT(rig.ready(), describe_brokers(rig).c_str(), replication_timeout_ms);
+
         QVERIFY(produce_until_acked(rig, record("orders", "after")));
         QTRY_VERIFY_WITH_TIMEOUT(replicas_identical(rig, "orders", 21), replication_timeout_ms);
         for (std::int32_t id = 1; id <= 3; ++id)
@@ -284,22 +315,27 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), replication_timeout_ms);
         QVERIFY(rig.run(rig.client().create_topic(topic("orders", 1, {{"min.insync.replicas", "3"}}))));
         QVERIFY(rig.run(rig.client().produce_one(record("orders", "safe"))));
+
         const std::int32_t leader = rig.leader("orders", 0);
         rig.stop(leader == 3 ? 2 : 3);
         QTRY_COMPARE_WITH_TIMEOUT(rig.isr_size("orders", 0), std::size_t{2}, replication_timeout_ms);
+
         wire::ProduceRequest request;
         request.acks = -1;
         request.timeout_ms = 1000;
         auto& data = request.topic_data.emplace_back();
         data.name = "orders";
+
         records::BatchBuilder builder;
         builder.add(1, std::nullopt, base::as_bytes("unsafe"));
         data.partition_data.emplace_back().records =
             wire::Records::of(base::Buffers{std::move(builder).build()});
+
         wire::ProduceResponse refused;
         QVERIFY(rig.call(leader, request, refused, 9));
         QCOMPARE(refused.responses[0].partition_responses[0].error_code,
                  static_cast<std::int16_t>(kafka::ErrorCode::not_enough_replicas));
+
         request.acks = 1;
         wire::ProduceResponse accepted;
         QVERIFY(rig.call(leader, request, accepted, 9));
@@ -312,9 +348,11 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), replication_timeout_ms);
         QVERIFY(rig.run(rig.client().create_topic(topic("orders"))));
         QVERIFY(rig.run(rig.client().produce_one(record("orders", "near"))));
+
         const std::int32_t leader = rig.leader("orders", 0), follower = other_than(leader);
         QTRY_COMPARE_WITH_TIMEOUT(high_watermark(rig, follower, "orders"), std::int64_t{1},
                                   replication_timeout_ms);
+
         wire::FetchRequest request;
         request.rack_id = rig.config(follower).rack;
         request.max_wait_ms = 100;
@@ -322,10 +360,12 @@ private slots:
         auto& fetch_topic = request.topics.emplace_back();
         fetch_topic.topic = "orders";
         fetch_topic.partitions.emplace_back().partition_max_bytes = 1 << 20;
+
         wire::FetchResponse from_leader;
         QVERIFY(rig.call(leader, request, from_leader, 12));
         QCOMPARE(from_leader.responses[0].partitions[0].preferred_read_replica, follower);
         QCOMPARE(from_leader.responses[0].partitions[0].records.size(), std::size_t{0});
+
         wire::FetchResponse from_follower;
         QVERIFY(rig.call(follower, request, from_follower, 12));
         QCOMPARE(from_follower.responses[0].partitions[0].error_code, std::int16_t{0});
@@ -339,14 +379,17 @@ private slots:
         QVERIFY(rig.run(rig.client().create_topic(topic("orders"))));
         QVERIFY(rig.run(rig.client().produce_one(record("orders", "before"))));
         const std::int32_t leader = rig.leader("orders", 0), follower = other_than(leader);
+
         wire::FetchRequest request;
         request.rack_id = rig.config(follower).rack;
         auto& fetch_topic = request.topics.emplace_back();
         fetch_topic.topic = "orders";
         fetch_topic.partitions.emplace_back().partition_max_bytes = 1 << 20;
+
         wire::FetchResponse response;
         QVERIFY(rig.call(leader, request, response, 12));
         QCOMPARE(response.responses[0].partitions[0].preferred_read_replica, follower);
+
         for (int i = 0; i < 3; ++i) {
             QVERIFY(rig.run(rig.client().produce_one(record("orders", "alone"))));
             QTRY_COMPARE_WITH_TIMEOUT(high_watermark(rig, follower, "orders"), std::int64_t{i + 2},
@@ -358,14 +401,17 @@ private slots:
         constexpr std::int32_t partitions = 300;
         NodeFixture rig(1);
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), replication_timeout_ms);
+
         client::NewTopic wide = topic("wide", partitions, {});
         wide.replication_factor = 1;
         QVERIFY(rig.run(rig.client().create_topic(wide)));
+
         wire::ProduceRequest request;
         request.acks = -1;
         request.timeout_ms = 1000;
         auto& data = request.topic_data.emplace_back();
         data.name = "wide";
+
         for (std::int32_t i = 0; i < partitions; ++i) {
             records::BatchBuilder builder;
             builder.add(1, std::nullopt, base::as_bytes("x"));
@@ -373,10 +419,12 @@ private slots:
             partition.index = i;
             partition.records = wire::Records::of(base::Buffers{std::move(builder).build()});
         }
+
         wire::ProduceResponse accepted;
         QVERIFY(rig.call(1, request, accepted, 9));
         for (const auto& partition : accepted.responses[0].partition_responses)
             QCOMPARE(partition.error_code, std::int16_t{0});
+
         const auto synced = [&] {
             return rig.on_loop([&] {
                 for (std::int32_t i = 0; i < partitions; ++i)
@@ -391,9 +439,11 @@ private slots:
         NodeFixture rig(3);
         QTRY_VERIFY_WITH_TIMEOUT(rig.ready(), replication_timeout_ms);
         QVERIFY(rig.run(rig.client().create_topic(topic("wide", 300))));
+
         for (std::int32_t partition = 0; partition < 300; partition += 37) {
             auto request = record("wide", "x");
             request.partition = partition;
+
             const auto produced = rig.run(rig.client().produce_one(request));
             QVERIFY2(produced, describe_replicas(rig, "wide", partition, produced).c_str());
         }

@@ -20,10 +20,13 @@ private slots:
     void bytes_beyond_one_second_of_credit_are_delayed() {
         ByteBudget budget;
         budget.set_rate(1000);
+
         budget.take(1000, start_);
         QCOMPARE_LE(budget.available_at(start_), start_);
+
         budget.take(500, start_);
         QCOMPARE(budget.available_at(start_), start_ + 500ms);
+
         // A long idle period earns at most one second of credit.
         budget.take(1000, start_ + 1h);
         QCOMPARE_LE(budget.available_at(start_ + 1h), start_ + 1h);
@@ -43,12 +46,15 @@ private slots:
         ReplicationThrottle throttle;
         const replica::TopicPartitionId key{base::Uuid::metadata_topic(), 3};
         const base::BrokerId two(2);
+
         throttle.configure(key, {{"leader.replication.throttled.replicas", "3:2"}}, two);
         QVERIFY(throttle.applies(Side::leader, key));
         QVERIFY(!throttle.applies(Side::follower, key));
+
         throttle.configure(key, {{"follower.replication.throttled.replicas", "*"}}, two);
         QVERIFY(!throttle.applies(Side::leader, key));
         QVERIFY(throttle.applies(Side::follower, key));
+
         throttle.forget(key);
         QVERIFY(!throttle.applies(Side::follower, key));
     }

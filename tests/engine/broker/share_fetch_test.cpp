@@ -38,11 +38,13 @@ struct ShareFetchFixture : NodeFixture {
 
     void prepare() {
         QTRY_VERIFY_WITH_TIMEOUT(ready(), share_timeout_ms);
+
         client::NewTopic new_topic;
         new_topic.name = "orders";
         new_topic.partitions = 1;
         new_topic.replication_factor = static_cast<std::int16_t>(brokers_);
         QVERIFY(run(client().create_topic(new_topic)));
+
         QTRY_COMPARE_GT_WITH_TIMEOUT(leader("orders", 0), 0, share_timeout_ms);
         topic = on_loop([&] { return broker(1).topic_id("orders"); });
         set_group("share.auto.offset.reset", "earliest");
@@ -52,9 +54,11 @@ struct ShareFetchFixture : NodeFixture {
         auto& resource = request.resources.emplace_back();
         resource.resource_type = 32; // GROUP
         resource.resource_name = "workers";
+
         auto& config = resource.configs.emplace_back();
         config.name = name;
         config.value = value;
+
         wire::IncrementalAlterConfigsResponse response;
         QVERIFY(call(1, request, response, 1));
         QCOMPARE(response.responses.at(0).error_code, std::int16_t(0));
@@ -78,10 +82,12 @@ struct ShareFetchFixture : NodeFixture {
         auto& change = request.topics[0].partitions.emplace_back();
         change.state_epoch = -1;
         change.start_offset = start;
+
         auto& acknowledged = change.state_batches.emplace_back();
         acknowledged.first_offset = acknowledged.last_offset = acknowledged_offset;
         acknowledged.delivery_state = 2;
         acknowledged.delivery_count = 1;
+
         wire::WriteShareGroupStateResponse written;
         QVERIFY(call(1, request, written, 1));
         QCOMPARE(stored_start(), start);
@@ -94,11 +100,13 @@ struct ShareFetchFixture : NodeFixture {
         request.topics.emplace_back().topic_name = name;
         request.topics[0].partitions.emplace_back().start_offset = start;
         request.topics[0].partitions[0].partition_index = partition;
+
         wire::AlterShareGroupOffsetsResponse response;
         const auto is_answered = [&] {
             response = {};
             return call(1, request, response, 0) && response.error_code == 0;
         };
+
         if (!QTest::qWaitFor(is_answered, share_timeout_ms)) return ErrorCode::request_timed_out;
         return static_cast<ErrorCode>(response.responses.at(0).partitions.at(0).error_code);
     }
@@ -129,16 +137,20 @@ public:
         request.group_id = "workers";
         request.member_id = id_;
         request.subscribed_topic_names = std::vector<std::string>{"orders"};
+
         const auto assigned = [&] {
             for (std::int32_t broker = 1; broker <= 3; ++broker) {
                 if (!fixture_.running(broker)) continue;
+
                 wire::ShareGroupHeartbeatResponse response;
                 if (!fixture_.call(broker, request, response, 1) || response.error_code != 0) continue;
+
                 request.member_epoch = response.member_epoch;
                 if (response.assignment && !response.assignment->topic_partitions.empty()) return true;
             }
             return false;
         };
+
         return QTest::qWaitFor(assigned, share_timeout_ms);
     }
 
@@ -153,6 +165,7 @@ public:
         request.min_bytes = 1;
         request.max_records = 500;
         request.batch_size = 500;
+
         if (epoch_ == 0 || ack_type) {
             auto& topic = request.topics.emplace_back();
             topic.topic_id = fixture_.topic;
@@ -162,6 +175,7 @@ public:
                                      last);
             }
         }
+
         fetched = {};
         const ErrorCode code = call(request, fetched);
         if (code == ErrorCode::none) ++epoch_;
@@ -173,13 +187,16 @@ public:
         request.member_id = id_;
         request.share_session_epoch = epoch_;
         request.is_renew_ack = ack_type == renew;
+
         auto& topic = request.topics.emplace_back();
         topic.topic_id = fixture_.topic;
         fill_acknowledgement(topic.partitions.emplace_back().acknowledgement_batches.emplace_back(), ack_type,
                              first, last);
+
         wire::ShareAcknowledgeResponse response;
         const ErrorCode code = call(request, response);
         if (code != ErrorCode::none) return code;
+
         ++epoch_;
         return static_cast<ErrorCode>(response.responses.at(0).partitions.at(0).error_code);
     }
@@ -222,11 +239,13 @@ private:
         if (!connection_) {
             const std::int32_t leader = fixture_.leader("orders", 0);
             if (leader < 0) return ErrorCode::leader_not_available;
+
             auto connected = fixture_.run(client::Connection::connect(
                 fixture_.client_context(), fixture_.endpoint(leader), client::ConnectionOptions()));
             if (!connected) return connected.error().code;
             connection_ = *connected;
         }
+
         const auto called = fixture_.run(connection_->call(request, response, 2));
         return called ? static_cast<ErrorCode>(response.error_code) : called.error().code;
     }
@@ -247,17 +266,21 @@ private slots:
         rig.prepare();
         Worker a(rig, "a"), b(rig, "b");
         QVERIFY(a.join());
+
         rig.write(3);
         QCOMPARE(a.acquire(), (Acquired{{0, 2}}));
         QCOMPARE(a.fetched.acquisition_lock_timeout_ms, 30'000);
         QCOMPARE_GT(a.fetched.responses.at(0).partitions.at(0).records.size(), 0);
+
         QVERIFY(b.join());
         rig.write(1);
         QCOMPARE(b.acquire(), (Acquired{{3, 3}}));
         QCOMPARE(b.acknowledge(accept_record, 0, 0), ErrorCode::invalid_record_state);
+
         QCOMPARE(a.acknowledge(accept_record, 0, 1), ErrorCode::none);
         QCOMPARE(a.acknowledge(renew, 2, 2), ErrorCode::none);
         QCOMPARE(a.acknowledge(release, 2, 2), ErrorCode::none);
+
         QCOMPARE(b.acquire(), (Acquired{{2, 2}}));
         QCOMPARE(b.fetched.responses.at(0).partitions.at(0).acquired_records.at(0).delivery_count,
                  std::int16_t(2));
@@ -268,13 +291,16 @@ private slots:
         rig.prepare();
         Worker a(rig, "a");
         QVERIFY(a.join());
+
         rig.write(1);
         QCOMPARE(a.acquire(), (Acquired{{0, 0}}));
+
         rig.write(1);
         QCOMPARE(a.fetch(0, accept_record, 0, 0), ErrorCode::none);
         const auto& row = a.fetched.responses.at(0).partitions.at(0);
         QCOMPARE(row.acknowledge_error_code, std::int16_t(0));
         QCOMPARE(a.acquired(), (Acquired{{1, 1}}));
+
         QCOMPARE(a.fetch(0, accept_record, 0, 7), ErrorCode::none);
         QCOMPARE(a.fetched.responses.at(0).partitions.at(0).acknowledge_error_code,
                  static_cast<std::int16_t>(ErrorCode::invalid_request));
@@ -345,19 +371,23 @@ private slots:
     }
     void records_that_replace_truncated_ones_are_delivered() {
         QFETCH(bool, is_reset);
+
         ShareFetchFixture rig(1);
         rig.prepare();
         rig.write(4);
+
         Worker worker(rig, "a");
         if (is_reset) QCOMPARE(rig.reset_offset(6), ErrorCode::none);
         QVERIFY(worker.join());
         if (!is_reset) rig.store_state(6, 7);
         QCOMPARE(rig.stored_start(), std::int64_t{6});
+
         rig.stop(1);
         rig.start(1);
         QTRY_VERIFY(rig.ready() && rig.leader("orders", 0) == 1);
         // This replaces the closed connection, on which a produce would not be retried.
         QTRY_VERIFY(rig.run(rig.client().list_offsets("orders", {0}, -1)).has_value());
+
         rig.write(5);
         QCOMPARE(worker.acquire(), (Acquired{{4, 8}}));
     }
@@ -404,11 +434,13 @@ private slots:
         rig.prepare();
         rig.set_group("share.auto.offset.reset", "latest");
         rig.write(3);
+
         Worker a(rig, "a");
         QVERIFY(a.join());
         QCOMPARE(a.fetch(), ErrorCode::none);
         VERIFY_EMPTY(a.acquired());
         QTRY_COMPARE_WITH_TIMEOUT(rig.stored_start(), std::int64_t{3}, share_timeout_ms);
+
         rig.write(1);
         QCOMPARE(a.acquire(), (Acquired{{3, 3}}));
     }
@@ -418,13 +450,16 @@ private slots:
         rig.prepare();
         Worker a(rig, "a");
         QVERIFY(a.join());
+
         rig.write(4);
         QCOMPARE(a.acquire(), (Acquired{{0, 3}}));
         QCOMPARE(a.acknowledge(accept_record, 0, 1), ErrorCode::none);
+
         const std::int32_t first = rig.leader("orders", 0);
         rig.kill(first);
         QTRY_VERIFY_WITH_TIMEOUT(rig.leader("orders", 0) != first && rig.leader("orders", 0) > 0,
                                  share_timeout_ms);
+
         a.disconnect();
         QCOMPARE(a.acquire(), (Acquired{{2, 3}}));
         QCOMPARE(a.acknowledge(accept_record, 2, 3), ErrorCode::none);

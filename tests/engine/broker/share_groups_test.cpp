@@ -58,6 +58,7 @@ struct ShareGroupFixture : NodeFixture {
         request.member_id = "only";
         request.member_epoch = epoch;
         if (epoch == 0) request.subscribed_topic_names = {"jobs"};
+
         wire::ShareGroupHeartbeatResponse response;
         if (!call(coordinator(1, "workers", 0), request, response, 1))
             response.error_code = static_cast<std::int16_t>(ErrorCode::network_exception);
@@ -71,6 +72,7 @@ struct ShareGroupFixture : NodeFixture {
         entry.topic_id = topic;
         auto& partition = entry.partitions.emplace_back();
         fill(partition);
+
         Response response;
         if (!call(broker_id, request, response, version))
             response.results.emplace_back().partitions.emplace_back().error_code = -1;
@@ -123,9 +125,11 @@ private slots:
     void share_state_survives_share_coordinator_failover() {
         ShareGroupFixture rig(3, {{"min.insync.replicas", "2"}});
         rig.create_topic(3);
+
         const std::string key = shares::ShareKey{"workers", rig.topic, 1}.text();
         std::int32_t first = -1;
         QTRY_COMPARE_GT_WITH_TIMEOUT(first = rig.coordinator(1, key, 2), 0, shares_timeout_ms);
+
         const auto initialize = [&](auto& partition) {
             partition.partition = 1;
             partition.start_offset = 7;
@@ -139,24 +143,29 @@ private slots:
                 .error_code;
         };
         QTRY_COMPARE_WITH_TIMEOUT(initialized(), std::int16_t{0}, shares_timeout_ms);
+
         const auto write = [](auto& partition) {
             partition.partition = 1;
             partition.start_offset = 12;
             partition.delivery_complete_count = 1;
+
             auto& batch = partition.state_batches.emplace_back();
             batch.first_offset = batch.last_offset = 14;
             batch.delivery_state = 2;
             batch.delivery_count = 1;
         };
+
         const auto written =
             rig.call_state_api<wire::WriteShareGroupStateRequest, wire::WriteShareGroupStateResponse>(
                 first, write, 1);
         QCOMPARE(written.results.at(0).partitions.at(0).error_code, std::int16_t{0});
+
         rig.kill(first);
         const std::int32_t other = first % 3 + 1;
         std::int32_t next = -1;
         QTRY_VERIFY_WITH_TIMEOUT((next = rig.coordinator(other, key, 2)) > 0 && next != first,
                                  shares_timeout_ms);
+
         const auto select_partition = [](auto& partition) { partition.partition = 1; };
         wire::ReadShareGroupStateResponse read;
         const auto is_read = [&] {
@@ -165,8 +174,10 @@ private slots:
             return read.results.at(0).partitions.at(0).error_code == 0;
         };
         QTRY_VERIFY_WITH_TIMEOUT(is_read(), shares_timeout_ms);
+
         QCOMPARE(read.results[0].partitions[0].start_offset, std::int64_t{12});
         QCOMPARE(read.results[0].partitions[0].state_batches.at(0).first_offset, std::int64_t{14});
+
         rig.start(first);
     }
 

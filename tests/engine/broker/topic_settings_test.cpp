@@ -30,10 +30,12 @@ struct ConfiguredTopic {
         const base::BrokerId self(1);
         const base::TopicId id = base::Uuid::metadata_topic();
         dir = *storage::LogDir::open(disk, clock, rng, "/data", {id.text(), self});
+
         context.emplace(
             broker::PartitionContext{.self = self, .dir = *dir, .clock = clock, .active = active});
         partition.emplace(storage::TopicPartition{"orders", base::PartitionIndex(0)}, id, *context);
         (void)partition->configure(metadata::effective_topic_config({.topic = &settings}));
+
         active.set(self, 1);
         (void)partition->lead({.leader = self,
                                .leader_epoch = base::LeaderEpoch(0),
@@ -72,11 +74,13 @@ private slots:
         const auto stored = [&](const TopicSettings& settings) {
             return ConfiguredTopic(settings).produce(text).bytes;
         };
+
         const auto plain = static_cast<std::int64_t>(text.size());
         QCOMPARE_GT(stored({}), plain);
         QCOMPARE_GT(stored({{"compression.type", "uncompressed"}}), plain);
         for (const char* codec : {"gzip", "snappy", "lz4", "zstd"})
             QVERIFY2(stored({{"compression.type", codec}}) < plain, codec);
+
         const auto at_level = [&](const std::string& codec, const char* level) {
             return stored({{"compression.type", codec}, {"compression." + codec + ".level", level}});
         };
@@ -90,12 +94,14 @@ private slots:
         const auto produce_error = [](const TopicSettings& settings, std::int64_t later_ms) {
             return ConfiguredTopic(settings).produce("v", later_ms).code;
         };
+
         QCOMPARE(produce_error({{"message.timestamp.before.max.ms", "1000"}}, -2000),
                  ErrorCode::invalid_timestamp);
         QCOMPARE(produce_error({{"message.timestamp.before.max.ms", "1000"}}, -500), ErrorCode::none);
         QCOMPARE(produce_error({{"message.timestamp.after.max.ms", "1000"}}, 2000),
                  ErrorCode::invalid_timestamp);
         QCOMPARE(produce_error({}, 2 * 3'600'000), ErrorCode::invalid_timestamp);
+
         ConfiguredTopic broker_time(TopicSettings{{"message.timestamp.type", "LogAppendTime"}});
         QCOMPARE(broker_time.produce("v", -5000).log_append_time, broker_time.clock.wall_ms());
         QCOMPARE(ConfiguredTopic(TopicSettings()).produce("v").log_append_time, std::int64_t{-1});
@@ -108,6 +114,7 @@ private slots:
         QCOMPARE(
             ConfiguredTopic(TopicSettings{{"max.message.bytes", "400"}}).produce(std::string(200, 'x')).code,
             ErrorCode::none);
+
         for (const char* policy : {"compact", "compact,delete"}) {
             QCOMPARE(ConfiguredTopic(TopicSettings{{"cleanup.policy", policy}}).produce("v", 0, false).code,
                      ErrorCode::invalid_record);
@@ -121,6 +128,7 @@ private slots:
             for (int i = 0; i < 3; ++i) (void)topic.produce(std::string(600'000, 'x'), i * 2000);
             return topic.partition->log()->segment_count();
         };
+
         QCOMPARE(segments({}), std::size_t{1});
         QCOMPARE(segments({{"segment.bytes", "1048576"}}), std::size_t{3});
         QCOMPARE(segments({{"segment.ms", "1500"}}), std::size_t{3});
@@ -140,6 +148,7 @@ private slots:
                                             {"flush.messages", "18"},
                                             {"preallocate", "true"}});
         QCOMPARE(topic.produce("v").code, ErrorCode::none);
+
         const storage::LogConfig& log = topic.partition->log()->config();
         QVERIFY(log.compact);
         QVERIFY(log.delete_old);
@@ -153,6 +162,7 @@ private slots:
         QCOMPARE(log.segment_jitter_ms, std::int64_t{16});
         QCOMPARE(log.index_interval_bytes, 17);
         QCOMPARE(log.flush_messages, std::int64_t{18});
+
         // A change also reaches an open log.
         const TopicSettings later{{"retention.ms", "21"}};
         (void)topic.partition->configure(metadata::effective_topic_config({.topic = &later}));

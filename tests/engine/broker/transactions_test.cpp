@@ -66,8 +66,10 @@ struct TransactionFixture : NodeFixture {
         request.transaction_timeout_ms = 60'000;
         request.producer_id = -1;
         request.producer_epoch = -1;
+
         wire::InitProducerIdResponse response;
         if (!call(coordinator(id), request, response, 4)) return ErrorCode::network_exception;
+
         if (response.error_code == 0) {
             producer = response.producer_id;
             epoch = response.producer_epoch;
@@ -79,9 +81,11 @@ struct TransactionFixture : NodeFixture {
         request.v3_and_below_transactional_id = id;
         request.v3_and_below_producer_id = producer;
         request.v3_and_below_producer_epoch = epoch;
+
         auto& topic = request.v3_and_below_topics.emplace_back();
         topic.name = "orders";
         topic.partitions = {0};
+
         wire::AddPartitionsToTxnResponse response;
         if (!call(coordinator(id), request, response, 3)) return ErrorCode::network_exception;
         return code(
@@ -96,6 +100,7 @@ struct TransactionFixture : NodeFixture {
         options.base_sequence = sequence;
         records::BatchBuilder builder(options);
         builder.add(timestamp, std::nullopt, base::as_bytes(value));
+
         wire::ProduceRequest request;
         request.transactional_id = id;
         request.acks = -1;
@@ -104,6 +109,7 @@ struct TransactionFixture : NodeFixture {
         topic.name = "orders";
         topic.partition_data.emplace_back().records =
             wire::Records::of(base::Buffers{std::move(builder).build()});
+
         wire::ProduceResponse response;
         if (!call(leader("orders", 0), request, response, 9)) return ErrorCode::network_exception;
         return code(response.responses.at(0).partition_responses.at(0).error_code);
@@ -126,8 +132,10 @@ struct TransactionFixture : NodeFixture {
         auto& topic = request.topics.emplace_back();
         topic.topic = "orders";
         topic.partitions.emplace_back().partition_max_bytes = 1 << 20;
+
         wire::FetchResponse response;
         if (!call(leader("orders", 0), request, response, 11)) return "no answer";
+
         auto& result = response.responses.at(0).partitions.at(0);
         QStringList values;
         for (const base::Buffer& part : result.records.parts) {
@@ -139,6 +147,7 @@ struct TransactionFixture : NodeFixture {
                                entry.first_offset <= at->header.base_offset;
                     });
                 if (at->header.control() || aborted) continue;
+
                 auto reader = records::BatchReader::open(part.slice(at->position, at->bytes.size()));
                 records::RecordView record;
                 while (reader->next(record)) {
@@ -147,6 +156,7 @@ struct TransactionFixture : NodeFixture {
                 }
             }
         }
+
         return values.join(' ');
     }
     /// Sends ListOffsets with read_committed or read_uncommitted isolation.
@@ -156,8 +166,10 @@ struct TransactionFixture : NodeFixture {
         auto& topic = request.topics.emplace_back();
         topic.name = "orders";
         topic.partitions.emplace_back().timestamp = timestamp;
+
         wire::ListOffsetsResponse response;
         if (!call(leader("orders", 0), request, response, 7)) return -1000;
+
         const auto& result = response.topics.at(0).partitions.at(0);
         return result.error_code != 0 ? -result.error_code : result.offset;
     }
@@ -207,22 +219,28 @@ private slots:
         TransactionFixture rig(1, one_replica);
         rig.create_topic(1);
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
+
         QCOMPARE(rig.add("copy"), ErrorCode::none);
         QCOMPARE(rig.produce("copy", 0, "a"), ErrorCode::none);
         QCOMPARE(rig.read(), "");
         QCOMPARE(QString::fromStdString(rig.state("copy")), "Ongoing");
+
         QCOMPARE(rig.end("copy", true), ErrorCode::none);
         EVENTUALLY_EQUALS(rig.read(), "a");
+
         // The next transaction starts immediately, so it has to wait for the markers of the previous one.
         QCOMPARE(rig.add("copy"), ErrorCode::none);
         QCOMPARE(rig.produce("copy", 1, "b"), ErrorCode::none);
         QCOMPARE(rig.end("copy", false), ErrorCode::none);
+
         QCOMPARE(rig.add("copy"), ErrorCode::none);
         QCOMPARE(rig.produce("copy", 2, "c"), ErrorCode::none);
         QCOMPARE(rig.end("copy", true), ErrorCode::none);
+
         // read() does not end an aborted range at its marker as a real client does, so inspect the log
         // instead.
         EVENTUALLY_EQUALS(QString::fromStdString(rig.state("copy")), "CompleteCommit");
+
         const auto offsets = rig.on_loop([&] {
             auto* log = rig.replica(1, "orders", 0)->log();
             return std::make_pair(log->aborted().entries().size(), log->producers().first_unstable_offset());
@@ -234,21 +252,26 @@ private slots:
     void read_committed_list_offsets_stops_at_the_last_stable_offset() {
         constexpr std::int64_t latest = -1, newest_timestamp = -3;
         const std::int64_t in_a_minute = base::SystemClock().wall_ms() + 60'000;
+
         TransactionFixture rig(1, one_replica);
         rig.create_topic(1);
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
+
         QCOMPARE(rig.add("copy"), ErrorCode::none);
         QCOMPARE(rig.produce("copy", 0, "a"), ErrorCode::none); // Offset 0. Its marker gets offset 1.
         QCOMPARE(rig.end("copy", true), ErrorCode::none);
         EVENTUALLY_EQUALS(rig.offset_at(latest, true), std::int64_t{2});
+
         QCOMPARE(rig.add("copy"), ErrorCode::none);
         QCOMPARE(rig.produce("copy", 1, "b", in_a_minute), ErrorCode::none);
+
         QCOMPARE(rig.offset_at(latest, false), std::int64_t{3});
         QCOMPARE(rig.offset_at(latest, true), std::int64_t{2});
         QCOMPARE(rig.offset_at(in_a_minute, false), std::int64_t{2});
         QCOMPARE(rig.offset_at(in_a_minute, true), std::int64_t{-1});
         QCOMPARE(rig.offset_at(newest_timestamp, false), std::int64_t{2});
         QCOMPARE(rig.offset_at(newest_timestamp, true), std::int64_t{1});
+
         QCOMPARE(rig.end("copy", false), ErrorCode::none);
         EVENTUALLY_EQUALS(rig.offset_at(latest, true), std::int64_t{4});
         QCOMPARE(rig.offset_at(in_a_minute, true), std::int64_t{2}); // Aborted records are found too.
@@ -258,10 +281,13 @@ private slots:
         TransactionFixture rig(1, one_replica);
         rig.create_topic(1);
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
+
         QCOMPARE(rig.produce("copy", 0, "a"), ErrorCode::invalid_txn_state);
         QCOMPARE(rig.produce("other", 0, "a"), ErrorCode::invalid_producer_id_mapping);
+
         QCOMPARE(rig.add("copy"), ErrorCode::none);
         QCOMPARE(rig.produce("copy", 0, "a"), ErrorCode::none);
+
         const std::int16_t old = rig.epoch;
         QCOMPARE(rig.init("copy"), ErrorCode::none); // A new producer aborts the open transaction.
         rig.epoch = old;
@@ -273,10 +299,12 @@ private slots:
         std::map<std::int16_t, ErrorCode> results; // By epoch. Accessed only on the event loop.
         TransactionFixture rig(1, one_replica);
         rig.create_topic(1);
+
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
         const std::int16_t old = rig.epoch;
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
         QCOMPARE_GT(rig.epoch, old);
+
         // Both run in one loop iteration, so the first verification is still pending when the second starts.
         const bool both = rig.on_loop([&] {
             const broker::Partition& partition = *rig.replica(1, "orders", 0);
@@ -288,6 +316,7 @@ private slots:
             return true;
         });
         QVERIFY(both);
+
         EVENTUALLY_EQUALS(rig.on_loop([&] { return results.size(); }), std::size_t{2});
         QCOMPARE(rig.on_loop([&] { return results[rig.epoch]; }), ErrorCode::none);
         QCOMPARE(rig.on_loop([&] { return results[old]; }), ErrorCode::invalid_producer_epoch);
@@ -298,6 +327,7 @@ private slots:
         rig.create_topic(1);
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
         QCOMPARE(rig.produce("copy", 0, "a"), ErrorCode::invalid_txn_state);
+
         QVERIFY(rig.run(
             rig.client().alter_broker_config(1, {{"transaction.partition.verification.enable", "false"}})));
         EVENTUALLY_EQUALS(rig.on_loop([&] { return rig.broker(1).coordinators().txn_verifier().verifies(); }),
@@ -310,17 +340,21 @@ private slots:
         settings["producer.id.expiration.check.interval.ms"] = "10";
         TransactionFixture rig(1, settings);
         rig.create_topic(1);
+
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
         QCOMPARE(rig.add("copy"), ErrorCode::none);
         QCOMPARE(rig.produce("copy", 0, "a"), ErrorCode::none);
+
         const auto known = [&] {
             return rig.on_loop([&] { return rig.replica(1, "orders", 0)->log()->producers().size(); });
         };
         const auto set_expiration = [&](const char* ms) {
             return rig.run(rig.client().alter_broker_config(1, {{"producer.id.expiration.ms", ms}}));
         };
+
         QVERIFY(set_expiration("1"));
         QCOMPARE(known(), std::size_t{1}); // A producer with an open transaction never expires.
+
         QCOMPARE(rig.end("copy", true), ErrorCode::none);
         EVENTUALLY_EQUALS(known(), std::size_t{0});
     }
@@ -329,18 +363,23 @@ private slots:
         TransactionFixture rig(3, {{"min.insync.replicas", "2"}});
         rig.create_topic(3);
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
+
         EVENTUALLY_EQUALS(rig.add("copy"), ErrorCode::none);
         QCOMPARE(rig.produce("copy", 0, "a"), ErrorCode::none);
+
         const std::int32_t first = rig.coordinator("copy");
         QCOMPARE(rig.end("copy", true), ErrorCode::none);
         rig.kill(first);
+
         EVENTUALLY_EQUALS(rig.read(), "a");
         EVENTUALLY_EQUALS(QString::fromStdString(rig.state("copy")), "CompleteCommit");
         QCOMPARE_NE(rig.coordinator("copy"), first);
+
         EVENTUALLY_EQUALS(rig.add("copy"), ErrorCode::none);
         EVENTUALLY_EQUALS(rig.produce("copy", 1, "b"), ErrorCode::none);
         EVENTUALLY_EQUALS(rig.end("copy", true), ErrorCode::none);
         EVENTUALLY_EQUALS(rig.read(), "a b");
+
         rig.start(first);
     }
 
@@ -351,17 +390,21 @@ private slots:
     }
     void the_next_producer_aborts_a_transaction_that_the_coordinator_has_lost() {
         QFETCH(bool, writes);
+
         TransactionFixture rig(1, one_replica);
         rig.create_topic(1);
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
+
         const auto before = rig.transaction_log_sizes();
         QCOMPARE(rig.add("copy"), ErrorCode::none);
         QCOMPARE(rig.produce("copy", 0, "never committed"), ErrorCode::none);
         rig.cut_transaction_log(before);
+
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
         QCOMPARE(rig.add("copy"), ErrorCode::none);
         if (writes) QCOMPARE(rig.produce("copy", 0, "second"), ErrorCode::none);
         QCOMPARE(rig.end("copy", true), ErrorCode::none);
+
         EVENTUALLY_EQUALS(rig.offset_at(-1, true), std::int64_t{writes ? 4 : 3});
         QCOMPARE(rig.aborted_offsets(), std::vector<std::int64_t>{0});
     }
@@ -370,12 +413,14 @@ private slots:
         TransactionFixture rig(1, one_replica);
         rig.create_topic(1);
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
+
         const auto before = rig.transaction_log_sizes();
         QCOMPARE(rig.init("copy"), ErrorCode::none);
         const std::int16_t lost_epoch = rig.epoch;
         QCOMPARE(rig.add("copy"), ErrorCode::none);
         QCOMPARE(rig.produce("copy", 0, "never committed"), ErrorCode::none);
         rig.cut_transaction_log(before);
+
         bool initialized = false; // QTRY evaluates again after a success, which would raise the epoch.
         EVENTUALLY_EQUALS(initialized = initialized || rig.init("copy") == ErrorCode::none, true);
         QCOMPARE(rig.epoch, lost_epoch);
@@ -388,6 +433,7 @@ private slots:
         settings["transaction.state.log.num.partitions"] = "1";
         TransactionFixture rig(1, settings);
         rig.create_topic(1);
+
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
         QVERIFY(rig.on_loop([&] {
             const storage::Log* log = rig.replica(1, "__transaction_state", 0)->log();
@@ -407,22 +453,27 @@ private slots:
         TransactionFixture rig(1, one_replica);
         rig.create_topic(1);
         for (const char* id : {"copy-1", "copy-2", "other"}) EVENTUALLY_EQUALS(rig.init(id), ErrorCode::none);
+
         const auto listed = [&](const std::optional<std::string>& pattern) {
             wire::ListTransactionsRequest request;
             request.transactional_id_pattern = pattern;
+
             wire::ListTransactionsResponse response;
             if (!rig.call(1, request, response, 2)) return QString("no answer");
             if (response.error_code != 0) return QString::number(response.error_code);
+
             QStringList ids;
             for (const auto& entry : response.transaction_states)
                 ids << QString::fromStdString(entry.transactional_id);
             ids.sort();
             return ids.join(' ');
         };
+
         QCOMPARE(listed("copy-.*"), "copy-1 copy-2");
         QCOMPARE(listed("copy"), ""); // The pattern must match the whole ID.
         QCOMPARE(listed(std::nullopt), "copy-1 copy-2 other");
         QCOMPARE(listed("("), QString::number(static_cast<int>(ErrorCode::invalid_regular_expression)));
+
         EVENTUALLY_EQUALS(rig.init(std::string(32'000, 'a')), ErrorCode::none);
         QCOMPARE(listed(".*a[a-z]{900}"), QString::number(static_cast<int>(ErrorCode::request_timed_out)));
     }
@@ -431,15 +482,18 @@ private slots:
         TransactionFixture rig(1, one_replica);
         rig.create_topic(1, 2);
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
+
         wire::AddOffsetsToTxnRequest add_offsets; // The offsets topic does not exist yet.
         add_offsets.transactional_id = "copy";
         add_offsets.producer_id = rig.producer;
         add_offsets.producer_epoch = rig.epoch;
         add_offsets.group_id = "readers";
+
         wire::AddOffsetsToTxnResponse add_response;
         QVERIFY(rig.call(1, add_offsets, add_response, 3));
         QCOMPARE(code(add_response.error_code), ErrorCode::none);
         EVENTUALLY_EQUALS(rig.coordinator("readers", 0), 1);
+
         wire::TxnOffsetCommitRequest commit;
         commit.transactional_id = "copy";
         commit.group_id = "readers";
@@ -448,9 +502,11 @@ private slots:
         auto& topic = commit.topics.emplace_back();
         topic.name = "orders";
         topic.partitions.emplace_back().committed_offset = 7;
+
         wire::TxnOffsetCommitResponse committed;
         QVERIFY(rig.call(1, commit, committed, 3));
         QCOMPARE(code(committed.topics.at(0).partitions.at(0).error_code), ErrorCode::none);
+
         const auto fetched = [&](bool stable) {
             wire::OffsetFetchRequest request;
             request.group_id = "readers";
@@ -458,15 +514,20 @@ private slots:
             auto& fetch_topic = request.topics.emplace().emplace_back();
             fetch_topic.name = "orders";
             fetch_topic.partition_indexes = {0};
+
             wire::OffsetFetchResponse response;
             if (!rig.call(1, request, response, 7)) return std::int64_t{-1000};
+
             const auto& row = response.topics.at(0).partitions.at(0);
             return row.error_code != 0 ? std::int64_t{-row.error_code} : row.committed_offset;
         };
+
         QCOMPARE(fetched(false), std::int64_t{-1});
         QCOMPARE(fetched(true), -std::int64_t{static_cast<int>(ErrorCode::unstable_offset_commit)});
+
         QCOMPARE(rig.end("copy", true), ErrorCode::none);
         EVENTUALLY_EQUALS(fetched(true), std::int64_t{7});
+
         // The offset survives a restart.
         rig.stop(1);
         rig.start(1);
@@ -477,16 +538,19 @@ private slots:
             add_offsets.producer_epoch = commit.producer_epoch = rig.epoch;
             topic.partitions[0].partition_index = partition;
             topic.partitions[0].committed_offset = offset;
+
             wire::AddOffsetsToTxnResponse added;
             wire::TxnOffsetCommitResponse written;
             return rig.call(1, add_offsets, added, 3) && rig.call(1, commit, written, 3) &&
                    written.topics.at(0).partitions.at(0).error_code == 0;
         };
+
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
         const auto before = rig.transaction_log_sizes();
         QVERIFY(begin_with_offset(0, 99));
         rig.cut_transaction_log(before);
         EVENTUALLY_EQUALS(fetched(false), std::int64_t{7});
+
         EVENTUALLY_EQUALS(rig.init("copy"), ErrorCode::none);
         QVERIFY(begin_with_offset(1, 5));
         QCOMPARE(rig.end("copy", true), ErrorCode::none);

@@ -70,6 +70,7 @@ void script_create_topics(test_support::ScriptedBroker& broker, std::vector<Erro
         result.error_code = static_cast<std::int16_t>(codes[std::min(*turn, codes.size() - 1)]);
         ++*turn;
         result.error_message = message;
+
         wire::CreateTopicsResponse response;
         response.topics.push_back(std::move(result));
         call.answer(response);
@@ -95,9 +96,11 @@ private slots:
     void a_missing_topic_fails_quickly() {
         ScriptedCluster scripted(1, 1);
         Client client(scripted.bootstrap());
+
         const auto result = client.run(client.cluster.metadata(std::vector<std::string>{"nothing"}));
         QCOMPARE(code_of(result), ErrorCode::unknown_topic_or_partition);
         VERIFY_CONTAINS(result.error().detail, "nothing");
+
         auto request = record("k", "v");
         request.topic = "nothing";
         QCOMPARE(code_of(client.run(client.cluster.produce_one(request))),
@@ -141,12 +144,14 @@ private slots:
     void records_are_partitioned_by_key() {
         ScriptedCluster scripted(3, 6);
         Client client(scripted.bootstrap());
+
         for (const std::string key : {"a", "b", "customer-17", ""}) {
             const auto produced = client.run(client.cluster.produce_one(record(key, "v")));
             QVERIFY(produced);
             QCOMPARE(produced->partition, base::partition_of_key(base::as_bytes(key), 6));
             QCOMPARE_GT(produced->latency.count(), 0);
         }
+
         auto chosen = record("a", "v");
         chosen.partition = 5;
         const auto produced = client.run(client.cluster.produce_one(chosen));
@@ -156,6 +161,7 @@ private slots:
     void keyless_records_go_round_robin_and_nulls_are_preserved() {
         ScriptedCluster scripted(1, 3);
         Client client(scripted.bootstrap());
+
         client::ProducerRecord request;
         request.topic = "orders";
         request.codec = records::Codec::zstd;
@@ -163,13 +169,16 @@ private slots:
         client::RecordHeader header;
         header.key = "h";
         request.headers.push_back(header);
+
         for (const int partition : {0, 1, 2, 0})
             QCOMPARE(client.run(client.cluster.produce_one(request))->partition, partition);
+
         const std::lock_guard lock(scripted.mutex);
         auto reader = records::BatchReader::open(scripted.parts[0].batches.at(1));
         records::RecordView view;
         QVERIFY(reader);
         QVERIFY(reader->next(view));
+
         QCOMPARE(view.offset, std::int64_t{1});
         QCOMPARE(view.timestamp, std::int64_t{77});
         QVERIFY(!view.key);
@@ -182,8 +191,10 @@ private slots:
         ScriptedCluster scripted(2, 1);
         Client client(scripted.bootstrap());
         QCOMPARE(client.run(client.cluster.produce_one(record("k", "1")))->offset, std::int64_t{0});
+
         scripted.move_leader(0, 1);
         QCOMPARE(client.run(client.cluster.produce_one(record("k", "2")))->offset, std::int64_t{1});
+
         scripted.brokers[1]->down();
         scripted.move_leader(0, 0);
         QCOMPARE(client.run(client.cluster.list_offsets("orders", {}, client::latest))->at(0).offset,
@@ -198,15 +209,18 @@ private slots:
             call.exchange.close_connection("test");
         });
         Client client(scripted.bootstrap());
+
         bool may_be_written = false;
         QCOMPARE(code_of(client.run(client.cluster.produce_one(record("k", "v"), &may_be_written))),
                  ErrorCode::network_exception);
         QVERIFY(may_be_written);
+
         may_be_written = false;
         auto unknown = record("k", "v");
         unknown.topic = "unknown";
         QVERIFY(!client.run(client.cluster.produce_one(unknown, &may_be_written)));
         QVERIFY(!may_be_written);
+
         scripted.brokers[0]->loop().run([&] { QCOMPARE(requests, 1); });
     }
 
@@ -224,10 +238,12 @@ private slots:
         scripted.append(0, {"a", "b", "c"}, 1000);
         scripted.append(1, {"d"}, 5000);
         Client client(scripted.bootstrap());
+
         QCOMPARE(client.run(client.cluster.list_offsets("orders", {}, client::latest))->at(0).offset,
                  std::int64_t{3});
         QCOMPARE(client.run(client.cluster.list_offsets("orders", {1}, client::earliest))->at(0).offset,
                  std::int64_t{0});
+
         const auto by_time = client.run(client.cluster.list_offsets("orders", {}, 1002));
         QCOMPARE(by_time->at(0).offset, std::int64_t{2});
         QCOMPARE(by_time->at(1).offset, std::int64_t{0});
@@ -248,11 +264,13 @@ private slots:
         Client client(scripted.bootstrap());
         client::NewTopic topic;
         topic.name = "new";
+
         script_create_topics(*scripted.brokers[0], {ErrorCode::invalid_replication_factor},
                              "one broker, three replicas");
         const auto refused = client.run(client.cluster.create_topic(topic));
         QCOMPARE(code_of(refused), ErrorCode::invalid_replication_factor);
         QCOMPARE(refused.error().detail, std::string("one broker, three replicas"));
+
         script_create_topics(*scripted.brokers[0], {ErrorCode::topic_already_exists}, "");
         QCOMPARE(code_of(client.run(client.cluster.create_topic(topic))), ErrorCode::topic_already_exists);
     }
@@ -269,6 +287,7 @@ private slots:
 
     void the_default_value_is_converted_to_the_unit_of_the_topic_config() {
         using Synonym = std::tuple<const char*, const char*, std::int8_t>;
+
         const auto default_of = [](const char* key, std::int8_t source, std::vector<Synonym> synonyms) {
             ScriptedCluster scripted(1, 1);
             scripted.brokers[0]->on(wire::DescribeConfigsRequest::api, [=](Call call) {
@@ -277,19 +296,23 @@ private slots:
                 config.name = key;
                 config.value = "5";
                 config.config_source = source;
+
                 for (const auto& [name, value, from] : synonyms) {
                     auto& synonym = config.synonyms.emplace_back();
                     synonym.name = name;
                     synonym.value = value;
                     synonym.source = from;
                 }
+
                 call.answer(response);
             });
+
             Client client(scripted.bootstrap());
             return client.run(client.cluster.describe_topic_config("orders"))
                 ->at(0)
                 .default_value.value_or("none");
         };
+
         const Synonym own{"retention.ms", "5", 1};
         QCOMPARE(default_of("retention.ms", 1, {own, {"log.retention.hours", "168", 5}}),
                  std::string("604800000"));
@@ -311,6 +334,7 @@ private slots:
             config.config_source = 1;
             config.config_type = 5;
             config.documentation = "How long";
+
             for (const auto& [value, source] : {std::pair("5", 1), std::pair("604800000", 5)}) {
                 wire::DescribeConfigsResponse::DescribeConfigsSynonym synonym;
                 synonym.name = "retention.ms";
@@ -318,15 +342,18 @@ private slots:
                 synonym.source = static_cast<std::int8_t>(source);
                 config.synonyms.push_back(std::move(synonym));
             }
+
             wire::DescribeConfigsResponse::DescribeConfigsResult result;
             result.configs.push_back(config);
             wire::DescribeConfigsResponse response;
             response.results.push_back(std::move(result));
             call.answer(response);
         });
+
         Client client(scripted.bootstrap());
         const auto configs = client.run(client.cluster.describe_topic_config("orders"));
         QVERIFY(configs);
+
         QCOMPARE(configs->at(0).value, "5");
         QCOMPARE(configs->at(0).default_value, "604800000");
         QCOMPARE(configs->at(0).documentation, std::string("How long"));
@@ -337,9 +364,11 @@ private slots:
         for (const auto& broker : scripted.brokers) {
             broker->on(wire::DeleteRecordsRequest::api, [](Call call) {
                 const auto request = call.body<wire::DeleteRecordsRequest>();
+
                 wire::DeleteRecordsResponse::DeleteRecordsPartitionResult result;
                 result.partition_index = request.topics.at(0).partitions.at(0).partition_index;
                 result.low_watermark = request.topics.at(0).partitions.at(0).offset;
+
                 wire::DeleteRecordsResponse::DeleteRecordsTopicResult topic;
                 topic.partitions.push_back(result);
                 wire::DeleteRecordsResponse response;
@@ -347,6 +376,7 @@ private slots:
                 call.answer(response);
             });
         }
+
         Client client(scripted.bootstrap());
         QCOMPARE(client.run(client.cluster.delete_records("orders", 1, 7)).value(), std::int64_t{7});
         QCOMPARE(scripted.brokers[1]->count(wire::DeleteRecordsRequest::api), 1);
@@ -359,6 +389,7 @@ private slots:
         scripted.brokers[0]->on(wire::ProduceRequest::api,
                                 [&](Call call) { scripted.brokers[0]->hold(std::move(call)); });
         Client client(scripted.bootstrap());
+
         ErrorCode code = ErrorCode::none;
         boost::asio::co_spawn(client.context, client.cluster.produce_one(record("k", "v")),
                               [&](const std::exception_ptr&, const base::Result<client::Produced>& result) {
@@ -366,6 +397,7 @@ private slots:
                               });
         client.context.restart();
         while (scripted.brokers[0]->count(wire::ProduceRequest::api) == 0) client.context.poll_one();
+
         client.cluster.close();
         while (code == ErrorCode::none) client.context.run_one();
         QCOMPARE(code, ErrorCode::network_exception);

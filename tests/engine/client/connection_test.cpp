@@ -80,10 +80,12 @@ private slots:
             version = call.version();
             echo_topics(std::move(call));
         };
+
         wire::Versions range;
         range.min = 1;
         range.max = 9;
         broker.on(wire::MetadataRequest::api, handler, range);
+
         Caller client(broker.endpoint());
         QVERIFY(client.negotiate());
         QCOMPARE(client.topics("orders").value(), std::string("orders"));
@@ -94,12 +96,14 @@ private slots:
     void api_versions_is_retried_with_the_brokers_version() {
         ScriptedBroker broker;
         broker.on(wire::MetadataRequest::api, echo_topics);
+
         const auto old = [](Call call) {
             wire::ApiVersionsResponse response;
             wire::ApiVersionsResponse::ApiVersion version;
             version.api_key = wire::ApiVersionsRequest::api.key;
             version.max_version = 2;
             response.api_keys.push_back(version);
+
             const bool known = call.version() <= 2;
             if (!known)
                 response.error_code = static_cast<std::int16_t>(kafka::ErrorCode::unsupported_version);
@@ -108,30 +112,37 @@ private slots:
                 wire::encode_response(call.request.header.correlation_id, response, response_version));
         };
         broker.on(wire::ApiVersionsRequest::api, old);
+
         Caller client(broker.endpoint());
         QVERIFY(client.negotiate());
         QCOMPARE(broker.count(wire::ApiVersionsRequest::api), 2);
         QCOMPARE(client.connection->version_for(wire::ApiVersionsRequest::api).value(), std::int16_t{2});
+
         QCOMPARE(error_code_of(client.topics("x")), kafka::ErrorCode::unsupported_version);
         QVERIFY(client.connection->open());
     }
 
     void calls_are_pipelined() {
         ScriptedBroker broker;
+
         const auto respond_after_three = [&](Call call) {
             broker.hold(std::move(call));
             if (broker.held().size() < 3) return;
+
             std::vector<Call> calls;
             calls.swap(broker.held());
             for (Call& held : calls) echo_topics(std::move(held));
         };
         broker.on(wire::MetadataRequest::api, respond_after_three);
+
         Caller client(broker.endpoint());
         std::string received;
         int done = 0;
+
         std::vector<wire::MetadataRequest> requests;
         std::vector<wire::MetadataResponse> responses(3);
         for (const char* name : {"a", "b", "c"}) requests.push_back(metadata_request(name));
+
         for (std::size_t i = 0; i < 3; ++i) {
             boost::asio::co_spawn(client.context, client.connection->call(requests[i], responses[i]),
                                   [&, i](const std::exception_ptr&, const base::Result<>& result) {
@@ -139,6 +150,7 @@ private slots:
                                       ++done;
                                   });
         }
+
         client.context.restart();
         while (done < 3) client.context.run_one();
         QCOMPARE(received, std::string("abc"));
@@ -151,6 +163,7 @@ private slots:
                 return broker.hold(std::move(call));
             call.exchange.close_connection("test");
         });
+
         Caller client(broker.endpoint());
         int failed = 0;
         const auto stay = metadata_request("stay");
@@ -160,8 +173,10 @@ private slots:
                                   if (!result && result.error().code == kafka::ErrorCode::network_exception)
                                       ++failed;
                               });
+
         QCOMPARE(error_code_of(client.topics("go")), kafka::ErrorCode::network_exception);
         while (failed == 0) client.context.run_one();
+
         QVERIFY(!client.connection->open());
         QCOMPARE(error_code_of(client.topics("later")), kafka::ErrorCode::network_exception);
     }
@@ -178,17 +193,20 @@ private slots:
         ScriptedBroker broker;
         broker.on(wire::MetadataRequest::api, [&](Call call) { broker.hold(std::move(call)); });
         Caller client(broker.endpoint());
+
         const wire::MetadataRequest request = metadata_request("x");
         wire::MetadataResponse response;
         std::optional<base::Result<>> done;
         const auto began = std::chrono::steady_clock::now();
         boost::asio::co_spawn(client.context, client.connection->call(request, response, 500ms),
                               [&](const std::exception_ptr&, base::Result<> result) { done = result; });
+
         client.context.restart();
         while (broker.count(wire::MetadataRequest::api) == 0) client.context.poll();
         QTRY_COMPARE_GT(std::chrono::steady_clock::now(), began + 900ms); // The client's loop is not running.
         client.context.poll();
         QVERIFY(!done);
+
         broker.loop().run([&] {
             echo_topics(std::move(broker.held().front()));
             broker.held().clear();
@@ -207,6 +225,7 @@ private slots:
             broker.on(wire::MetadataRequest::api, [&](Call call) {
                 call.exchange.respond({base::Buffer::copy_of(base::as_bytes(garbage))});
             });
+
             Caller client(broker.endpoint());
             QCOMPARE(error_code_of(client.topics("x")), kafka::ErrorCode::corrupt_message);
             QVERIFY(!client.connection->open());
@@ -222,6 +241,7 @@ private slots:
             header.writable()[4] = 0;
             call.exchange.respond({header});
         });
+
         Caller client(broker.endpoint());
         QCOMPARE(error_code_of(client.topics("x")), kafka::ErrorCode::corrupt_message);
     }
@@ -232,10 +252,12 @@ private slots:
             ScriptedBroker broker;
             closed_endpoint = broker.endpoint();
         }
+
         Caller client(closed_endpoint);
         QCOMPARE(client.connection, nullptr);
         QCOMPARE(client.error.code, kafka::ErrorCode::network_exception);
         VERIFY_CONTAINS(client.error.detail, closed_endpoint.text());
+
         Caller by_name({"localhost", closed_endpoint.port});
         QCOMPARE(by_name.connection, nullptr);
     }
@@ -244,6 +266,7 @@ private slots:
         ScriptedBroker broker;
         broker.on(wire::MetadataRequest::api, [&](Call call) { broker.hold(std::move(call)); });
         Caller client(broker.endpoint());
+
         const auto request = metadata_request("x");
         wire::MetadataResponse response;
         kafka::ErrorCode code = kafka::ErrorCode::none;
@@ -253,6 +276,7 @@ private slots:
                               });
         client.context.restart();
         client.context.poll();
+
         client.connection.reset();
         while (code == kafka::ErrorCode::none) client.context.run_one();
         QCOMPARE(code, kafka::ErrorCode::network_exception);

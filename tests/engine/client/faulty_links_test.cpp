@@ -32,11 +32,13 @@ struct FaultyLinkFixture {
         broker.on(wire::MetadataRequest::api, [this](Call call) {
             const auto request = call.body<wire::MetadataRequest>();
             for (const auto& topic : *request.topics) received += topic.name.value_or("");
+
             wire::MetadataResponse response;
             response.cluster_id = received;
             if (received == freeze_on) shared.run([this] { gate->close(); });
             call.answer(response);
         });
+
         links.place(broker.endpoint(), peer_az);
         shared.start();
     }
@@ -72,11 +74,13 @@ struct FaultyLinkFixture {
         wire::MetadataRequest request;
         request.topics.emplace();
         request.topics->emplace_back().name = std::move(name);
+
         wire::MetadataResponse response;
         const auto target = connection;
         const std::int16_t version = 9;
         const base::Duration timeout = 10s;
         const auto called = co_await target->call(request, response, version, timeout);
+
         if (called)
             results.push_back(response.cluster_id.value_or(""));
         else
@@ -141,6 +145,7 @@ private slots:
         FaultyLinkFixture rig;
         rig.connect(rig.options());
         QTRY_VERIFY(rig.is_connected());
+
         rig.call("a");
         QTRY_COMPARE(rig.responses(), Texts{"a"});
         QCOMPARE_GT(rig.links.counter(local_az, peer_az), 20);
@@ -153,11 +158,13 @@ private slots:
         FaultyLinkFixture rig;
         rig.connect(rig.options());
         QTRY_VERIFY(rig.is_connected());
+
         rig.links.set(local_az, peer_az, broken());
         for (const char* name : {"a", "b", "c"}) rig.call(name);
         rig.wait(20ms);
         QCOMPARE(rig.received_by_broker(), std::string());
         QCOMPARE(rig.responses(), Texts{});
+
         rig.links.heal();
         QTRY_COMPARE(rig.responses(), (Texts{"a", "ab", "abc"}));
     }
@@ -166,12 +173,14 @@ private slots:
         FaultyLinkFixture rig;
         rig.connect(rig.options());
         QTRY_VERIFY(rig.is_connected());
+
         rig.links.set(peer_az, local_az, broken());
         rig.call("a");
         rig.call("b");
         QTRY_COMPARE(rig.received_by_broker(), std::string("ab"));
         rig.wait(20ms);
         QCOMPARE(rig.responses(), Texts{});
+
         rig.links.heal();
         QTRY_COMPARE(rig.responses(), (Texts{"a", "ab"}));
     }
@@ -180,9 +189,11 @@ private slots:
         FaultyLinkFixture rig;
         rig.connect(rig.options());
         QTRY_VERIFY(rig.is_connected());
+
         net::LinkState slow;
         slow.latency = 30ms;
         rig.links.set_both(local_az, peer_az, slow);
+
         const base::Instant before = std::chrono::steady_clock::now();
         rig.call("a");
         QTRY_COMPARE(rig.responses(), Texts{"a"});
@@ -195,10 +206,12 @@ private slots:
         FaultyLinkFixture rig;
         rig.connect(rig.options());
         QTRY_VERIFY(rig.is_connected());
+
         net::LinkState slow;
         slow.latency = 1h;
         rig.links.set_both(local_az, peer_az, slow);
         rig.call("a");
+
         rig.links.heal();
         QTRY_COMPARE(rig.responses(), Texts{"a"});
     }
@@ -208,9 +221,11 @@ private slots:
         rig.links.set(peer_az, local_az, broken());
         auto options = rig.options();
         options.connect_timeout = 50ms;
+
         const base::Instant before = std::chrono::steady_clock::now();
         rig.connect(options);
         QTRY_VERIFY(rig.is_connected());
+
         QCOMPARE_GE(std::chrono::steady_clock::now() - before, 50ms);
         QVERIFY(rig.read([&] { return rig.connection == nullptr; }));
         QCOMPARE(rig.broker.connections(), 0);
@@ -233,10 +248,12 @@ private slots:
         QTRY_VERIFY(rig.is_connected());
         rig.call("a");
         QTRY_COMPARE(rig.responses(), Texts{"a"});
+
         rig.links.cut_az(local_az, true);
         rig.shared.run([&] { rig.connection->close(); });
         rig.wait(20ms);
         QCOMPARE(rig.broker.closed(), 0);
+
         rig.links.heal();
         QTRY_COMPARE(rig.broker.closed(), 1);
     }
@@ -245,12 +262,15 @@ private slots:
         FaultyLinkFixture rig;
         rig.connect(rig.options());
         QTRY_VERIFY(rig.is_connected());
+
         rig.links.set(peer_az, local_az, broken());
         rig.call("a");
         QTRY_COMPARE(rig.received_by_broker(), std::string("a"));
+
         rig.broker.down();
         rig.wait(20ms);
         QVERIFY(rig.read([&] { return rig.connection->open(); }));
+
         rig.links.heal();
         QTRY_VERIFY(!rig.read([&] { return rig.connection->open(); }));
     }
@@ -259,13 +279,16 @@ private slots:
         FaultyLinkFixture rig;
         rig.connect(rig.options());
         QTRY_VERIFY(rig.is_connected());
+
         rig.broker.loop().run([&] { rig.freeze_on = "a"; });
         rig.call("a");
         QTRY_COMPARE(rig.received_by_broker(), std::string("a"));
+
         rig.call("b"); // Starts when the gate opens.
         rig.wait(20ms);
         QCOMPARE(rig.received_by_broker(), std::string("a"));
         QCOMPARE(rig.responses(), Texts{});
+
         rig.shared.run([&] { rig.gate->open(); });
         QTRY_COMPARE(rig.responses(), (Texts{"a", "ab"}));
     }
@@ -275,8 +298,10 @@ private slots:
         rig.broker.on(wire::MetadataRequest::api, [&](Call call) { rig.broker.hold(std::move(call)); });
         rig.connect(rig.options());
         QTRY_VERIFY(rig.is_connected());
+
         rig.call("a");
         QTRY_COMPARE(rig.broker.count(wire::MetadataRequest::api), 1);
+
         rig.shared.run([&] { rig.gate->kill(); });
         QTRY_COMPARE(rig.broker.closed(), 1);
         QVERIFY(!rig.read([&] { return rig.connection->open(); }));
@@ -298,6 +323,7 @@ private slots:
         rig.links.place(rig.broker.endpoint(), peer_az);
         rig.connect(rig.options());
         QTRY_VERIFY(rig.is_connected());
+
         boost::asio::io_context context{1};
         ConnectionOptions short_timeout;
         short_timeout.connect_timeout = 2s;
@@ -305,6 +331,7 @@ private slots:
             test_support::run(context, Connection::connect(context, rig.broker.endpoint(), short_timeout));
         QVERIFY(external);
         QTRY_COMPARE(rig.broker.connections(), 2);
+
         rig.links.cut_az(peer_az, true);
         rig.broker.loop().run([] {}); // Lets the broker notice the cut.
         const auto unanswered = test_support::run(context, (*external)->negotiate());
@@ -312,6 +339,7 @@ private slots:
         QCOMPARE(unanswered.error().code, kafka::ErrorCode::request_timed_out);
         QCOMPARE(rig.broker.closed(), 0);
         QVERIFY(rig.read([&] { return rig.connection->open(); }));
+
         rig.links.heal();
         rig.call("a");
         QTRY_COMPARE(rig.responses(), Texts{"a"});
@@ -320,19 +348,23 @@ private slots:
     void a_link_aware_client_fails_fast_on_a_cut_link() {
         FaultyLinkFixture rig;
         rig.links.place(rig.broker.endpoint(), peer_az);
+
         boost::asio::io_context context{1};
         ConnectionOptions options;
         options.observed_links = std::shared_ptr<net::Links>(std::shared_ptr<void>(), &rig.links);
         auto result =
             test_support::run(context, Connection::connect(context, rig.broker.endpoint(), options));
         QVERIFY(result);
+
         rig.links.cut_az(peer_az, true);
         context.restart();
         context.poll();
         QVERIFY(!(*result)->open());
+
         result = test_support::run(context, Connection::connect(context, rig.broker.endpoint(), options));
         QVERIFY(!result.has_value());
         VERIFY_ENDS_WITH(result.error().detail, "is cut off");
+
         rig.links.heal();
         result = test_support::run(context, Connection::connect(context, rig.broker.endpoint(), options));
         QVERIFY(result);
@@ -342,12 +374,15 @@ private slots:
         FaultyLinkFixture rig;
         rig.broker.use(rig.links);
         rig.links.place(rig.broker.endpoint(), peer_az);
+
         boost::asio::io_context context{1};
         auto external = test_support::run(context, Connection::connect(context, rig.broker.endpoint(), {}));
         QVERIFY(external);
+
         net::LinkState slow;
         slow.latency = 30ms;
         rig.links.set_both(net::outside, peer_az, slow);
+
         const base::Instant before = std::chrono::steady_clock::now();
         QVERIFY(test_support::run(context, (*external)->negotiate()));
         const auto took = std::chrono::steady_clock::now() - before;

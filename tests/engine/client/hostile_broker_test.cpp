@@ -29,9 +29,11 @@ class HostileBrokerTest : public QObject {
             node.host = broker.endpoint().host;
             node.port = broker.endpoint().port;
         }
+
         auto& topic = response.topics.emplace_back();
         topic.name = name;
         for (const std::int32_t index : indexes) topic.partitions.emplace_back().partition_index = index;
+
         broker.on(wire::MetadataRequest::api,
                   [response](ScriptedBroker::Call call) { call.answer(response); });
     }
@@ -41,8 +43,10 @@ private slots:
         ScriptedBroker broker;
         serve_topic(broker, "t", {1, 1, -7, 2'000'000'000});
         client::WaitingClient client(options_for(broker));
+
         const client::Metadata metadata = client.wait(client->metadata()).value();
         QCOMPARE(metadata.nodes.size(), 1U);
+
         std::string partitions;
         for (const client::Partition& partition : metadata.topics.at(0).partitions)
             partitions += std::to_string(partition.index) + (partition.leader < 0 ? "? " : " ");
@@ -66,6 +70,7 @@ private slots:
             own.max_version = -3;
             call.exchange.respond(wire::encode_response(call.request.header.correlation_id, response, 0));
         });
+
         client::WaitingClient client(options_for(broker));
         QCOMPARE(client.wait(client->metadata()).error().code, kafka::ErrorCode::unsupported_version);
     }
@@ -73,6 +78,7 @@ private slots:
     void a_scan_ends_if_the_promised_records_never_come() {
         ScriptedBroker broker;
         serve_topic(broker, "t", {0});
+
         broker.on(wire::ListOffsetsRequest::api, [](ScriptedBroker::Call call) {
             wire::ListOffsetsResponse response;
             const bool end =
@@ -82,9 +88,11 @@ private slots:
         });
         broker.on(wire::FetchRequest::api,
                   [](ScriptedBroker::Call call) { call.answer(wire::FetchResponse()); });
+
         client::WaitingClient client(options_for(broker));
         client::ScanQuery query;
         query.topic = "t";
+
         std::optional<base::Error> failure;
         client.scan(query, [&](const client::ScanPage& page) {
             failure = page.failure;
@@ -100,16 +108,19 @@ private slots:
         const std::string zeros(4 << 20, '\0');
         builder.add(1, std::nullopt, base::as_bytes(zeros));
         const base::Buffer batch = std::move(builder).build();
+
         constexpr std::int64_t batches = 10'000; // 40 GB in 2 MB.
         std::vector<base::Byte> bytes;
         for (std::int64_t offset = 0; offset < batches; ++offset) {
             bytes.insert(bytes.end(), batch.bytes().begin(), batch.bytes().end());
             base::store_be(bytes.data() + bytes.size() - batch.size(), offset);
         }
+
         wire::FetchResponse::PartitionData data;
         data.records = wire::Records::of(base::Buffer::of(std::move(bytes)));
         client::ScanPosition position;
         position.end = batches;
+
         const auto scan = client::scan_batches(data, client::ScanFilter(), position);
         QVERIFY(!scan.value().found.empty());
         QCOMPARE_LT(scan->found.size(), 64);

@@ -38,20 +38,25 @@ struct History {
         records::BatchOptions options;
         options.codec = pick(2) == 0 ? records::Codec::none : records::Codec::lz4;
         records::BatchBuilder builder(options);
+
         const int kind = pick(8);
         const std::int64_t back = kind == 0 ? time : kind == 1 ? 500 : 0;
         std::int64_t offset = scripted.parts[static_cast<std::size_t>(partition)].end;
+
         for (int count = 1 + pick(9); count > 0; --count) {
             time += pick(40);
+
             WrittenRecordPosition record;
             record.partition = partition;
             record.offset = offset++;
             record.time = time - back + (pick(10) == 0 ? -pick(100) : 0);
             record.time = std::max<std::int64_t>(0, record.time);
             record.key = "k" + std::to_string(pick(30));
+
             builder.add(record.time, base::as_bytes(record.key), base::as_bytes("value of " + record.key));
             records.push_back(record);
         }
+
         scripted.append_batch(static_cast<std::size_t>(partition), std::move(builder).build());
     }
 
@@ -60,6 +65,7 @@ struct History {
     std::vector<Position> sorted(Order order, Wanted wanted) const {
         std::vector<Position> positions;
         std::map<std::int32_t, std::int64_t> latest;
+
         for (const WrittenRecordPosition& record : records) {
             std::int64_t& reached = latest.try_emplace(record.partition, -1).first->second;
             reached = std::max(reached, record.time);
@@ -68,6 +74,7 @@ struct History {
                                        record.offset);
             }
         }
+
         std::sort(positions.begin(), positions.end());
         return positions;
     }
@@ -135,12 +142,15 @@ private slots:
         QFETCH(const unsigned, seed);
         History history(seed);
         Browser browser(history.scripted);
+
         ScanQuery query;
         query.limit = 1 + history.pick(40);
         query.start = Start::oldest;
         check_pages(pages_of(browser, query), history.sorted(Order::written, everything), query.limit, false);
+
         query.order = Order::time;
         check_pages(pages_of(browser, query), history.sorted(Order::time, everything), query.limit, false);
+
         query.start = Start::newest;
         check_pages(pages_of(browser, query), history.sorted(Order::time, everything), query.limit, true);
     }
@@ -150,6 +160,7 @@ private slots:
         QFETCH(const unsigned, seed);
         History history(seed);
         Browser browser(history.scripted);
+
         ScanQuery query;
         query.limit = 1 + history.pick(40);
         query.start = Start::time;
@@ -158,11 +169,13 @@ private slots:
             return record.time >= query.start_value;
         };
         check_pages(pages_of(browser, query), history.sorted(Order::written, late), query.limit, false);
+
         query.start = Start::offset;
         query.start_value = history.pick(30);
         std::vector<std::pair<std::int32_t, std::int64_t>> expected, actual;
         for (const WrittenRecordPosition& record : history.records)
             if (record.offset >= query.start_value) expected.emplace_back(record.partition, record.offset);
+
         for (const Position& position : joined(pages_of(browser, query), false))
             actual.emplace_back(std::get<1>(position), std::get<2>(position));
         std::sort(actual.begin(), actual.end());
@@ -174,25 +187,31 @@ private slots:
         QFETCH(const unsigned, seed);
         History history(seed);
         Browser browser(history.scripted);
+
         ScanQuery query;
         const auto partitions = static_cast<std::int64_t>(history.scripted.parts.size());
         query.limit = 2 * partitions + history.pick(40);
+
         std::map<std::int32_t, std::int64_t> ends;
         for (const WrittenRecordPosition& record : history.records)
             ends[record.partition] = record.offset + 1;
+
         const auto pages = pages_of(browser, query);
         for (const auto& page : pages) {
             std::map<std::int32_t, std::vector<std::int64_t>> offsets;
             for (const Position& position : page)
                 offsets[std::get<1>(position)].push_back(std::get<2>(position));
+
             for (auto& [partition, end] : ends) {
                 // Each page adjoins the previous one and includes every partition that has records left.
                 if (offsets[partition].empty()) QCOMPARE(end, 0);
                 for (auto at = offsets[partition].rbegin(); at != offsets[partition].rend(); ++at)
                     QCOMPARE(*at, --end);
             }
+
             QCOMPARE_LE(static_cast<std::int64_t>(page.size()), query.limit);
         }
+
         for (const auto& [partition, end] : ends) QCOMPARE(end, std::int64_t{0});
         QCOMPARE(joined(pages, true).size(), history.records.size());
     }
@@ -202,12 +221,15 @@ private slots:
         QFETCH(const unsigned, seed);
         History history(seed);
         Browser browser(history.scripted);
+
         ScanQuery query;
         query.limit = 1 + history.pick(10);
         query.key = std::vector<base::Byte>{'k', '1'}; // Keys k10 to k19 and the values also contain "k1".
         const auto same = [](const WrittenRecordPosition& record) { return record.key == "k1"; };
+
         query.start = Start::oldest;
         check_pages(pages_of(browser, query), history.sorted(Order::written, same), query.limit, false);
+
         query.start = Start::newest;
         query.order = Order::time;
         check_pages(pages_of(browser, query), history.sorted(Order::time, same), query.limit, true);
@@ -219,6 +241,7 @@ private slots:
             for (const std::size_t p : {0, 1, 2}) scripted.append(p, {"live"}, 1'700'000'000'000 + i);
         scripted.append(2, {"replayed"}, 1000);
         scripted.append(3, {"into an empty partition"}, 1000);
+
         Browser browser(scripted);
         ScanQuery query;
         query.limit = 20;
@@ -226,6 +249,7 @@ private slots:
         QCOMPARE(browser.records.size(), std::size_t{20});
         VERIFY_CONTAINS(browser.values(), "replayed");
         VERIFY_CONTAINS(browser.values(), "into an empty partition");
+
         query.order = Order::time;
         browser.read(query);
         QCOMPARE(browser.records.size(), std::size_t{20});
@@ -237,6 +261,7 @@ private slots:
         for (int i = 0; i < 50; ++i) scripted.append(0, {"other"}, 1'700'000'000'000 + i);
         scripted.append(1, {"live"}, 1'700'000'000'100);
         for (int i = 0; i < 50; ++i) scripted.append(1, {"replay"}, 1000 + i);
+
         Browser browser(scripted);
         ScanQuery query;
         query.limit = 10;
@@ -249,12 +274,14 @@ private slots:
         ScriptedCluster scripted(1, 2);
         const std::int64_t now = base::SystemClock().wall_ms();
         for (int i = 0; i < 50; ++i) scripted.append(0, {"seen"}, now - 1000 + i);
+
         Browser browser(scripted);
         ScanQuery query;
         query.limit = 10;
         browser.read(query);
         query.seen = browser.last.ends;
         QCOMPARE(query.seen.size(), std::size_t{2});
+
         scripted.append(1, {"new"}, 1000);
         browser.read(query);
         QCOMPARE(base::as_text(browser.records.back().value->bytes()), std::string_view("new"));
@@ -268,22 +295,27 @@ private slots:
                 scripted.append(p, {"live"}, now - (p == 4 ? 90'000'000 : 60'000) + i);
         }
         for (const char* value : {"a", "b", "c"}) scripted.append(4, {value}, 1'710'000'000'000);
+
         Browser browser(scripted);
         ScanQuery query;
         query.limit = 10;
         browser.read(query);
         VERIFY_ENDS_WITH(browser.values(), "live a b c");
+
         const auto rescan = [&] {
             query.seen.insert(query.seen.end(), browser.last.ends.begin(), browser.last.ends.end());
             browser.read(query);
         };
+
         rescan();
         VERIFY_ENDS_WITH(browser.values(), "live a b c");
+
         // Later records rank after the replay, which stays after the records that preceded it.
         const std::int64_t later = base::SystemClock().wall_ms();
         scripted.append(1, {"elsewhere"}, later + 1);
         rescan();
         VERIFY_ENDS_WITH(browser.values(), "live a b c elsewhere");
+
         scripted.append(4, {"behind"}, later + 2);
         for (int round = 0; round < 3; ++round) {
             rescan();
@@ -296,6 +328,7 @@ private slots:
         for (int i = 0; i < 100; ++i)
             for (std::size_t p = 0; p < 5; ++p) scripted.append(p, {"live"}, 1'700'000'000'000 + i);
         scripted.append(5, {"old"}, 1000);
+
         Browser browser(scripted);
         ScanQuery query;
         query.limit = 10;
@@ -306,12 +339,14 @@ private slots:
     void a_cancelled_scan_returns_its_partial_results() {
         ScriptedCluster scripted(1, 1);
         for (int i = 0; i < 40; ++i) scripted.append(0, {std::string(20'000, 'x')}, 1000 + i);
+
         Browser browser(scripted);
         ScanQuery query;
         query.start = Start::oldest;
         query.order = Order::time;
         browser.start(query);
         browser.run_until([&] { return scripted.brokers[0]->count(wire::FetchRequest::api) > 1; });
+
         browser.scan->cancel();
         browser.finish();
         QVERIFY(browser.last.cancelled);

@@ -51,8 +51,10 @@ private slots:
         scripted.append(0, {"a", "c"}, 1000);
         scripted.append(0, {"e"}, 3000);
         scripted.append(1, {"b"}, 1001);
+
         Browser browser(scripted);
         browser.all(from(Start::oldest));
+
         QCOMPARE(browser.records.size(), std::size_t{4});
         QCOMPARE(browser.last.total, std::int64_t{4});
         QCOMPARE(browser.last.scanned, std::int64_t{4});
@@ -65,9 +67,11 @@ private slots:
     void consecutive_scans_reuse_the_connection() {
         ScriptedCluster scripted(1, 1);
         scripted.append(0, {"a"}, 1000);
+
         Browser browser(scripted);
         browser.all(from(Start::oldest));
         const int connections = scripted.brokers[0]->connections();
+
         for (int i = 0; i < 3; ++i) browser.all(from(Start::oldest));
         QCOMPARE(browser.last.matched, 1);
         QVERIFY(!browser.last.failure);
@@ -78,6 +82,7 @@ private slots:
         ScriptedCluster scripted(2, 2);
         scripted.append(0, {"1", "2", "3", "4"}, 1000);
         scripted.append(1, {"x", "y"}, 1003);
+
         // "4" and "x" have the same timestamp, so the lower partition comes first.
         ScanQuery query = from(Start::newest);
         query.limit = 3;
@@ -89,6 +94,7 @@ private slots:
 
     void a_record_carries_the_metadata_of_its_batch() {
         ScriptedCluster scripted(1, 1);
+
         records::BatchOptions options;
         options.codec = records::Codec::gzip;
         options.producer_id = 7;
@@ -96,9 +102,11 @@ private slots:
         options.base_sequence = 40;
         options.partition_leader_epoch = 5;
         scripted.append(0, {"a", "b"}, 1000, options);
+
         Browser browser(scripted);
         browser.all(from(Start::offset, 1));
         QCOMPARE(browser.values(), std::string("b"));
+
         const client::ScanRecord& record = browser.records.at(0);
         QCOMPARE(base::as_text(record.key->bytes()), std::string_view("k1"));
         QCOMPARE(record.offset, std::int64_t{1});
@@ -114,9 +122,11 @@ private slots:
     void a_scan_from_a_timestamp_starts_at_the_first_record_at_or_after_it() {
         ScriptedCluster scripted(1, 1);
         scripted.append(0, {"a", "b", "c"}, 1000);
+
         Browser browser(scripted);
         browser.all(from(Start::time, 1001));
         QCOMPARE(browser.values(), std::string("b c"));
+
         Browser later(scripted);
         later.all(from(Start::time, 5000));
         QCOMPARE(later.values(), std::string());
@@ -142,6 +152,7 @@ private slots:
     void the_text_filter_searches_keys_and_values_and_counts_scanned_records() {
         ScriptedCluster scripted(1, 1);
         scripted.append(0, {"apple", "pear", "pineapple"}, 1000);
+
         ScanQuery query = from(Start::oldest);
         query.contains = "apple";
         Browser browser(scripted);
@@ -149,6 +160,7 @@ private slots:
         QCOMPARE(browser.values(), std::string("apple pineapple"));
         QCOMPARE(browser.last.scanned, std::int64_t{3});
         QCOMPARE(browser.last.matched, std::int64_t{2});
+
         Browser keys(scripted);
         query.contains = "k1";
         keys.all(query);
@@ -158,10 +170,12 @@ private slots:
     void a_scan_stops_at_its_limit_and_pages_hold_at_most_500() {
         ScriptedCluster scripted(1, 1);
         for (int i = 0; i < 40; ++i) scripted.append(0, numbered(i * 100, 100), 1000 + i * 100);
+
         ScanQuery query = from(Start::oldest);
         query.limit = 1700;
         Browser browser(scripted);
         browser.all(query);
+
         QCOMPARE(browser.records.size(), std::size_t{1700});
         QCOMPARE(browser.last.matched, std::int64_t{1700});
         QCOMPARE_LE(browser.largest, 500);
@@ -184,6 +198,7 @@ private slots:
         scripted.append(0, {"old"}, 1000);
         Browser browser(scripted);
         browser.start(from(Start::live));
+
         const auto waiting = [&] {
             std::size_t held = 0;
             for (const auto& broker : scripted.brokers)
@@ -191,11 +206,13 @@ private slots:
             return held == 2;
         };
         browser.run_until(waiting);
+
         scripted.append(0, {"new"}, 2000);
         scripted.append(1, {"newer"}, 2001);
         browser.run_until([&] { return browser.records.size() == 2; });
         QCOMPARE(browser.last.total, std::int64_t{0});
         QVERIFY(!browser.last.finished);
+
         browser.scan->cancel();
         browser.finish();
         QVERIFY(browser.last.cancelled);
@@ -207,14 +224,17 @@ private slots:
         ScriptedCluster scripted(1, 1);
         scripted.append(0, {"a"}, 1000);
         Browser browser(scripted);
+
         browser.start(from(Start::oldest));
         browser.scan->pause(true);
+
         boost::asio::steady_timer timer(browser.context, 60ms);
         bool over = false;
         timer.async_wait([&](const boost::system::error_code&) { over = true; });
         browser.run_until([&] { return over; });
         QCOMPARE(browser.pages, 0);
         QCOMPARE(scripted.brokers[0]->count(wire::FetchRequest::api), 0);
+
         browser.scan->pause(false);
         browser.finish();
         QCOMPARE(browser.values(), std::string("a"));
@@ -224,11 +244,13 @@ private slots:
         ScriptedCluster scripted(3, 3);
         for (std::size_t p = 0; p < 3; ++p)
             for (int i = 0; i < 20; ++i) scripted.append(p, {std::string(20'000, 'x')}, 1000 + i);
+
         Browser browser(scripted);
         ScanQuery query = from(Start::oldest);
         query.limit = 1000;
         browser.start(query);
         browser.run_until([&] { return !browser.records.empty(); });
+
         scripted.move_leader(0, 2);
         scripted.move_leader(1, 2);
         scripted.brokers[0]->down();
@@ -241,20 +263,24 @@ private slots:
         ScriptedCluster scripted(1, 1);
         scripted.append(0, numbered(0, 10), 1000);
         scripted.append(0, numbered(10, 10), 2000);
+
         scripted.brokers[0]->on(wire::ListOffsetsRequest::api, [&, first = true](auto call) mutable {
             wire::ListOffsetsResponse::ListOffsetsPartitionResponse result;
             const auto timestamp =
                 call.template body<wire::ListOffsetsRequest>().topics.at(0).partitions.at(0).timestamp;
+
             const std::lock_guard lock(scripted.mutex);
             result.offset = timestamp == -1 ? 20 : first ? 0 : 10;
             if (timestamp == -2) first = false;
             scripted.parts[0].start = 10;
+
             wire::ListOffsetsResponse::ListOffsetsTopicResponse topic;
             topic.partitions.push_back(result);
             wire::ListOffsetsResponse response;
             response.topics.push_back(std::move(topic));
             call.answer(response);
         });
+
         Browser browser(scripted);
         browser.all(from(Start::oldest));
         QCOMPARE(browser.records.size(), std::size_t{10});
@@ -271,13 +297,16 @@ private slots:
             scripted.append_batch(0, records::build_marker(marker, producer, 0, 1));
         }
         scripted.append_batch(0, transactional_batch(1, "next"));
+
         wire::FetchResponse::AbortedTransaction aborted;
         aborted.producer_id = 1;
         scripted.aborted.push_back(aborted);
+
         ScanQuery query = from(Start::oldest);
         Browser everything(scripted);
         everything.all(query);
         QCOMPARE(everything.values(), std::string("aborted committed next"));
+
         query.read_committed = true;
         Browser committed(scripted);
         committed.all(query);
@@ -290,16 +319,20 @@ private slots:
         records::TransactionMarker marker;
         scripted.append_batch(0, records::build_marker(marker, 1, 0, 1));
         scripted.append(0, {"plain"}, 2);
+
         scripted.parts[0].stable_end = 3;
         scripted.append_batch(0, transactional_batch(2, "open"));
         scripted.append(0, {"behind it"}, 3);
+
         wire::FetchResponse::AbortedTransaction aborted;
         aborted.producer_id = 1;
         scripted.aborted.push_back(aborted);
+
         ScanQuery query = from(Start::oldest);
         query.mark_aborted = query.control = true;
         Browser browser(scripted);
         browser.all(query);
+
         using TransactionStatus = client::ScanRecord::TransactionStatus;
         std::string description;
         for (const client::ScanRecord& record : browser.records) {
@@ -319,9 +352,11 @@ private slots:
         ScriptedCluster scripted(2, 2);
         scripted.append(0, {"{\"total\":7}", "{\"total\":12}", "no order"}, 1000);
         scripted.append(1, {"{\"total\":11}"}, 2000);
+
         auto filter = serde::Filter::parse("$.total > 10 && partition == 0");
         ScanQuery query = from(Start::newest);
         query.where = std::make_shared<const serde::Filter>(std::move(std::get<serde::Filter>(filter)));
+
         Browser browser(scripted);
         browser.all(query);
         QCOMPARE(browser.values(), std::string("{\"total\":12}"));
@@ -333,6 +368,7 @@ private slots:
         scripted.append(0, {"a", "b", "c"}, 1000);
         scripted.append(0, {"d"}, 1900);
         scripted.append(1, {"e"}, 2000);
+
         Browser browser(scripted);
         std::optional<base::Result<client::RecordTimes>> times;
         boost::asio::co_spawn(browser.context, client::count_by_time(browser.cluster, "orders", {}, 10),
@@ -340,6 +376,7 @@ private slots:
                                   times.emplace(std::move(found));
                               });
         browser.run_until([&] { return times.has_value(); });
+
         QVERIFY(*times);
         QCOMPARE((*times)->from_ms, std::int64_t{1000});
         QCOMPARE((*times)->to_ms, std::int64_t{2000});
@@ -352,11 +389,13 @@ private slots:
         records::BatchOptions options;
         options.codec = records::Codec::zstd;
         scripted.append(0, {"bad"}, 1001, options);
+
         {
             const std::lock_guard lock(scripted.mutex);
             auto bytes = scripted.parts[0].batches.at(1).writable();
             std::fill(bytes.begin() + 61, bytes.end(), base::Byte{0xff});
         }
+
         Browser browser(scripted);
         browser.all(from(Start::oldest));
         QVERIFY(browser.last.failure);

@@ -22,6 +22,7 @@ class TlsConnectionTest : public QObject {
         boost::asio::io_context context{1};
         ConnectionOptions options;
         options.tls = TlsContext::client(files).value();
+
         base::Result<> result;
         {
             const auto connected =
@@ -29,6 +30,7 @@ class TlsConnectionTest : public QObject {
             result = connected ? test_support::run(context, (*connected)->negotiate())
                                : base::Result<>(connected.error());
         }
+
         context.restart();
         context.poll();
         return result;
@@ -43,19 +45,23 @@ private slots:
             response.cluster_id = call.body<wire::MetadataRequest>().topics->front().name;
             call.answer(response);
         });
+
         boost::asio::io_context context{1};
         ConnectionOptions options;
         options.tls = TlsContext::client(authority_.anonymous_client()).value();
         auto connection =
             test_support::run(context, Connection::connect(context, broker.endpoint(), options)).value();
         QVERIFY(test_support::run(context, connection->negotiate()));
+
         for (const std::size_t size : {1UL, 16'000UL, 16'384UL, 30'000UL}) {
             wire::MetadataRequest request;
             request.topics.emplace().emplace_back().name = std::string(size, 'x');
+
             wire::MetadataResponse response;
             QVERIFY(test_support::run(context, connection->call(request, response)));
             QCOMPARE(response.cluster_id->size(), size);
         }
+
         connection.reset();
         context.restart();
         context.poll();

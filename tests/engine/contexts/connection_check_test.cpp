@@ -18,11 +18,13 @@ namespace {
 std::string verdict_on(const api::Context& context) {
     constexpr std::array steps{"settings", "dns",          "tcp",        "tls",
                                "sasl",     "api_versions", "advertised", "authorization"};
+
     std::size_t reported = 0;
     const auto results = contexts::test_connection(context, {}, [&](const api::ConnectionStepResult& result) {
         if (static_cast<std::size_t>(result.step) == reported) ++reported;
     });
     if (results.size() != steps.size() || reported != steps.size()) return "steps are missing";
+
     std::string verdict;
     for (std::size_t i = 0; i < steps.size(); ++i) {
         if (results[i].outcome == api::StepOutcome::passed || results[i].outcome == api::StepOutcome::skipped)
@@ -31,6 +33,7 @@ std::string verdict_on(const api::Context& context) {
                    (results[i].outcome == api::StepOutcome::failed ? " failed: " : " warning: ") +
                    results[i].detail + ' ' + results[i].fix;
     }
+
     return verdict.empty() && results.back().outcome == api::StepOutcome::passed ? "passed" : verdict;
 }
 
@@ -89,6 +92,7 @@ private slots:
         const auto began = std::chrono::steady_clock::now();
         auto plain = std::async(std::launch::async, verdict_on, context_of(silent.endpoint.text()));
         auto tls = std::async(std::launch::async, verdict_on, context_of("SSL://" + silent.endpoint.text()));
+
         VERIFY_CONTAINS(metadata_through(context_of(silent.endpoint.text())), "REQUEST_TIMED_OUT");
         VERIFY_CONTAINS(plain.get(), "api_versions failed: " + silent.endpoint.text() +
                                          " accepted the connection, but did not respond");
@@ -103,6 +107,7 @@ private slots:
             broker.hold(std::move(call));
             stop.request_stop();
         });
+
         const auto began = std::chrono::steady_clock::now();
         const auto results = contexts::test_connection(context_of(broker.address()), stop.get_token());
         QCOMPARE_LT(std::chrono::steady_clock::now() - began, 3s);
@@ -140,16 +145,20 @@ private slots:
     void a_bad_broker_certificate_is_diagnosed_and_not_retried() {
         HealthyBroker broker;
         api::Context context = tls_context(broker);
+
         use_tls(broker, TestAuthority("CN=Other").node());
         VERIFY_CONTAINS(verdict_on(context), "untrusted CA");
         VERIFY_CONTAINS(metadata_through(context), "INVALID_CONFIG");
         VERIFY_CONTAINS(verdict_on(context_of("SSL://" + broker.address())), "untrusted CA");
+
         use_tls(broker, authority_.expired_node());
         VERIFY_CONTAINS(verdict_on(context),
                         "tls failed: " + broker.address() + ": its certificate has expired");
+
         use_tls(broker, authority_.node("CN=elsewhere", {"elsewhere.example"}));
         VERIFY_CONTAINS(verdict_on(context),
                         "does not match the host name or address. Its subject is CN=elsewhere");
+
         context.properties["ssl.endpoint.identification.algorithm"] = "";
         VERIFY_CONTAINS(verdict_on(context), "tls warning");
         QCOMPARE(metadata_through(context), std::string("healthy"));
@@ -161,11 +170,13 @@ private slots:
         api::Context context = tls_context(broker);
         VERIFY_CONTAINS(verdict_on(context),
                         "tls failed: " + broker.address() + " requires a client certificate");
+
         const auto present = [&](const net::TlsFiles& files) {
             context.properties["ssl.certificate.location"] = files.certificates;
             context.properties["ssl.key.location"] = files.key;
             return verdict_on(context);
         };
+
         VERIFY_CONTAINS(present(authority_.expired_client("CN=old")), "CN=old has expired");
         QCOMPARE(present(authority_.client("CN=app")), std::string("passed"));
     }
@@ -174,20 +185,25 @@ private slots:
         HealthyBroker broker;
         broker.require_sasl(
             "PLAIN", [](const std::string& message) { return message == std::string("\0alice\0right", 12); });
+
         VERIFY_CONTAINS(verdict_on(context_of(broker.address())),
                         "sasl failed: The listener requires SASL authentication. It supports PLAIN.");
         VERIFY_CONTAINS(metadata_through(context_of(broker.address())),
                         "requires SASL authentication with PLAIN");
+
         api::Context context = context_of(
             "SASL_PLAINTEXT://" + broker.address(),
             {{"sasl.mechanism", "SCRAM-SHA-512"}, {"sasl.username", "alice"}, {"sasl.password", "wrong"}});
         VERIFY_CONTAINS(verdict_on(context), "Set sasl.mechanism to PLAIN");
+
         context.properties["sasl.mechanism"] = "PLAIN";
         VERIFY_CONTAINS(verdict_on(context), "Check the user name and the password");
         VERIFY_CONTAINS(metadata_through(context), "SASL_AUTHENTICATION_FAILED");
         QCOMPARE(broker.count(wire::SaslAuthenticateRequest::api), 2);
+
         context.properties["sasl.password"] = "right";
         QCOMPARE(verdict_on(context), std::string("passed"));
+
         broker.on(wire::SaslHandshakeRequest::api, [](HealthyBroker::Call call) {
             wire::SaslHandshakeResponse response;
             response.error_code = static_cast<std::int16_t>(kafka::ErrorCode::illegal_sasl_state);
@@ -210,6 +226,7 @@ private slots:
         VERIFY_CONTAINS(verdict_on(context_of(broker.address())),
                         "advertised warning: 1 of 2 advertised addresses cannot be reached. Broker 2 at " +
                             closed.endpoint.text());
+
         broker.advertise({closed.endpoint});
         const std::string verdict = verdict_on(context_of(broker.address()));
         VERIFY_CONTAINS(verdict, "advertised failed");
@@ -230,15 +247,18 @@ private slots:
         use_tls(broker, authority_.node("CN=private", {"broker.invalid"}));
         const net::Endpoint behind_proxy("broker.invalid", broker.endpoint().port);
         broker.advertise({behind_proxy});
+
         api::Context context = tls_context(broker);
         context.bootstrap_servers = "SSL://" + behind_proxy.text();
         context.socks_proxy = proxy.address();
         QCOMPARE(verdict_on(context), std::string("passed"));
         QCOMPARE(metadata_through(context), std::string("healthy"));
+
         context.bootstrap_servers = "other.invalid:9092";
         VERIFY_CONTAINS(
             verdict_on(context),
             "tcp failed: other.invalid:9092: the SOCKS5 proxy could not connect to it (host unreachable");
+
         const IdlePort closed(false);
         context.socks_proxy = closed.endpoint.text();
         VERIFY_CONTAINS(verdict_on(context), "Check that a SOCKS5 proxy runs at " + closed.endpoint.text());

@@ -48,12 +48,15 @@ private slots:
         temporary_ = std::make_unique<QTemporaryDir>();
         folder_ = temporary_->filePath("config/contexts").toStdString();
         tool_ = temporary_->filePath("bin").toStdString();
+
         fs::create_directory(tool_);
         std::ofstream(tool_ / "secret-tool") << fake_secret_tool;
         fs::permissions(tool_ / "secret-tool", fs::perms::owner_all);
+
         qputenv("PATH", QByteArray(tool_.c_str()) + ':' + path_);
         qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/nonexistent");
         qunsetenv("RIPARIUM_SECRET_STORE");
+
         prod_ = context_of("a:9096", {{"sasl.username", "alice"}, {"sasl.password", "hunter2"}});
         prod_.name = "prod";
         prod_.socks_proxy = "localhost:1080";
@@ -83,6 +86,7 @@ private slots:
     void without_a_keyring_secrets_go_to_a_private_file() {
         std::ofstream(tool_ / "absent") << "";
         const ContextStore store(folder_);
+
         QVERIFY(store.save(prod_));
         QCOMPARE(store.load("prod").value(), prod_);
         QCOMPARE(store.secret_location("prod").value(), ContextStore::SecretLocation::file);
@@ -90,6 +94,7 @@ private slots:
             QCOMPARE(entry.status().permissions() & (fs::perms::group_all | fs::perms::others_all),
                      fs::perms::none);
         }
+
         prod_.properties["sasl.password"] = "changed";
         QVERIFY(store.save(prod_));
         VERIFY_NOT_CONTAINS(all_text_in(folder_), "hunter2");
@@ -98,11 +103,13 @@ private slots:
     void a_locked_keyring_fails_the_save_and_keeps_the_old_context() {
         const ContextStore store(folder_);
         QVERIFY(store.save(prod_));
+
         std::ofstream(tool_ / "locked") << "";
         api::Context changed = prod_;
         changed.bootstrap_servers = "b:9096";
         VERIFY_CONTAINS(error_of(store.save(changed)), "locked");
         VERIFY_CONTAINS(error_of(store.load("prod")), "Unlock");
+
         fs::remove(tool_ / "locked");
         QCOMPARE(store.load("prod").value(), prod_);
     }
@@ -141,9 +148,11 @@ private slots:
         const ContextStore store(folder_);
         VERIFY_EMPTY(store.list().value());
         QVERIFY(!store.set_current("prod"));
+
         QVERIFY(store.save(prod_));
         QVERIFY(store.set_current("prod"));
         QCOMPARE(store.current().value(), std::string("prod"));
+
         fs::create_directories(store.state_folder("prod") / "metrics");
         QVERIFY(store.remove("prod"));
         VERIFY_EMPTY(store.current().value());
@@ -162,12 +171,14 @@ private slots:
     void concurrent_saves_leave_one_consistent_version() {
         qputenv("RIPARIUM_SECRET_STORE", "file");
         const ContextStore store(folder_);
+
         std::vector<std::jthread> writers;
         for (int i = 0; i < 6; ++i) {
             prod_.properties["sasl.username"] = prod_.properties["sasl.password"] = std::to_string(i);
             writers.emplace_back([&store, context = prod_] { (void)store.save(context); });
         }
         writers.clear();
+
         const api::Context saved = store.load("prod").value();
         QCOMPARE(saved.properties.at("sasl.password"), saved.properties.at("sasl.username"));
         QCOMPARE(std::distance(fs::directory_iterator(folder_ / "secrets"), {}), 1);

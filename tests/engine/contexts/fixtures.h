@@ -45,6 +45,7 @@ public:
             }
             call.answer(response);
         });
+
         on(wire::ListGroupsRequest::api, [](Call call) { call.answer(wire::ListGroupsResponse()); });
         on(wire::DescribeGroupsRequest::api, [this](Call call) {
             wire::DescribeGroupsResponse response;
@@ -53,6 +54,7 @@ public:
                                                       : kafka::ErrorCode::not_coordinator);
             call.answer(response);
         });
+
         on(wire::DescribeConfigsRequest::api, [](Call call) {
             wire::DescribeConfigsResponse response;
             response.results.emplace_back();
@@ -65,6 +67,7 @@ public:
     void require_sasl(const std::string& mechanism, const std::function<bool(const std::string&)>& accepts,
                       std::int64_t session_ms = 0) {
         loop().run([&] { locked_ = true; });
+
         on(wire::SaslHandshakeRequest::api, [mechanism](Call call) {
             wire::SaslHandshakeResponse response;
             response.mechanisms = {mechanism};
@@ -72,6 +75,7 @@ public:
                 response.error_code = static_cast<std::int16_t>(kafka::ErrorCode::unsupported_sasl_mechanism);
             call.answer(response);
         });
+
         on(wire::SaslAuthenticateRequest::api, [this, accepts, session_ms](Call call) {
             wire::SaslAuthenticateResponse response;
             response.session_lifetime_ms = session_ms;
@@ -92,6 +96,7 @@ public:
 private:
     void answer_metadata(Call call) {
         if (locked_) return call.exchange.close_connection("not authenticated");
+
         wire::MetadataResponse response;
         response.cluster_id = "healthy";
         for (const net::Endpoint& at : advertised_.empty() ? std::vector{endpoint()} : advertised_) {
@@ -100,6 +105,7 @@ private:
             broker.host = at.host;
             broker.port = at.port;
         }
+
         if (!call.body<wire::MetadataRequest>().topics) response.topics.emplace_back().name = "orders";
         call.answer(response);
     }
@@ -166,9 +172,11 @@ private:
         using namespace std::string_view_literals;
         const bool greeted = receive(client, 3) == "\5\1\0"sv;
         send(client, "\5\0"sv);
+
         const std::string head = receive(client, 5);
         const bool by_name = head.starts_with("\5\1\0\3"sv);
         const std::string host = receive(client, by_name ? static_cast<unsigned char>(head[4]) : 3);
+
         const sockaddr_in target =
             loopback_address(base::load_be<std::uint16_t>(base::as_bytes(receive(client, 2)).data()));
         const int server = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
@@ -176,6 +184,7 @@ private:
             greeted && host == "broker.invalid" &&
             ::connect(server, reinterpret_cast<const sockaddr*>(&target), sizeof target) == 0;
         send(client, connected ? "\5\0\0\1\0\0\0\0\0\0"sv : "\5\4\0\1\0\0\0\0\0\0"sv);
+
         if (connected) relay(client, server);
         ::close(server);
         ::close(client);

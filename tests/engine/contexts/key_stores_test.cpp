@@ -35,6 +35,7 @@ private slots:
                 load({{"ssl.keystore.location", store(name)}, {"ssl.keystore.password", "changeit"}});
             QVERIFY2(pem, error_of(pem).c_str());
             QVERIFY(!crypto::extract_private_key(pem->key).empty());
+
             VERIFY_CONTAINS(
                 error_of(load({{"ssl.keystore.location", store(name)}, {"ssl.keystore.password", "x"}})),
                 "the password is wrong");
@@ -76,6 +77,7 @@ private slots:
     void mistakes_in_the_files_are_named() {
         TestAuthority authority;
         const net::TlsFiles one = authority.client("CN=one"), two = authority.client("CN=two");
+
         VERIFY_CONTAINS(
             error_of(load({{"ssl.certificate.location", one.certificates}, {"ssl.key.location", two.key}})),
             "with its key");
@@ -87,6 +89,7 @@ private slots:
 
     void a_huge_iteration_count_is_refused() {
         const std::string original = TestAuthority::read(store("keystore.p12"));
+
         // keytool writes an OCTET STRING of 20 bytes as the salt, and then the INTEGER 10000.
         const std::string count = "\x02\x02\x27\x10";
         int changed = 0;
@@ -97,6 +100,7 @@ private slots:
             hostile.replace(at - 2, 6, "\x02\x04\x7F\xFF\xFF\xFF");
             VERIFY_CONTAINS(error_of(crypto::read_store(hostile, "changeit")), "iterations");
         }
+
         QCOMPARE(changed, 3); // The key, the certificates and the MAC.
     }
 

@@ -104,17 +104,21 @@ private slots:
         const HealthyBroker broker;
         api::Context context = provider.context_for(broker);
         context.properties["sasl.oauthbearer.token.endpoint.url"] = "http://" + silent.endpoint.text();
+
         const auto began = std::chrono::steady_clock::now();
         {
             boost::asio::io_context loop{1};
             const base::SystemClock clock;
             client::ClusterClient client(loop, clock, contexts::client_options(context).value());
             boost::asio::co_spawn(loop, client.metadata(), boost::asio::detached);
+
             pollfd request_arrived{silent.descriptor, POLLIN, 0};
             while (::poll(&request_arrived, 1, 1) == 0) loop.poll();
+
             client.close();
             loop.run();
         }
+
         QCOMPARE_LT(std::chrono::steady_clock::now() - began, 4s);
     }
 
@@ -126,6 +130,7 @@ private slots:
             if (++fetches > 1) return base::Error(kafka::ErrorCode::network_exception, "down");
             return Cache::Entry{"token", clock.wall_ms() + 80'000, clock.wall_ms() + 100'000};
         });
+
         const auto get_after = [&](base::Duration time) {
             clock.advance(time);
             const auto result = std::make_shared<std::promise<std::string>>();
@@ -135,6 +140,7 @@ private slots:
             const std::string value = result->get_future().get();
             return value + std::to_string(fetches);
         };
+
         QCOMPARE(get_after(0s), std::string("token1"));
         QCOMPARE(get_after(79s), std::string("token1"));
         QCOMPARE(get_after(2s), std::string("token2"));
@@ -150,17 +156,21 @@ private slots:
         for (const char* variable :
              {"AWS_REGION", "AWS_DEFAULT_REGION", "AWS_PROFILE", "AWS_CREDENTIAL_EXPIRATION"})
             qunsetenv(variable);
+
         HealthyBroker broker;
         broker.require_sasl("AWS_MSK_IAM", [](const std::string& message) {
             return message.find("AKIAEXAMPLE") != std::string::npos &&
                    message.find("eu-west-1") != std::string::npos;
         });
+
         api::Context context =
             context_of("SASL_PLAINTEXT://" + broker.address(), {{"sasl.mechanism", "AWS_MSK_IAM"}});
         VERIFY_CONTAINS(error_of(contexts::client_options(context)), "aws.region");
+
         context.properties["aws.region"] = "eu-west-1";
         QCOMPARE(error_of(fetch_metadata(contexts::client_options(context).value())),
                  std::string("no error"));
+
         qputenv("AWS_CREDENTIAL_EXPIRATION", "2020-01-01T00:00:00Z");
         VERIFY_CONTAINS(error_of(fetch_metadata(contexts::client_options(context).value())), "expired");
     }

@@ -50,6 +50,7 @@ private slots:
     void an_import_error_names_the_file_and_line_but_not_the_secret() {
         const QTemporaryDir folder;
         const std::string file = folder.filePath("client.properties").toStdString();
+
         for (const char* line :
              {"sasl.jaas.config=M required password=\"hunter2;", "hunter2", "a=hunter2\\u12"}) {
             std::ofstream(file) << "client.id=x\n" << line << '\n';
@@ -57,6 +58,7 @@ private slots:
             VERIFY_CONTAINS(error, file + ", line 2");
             VERIFY_NOT_CONTAINS(error, "hunter2");
         }
+
         VERIFY_CONTAINS(error_of(contexts::import_properties("/dev/zero")), "not a regular file");
     }
 
@@ -77,6 +79,7 @@ private slots:
         const std::vector<net::Endpoint> expected{{"a.example", 9096}, {"b.example", 9092}, {"::1", 9094}};
         QCOMPARE(contexts::parse_bootstrap_servers(context.bootstrap_servers).value(), expected);
         QCOMPARE(contexts::security_protocol_of(context), std::string("SASL_SSL"));
+
         for (const char* bad : {"", "a:0", "a:x", "https://a:443", "user:hunter2@a:1", "a/b:1"}) {
             QVERIFY2(!contexts::parse_bootstrap_servers(bad), bad);
             VERIFY_NOT_CONTAINS(error_of(contexts::parse_bootstrap_servers(bad)), "hunter2");
@@ -90,6 +93,7 @@ private slots:
                         "IAMOAuthBearerLoginCallbackHandler\n"
                         "sasl.jaas.config=a.OAuthBearerLoginModule required awsProfileName=\"dev\" "
                         "awsRoleArn=\"arn:aws:iam::1:role/r\";");
+
         const auto& login = std::get<contexts::IamLogin>(settings.value().login);
         QCOMPARE(login.source.profile + ' ' + login.source.role_arn + ' ' + login.region,
                  std::string("dev arn:aws:iam::1:role/r eu-west-1"));
@@ -98,6 +102,7 @@ private slots:
     void unsupported_settings_are_named() {
         const std::string sasl = "security.protocol=SASL_SSL\n",
                           oauth = sasl + "sasl.mechanism=OAUTHBEARER\n";
+
         VERIFY_CONTAINS(error_of(settings_of(sasl + "sasl.mechanism=GSSAPI")), "Kerberos");
         VERIFY_CONTAINS(error_of(settings_of(sasl)), "sasl.mechanism is missing");
         VERIFY_CONTAINS(error_of(settings_of(sasl + "sasl.mechanism=PLAIN")), "sasl.password");
@@ -116,6 +121,7 @@ private slots:
             QVERIFY2(contexts::is_secret_property(key, "x"), key);
         for (const char* key : {"sasl.username", "ssl.key.location", "sasl.oauthbearer.token.endpoint.url"})
             QVERIFY2(!contexts::is_secret_property(key, "x"), key);
+
         QVERIFY(contexts::is_secret_property("sasl.oauthbearer.token.endpoint.url", "https://a:b@c/token"));
         QVERIFY(
             !contexts::is_secret_property("sasl.jaas.config", "IAMLoginModule required awsProfileName=dev;"));

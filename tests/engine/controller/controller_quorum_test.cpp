@@ -83,6 +83,7 @@ struct ControllerTestNode {
     /// Sets a cluster-wide broker default and waits until it is committed or rejected.
     base::Result<> set_retention(const std::string& ms) {
         const auto done = std::make_shared<std::promise<base::Result<>>>();
+
         loop->run([&] {
             wire::IncrementalAlterConfigsRequest request;
             auto& resource = request.resources.emplace_back();
@@ -90,10 +91,12 @@ struct ControllerTestNode {
             auto& entry = resource.configs.emplace_back();
             entry.name = "log.retention.ms";
             entry.value = ms;
+
             const auto decision = controller->core().incremental_alter_configs(request);
             controller->commit(decision.records,
                                [done](const base::Result<>& result) { done->set_value(result); });
         });
+
         return done->get_future().get();
     }
     std::size_t snapshots() const {
@@ -115,8 +118,10 @@ struct Cluster {
     explicit Cluster(int voters, std::map<std::string, std::string, std::less<>> settings = {}) {
         settings.emplace("controller.quorum.election.timeout.ms", "200");
         settings.emplace("controller.quorum.fetch.timeout.ms", "600");
+
         std::vector<node::ControllerEndpoint> all;
         for (int i = 0; i < voters; ++i) all.push_back({base::BrokerId(101 + i), address_of(i)});
+
         for (const auto& voter : all) {
             node::Config node;
             node.id = voter.id;
@@ -126,6 +131,7 @@ struct Cluster {
             node.controllers = all;
             node.folder = "/data";
             node.settings = settings;
+
             machines.push_back(std::make_unique<ControllerTestNode>(std::move(node)));
         }
     }
@@ -165,21 +171,25 @@ struct Observer final : broker::MetadataListener {
         config.controllers = cluster.machines[0]->config.controllers;
         config.folder = "/data";
         config.settings = {{"broker.heartbeat.interval.ms", "150"}, {"broker.session.timeout.ms", "600"}};
+
         dir = std::move(
             *storage::LogDir::open(disk, clock, rng, "/data", {config.cluster_id.text(), config.id}));
         channel = std::make_shared<broker::ControllerChannel>(config, services, *dir, *this);
         opened = channel->open();
+
         loop.start();
         loop.run([&] { channel->start(); });
     }
     ~Observer() {
         loop.run([&] { channel->stop(); });
+
         const auto ended = [&] {
             bool alone = false;
             loop.run([&] { alone = channel.use_count() == 1; });
             return alone;
         };
         if (!QTest::qWaitFor(ended, 60'000)) qFatal("the channel is still in use");
+
         pool.reset();
         loop.run([&] { channel.reset(); });
         loop.stop();
@@ -242,8 +252,10 @@ private slots:
         Cluster cluster(3);
         QVERIFY(cluster.start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.active(), wait_timeout_ms);
+
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("60000"), wait_timeout_ms);
         QTRY_VERIFY_WITH_TIMEOUT(cluster.all_have("60000"), wait_timeout_ms);
+
         const auto registered = [&](ControllerTestNode& machine) {
             return machine.on_loop(
                 [](controller::Controller& c) { return c.core().image().controllers().size(); });
@@ -256,12 +268,14 @@ private slots:
         Cluster cluster(3);
         QVERIFY(cluster.start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("60000"), wait_timeout_ms);
+
         ControllerTestNode* first = cluster.active();
         QVERIFY(first);
         first->kill();
         QTRY_VERIFY_WITH_TIMEOUT(cluster.active(), wait_timeout_ms);
         QCOMPARE_NE(cluster.active(), first);
         QCOMPARE(cluster.active()->retention(), std::string("60000"));
+
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("70000"), wait_timeout_ms);
         QVERIFY(first->start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.all_have("70000"), wait_timeout_ms);
@@ -271,6 +285,7 @@ private slots:
         Cluster cluster(3);
         QVERIFY(cluster.start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("60000"), wait_timeout_ms);
+
         ControllerTestNode* leader = cluster.active();
         QVERIFY(leader);
         for (auto& machine : cluster.machines)
@@ -278,6 +293,7 @@ private slots:
         QVERIFY(!leader->set_retention("70000").has_value()); // Fails when the leader loses its quorum.
         QCOMPARE(leader->retention(), std::string("60000"));
         QVERIFY(!leader->active());
+
         for (auto& machine : cluster.machines)
             if (machine.get() != leader) QVERIFY(machine->start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.active(), wait_timeout_ms);
@@ -287,14 +303,17 @@ private slots:
         Cluster cluster(3);
         QVERIFY(cluster.start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("60000"), wait_timeout_ms);
+
         ControllerTestNode* leader = cluster.active();
         QVERIFY(leader);
         const auto epoch = leader->on_loop([](controller::Controller& c) { return c.epoch().value; });
+
         for (auto& machine : cluster.machines) machine->kill();
         const auto state = *controller::read_quorum_state(leader->disk, log_folder);
         QVERIFY(state);
         QCOMPARE(state->epoch.value, epoch);
         QCOMPARE(state->voted, leader->config.id);
+
         QVERIFY(cluster.start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.active(), wait_timeout_ms);
         QCOMPARE(cluster.active()->retention(), std::string("60000"));
@@ -307,8 +326,10 @@ private slots:
                             {"metadata.log.segment.bytes", "1500"}});
         QVERIFY(cluster.start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("60000"), wait_timeout_ms);
+
         ControllerTestNode& lagging = cluster.other_than(*cluster.active());
         lagging.kill();
+
         const auto log_start = [](ControllerTestNode& machine) {
             return machine.on_loop(
                 [](controller::Controller& c) { return c.quorum().core().log().start().value; });
@@ -317,18 +338,22 @@ private slots:
             ControllerTestNode* leader = cluster.active();
             return leader && log_start(*leader) > 100;
         };
+
         for (int i = 0; i < 2000 && !log_start_advanced(); ++i)
             QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention(std::to_string(100'000 + i)), wait_timeout_ms);
         QVERIFY(log_start_advanced());
         QCOMPARE_GE(cluster.active()->snapshots(), 1);
+
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("70000"), wait_timeout_ms);
         QVERIFY(lagging.start());
         QTRY_COMPARE_WITH_TIMEOUT(lagging.retention(), std::string("70000"), wait_timeout_ms);
         QCOMPARE_GE(lagging.snapshots(), 1);
+
         // The state is restored from the snapshot on disk.
         lagging.kill();
         QVERIFY(lagging.start());
         QTRY_COMPARE_WITH_TIMEOUT(lagging.retention(), std::string("70000"), wait_timeout_ms);
+
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("80000"), wait_timeout_ms);
         QTRY_VERIFY_WITH_TIMEOUT(cluster.all_have("80000"), wait_timeout_ms);
     }
@@ -337,10 +362,12 @@ private slots:
         Cluster cluster(3);
         QVERIFY(cluster.start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("60000"), wait_timeout_ms);
+
         ControllerTestNode* full = cluster.active();
         QVERIFY(full);
         full->disk.fail_operation(1, "no space left on device", true);
         QVERIFY(!full->set_retention("70000").has_value());
+
         const auto another = [&] {
             ControllerTestNode* leader = cluster.active();
             return leader && leader != full;
@@ -348,6 +375,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(another(), wait_timeout_ms);
         QCOMPARE(cluster.active()->retention(), std::string("60000"));
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("80000"), wait_timeout_ms);
+
         // Its sync failed too, so it rejoins the quorum only after a restart.
         full->kill();
         full->disk.heal();
@@ -359,10 +387,13 @@ private slots:
         Cluster cluster(1, frequent_snapshots);
         QVERIFY(cluster.start());
         ControllerTestNode& machine = *cluster.machines[0];
+
         write_many_records(cluster);
         QTRY_COMPARE_GE_WITH_TIMEOUT(machine.snapshots(), 1, wait_timeout_ms);
+
         machine.stop();
         VERIFY_EMPTY(machine.disk.content(std::string(log_folder) + "/00000000000000000000.log"));
+
         QVERIFY(machine.start());
         QTRY_VERIFY_WITH_TIMEOUT(machine.active(), wait_timeout_ms);
         QCOMPARE(machine.retention(), std::string("100199"));
@@ -371,10 +402,12 @@ private slots:
         Cluster cluster(3);
         QVERIFY(cluster.start());
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("60000"), wait_timeout_ms);
+
         Observer observer(cluster);
         QVERIFY(observer.opened);
         QTRY_VERIFY_WITH_TIMEOUT(observer.online(), wait_timeout_ms);
         QCOMPARE(observer.retention(), std::string("60000"));
+
         const std::int64_t epoch = observer.epoch();
         cluster.active()->kill();
         QTRY_VERIFY_WITH_TIMEOUT(cluster.set_retention("70000"), wait_timeout_ms);
@@ -387,10 +420,12 @@ private slots:
         QVERIFY(cluster.start());
         ControllerTestNode& machine = *cluster.machines[0];
         write_many_records(cluster);
+
         const auto log_start = [](controller::Controller& c) {
             return c.quorum().core().log().start().value;
         };
         QTRY_COMPARE_GT_WITH_TIMEOUT(machine.on_loop(log_start), 0, wait_timeout_ms);
+
         Observer observer(cluster);
         QTRY_COMPARE_WITH_TIMEOUT(observer.retention(), std::string("100199"), wait_timeout_ms);
         const auto files = observer.disk.files();

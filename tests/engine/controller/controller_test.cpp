@@ -27,6 +27,7 @@ node::Config config() {
     node.controllers = {{node.id, node.endpoint}};
     node.folder = "/data/controller-101";
     node.settings = {{"controller.quorum.election.timeout.ms", "20"}};
+
     return node;
 }
 
@@ -43,6 +44,7 @@ struct SingleControllerFixture {
     bool wait_for_active() {
         bool active = false;
         bool failed = false;
+
         const auto settled = [&] {
             loop.run([&] {
                 active = controller.active();
@@ -50,6 +52,7 @@ struct SingleControllerFixture {
             });
             return active || failed;
         };
+
         return QTest::qWaitFor(settled, 60'000) && active;
     }
     ~SingleControllerFixture() {
@@ -65,6 +68,7 @@ struct SingleControllerFixture {
     base::Result<> set_retention(const std::string& ms) {
         // The promise is shared because the loop may still be inside set_value() when the waiter returns.
         const auto done = std::make_shared<std::promise<base::Result<>>>();
+
         loop.run([&] {
             wire::IncrementalAlterConfigsRequest request;
             auto& resource = request.resources.emplace_back();
@@ -72,10 +76,12 @@ struct SingleControllerFixture {
             auto& entry = resource.configs.emplace_back();
             entry.name = "log.retention.ms";
             entry.value = ms;
+
             const auto decision = controller.core().incremental_alter_configs(request);
             controller.commit(decision.records,
                               [done](const base::Result<>& result) { done->set_value(result); });
         });
+
         return done->get_future().get();
     }
     std::string retention() {
@@ -108,14 +114,17 @@ private slots:
         std::vector<base::Byte> log;
         const std::filesystem::path file =
             "/data/controller-101/__cluster_metadata-0/00000000000000000000.log";
+
         {
             SingleControllerFixture rig(disk);
             QVERIFY(rig.opened);
             QVERIFY(rig.set_retention("60000"));
+
             // Capture what would remain of the file if the power failed now.
             disk.power_cut();
             log = disk.content(file);
         }
+
         disk.put(file, log);
         SingleControllerFixture rig(disk);
         QVERIFY(rig.opened);
@@ -124,12 +133,14 @@ private slots:
     void every_start_begins_a_new_epoch() {
         test::MemoryDisk disk;
         std::int32_t first = 0;
+
         {
             SingleControllerFixture rig(disk);
             QVERIFY(rig.opened);
             first = rig.observer.epoch;
             QVERIFY(rig.set_retention("60000"));
         }
+
         SingleControllerFixture rig(disk);
         QVERIFY(rig.opened);
         QCOMPARE(rig.observer.epoch, first + 1);
@@ -141,14 +152,18 @@ private slots:
             SingleControllerFixture rig(disk);
             QVERIFY(rig.opened);
             QVERIFY(rig.set_retention("60000"));
+
             disk.fail_operation(1);
             QVERIFY(!rig.set_retention("70000").has_value());
+
             disk.heal();
             QVERIFY(rig.wait_for_active()); // It is elected again.
             QCOMPARE(rig.retention(), std::string("60000"));
+
             QVERIFY(rig.set_retention("80000"));
             QCOMPARE(rig.retention(), std::string("80000"));
         }
+
         SingleControllerFixture restarted(disk);
         QCOMPARE(restarted.retention(), std::string("80000"));
     }
@@ -156,13 +171,16 @@ private slots:
         for (std::uint64_t n = 1;; ++n) {
             test::MemoryDisk disk;
             disk.fail_operation(n);
+
             bool committed = false;
             {
                 SingleControllerFixture rig(disk);
                 if (rig.opened) committed = rig.set_retention("60000").has_value();
             }
+
             const bool reached = disk.operations() >= n;
             disk.heal();
+
             SingleControllerFixture restarted(disk);
             const auto message = QByteArray::number(qulonglong(n)) + ": " +
                                  (restarted.opened ? "" : restarted.opened.error().detail.c_str());
@@ -170,6 +188,7 @@ private slots:
             QVERIFY2(restarted.retention() == (committed ? "60000" : restarted.retention()),
                      message.constData());
             QVERIFY2(restarted.set_retention("70000").has_value(), message.constData());
+
             if (!reached) break;
         }
     }

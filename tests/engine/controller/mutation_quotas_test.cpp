@@ -47,9 +47,11 @@ private slots:
         user.entity_name = "bob";
         record.key = "controller_mutation_rate";
         record.value = 1;
+
         metadata::ClusterImage image;
         metadata::ImageDelta delta;
         QVERIFY(image.apply(record, base::Offset(0), base::LeaderEpoch(1), delta));
+
         controller::MutationQuotas quotas(image, settings_);
         const Instant now{seconds(1000)};
         QCOMPARE(quotas.take("bob", "app", 13, false, now), base::Duration(seconds(2)));

@@ -13,6 +13,7 @@ private slots:
         const std::filesystem::path folder = dir.path().toStdString();
         platform::PosixDisk disk;
         QVERIFY(!(*controller::read_quorum_state(disk, folder)).has_value());
+
         QVERIFY(controller::write_quorum_state(
             disk, folder,
             {base::BrokerId(101), base::LeaderEpoch(7), base::BrokerId(103), {base::BrokerId(101)}}));
@@ -26,6 +27,7 @@ private slots:
         QTemporaryDir dir;
         const std::filesystem::path folder = dir.path().toStdString();
         platform::PosixDisk disk;
+
         for (const char* content : {"", "[", "[]", R"({"leaderEpoch": "x"})"}) {
             std::ofstream(folder / "quorum-state") << content;
             const auto state = controller::read_quorum_state(disk, folder);

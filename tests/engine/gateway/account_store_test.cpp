@@ -62,31 +62,37 @@ private slots:
         gateway::AccountStore store = sample_store();
         const gateway::Cluster &orders = stored_cluster(store, "orders"),
                                &backup = stored_cluster(store, "backup");
+
         QCOMPARE(orders.info.state, msk::ClusterState::active);
         QVERIFY(!orders.work);
         QCOMPARE(orders.operations.at(0).state, gateway::OperationState::update_complete);
         QCOMPARE(orders.info.provisioned->monitoring, msk::EnhancedMonitoring::per_broker);
         QCOMPARE(orders.settings.at("num.partitions"), "3");
         VERIFY_CONTAINS(orders.scram_users, "alice");
+
         QCOMPARE(backup.info.state, msk::ClusterState::updating);
         QVERIFY(backup.work->storage);
         QCOMPARE(backup.info.provisioned->volume_gib, 10);
         QCOMPARE(backup.work->wanted->volume_gib, 20);
+
         QCOMPARE(store.msk.configurations.begin()->second.revisions.size(), 2U);
         const gateway::ReplicatorEntry& replicator = store.msk.replicators.begin()->second;
         QCOMPARE(replicator.replication.topics.naming, gateway::TopicNaming::identical);
         QVERIFY(!replicator.syncs.empty());
         QCOMPARE(store.msk.connections.begin()->second.cluster_arn, orders.info.arn);
+
         QCOMPARE(store.iam.users.at("alice").access_keys.size(), 1);
         QCOMPARE(store.iam.deleted_keys.size(), 1);
         QCOMPARE(store.secrets_manager.find("AmazonMSK_alice", 0)->scram_credentials()->password,
                  "alice-secret");
         QCOMPARE(store.kms.find("alias/volumes")->arn, backup.info.provisioned->encryption.kms_key);
         QCOMPARE(store.acm_pca.authorities.begin()->second.certificates.size(), 1U);
+
         QCOMPARE(store.ec2.subnet_azs.at("subnet-0b"), 1);
         VERIFY_CONTAINS(store.ec2.security_groups, "sg-0a");
         QCOMPARE(store.cloudwatch.alarms.begin()->second.metric.dimension("Cluster Name"), "orders");
         VERIFY_CONTAINS(store.logs.groups, "brokers");
+
         QVERIFY(store.settings.slow);
         QVERIFY(!store.rates.date.empty());
         QCOMPARE(store.auto_scaling.clusters.at(orders.info.arn).policy->target_percent, 60.0);
@@ -97,6 +103,7 @@ private slots:
         const base::JsonObject saved =
             base::parse_object(base::json_text(gateway::store_document(store))).value();
         QCOMPARE(gateway::read_store(saved).value(), store);
+
         const auto now = scalars_of(saved);
         for (const auto& [path, value] : scalars_of(document_)) {
             QVERIFY2(now.contains(path), path.c_str());
@@ -109,6 +116,7 @@ private slots:
     void a_value_of_the_wrong_type_anywhere_is_rejected_or_harmless() {
         base::Json damaged = document_;
         int rejected = 0;
+
         visit_values(damaged, {}, [&](base::Json& value, const std::string&) {
             base::Json original =
                 std::exchange(value, value.is_string() ? base::Json(-1) : base::Json("text"));
@@ -117,6 +125,7 @@ private slots:
             rejected += store ? 0 : 1;
             value = std::move(original);
         });
+
         QCOMPARE_GT(rejected, 300);
     }
 
@@ -135,6 +144,7 @@ private slots:
              "no revision"},
             {[](auto& all, auto&) { all.msk.replicators.begin()->second.replication.groups.exclude = {"("}; },
              "regular expression"}};
+
         for (const auto& [damage, message] : cases) {
             gateway::AccountStore store = sample_store();
             damage(store, stored_cluster(store, "backup"));

@@ -24,6 +24,7 @@ std::string math_result(const std::string& expression) {
                                     {"m2", "", {"two", 60, {{0, 20}, {120, 20}}}},
                                     {"twice", "2 * m1"}},
                                    {0, 240});
+
         std::vector<std::string> values;
         for (const gateway::MetricSeries& series : results[0]) {
             for (const int time : {0, 60, 120, 180})
@@ -49,17 +50,20 @@ std::string alarm_states(std::string_view datapoints, int datapoints_to_alarm) {
                                                      {"Threshold", 1},
                                                      {"ComparisonOperator", "GreaterThanThreshold"},
                                                      {"TreatMissingData", missing}});
+
         const gateway::TimeRange range = rule.range(1'000'003);
         gateway::Datapoints points;
         for (std::int64_t start = range.start_s; const char point : datapoints) {
             if (point != '-') points[start] = point == 'X' ? 2 : 1;
             start += 300;
         }
+
         const api::AlarmState from_ok = rule.evaluate(points, range, api::AlarmState::ok).state;
         states += from_ok != rule.evaluate(points, range, api::AlarmState::alarm).state
                       ? '='
                       : "IOA"[static_cast<int>(from_ok)];
     }
+
     return states;
 }
 
@@ -151,6 +155,7 @@ private slots:
                                                              {std::string(2000, '-'), "too deeply"}};
         for (const auto& [expression, error] : cases)
             QVERIFY2(math_result(expression).find(error) != std::string::npos, error);
+
         std::vector<gateway::MathQuery> doubling{{"e0", "", {"m", 60, {{0, 1}}}}};
         for (int i = 1; i < 40; ++i)
             doubling.push_back({fmt::format("e{}", i), fmt::format("[e{0}, e{0}]", i - 1)});
@@ -164,6 +169,7 @@ private slots:
         QCOMPARE(alarm_states("0XX-X", 3), "AAAA");
         QCOMPARE(alarm_states("--X--", 3), "A=AO");
         QCOMPARE(alarm_states("----X", 3), "==AO");
+
         QCOMPARE(alarm_states("0-X-X", 2), "AAAA");
         QCOMPARE(alarm_states("00X0X", 2), "AAAA");
         QCOMPARE(alarm_states("0-X--", 2), "OOAO");
@@ -181,9 +187,11 @@ private slots:
                                                .lag = 9};
         pipelines::PipelineStatus disabled = lagging_mapping("idle", 1);
         disabled.state = "Disabled";
+
         history.record(
             60, {lagging_mapping("billing", 4), lagging_mapping("billing:live", 30), stream, disabled});
         history.record(61, {lagging_mapping("billing", 10)});
+
         const gateway::CloudWatchMetric lag{
             "AWS/Lambda", "OffsetLag", {gateway::MetricDimension{"FunctionName", "billing"}}};
         QCOMPARE(history.metrics("us-east-1"), std::vector{lag});
@@ -196,13 +204,16 @@ private slots:
     void the_lag_history_is_bounded() {
         using History = gateway::MetricHistory;
         History history;
+
         std::vector<pipelines::PipelineStatus> many;
         while (many.size() <= History::max_series)
             many.push_back(lagging_mapping(std::to_string(many.size()), 1));
         history.record(0, many);
         QCOMPARE(history.metrics("").size(), History::max_series);
+
         history.record(100, {lagging_mapping("new", 1)});
         QCOMPARE(history.metrics("").size(), History::max_series);
+
         history.record(History::retention_s, {});
         QCOMPARE(history.metrics("").size(), 1U);
     }

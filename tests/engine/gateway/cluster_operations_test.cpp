@@ -75,8 +75,10 @@ private slots:
         gateway::begin_operation(
             cluster, {gateway::OperationType::reboot_node, "REBOOT_BROKER", work, {}, {}}, "request", 0);
         QCOMPARE(cluster.info.state, msk::ClusterState::rebooting_broker);
+
         QVERIFY(gateway::advance_operation(cluster));
         VERIFY_STARTS_WITH(progress_of(cluster), "REBOOT_IN_PROGRESS");
+
         gateway::end_operation(cluster, {}, 0);
         VERIFY_STARTS_WITH(progress_of(cluster), "REBOOT_COMPLETE");
         QCOMPARE(cluster.info, active_cluster().info);

@@ -76,6 +76,7 @@ private slots:
             account.create_cluster("orders",
                                    R"("encryptionInfo": {"encryptionAtRest": {"dataVolumeKMSKeyId": "k1"}})"),
             "clusterArn");
+
         gateway::AccountStore store = account.on_disk();
         const gateway::Cluster& cluster = store.msk.clusters.at(arn);
         QCOMPARE(cluster.info.state, msk::ClusterState::creating);
@@ -84,18 +85,21 @@ private slots:
         QVERIFY(!cluster.master_key.empty());
         QVERIFY(store.kms.find("k1"));
         QCOMPARE(store.ec2.subnet_azs.at("subnet-b"), 1);
+
         QCOMPARE(base::text_at(account.create_cluster("orders"), "__type"), "ConflictException");
     }
 
     void a_rejected_call_is_rolled_back_in_every_store() {
         OfflineAccount account;
         gateway::AccountStore expected = account.on_disk();
+
         // The bucket is checked after the cluster, its subnets, its key and its log group have been added.
         const base::JsonObject response = account.create_cluster("orders", R"(
             "encryptionInfo": {"encryptionAtRest": {"dataVolumeKMSKeyId": "k1"}},
             "loggingInfo": {"brokerLogs": {"cloudWatchLogs": {"enabled": true, "logGroup": "g"},
                                            "s3": {"enabled": true, "bucket": "../up"}}})");
         VERIFY_CONTAINS(base::text_at(response, "message"), "bucket");
+
         account.call("riparium", "PutSettings", R"({"slow": true})"); // Saves the in-memory state.
         expected.settings.slow = true;
         QCOMPARE(account.on_disk(), expected);
@@ -115,9 +119,11 @@ private slots:
         constexpr const char *service = "secretsmanager", *id = R"({"SecretId": "s"})";
         account.call(service, "CreateSecret", R"({"Name": "s", "SecretString": "one"})");
         account.call(service, "PutSecretValue", R"({"SecretId": "s", "SecretString": "two"})");
+
         account.call(service, "DeleteSecret", id);
         QCOMPARE(account.error_of(service, "GetSecretValue", id), "InvalidRequestException");
         QCOMPARE(account.error_of(service, "CreateSecret", R"({"Name": "s"})"), "InvalidRequestException");
+
         account.call(service, "RestoreSecret", id);
         QCOMPARE(base::text_at(account.call(service, "GetSecretValue", id), "SecretString"), "two");
         QCOMPARE(account.on_disk().secrets_manager.find("s", 0)->previous.value, "one");
@@ -140,6 +146,7 @@ private slots:
             account.call("kafka", "CreateConfiguration",
                          R"({"name": "c", "serverProperties": "bnVtLnBhcnRpdGlvbnM9Mw=="})"),
             "arn");
+
         account.create_cluster("orders",
                                fmt::format(R"("configurationInfo": {{"arn": "{}", "revision": 1}})", arn));
         QCOMPARE(account.on_disk().msk.clusters.begin()->second.settings.at("num.partitions"), "3");
@@ -150,6 +157,7 @@ private slots:
     void a_scalable_target_is_deleted_with_its_cluster() {
         OfflineAccount account;
         const std::string arn = base::text_at(account.create_cluster("orders"), "clusterArn");
+
         const auto register_target = [&](std::string_view capacity) {
             return account.error_of(
                 "application-autoscaling", "RegisterScalableTarget",
@@ -157,9 +165,11 @@ private slots:
                                         "ScalableDimension": "kafka:broker-storage:VolumeSize"}})",
                             arn, capacity));
         };
+
         QCOMPARE(register_target("MinCapacity"), "ValidationException");
         QCOMPARE(register_target("MaxCapacity"), "");
         QCOMPARE(account.on_disk().auto_scaling.clusters.at(arn).target.max_gib, 2000);
+
         account.call("kafka", "DeleteCluster", fmt::format(R"({{"clusterArn": "{}"}})", arn));
         QTRY_VERIFY(account.on_disk().msk.clusters.empty());
         const auto targets = account.call("application-autoscaling", "DescribeScalableTargets",

@@ -21,6 +21,7 @@ struct SimulatedConnector {
     api::ResponseBody execute(const api::Command& command) {
         using Action = api::ControlConnector::Action;
         ++commands;
+
         if (command.get_if<api::DeleteWorkerGroup>()) seen.group.reset();
         if (const auto* put = command.get_if<api::PutWorkerGroup>())
             seen.group.emplace().workers.resize(static_cast<std::size_t>(put->spec.workers));
@@ -35,6 +36,7 @@ struct SimulatedConnector {
             else
                 is_paused = control->action == Action::pause;
         }
+
         return api::Done();
     }
 
@@ -52,6 +54,7 @@ struct SimulatedConnector {
                               .problem = "Out of memory."};
                 }
             }
+
             if (!seen.status) continue;
             seen.status->health = seen.status->config.contains("broken") ? failed
                                   : is_paused                            ? paused
@@ -107,9 +110,11 @@ private slots:
         it.run(60);
         QCOMPARE(it.states(), "CREATING");
         QVERIFY(!it.seen.status);
+
         it.worker_state = api::WorkerStatus::State::running;
         it.run(5);
         QCOMPARE(it.states(), "RUNNING");
+
         it.commands = 0;
         it.run(1000);
         QCOMPARE(it.commands, 0);
@@ -124,6 +129,7 @@ private slots:
             SimulatedConnector it;
             it.stored.settings.config[key] = "true";
             it.worker_state = state;
+
             it.run(state == starting ? 310 : 10);
             QVERIFY2(it.states() == "FAILED" && it.stored.failure.message.starts_with(cause) &&
                          !it.seen.group,
@@ -136,10 +142,12 @@ private slots:
             for (int seconds = 0; seconds < 25; ++seconds) {
                 SimulatedConnector it;
                 it.run(10);
+
                 it.begin(Type::update_config, key);
                 it.run(seconds);
                 it.crash();
                 it.run(40);
+
                 QCOMPARE(it.states(),
                          key == "good" ? "RUNNING UPDATE_COMPLETE" : "RUNNING ROLLBACK_COMPLETE");
                 QCOMPARE(it.seen.status->config.contains(key), key == "good");
@@ -151,6 +159,7 @@ private slots:
     void an_unvalidated_update_stays_and_can_be_repaired() {
         SimulatedConnector it;
         it.run(10);
+
         for (const auto& [key, skips, states] : {std::tuple("broken", true, "RUNNING UPDATE_COMPLETE"),
                                                  {"invalid", false, "RUNNING ROLLBACK_FAILED"},
                                                  {"good", false, "RUNNING UPDATE_COMPLETE"}}) {
@@ -165,10 +174,12 @@ private slots:
         SimulatedConnector it;
         it.stored.settings.config = {{"good", "true"}};
         it.run(10);
+
         it.seen.status->config["repair"] = "true";
         it.begin(Type::update_workers, "good");
         it.stored.settings.strict = true;
         it.run(20);
+
         QCOMPARE(it.states(), "RUNNING UPDATE_COMPLETE");
         VERIFY_NOT_CONTAINS(it.seen.status->config, "repair");
     }
@@ -176,6 +187,7 @@ private slots:
     void pause_resume_and_restart_reach_the_workers() {
         SimulatedConnector it;
         it.run(10);
+
         for (const auto& [type, states] : {std::pair(Type::pause, "PAUSED PAUSE_COMPLETE"),
                                            {Type::resume, "RUNNING RESUME_COMPLETE"},
                                            {Type::restart, "RUNNING RESTART_COMPLETE"}}) {
@@ -185,6 +197,7 @@ private slots:
             QCOMPARE(it.states(), states);
             QCOMPARE(it.is_paused, type == Type::pause);
         }
+
         QCOMPARE(it.restarts, 1);
     }
 
@@ -209,6 +222,7 @@ private slots:
 
     void autoscaling_follows_lasting_load_within_its_limits() {
         SimulatedConnector it({.scaling = mskc::AutoScaling{.max_workers = 3, .max_tasks = 5}});
+
         for (const auto& [load, seconds, workers, tasks] : {std::tuple(1.0, 12, 1U, "2"),
                                                             {0.1, 60, 1U, "2"},
                                                             {9.0, 5, 1U, "2"},

@@ -23,6 +23,7 @@ QString table_errors(std::vector<Operation> rows) {
             "GetThing": {"route": "GET /{clusterArn}", "members": {"clusterArn": {"type": "string"}}}
         }
     })");
+
     QStringList errors;
     for (const std::string& error :
          gateway::declaration_errors({"things", "Invalid", std::move(rows)}, *model))
@@ -46,6 +47,7 @@ private slots:
             QVERIFY(model);
             models[model->name] = *model;
         }
+
         const std::vector<gateway::Service> services = gateway::declared_services();
         QCOMPARE(models.size(), services.size());
         for (const gateway::Service& service : services) {
@@ -57,14 +59,17 @@ private slots:
     void incomplete_and_contradictory_rows_are_reported() {
         const Operation good{Effect::reads, gateway::needs("things:GetThing", gateway::cluster_resource),
                              empty_handler};
+
         const auto with = [&](auto member, auto value) {
             Operation row = good;
             row.*member = value;
             return table_errors({row});
         };
+
         QCOMPARE(table_errors({good}), "");
         QCOMPARE(table_errors({}), "things GetThing has 0 rows in the table.");
         QCOMPARE(table_errors({good, good}), "things GetThing has 2 rows in the table.");
+
         VERIFY_CONTAINS(with(&Operation::name, "GetOther"), "GetOther has no model");
         VERIFY_CONTAINS(with(&Operation::effect, Effect{}), "whether it writes");
         VERIFY_CONTAINS(with(&Operation::effect, Effect::writes), "writes on a GET route");

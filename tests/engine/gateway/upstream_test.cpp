@@ -24,6 +24,7 @@ QString actions_of(const char* service, http::Request request) {
     } catch (const gateway::ApiError& error) {
         text = error.type;
     }
+
     return QString::fromStdString(text).trimmed();
 }
 
@@ -33,6 +34,7 @@ struct TinyEmulator {
         std::vector<base::Byte> packed;
         records::compress(records::Codec::gzip, 1, base::as_bytes("hello"), packed);
         object = base::as_text(packed);
+
         const auto serve = [this](const http::Request& request, const http::Responder& respond) {
             constexpr const char* listing =
                 "<R><EncodingType>url</EncodingType><Prefix></Prefix><NextContinuationToken>t</"
@@ -45,6 +47,7 @@ struct TinyEmulator {
                         ? http::Response{.body = object}
                         : http::Response{404, "", "<Error><Code>NoSuchBucket</Code></Error>"});
         };
+
         server = http::Server::open(loop, {"127.0.0.1", 0}, http::Router().otherwise(serve)).value();
         loop.start();
     }
@@ -90,10 +93,12 @@ private slots:
         QCOMPARE(
             actions_of("lambda", {"POST", "/2015-03-31/functions/000000000000%3Afunction%3Af/invocations"}),
             "lambda:InvokeFunction arn:aws:lambda:r:000000000000:function:f");
+
         QCOMPARE(
             actions_of("sns",
                        {"POST", "/", {}, {}, "Action=PublishBatch&TopicArn=arn:aws:sns:r:000000000000:t"}),
             "sns:Publish arn:aws:sns:r:000000000000:t");
+
         QCOMPARE(actions_of("dynamodb", {"POST",
                                          "/",
                                          {{"x-amz-target", "DynamoDB_20120810.BatchGetItem"}},
@@ -111,6 +116,7 @@ private slots:
         QCOMPARE(actions_of("sqs", {"POST", "/2015-03-31/functions"}), "InvalidRequest");
         QCOMPARE(actions_of("ec2", {"POST", "/?Action=DescribeVpcs", {}, {}, "Action=RunInstances"}),
                  "InvalidRequest");
+
         QCOMPARE(actions_of("s3", {"GET", "/abc/public/%2E%2E/private"}), "InvalidRequest");
         QCOMPARE(actions_of("s3", {"GET", "/abc/private#.txt"}), "InvalidRequest");
         QCOMPARE(actions_of("s3", {"GET", "@example.com/"}), "InvalidRequest");
@@ -119,11 +125,13 @@ private slots:
         const auto json = [](const char* service, const char* target, const char* body) {
             return actions_of(service, {"POST", "/", {{"x-amz-target", target}}, {}, body});
         };
+
         VERIFY_CONTAINS(actions_of("s3", {"DELETE", "/abc/k?x"}), "s3:DeleteObject arn:aws:s3:::abc/k");
         VERIFY_CONTAINS(actions_of("s3", {"PUT", "/abc?x&policy"}), "s3:PutBucketPolicy");
         VERIFY_ENDS_WITH(actions_of("s3", {"PUT", "/abc/k", {{"x-amz-copy-source", "//src/s"}}}), ":::src/s");
         VERIFY_CONTAINS(actions_of("lambda", {"PUT", "/2015-03-31/functions/f/code/x"}),
                         "UpdateFunctionCode");
+
         for (const char* name : {"secret:function:mine", "secret%252Fcode", "secret//"}) {
             QCOMPARE(actions_of("lambda", {"GET", fmt::format("/2015-03-31/functions/{}", name)}),
                      "InvalidRequest");
@@ -131,6 +139,7 @@ private slots:
         for (const char* body : {"{\"QueueUrl\": \"http://h/0/secret?/mine\"}",
                                  "{\"QueueUrl\": \"0/secret/\"}", "{\"QueueUrl\": \"secret\", \"x\": NaN}"})
             QCOMPARE(json("sqs", "AmazonSQS.PurgeQueue", body), "InvalidRequest");
+
         QCOMPARE(json("events", "DynamoDB_20120810.Scan", "{}"), "InvalidRequest");
         QCOMPARE(json("dynamodb", "DynamoDB_20120810.ExecuteStatement", "{\"TableName\": \"mine\"}"),
                  "InvalidRequest");
@@ -158,10 +167,12 @@ private slots:
         qputenv("XDG_STATE_HOME", home.filePath("state").toUtf8());
         qputenv("XDG_CACHE_HOME", home.filePath("cache").toUtf8());
         const TinyEmulator emulator;
+
         auto account = open_unlistening(home.filePath("own"));
         QCOMPARE(call_riparium(*account, "PutUpstream",
                                fmt::format("{{\"url\": \"http://127.0.0.1:{}/\"}}", emulator.server->port())),
                  "{}");
+
         account.reset();
         account = open_unlistening(home.filePath("own"));
         QCOMPARE(call_riparium(*account, "ListObjects", "{\"bucket\": \"data\"}"),
@@ -170,6 +181,7 @@ private slots:
         VERIFY_CONTAINS(call_riparium(*account, "ListObjects", "{\"bucket\": \"none\"}"), "NoSuchBucket");
         VERIFY_CONTAINS(call_riparium(*account, "GetObjectPreview", "{\"bucket\": \"data\", \"key\": \"k\"}"),
                         "\"text\":\"hello\"");
+
         const auto save_to = [&](const QString& path) {
             return call_riparium(*account, "SaveObject",
                                  base::json_text(base::JsonObject{
@@ -177,6 +189,7 @@ private slots:
         };
         VERIFY_CONTAINS(save_to(home.filePath("missing/saved")), "cannot be written");
         QCOMPARE(save_to(home.filePath("saved")), "{}");
+
         QFile saved(home.filePath("saved"));
         QVERIFY(saved.open(QIODevice::ReadOnly));
         QCOMPARE(saved.readAll().toStdString(), emulator.object);

@@ -23,9 +23,11 @@ private slots:
     void invalid_input_is_rejected_with_the_services_error_type_data() {
         QTest::addColumn<QByteArray>("call");
         QTest::addColumn<QString>("error");
+
         const auto row = [](const char* name, const char* call, const char* input, const char* error) {
             QTest::newRow(name) << QByteArray(call) + ' ' + input << QString::fromUtf8(error);
         };
+
         row("missing", "kafka DeleteCluster", "{}",
             "BadRequestException: The parameter clusterArn is required.");
         row("null", "kafka DeleteCluster", R"({"clusterArn":null})", "clusterArn is required.");
@@ -36,6 +38,7 @@ private slots:
             "serverless must be an object.");
         row("map_value", "kafka TagResource", R"({"resourceArn":"a","tags":{"a":1}})",
             "tags must be a string.");
+
         row("below", "kafka ListClusters", R"({"maxResults":0})", "maxResults must be 1 to 100.");
         row("above", "kafka ListClusters", R"({"maxResults":101})", "maxResults must be 1 to 100.");
         row("fraction", "kafka ListClusters", R"({"maxResults":1.5})", "maxResults must be a whole number.");
@@ -44,6 +47,7 @@ private slots:
             "must be a 32-bit integer.");
         row("only_min", "logs FilterLogEvents", R"({"logGroupName":"a","startTime":-1})",
             "InvalidParameterException: The parameter startTime must be at least 0.");
+
         row("too_short", "iam DeletePolicy", R"({"PolicyArn":"arn:x"})",
             "ValidationError: The parameter PolicyArn must be 20 to 2048 characters long.");
         row("partial_match", "iam CreateUser", R"({"UserName":"alice/x"})",
@@ -54,6 +58,7 @@ private slots:
             "InvalidParameterValue: The parameter StateValue must be one of [OK, ALARM, INSUFFICIENT_DATA].");
         row("list_size", "logs FilterLogEvents", R"({"logGroupName":"a","logStreamNames":[]})",
             "logStreamNames must be 1 to 100 items long.");
+
         row("blob", "kafka CreateConfiguration", R"({"name":"a","serverProperties":"!"})", "must be base64.");
         row("time", "monitoring GetMetricData", R"({"MetricDataQueries":[],"StartTime":"soon","EndTime":1})",
             "StartTime must be a time.");

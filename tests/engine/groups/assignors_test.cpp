@@ -39,6 +39,7 @@ std::size_t moved(const std::vector<Subscriber>& before, const Assignment& after
             }
         }
     }
+
     return all - kept;
 }
 
@@ -65,11 +66,13 @@ private slots:
         std::vector<Subscriber> members{subscriber("a", {1, 2}), subscriber("b", {1, 2})};
         const TopicSizes topics{{numbered(1), 6}, {numbered(2), 6}};
         auto assignment = assign_uniform(members, topics);
+
         for (Subscriber& member : members) member.before = assignment.at(member.id);
         members.push_back(subscriber("c", {1, 2}));
         assignment = assign_uniform(members, topics);
         for (const auto& [id, partitions] : assignment) QCOMPARE(count_of(partitions), std::size_t{4});
         QCOMPARE(moved(members, assignment), std::size_t{4});
+
         members.erase(members.begin());
         for (Subscriber& member : members) member.before = assignment.at(member.id);
         assignment = assign_uniform(members, topics);
@@ -80,6 +83,7 @@ private slots:
             base::Rng rng(seed);
             TopicSizes topics;
             for (int i = 0; i < 4; ++i) topics[numbered(i + 1)] = static_cast<std::int32_t>(1 + rng.below(9));
+
             std::vector<Subscriber> members;
             const bool same_subscriptions = rng.chance(1, 2);
             for (std::uint64_t i = 0; i < 1 + rng.below(6); ++i) {
@@ -89,10 +93,12 @@ private slots:
                 for (const auto& [topic, size] : topics) // The previous assignment may be invalid.
                     if (rng.chance(1, 3)) members.back().before[topic] = {0, 1, 9};
             }
+
             for (const bool range : {true, false}) {
                 const auto assignment =
                     range ? assign_range(members, topics) : assign_uniform(members, topics);
                 QCOMPARE(assignment.size(), members.size());
+
                 std::map<std::pair<base::TopicId, std::int32_t>, int> readers;
                 std::size_t min_count = 1000, max_count = 0;
                 for (const Subscriber& member : members) {
@@ -103,6 +109,7 @@ private slots:
                     min_count = std::min(min_count, count_of(assignment.at(member.id)));
                     max_count = std::max(max_count, count_of(assignment.at(member.id)));
                 }
+
                 for (const auto& [topic, size] : topics) {
                     const bool wanted = std::ranges::any_of(
                         members, [&](const auto& candidate) { return candidate.topics.contains(topic); });
@@ -130,9 +137,11 @@ private slots:
                 for (Subscriber& member : members)
                     if (rng.chance(1, 2)) member.before[numbered(i % 2)].insert(i);
             }
+
             const Assignment assignment = assign_simple(members, all);
             const std::size_t max_readers = (count + parts - 1) / parts;
             std::map<std::int32_t, std::size_t> readers;
+
             for (Subscriber& member : members) {
                 member.before = assignment.at(member.id);
                 QVERIFY(!member.before.empty());
@@ -140,6 +149,7 @@ private slots:
                 for (const auto& [topic, indexes] : member.before)
                     for (const std::int32_t index : indexes) QCOMPARE_LE(++readers[index], max_readers);
             }
+
             QCOMPARE(readers.size(), parts);
             QCOMPARE(moved(members, assign_simple(members, all)), 0U);
         }

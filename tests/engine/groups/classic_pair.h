@@ -26,6 +26,7 @@ inline std::string subscription_bytes(const std::vector<std::string>& topics,
         entry.topic = topic;
         entry.partitions = partitions;
     }
+
     return with_version(subscription, 1);
 }
 

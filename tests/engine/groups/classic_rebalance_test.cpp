@@ -32,15 +32,18 @@ private slots:
             QCOMPARE(group.heartbeat(member), ErrorCode::illegal_generation);
             QCOMPARE(group.error_of(group.sync(member)), ErrorCode::illegal_generation);
         }
+
         QCOMPARE(group.heartbeat(group.leader, "c"), ErrorCode::unknown_member_id);
         QCOMPARE(group.leave(group.a.member, "b"), ErrorCode::fenced_instance_id);
         QCOMPARE(group.error_of(group.sync({})), ErrorCode::unknown_member_id);
         QCOMPARE(group.leave(""), ErrorCode::unknown_member_id);
+
         const auto inconsistent = ErrorCode::inconsistent_group_protocol;
         QCOMPARE(group.error_of(group.join({.type = "connect"})), inconsistent);
         QCOMPARE(group.sync_with_protocol(group.leader, "connect", "range"), inconsistent);
         QCOMPARE(group.sync_with_protocol(group.leader, "consumer", "sticky"), inconsistent);
         QCOMPARE(group.sync_with_protocol(group.leader, "consumer", "range"), ErrorCode::none);
+
         group.join(group.a);
         QCOMPARE(group.error_of(group.sync(group.follower)), ErrorCode::rebalance_in_progress);
     }
@@ -49,10 +52,13 @@ private slots:
         for (std::int16_t version = 3; version <= 9; ++version) {
             ClassicPair group;
             group.a.version = version;
+
             const auto restarted = group.joined(group.restart(group.a)).value();
             QCOMPARE(restarted.skip_assignment, version >= 9); // KIP-814
             QCOMPARE(restarted.members.empty(), version < 9);
+
             QCOMPARE(group.is_pending(group.join({.version = version})), version < 4); // KIP-394
+
             const auto rejected = group.join({.member = "unknown", .version = version});
             const auto interrupted = group.join({.instance = "c", .version = version});
             group.fail_over();
@@ -67,8 +73,10 @@ private slots:
             group.b.protocols = {"range", "range"}; // A repeated protocol counts once.
             group.rejoin_both();
             QCOMPARE(group.joined(group.join(group.a)).value().members.size(), 2U);
+
             group.assign();
             QCOMPARE(group.joined(group.join(group.b)).value().generation_id, 3);
+
             (other_name ? group.b.protocols[1] : group.b.metadata) = "changed";
             QVERIFY(group.is_pending(group.join(group.b)));
             QCOMPARE(group.state(), "PreparingRebalance");
@@ -82,9 +90,11 @@ private slots:
                 ClassicPair group;
                 group.rejoin_both();
                 group.b.metadata = "changed";
+
                 const auto send = [&] { return syncs ? group.sync(group.follower) : group.join(group.b); };
                 const auto request = send();
                 QVERIFY(group.is_pending(request));
+
                 if (error == ErrorCode::rebalance_in_progress) send();
                 if (error == ErrorCode::fenced_instance_id) {
                     group.restart(group.b);
@@ -92,6 +102,7 @@ private slots:
                 }
                 if (error == ErrorCode::unknown_member_id) group.leave("", "b");
                 if (error == ErrorCode::not_coordinator) group.fail_over();
+
                 QCOMPARE(group.error_of(request), error);
             }
         }
@@ -102,9 +113,11 @@ private slots:
             ClassicPair group;
             group.rejoin_both();
             group.auto_commit_appends = false;
+
             const auto sync = group.sync(group.leader, {{group.a.member, "old"}});
             group.leave(group.b.member);
             QCOMPARE(group.error_of(sync), ErrorCode::rebalance_in_progress);
+
             if (completes) group.join(group.a);
             group.settle();
             QCOMPARE(group.state(), completes ? "CompletingRebalance" : "PreparingRebalance");
@@ -123,9 +136,11 @@ private slots:
     void of_two_concurrent_restarts_the_later_one_wins() {
         ClassicPair group;
         group.auto_commit_appends = false;
+
         const auto first = group.restart(group.b), second = group.restart(group.b);
         group.settle();
         QCOMPARE(group.error_of(first), ErrorCode::fenced_instance_id);
+
         const auto joined = group.joined(second).value();
         QCOMPARE(joined.leader, group.a.member);
         VERIFY_EMPTY(joined.members);
@@ -157,9 +172,11 @@ private slots:
             group.rejoin_both();
             group.sync(group.leader);
             if (synced) group.sync(group.follower);
+
             const auto a = group.joined(group.restart(group.a)).value();
             const auto b = group.joined(group.restart(group.b)).value();
             group.wait(seconds(5));
+
             QCOMPARE(group.heartbeat(a), synced ? ErrorCode::none : ErrorCode::rebalance_in_progress);
             QCOMPARE(group.heartbeat(b), synced ? ErrorCode::none : ErrorCode::unknown_member_id);
         }
@@ -169,14 +186,18 @@ private slots:
         ClassicPair group;
         group.a.session_ms = group.b.session_ms = 600000;
         group.rejoin_both();
+
         const auto oldest = group.join({.instance = "d"});
         for (const char* instance : {"c", "e"}) group.join({.instance = instance});
         group.wait(seconds(30));
+
         const auto elected = group.joined(oldest).value();
         QCOMPARE(elected.leader, elected.member_id);
         QCOMPARE(elected.members.size(), 5U);
+
         group.sync(elected);
         group.fail_over();
+
         const auto rejoin = group.join({.member = elected.member_id});
         group.join(group.a);
         group.wait(seconds(30));
@@ -197,8 +218,10 @@ private slots:
         ClassicPair group;
         group.fail_over({.max_size = 2});
         QCOMPARE(group.joined(group.join(group.b)).value().generation_id, 2);
+
         group.fail_over({.max_size = 1});
         QCOMPARE(group.state(), "PreparingRebalance");
+
         group.join(group.b);
         const auto retry = group.join(group.b);
         QCOMPARE(group.error_of(group.join({})), ErrorCode::group_max_size_reached);
@@ -212,8 +235,10 @@ private slots:
             const std::string issued = group.joined(group.join({.session_ms = 6000}))->member_id;
             group.join(group.a);
             const auto join = group.join(group.b);
+
             group.wait(milliseconds(5999));
             QVERIFY(group.is_pending(join));
+
             if (leaves)
                 QCOMPARE(group.leave(issued), ErrorCode::none);
             else
@@ -225,8 +250,10 @@ private slots:
     void a_leave_starts_a_rebalance_only_if_it_includes_a_member() {
         ClassicPair group;
         const auto issue_id = [&] { return group.joined(group.join({}))->member_id; };
+
         group.leave(issue_id());
         QCOMPARE(group.state(), "Stable");
+
         groups::Coordinator::Leaving both(2);
         both[0].member_id = group.b.member;
         both[1].member_id = issue_id();
@@ -239,6 +266,7 @@ private slots:
             GroupFixture group{groups::Settings()};
             const GroupFixture::JoinParams member{.version = 0, .session_ms = 7000, .rebalance_ms = -1};
             const auto first = group.join(member); // Version 0 uses its session timeout instead.
+
             for (int second = 0; second < (more ? 7 : 3); ++second) {
                 if (more) group.join(member);
                 QVERIFY(group.is_pending(first));
@@ -252,9 +280,11 @@ private slots:
         ClassicPair group;
         group.a.session_ms = 60000;
         group.rejoin_both();
+
         const auto sync = group.sync(group.follower);
         group.wait(seconds(20));
         QVERIFY(group.is_pending(sync));
+
         group.b.metadata = "changed";
         const auto join = group.join(group.b);
         group.wait(seconds(20));
@@ -265,9 +295,11 @@ private slots:
         ClassicPair group;
         group.a.session_ms = group.a.rebalance_ms = 600000;
         group.rejoin_both();
+
         const auto join = group.join({.instance = "c"});
         group.wait(minutes(5));
         QCOMPARE(group.error_of(join), ErrorCode::unknown_member_id);
+
         group.leave(group.a.member);
         QCOMPARE(group.rebalances.back().parts.at(1).instance, "c");
         QCOMPARE(group.rebalances.back().parts[1].timeout_ms, 0); // It was not the session timeout.
@@ -285,8 +317,10 @@ private slots:
         const auto is_assigned = [&] {
             return !group.coordinator->describe("orders").members.at(0).member_assignment.empty();
         };
+
         group.join(group.a);
         QVERIFY(is_assigned());
+
         group.join(group.b);
         group.join({.instance = "c"});
         QVERIFY(!is_assigned());

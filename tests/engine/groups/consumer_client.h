@@ -31,13 +31,16 @@ struct ConsumerClient {
         request.member_id = id;
         request.member_epoch = epoch;
         request.instance_id = instance;
+
         auto& reported = request.topic_partitions.emplace();
         for (const auto& [topic, partitions] : owned) {
             auto& row = reported.emplace_back();
             row.topic_id = topic;
             row.partitions = {partitions.begin(), partitions.end()};
         }
+
         if (epoch != 0 && !sends_all_fields) return request;
+
         request.rebalance_timeout_ms = rebalance_ms;
         request.subscribed_topic_names.emplace(topics.begin(), topics.end());
         request.subscribed_topic_regex = pattern;
@@ -49,12 +52,14 @@ struct ConsumerClient {
         using kafka::ErrorCode;
         last = static_cast<ErrorCode>(response.error_code);
         sends_all_fields = last != ErrorCode::none;
+
         if (last == ErrorCode::fenced_member_epoch || last == ErrorCode::unknown_member_id) {
             epoch = 0;
             owned.clear();
             wanted.clear();
         }
         if (last != ErrorCode::none) return;
+
         epoch = response.member_epoch;
         if (response.assignment) {
             wanted.clear();

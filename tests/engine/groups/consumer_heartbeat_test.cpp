@@ -44,6 +44,7 @@ private slots:
                 groups::check_heartbeat(request, version, {.consumer_heartbeat_interval_ms = 500});
             return !checked && checked.error().code == ErrorCode::invalid_request;
         };
+
         QVERIFY(invalid(HeartbeatParams{"orders", "", 1}, 0));
         QVERIFY(invalid(HeartbeatParams{"orders", "", -1}, 0));
         QVERIFY(!invalid(ConsumerClient{""}.request(), 0)); // The broker generates the member id.
@@ -51,11 +52,14 @@ private slots:
         QVERIFY(invalid(HeartbeatParams{"orders", "a", 1, "desk", " "}));
         QVERIFY(invalid(ConsumerClient{.id = "a", .rebalance_ms = -1}.request()));
         QVERIFY(invalid(ConsumerClient{.id = "a", .owned = {{base::TopicId(), {0}}}}.request()));
+
         auto join = ConsumerClient{"a"}.request();
         join.subscribed_topic_names.reset();
         QVERIFY(invalid(join));
+
         join.subscribed_topic_regex = "t";
         QVERIFY(!invalid(join));
+
         join.topic_partitions.reset();
         QVERIFY(invalid(join));
     }
@@ -64,15 +68,18 @@ private slots:
         OneConsumer group;
         ConsumerClient b{"b"};
         group.settle_members({&group.a, &b});
+
         const auto error = [&](std::int32_t epoch, const groups::Partitions& owned) {
             return group.error_of(group.ask(
                 ConsumerClient{.id = "a", .instance = "desk", .epoch = epoch, .owned = owned}.request()));
         };
+
         QCOMPARE(error(1, group.a.owned), ErrorCode::fenced_member_epoch);
         QCOMPARE(error(2, b.owned), ErrorCode::fenced_member_epoch);
         QCOMPARE(error(2, {{group.topics.find("other")->id, {0}}}), ErrorCode::fenced_member_epoch);
         QCOMPARE(group.error_of(group.ask({"orders", "a", 2})), ErrorCode::fenced_member_epoch);
         QCOMPARE(error(2, group.a.owned), ErrorCode::none);
+
         group.ask({"orders", "a", groups::static_leave_epoch, "desk"});
         QCOMPARE(error(2, group.a.owned), ErrorCode::fenced_member_epoch);
     }
@@ -91,11 +98,13 @@ private slots:
     void each_field_can_be_changed_alone_and_omitted_fields_are_kept() {
         OneConsumer group({.consumer_assignment_interval_ms = 0, .consumer_max_size = 1});
         QCOMPARE(group.error_of(group.ask(ConsumerClient{"b"}.request())), ErrorCode::group_max_size_reached);
+
         group.send({.rack_id = "east"});
         group.send({.rebalance_timeout_ms = 0});
         group.send({.server_assignor = "range"});
         group.send({.subscribed_topic_regex = "o.*"});
         group.send({.subscribed_topic_names = std::vector<std::string>{"t", "u"}});
+
         for (const char* host : {"/127.0.0.1", "/10.0.0.1"}) {
             group.coordinator->consumer_heartbeat(group.now, {group.next_token(), 1, "renamed", host},
                                                   HeartbeatParams{"orders", "a", 4});
@@ -103,6 +112,7 @@ private slots:
             QCOMPARE(group.member().client_id, "renamed");
             QCOMPARE(group.member().client_host, host);
         }
+
         const auto& member = group.member();
         QCOMPARE(member.instance_id, "desk");
         QCOMPARE(member.rack_id, "east");
@@ -117,12 +127,14 @@ private slots:
         group.send({.rebalance_timeout_ms = 0});
         group.topics.make("unrelated", 1);
         group.auto_commit_appends = false; // None of these heartbeats needs a write.
+
         for (int fields = 0; fields < 16; ++fields) {
             HeartbeatParams request;
             if (fields & 1) request.rebalance_timeout_ms = 0;
             if (fields & 2) request.topic_partitions = group.a.request().topic_partitions;
             if (fields & 4) request.subscribed_topic_names = {"t"};
             if (fields & 8) request.subscribed_topic_regex = "";
+
             QCOMPARE(group.send(request).assignment.has_value(), fields % 4 == 3 && fields > 3);
         }
     }
@@ -141,15 +153,19 @@ private slots:
         for (const bool still_owned : {false, true}) {
             OneConsumer group{groups::Settings()};
             const auto before = group.member();
+
             group.send({.subscribed_topic_names = std::vector<std::string>{"t", "other"}});
             QCOMPARE(group.member().assigned, before.assigned);
             QCOMPARE(group.member().previous_epoch, before.previous_epoch);
+
             HeartbeatParams request{.subscribed_topic_names = std::vector<std::string>{"other"}};
             if (!still_owned) request.topic_partitions.emplace();
             VERIFY_EMPTY(group.send(request).assignment.value().topic_partitions);
             QCOMPARE(group.member().revoking.empty(), !still_owned);
+
             request.topic_partitions.emplace();
             QVERIFY(!group.send(request).assignment);
+
             group.wait(seconds(1));
             QCOMPARE(group.send({}).assignment.value().topic_partitions.size(), 1U);
         }
@@ -180,6 +196,7 @@ private slots:
             group.coordinator->consumer_heartbeat(group.now, {},
                                                   HeartbeatParams{"orders", "a", 2, {}, std::to_string(i)});
         }
+
         for (const std::size_t size : {1U, 1000U, 1U}) {
             const auto appends = group.coordinator->take_ready().append;
             QCOMPARE(appends.at(0).records.size(), size);
@@ -200,13 +217,16 @@ private slots:
     void queued_requests_survive_a_failed_write_and_run_in_order() {
         OneConsumer group;
         group.auto_commit_appends = false;
+
         const auto failing = group.ask(ConsumerClient{"b"}.request());
         const auto unchanged = group.ask({"orders", "a", 2});
         group.wait(seconds(4));
         QVERIFY(group.is_pending(failing));
         QVERIFY(group.is_pending(unchanged));
+
         group.settle(ErrorCode::not_enough_replicas);
         QCOMPARE(group.error_of(unchanged), ErrorCode::none);
+
         group.ask({"orders", "a", 2, {}, "east"});
         group.ask({"orders", "a", groups::leaving_epoch});
         const auto late = group.ask({"orders", "a", 2});
@@ -228,9 +248,11 @@ private slots:
     void a_regex_is_restricted_for_a_new_subscriber_after_a_failed_write() {
         OneConsumer group;
         group.send({.subscribed_topic_regex = "o.*"});
+
         group.auto_commit_appends = false;
         group.ask(ConsumerClient{"b"}.request());
         group.settle(ErrorCode::not_enough_replicas);
+
         group.topic_access["eve"] = {"User:eve", [](std::string_view) { return false; }};
         group.ask(ConsumerClient{"eve", {}, "o.*"}.request());
         group.settle();

@@ -26,6 +26,7 @@ groups::Now ConsumerHistory::now() const {
 
 void ConsumerHistory::step() {
     pass(milliseconds(rng_.below(400)));
+
     const std::uint64_t roll = rng_.below(1000);
     Consumer& consumer = consumers_[rng_.below(consumers_.size())];
     if (roll < 6)
@@ -44,18 +45,21 @@ void ConsumerHistory::step() {
         replicate(1 + rng_.below(4));
     else
         act(consumer);
+
     check_partition_ownership();
 }
 
 void ConsumerHistory::heal() {
     healthy_ = true;
     for (Consumer& consumer : consumers_) consumer.client.delays_revocation = false;
+
     for (int i = 0; i < 3000 && failure_.empty(); ++i) {
         pass(milliseconds(50));
         replicate(4);
         act(consumers_[static_cast<std::size_t>(i) % consumers_.size()]);
         check_partition_ownership();
     }
+
     std::map<std::int32_t, int> read;
     for (const Consumer& consumer : consumers_)
         for (const auto& [partition, position] : consumer.positions) ++read[partition];
@@ -75,6 +79,7 @@ void ConsumerHistory::perform(std::size_t node) {
     if (!nodes_[node].core) return;
     nodes_[node].core->check_invariants();
     groups::Ready ready = nodes_[node].core->take_ready();
+
     // A deposed leader's appends would be truncated, so they are dropped.
     if (nodes_[node].leads)
         for (auto& append : ready.append) uncommitted_.push_back({std::move(append), node});
@@ -91,10 +96,12 @@ void ConsumerHistory::elect() {
         uncommitted_.pop_front();
     }
     uncommitted_.clear();
+
     if (!nodes_.empty()) nodes_.back().leads = false;
     groups::Settings settings;
     settings.consumer_assignment_interval_ms = rng_.chance(1, 2) ? 0 : 1000;
     nodes_.push_back({std::make_unique<groups::Coordinator>(settings, topics_)});
+
     for (const records::KeyValue& record : log_) {
         std::optional<base::Bytes> value;
         if (record.value) value = base::Bytes(*record.value);
@@ -102,6 +109,7 @@ void ConsumerHistory::elect() {
     }
     nodes_.back().core->loaded(now());
     perform(nodes_.size() - 1);
+
     // The previous leader may not know yet that it was deposed. Older leaders do.
     for (std::size_t i = 0; i + 2 < nodes_.size(); ++i) {
         if (!nodes_[i].core) continue;
@@ -115,6 +123,7 @@ void ConsumerHistory::replicate(std::uint64_t batches) {
     for (; batches > 0 && !uncommitted_.empty(); --batches) {
         const Appended next = std::move(uncommitted_.front());
         uncommitted_.pop_front();
+
         const bool refused = !healthy_ && rng_.chance(1, 60); // Too few replicas are in sync.
         if (!refused) write(next.append);
         nodes_[next.node].core->stored(now(), next.append.id,
@@ -126,11 +135,13 @@ void ConsumerHistory::replicate(std::uint64_t batches) {
 void ConsumerHistory::write(const groups::Append& append) {
     for (const records::KeyValue& record : append.records) {
         log_.push_back(record);
+
         std::optional<base::Bytes> value;
         if (record.value) value = base::Bytes(*record.value);
         const auto parsed = groups::parse_record(record.key, value);
         const auto* offset = parsed ? std::get_if<groups::OffsetRecord>(&*parsed) : nullptr;
         if (!offset || !offset->committed) continue;
+
         std::int64_t& last = committed_offsets_[offset->key.partition];
         if (offset->committed->offset < last) {
             fail(fmt::format("partition {} goes back from {} to {}", offset->key.partition, last,
@@ -146,6 +157,7 @@ void ConsumerHistory::check_partition_ownership() {
     const auto& groups = nodes_.back().core->groups();
     const auto group = groups.find("orders");
     if (group == groups.end() || !group->second->consumers) return;
+
     std::map<std::int32_t, std::string> readers;
     for (const Consumer& consumer : consumers_) {
         const auto* member = group->second->consumers->state.member(consumer.client.id);
@@ -181,6 +193,7 @@ void ConsumerHistory::act(Consumer& consumer) {
         consumer.client.sends_all_fields = true;
         return;
     }
+
     if (consumer.pending_heartbeat != 0) {
         const auto reply = responses_.find(consumer.pending_heartbeat);
         const bool within_timeout = elapsed_ - consumer.sent_at < std::chrono::seconds(10);
@@ -194,6 +207,7 @@ void ConsumerHistory::act(Consumer& consumer) {
         }
         return;
     }
+
     if (!consumer.positions.empty() && rng_.chance(1, 2)) return commit(consumer);
     send_heartbeat(consumer);
 }
@@ -209,12 +223,14 @@ void ConsumerHistory::send_heartbeat(Consumer& consumer) {
 void ConsumerHistory::on_response(Consumer& consumer, const groups::ConsumerHeartbeatResponse& response) {
     consumer.client.take(response);
     if (consumer.client.last == ErrorCode::not_coordinator) consumer.node = nodes_.size() - 1;
+
     const auto& owned = consumer.client.owned;
     const auto reads = [&](std::int32_t partition) {
         return !owned.empty() && owned.begin()->second.contains(partition);
     };
     std::erase_if(consumer.positions, [&](const auto& position) { return !reads(position.first); });
     if (owned.empty()) return;
+
     for (const std::int32_t partition : owned.begin()->second) {
         if (consumer.positions.contains(partition)) continue;
         const auto [owner, fresh] =
@@ -223,6 +239,7 @@ void ConsumerHistory::on_response(Consumer& consumer, const groups::ConsumerHear
             fail(fmt::format("{} and {} get partition {} in epoch {}", owner->second, consumer.client.id,
                              partition, consumer.client.epoch));
         }
+
         wire::OffsetFetchRequest::OffsetFetchRequestTopics topic;
         topic.name = "t";
         topic.partition_indexes = {partition};
@@ -237,6 +254,7 @@ void ConsumerHistory::commit(Consumer& consumer) {
     request.group_id = "orders";
     request.member_id = consumer.client.id;
     request.generation_id_or_member_epoch = consumer.client.epoch;
+
     auto& topic = request.topics.emplace_back();
     topic.name = "t";
     for (auto& [index, position] : consumer.positions) {
@@ -244,6 +262,7 @@ void ConsumerHistory::commit(Consumer& consumer) {
         partition.partition_index = index;
         partition.committed_offset = position += static_cast<std::int64_t>(rng_.below(5));
     }
+
     // The consumer crashes and its commit is delivered later.
     if (!healthy_ && rng_.chance(1, 20)) {
         delayed_commits_.push_back(std::move(request));
@@ -273,6 +292,7 @@ private slots:
     void each_partition_has_one_owner_and_is_eventually_assigned() {
         const bool chosen = qEnvironmentVariableIsSet("RIPARIUM_SEED");
         const std::uint64_t first = chosen ? qEnvironmentVariable("RIPARIUM_SEED").toULongLong() : 1;
+
         std::int64_t commits = 0;
         std::size_t owners = 0;
         for (std::uint64_t seed = first; seed < first + (chosen ? 1 : 100); ++seed) {
@@ -281,9 +301,11 @@ private slots:
             history.heal();
             QVERIFY2(history.failure().empty(),
                      fmt::format("RIPARIUM_SEED={}: {}", seed, history.failure()).c_str());
+
             commits += history.commits();
             owners += history.owners();
         }
+
         qInfo("%lld commits, %zu owners", static_cast<long long>(commits), owners);
         QVERIFY(chosen || (commits > 10'000 && owners > 3'000)); // The runs made progress.
     }

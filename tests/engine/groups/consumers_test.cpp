@@ -43,6 +43,7 @@ private slots:
     void the_first_member_gets_all_partitions_with_its_first_heartbeat() {
         GroupFixture fixture;
         ConsumerClient only{.id = "a"};
+
         const auto response =
             *fixture.response_to<groups::ConsumerHeartbeatResponse>(fixture.ask(only.request()));
         only.take(response);
@@ -51,6 +52,7 @@ private slots:
         QCOMPARE(response.heartbeat_interval_ms, 5000);
         QCOMPARE(only.count(), std::size_t{4});
         QCOMPARE(fixture.state(), std::string("Stable"));
+
         const auto steady =
             *fixture.response_to<groups::ConsumerHeartbeatResponse>(fixture.ask(only.request()));
         QVERIFY(!steady.assignment); // An unchanged assignment is not sent again.
@@ -67,10 +69,12 @@ private slots:
         for (const std::int32_t interval : {500, 5000}) {
             groups::Settings settings;
             settings.consumer_heartbeat_interval_ms = interval;
+
             groups::ConsumerHeartbeat request;
             request.group_id = "orders";
             request.member_id = "a";
             request.subscribed_topic_names = {"t"};
+
             QCOMPARE(groups::check_heartbeat(request, 1, settings).error().code,
                      interval == 500 ? ErrorCode::unknown_member_id : ErrorCode::invalid_request);
         }
@@ -79,20 +83,25 @@ private slots:
     void group_config_overrides_session_timeout_and_heartbeat_interval() {
         GroupFixture fixture;
         ConsumerClient only{.id = "a"};
+
         const auto interval = [&] {
             const auto response =
                 *fixture.response_to<groups::ConsumerHeartbeatResponse>(fixture.ask(only.request()));
             only.take(response);
             return response.heartbeat_interval_ms;
         };
+
         fixture.coordinator->configure("orders",
                                        {.session_timeout_ms = 50'000, .heartbeat_interval_ms = 7000});
         QCOMPARE(interval(), 7000);
+
         fixture.wait(seconds(49));
         QCOMPARE(interval(), 7000);
         QCOMPARE(only.last, ErrorCode::none);
+
         fixture.coordinator->configure("orders", {});
         QCOMPARE(interval(), 5000);
+
         fixture.wait(seconds(49)); // The session timeout is 45 seconds again.
         (void)fixture.send_heartbeat(only);
         QCOMPARE(only.last, ErrorCode::unknown_member_id);
@@ -101,15 +110,18 @@ private slots:
     void a_new_member_gets_partitions_only_after_they_are_revoked() {
         GroupFixture fixture;
         ConsumerClient a{.id = "a"}, b{.id = "b"};
+
         (void)fixture.send_heartbeat(a);
         (void)fixture.send_heartbeat(b);
         QCOMPARE(b.count(), std::size_t{0});
         QCOMPARE(fixture.state(), std::string("Reconciling"));
+
         a.delays_revocation = true;
         (void)fixture.send_heartbeat(a);
         (void)fixture.send_heartbeat(a);
         (void)fixture.send_heartbeat(b);
         QCOMPARE(b.count(), std::size_t{0}); // Member a still owns them.
+
         a.delays_revocation = false;
         (void)fixture.send_heartbeat(a);
         (void)fixture.send_heartbeat(a);
@@ -124,10 +136,12 @@ private slots:
         GroupFixture fixture;
         fixture.auto_commit_appends = false;
         ConsumerClient a{.id = "a"}, b{.id = "b"};
+
         const auto first = fixture.ask(a.request());
         const auto second = fixture.ask(b.request()); // Queued behind the first write.
         QVERIFY(!fixture.response_to<groups::ConsumerHeartbeatResponse>(first));
         QCOMPARE(fixture.state(), std::string("Empty"));
+
         fixture.settle();
         QCOMPARE(fixture.response_to<groups::ConsumerHeartbeatResponse>(first)->error_code, std::int16_t{0});
         QCOMPARE(fixture.response_to<groups::ConsumerHeartbeatResponse>(second)->error_code, std::int16_t{0});
@@ -146,10 +160,12 @@ private slots:
     void a_pending_heartbeat_fails_on_write_timeout_or_coordinator_change() {
         GroupFixture fixture;
         fixture.auto_commit_appends = false;
+
         const auto late = fixture.ask(ConsumerClient{.id = "a"}.request());
         fixture.wait(seconds(6));
         QCOMPARE(fixture.response_to<groups::ConsumerHeartbeatResponse>(late)->error_code,
                  wire_code(ErrorCode::coordinator_not_available));
+
         const auto waits = fixture.ask(ConsumerClient{.id = "b"}.request());
         fixture.fail_over();
         QCOMPARE(fixture.response_to<groups::ConsumerHeartbeatResponse>(waits)->error_code,
@@ -182,12 +198,14 @@ private slots:
         ConsumerClient a{.id = "a", .rebalance_ms = 10'000}, b{.id = "b"};
         (void)fixture.send_heartbeat(a);
         (void)fixture.send_heartbeat(b);
+
         a.delays_revocation = true;
         for (int i = 0; i < 4; ++i) {
             QCOMPARE(fixture.send_heartbeat(a), ErrorCode::none);
             (void)fixture.send_heartbeat(b);
             fixture.wait(seconds(3));
         }
+
         QCOMPARE(fixture.send_heartbeat(a), ErrorCode::unknown_member_id);
         (void)fixture.send_heartbeat(b);
         QCOMPARE(b.count(), std::size_t{4});
@@ -218,19 +236,24 @@ private slots:
         fixture.settle_members({&a, &b});
         const auto before = a.owned;
         const std::int32_t epoch = b.epoch;
+
         ConsumerClient early{.id = "a2", .instance = "desk"};
         QCOMPARE(fixture.send_heartbeat(early), ErrorCode::unreleased_instance_id);
+
         a.epoch = groups::static_leave_epoch;
         QCOMPARE(fixture.send_heartbeat(a), ErrorCode::none);
         fixture.wait(seconds(20));
         QCOMPARE(fixture.send_heartbeat(b), ErrorCode::none);
+
         ConsumerClient again{.id = "a3", .instance = "desk"};
         QCOMPARE(fixture.send_heartbeat(again), ErrorCode::none);
         QCOMPARE(again.owned, before);
         (void)fixture.send_heartbeat(b);
         QCOMPARE(b.epoch, epoch);
+
         a.epoch = epoch;
         QCOMPARE(fixture.send_heartbeat(a), ErrorCode::fenced_instance_id);
+
         fixture.fail_over();
         QCOMPARE(fixture.send_heartbeat(again), ErrorCode::none);
     }
@@ -248,15 +271,19 @@ private slots:
     void a_new_coordinator_restores_the_group_from_the_log() {
         TwoConsumers fixture;
         const auto before = fixture.coordinator->describe_consumers("orders");
+
         fixture.fail_over();
         const auto after = fixture.coordinator->describe_consumers("orders");
         QCOMPARE(after.group_epoch, before.group_epoch);
         QCOMPARE(after.members.size(), std::size_t{2});
+
         QCOMPARE(fixture.send_heartbeat(fixture.a), ErrorCode::none);
         QCOMPARE(fixture.a.count(), std::size_t{2});
         QCOMPARE(fixture.state(), std::string("Stable"));
+
         fixture.wait(seconds(44));
         QCOMPARE(fixture.state(), std::string("Stable"));
+
         fixture.wait(seconds(10)); // No more heartbeats arrive.
         QCOMPARE(fixture.state(), std::string("Empty"));
     }
@@ -265,13 +292,16 @@ private slots:
         GroupFixture fixture;
         ConsumerClient a{.id = "a", .topics = {"t", "late"}}, b{.id = "b", .topics = {"t", "late"}};
         fixture.settle_members({&a, &b});
+
         fixture.topics.make("t", 6);
         fixture.settle_members({&a, &b});
         QCOMPARE(a.count() + b.count(), std::size_t{6});
+
         fixture.topics.make("late", 2);
         fixture.settle_members({&a, &b});
         QCOMPARE(a.count(), std::size_t{4});
         QCOMPARE(b.count(), std::size_t{4});
+
         fixture.topics.remove("t");
         fixture.settle_members({&a, &b});
         QCOMPARE(a.count() + b.count(), std::size_t{2});
@@ -282,14 +312,17 @@ private slots:
         ConsumerClient a{.id = "a", .topics = {}, .pattern = "log-.*"};
         (void)fixture.send_heartbeat(a);
         QCOMPARE(a.count(), std::size_t{0});
+
         fixture.topics.make("log-1", 2);
         fixture.topics.make("blog-1", 2);
         (void)fixture.send_heartbeat(a);
         QCOMPARE(a.count(), std::size_t{2});
+
         fixture.fail_over();
         fixture.topics.make("log-2", 2);
         (void)fixture.send_heartbeat(a);
         QCOMPARE(a.count(), std::size_t{4});
+
         ConsumerClient wrong{.id = "b", .pattern = "(log"};
         QCOMPARE(fixture.send_heartbeat(wrong), ErrorCode::invalid_regular_expression);
         QCOMPARE(fixture.send_heartbeat(a), ErrorCode::none);
@@ -332,12 +365,15 @@ private slots:
         fixture.topics.make("log-secret", 4);
         fixture.topic_access["eve"] = {"User:eve",
                                        [](std::string_view topic) { return topic == "log-public"; }};
+
         ConsumerClient admin{.id = "admin", .topics = {}, .pattern = "log-.*"}, eve = admin;
         eve.id = "eve";
         fixture.settle_members({&admin});
         QCOMPARE(admin.count(), std::size_t{6});
+
         fixture.settle_members({&admin, &eve});
         QCOMPARE(admin.count() + eve.count(), std::size_t{2});
+
         eve.pattern = "log-s.*";
         eve.sends_all_fields = true; // The next heartbeat sends the new subscription.
         fixture.settle_members({&admin, &eve});
@@ -351,9 +387,11 @@ private slots:
                                        [](std::string_view topic) { return topic == "log-public"; }};
         ConsumerClient admin{.id = "admin"}, eve{.id = "eve", .topics = {}, .pattern = "log-.*"};
         fixture.settle_members({&admin, &eve});
+
         fixture.fail_over(); // The new coordinator does not know eve's permissions yet.
         fixture.topics.make("log-secret", 4);
         fixture.topics.make("log-public", 2);
+
         (void)fixture.send_heartbeat(admin);
         fixture.settle_members({&admin, &eve});
         QCOMPARE(eve.count(), std::size_t{2});
@@ -374,9 +412,11 @@ private slots:
         settings.consumer_assignment_interval_ms = 1000;
         GroupFixture fixture(settings);
         ConsumerClient a{.id = "a"}, b{.id = "b"};
+
         (void)fixture.send_heartbeat(a);
         (void)fixture.send_heartbeat(b);
         QCOMPARE(fixture.state(), std::string("Assigning"));
+
         fixture.wait(milliseconds(1100));
         fixture.settle_members({&a, &b});
         QCOMPARE(b.count(), std::size_t{2});
@@ -388,10 +428,12 @@ private slots:
         QCOMPARE(commit_code(fixture, fixture.a, mine, fixture.a.epoch), std::int16_t{0});
         QCOMPARE(commit_code(fixture, fixture.a, mine, fixture.a.epoch + 1),
                  wire_code(ErrorCode::stale_member_epoch));
+
         ConsumerClient c{.id = "c", .topics = {"other"}};
         const std::int32_t before = fixture.a.epoch;
         fixture.settle_members({&fixture.a, &fixture.b, &c});
         QCOMPARE_GT(fixture.a.epoch, before);
+
         // It has owned the partition since that epoch.
         QCOMPARE(commit_code(fixture, fixture.a, mine, before), std::int16_t{0});
         QCOMPARE(commit_code(fixture, fixture.a, theirs, before), wire_code(ErrorCode::stale_member_epoch));
@@ -399,6 +441,7 @@ private slots:
                  int(ErrorCode::unknown_member_id));
         QCOMPARE(fixture.commit_code(fixture.commit(7)),
                  int(ErrorCode::unknown_member_id)); // An admin client.
+
         QCOMPARE(fixture.coordinator->check_offset_fetch("orders", "a", fixture.a.epoch), ErrorCode::none);
         QCOMPARE(fixture.coordinator->check_offset_fetch("orders", "a", before),
                  ErrorCode::stale_member_epoch);
@@ -410,18 +453,22 @@ private slots:
         const auto classic = *fixture.joined(fixture.join_dynamic());
         fixture.sync(classic, {{classic.member_id, "all"}});
         fixture.commit(5, {.member = classic.member_id, .generation = classic.generation_id});
+
         ConsumerClient a{.id = "a"};
         fixture.leave(classic.member_id);
         QCOMPARE(fixture.send_heartbeat(a), ErrorCode::none);
         QCOMPARE(fixture.committed(), std::int64_t{5});
+
         fixture.fail_over();
         QCOMPARE(fixture.send_heartbeat(a), ErrorCode::none);
         QCOMPARE(fixture.committed(), std::int64_t{5});
+
         a.epoch = -1;
         (void)fixture.send_heartbeat(a);
         const auto again = *fixture.joined(fixture.join_dynamic());
         QCOMPARE(again.error_code, std::int16_t{0});
         fixture.sync(again, {{again.member_id, "all"}});
+
         fixture.fail_over();
         QCOMPARE(fixture.state(), std::string("Stable"));
         QCOMPARE(fixture.heartbeat(again), ErrorCode::none);
@@ -436,16 +483,19 @@ private slots:
         QCOMPARE(rows.size(), std::size_t{1});
         QCOMPARE(rows[0].group_state, std::string("Stable"));
         QCOMPARE(rows[0].protocol_type, std::string("consumer"));
+
         // This API covers only classic groups.
         QCOMPARE(fixture.coordinator->describe("orders").group_state, std::string("Dead"));
         const auto described = fixture.coordinator->describe_consumers("orders");
         QCOMPARE(described.members[0].assignment.topic_partitions[0].topic_name, std::string("t"));
         QCOMPARE(described.members[0].target_assignment.topic_partitions[0].partitions.size(),
                  std::size_t{2});
+
         const auto refused = fixture.next_token();
         fixture.coordinator->delete_group(fixture.now, refused, "orders");
         fixture.perform();
         QCOMPARE(fixture.response_to<groups::Deleted>(refused)->code, ErrorCode::non_empty_group);
+
         for (ConsumerClient* member : {&fixture.a, &fixture.b}) {
             member->epoch = -1;
             (void)fixture.send_heartbeat(*member);
@@ -454,6 +504,7 @@ private slots:
         fixture.coordinator->delete_group(fixture.now, deleted, "orders");
         fixture.perform();
         QCOMPARE(fixture.response_to<groups::Deleted>(deleted)->code, ErrorCode::none);
+
         fixture.fail_over();
         VERIFY_EMPTY(fixture.coordinator->groups());
     }
@@ -462,6 +513,7 @@ private slots:
         GroupFixture fixture;
         using Request = groups::ConsumerHeartbeat;
         const ConsumerClient client{.id = "a"};
+
         const auto code = [&](void (*change)(Request&)) {
             Request request = client.request();
             change(request);
@@ -469,6 +521,7 @@ private slots:
                 fixture.response_to<groups::ConsumerHeartbeatResponse>(fixture.ask(request));
             return static_cast<ErrorCode>(response->error_code);
         };
+
         QCOMPARE(code([](Request& r) { r.member_id = ""; }), ErrorCode::invalid_request);
         QCOMPARE(code([](Request& r) { r.group_id = ""; }), ErrorCode::invalid_request);
         QCOMPARE(code([](Request& r) { r.rebalance_timeout_ms = -1; }), ErrorCode::invalid_request);
@@ -478,6 +531,7 @@ private slots:
         QCOMPARE(code([](Request& r) { r.member_epoch = 3; }), ErrorCode::group_id_not_found);
         QCOMPARE(code([](Request& r) { r.subscribed_topic_regex = "[z-a]"; }),
                  ErrorCode::invalid_regular_expression);
+
         VERIFY_EMPTY(fixture.coordinator->groups());
     }
 };

@@ -55,6 +55,7 @@ public:
             pass(next - now.instant);
             coordinator->tick(now);
             perform();
+
             QVERIFY2(coordinator->next_deadline() > now.instant, "a tick leaves nothing for now");
             if (now.instant >= end) return;
         }
@@ -74,6 +75,7 @@ public:
     void fail_over() {
         if (coordinator) coordinator->resign(), collect_ready();
         appended_.clear();
+
         coordinator = std::make_unique<groups::Coordinator>(settings_, topics);
         for (const auto& [record, transaction] : log) {
             std::optional<base::Bytes> value;
@@ -82,6 +84,7 @@ public:
             if (transaction) producer = transaction->id;
             QVERIFY(coordinator->replay(record.key, value, producer));
         }
+
         coordinator->loaded(now);
         perform();
     }
@@ -121,6 +124,7 @@ public:
             assignment.member_id = member;
             assignment.assignment = bytes(part);
         }
+
         return send_sync(request);
     }
     /// Sends a SyncGroup that names the protocol (KIP-559).
@@ -282,6 +286,7 @@ private:
             QVERIFY2(!append.records.empty(), "a batch has records");
             appended_.push_back(std::move(append));
         }
+
         std::ranges::move(ready.rebalances, std::back_inserter(rebalances));
         std::ranges::move(ready.taken_over, std::back_inserter(taken_over));
         for (auto& answered : ready.responses) {

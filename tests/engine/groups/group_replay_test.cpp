@@ -18,16 +18,20 @@ private slots:
         ClassicPair group;
         group.commit(5, {group.a.member, 2});
         group.ask(ConsumerClient{"c"}.request());
+
         ShareFixture share;
         share.join("a");
+
         const auto truncate = [](auto& coordinator, const records::KeyValue& record) {
             for (std::size_t size = 0; size < record.key.size(); ++size)
                 QVERIFY(!coordinator.replay(base::Bytes(record.key).first(size), std::nullopt).has_value());
             for (std::size_t size = 0; record.value && size < record.value->size(); ++size)
                 QVERIFY(!coordinator.replay(record.key, base::Bytes(*record.value).first(size)).has_value());
         };
+
         for (const auto& entry : group.log) truncate(*group.coordinator, entry.record);
         for (const auto& record : share.log) truncate(*share.core, record);
+
         const std::vector<base::Byte> unknown_type{0, 99};
         QVERIFY(group.coordinator->replay(unknown_type, std::nullopt));
         QVERIFY(!*share.core->replay(unknown_type, std::nullopt));
@@ -77,6 +81,7 @@ private slots:
             value.members.emplace_back().member_id = "a";
             value.members[0].rebalance_timeout = timeout;
             value.members[0].session_timeout = 9000;
+
             group.restore(value);
             QVERIFY(group.is_leader("a"));
             QCOMPARE(group.rebalance_timeout(), seconds(timeout < 0 ? 9 : 0));
@@ -92,6 +97,7 @@ private slots:
             value.assigned_partitions.emplace_back().partitions = {0, 1};
             value.assigned_partitions[0].assignment_epochs = std::vector{5};
             value.assigned_partitions.emplace_back().partitions = {2};
+
             groups::ConsumerGroup group;
             group.apply(groups::Entry<Value>{"a", value});
             QCOMPARE(group.member("a")->state, groups::ConsumerMember::State::unreleased_partitions);
@@ -104,9 +110,11 @@ private slots:
         for (const bool was_classic : {false, true}) {
             GroupFixture group;
             if (was_classic) group.leave(group.joined(group.join_dynamic())->member_id);
+
             group.ask(ConsumerClient{"a"}.request());
             group.leave("a");
             group.delete_group();
+
             const auto tombstones = std::ranges::count_if(group.log, [](const auto& entry) {
                 return !entry.record.value && entry.record.key == groups::group_tombstone("orders").key;
             });

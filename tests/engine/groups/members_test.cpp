@@ -39,6 +39,7 @@ private slots:
         const auto first = *fixture.joined(fixture.join({}));
         QCOMPARE(first.error_code, number(ErrorCode::member_id_required));
         VERIFY_STARTS_WITH(first.member_id, "app-");
+
         const auto joined = *fixture.joined(fixture.join({.member = first.member_id}));
         QCOMPARE(joined.error_code, std::int16_t{0});
         QCOMPARE(joined.generation_id, 1);
@@ -56,10 +57,12 @@ private slots:
     void assignments_are_returned_only_after_they_are_committed() {
         GroupFixture fixture;
         const auto joined = *fixture.joined(fixture.join_dynamic());
+
         fixture.auto_commit_appends = false;
         const auto sync = fixture.sync(joined, {{joined.member_id, "all"}});
         QCOMPARE(fixture.part(sync), std::string("waits"));
         QCOMPARE(fixture.state(), std::string("CompletingRebalance"));
+
         fixture.settle();
         QCOMPARE(fixture.part(sync), std::string("all"));
         QCOMPARE(fixture.state(), std::string("Stable"));
@@ -80,12 +83,15 @@ private slots:
         const auto alone = *fixture.joined(fixture.join_dynamic());
         fixture.sync(alone, {{alone.member_id, "all"}});
         QCOMPARE(fixture.heartbeat(alone), ErrorCode::none);
+
         const auto newcomer = fixture.join_dynamic();
         QVERIFY(!fixture.joined(newcomer));
         QCOMPARE(fixture.heartbeat(alone), ErrorCode::rebalance_in_progress);
+
         const auto again = *fixture.joined(fixture.join({.member = alone.member_id}));
         QCOMPARE(again.generation_id, 2);
         QCOMPARE(again.members.size(), std::size_t{2});
+
         const auto second = *fixture.joined(newcomer);
         QCOMPARE(second.leader, alone.member_id);
         VERIFY_EMPTY(second.members); // Only the leader gets the member list.
@@ -104,6 +110,7 @@ private slots:
             fixture.wait(seconds(3));
             (void)fixture.heartbeat(fixture.first);
         }
+
         QCOMPARE(fixture.heartbeat(fixture.first), ErrorCode::rebalance_in_progress);
         QCOMPARE(fixture.heartbeat(fixture.second), ErrorCode::unknown_member_id);
         QCOMPARE(fixture.joined(fixture.join({.member = fixture.first.member_id}))->members.size(),
@@ -117,6 +124,7 @@ private slots:
             fixture.wait(seconds(3));
             (void)fixture.heartbeat(fixture.first);
         }
+
         const auto joined = fixture.joined(newcomer);
         QVERIFY(joined);
         QCOMPARE(joined->members.size(), std::size_t{1});
@@ -134,11 +142,13 @@ private slots:
     void the_initial_rebalance_delay_waits_for_more_members() {
         groups::Settings settings;
         GroupFixture fixture(settings);
+
         const auto first = fixture.join_dynamic();
         fixture.wait(seconds(2));
         const auto second = fixture.join_dynamic();
         fixture.wait(seconds(2));
         QVERIFY(!fixture.joined(first)); // The second member extended the delay by three seconds.
+
         fixture.wait(seconds(3));
         QCOMPARE(fixture.joined(first)->members.size(), std::size_t{2});
         QCOMPARE(fixture.joined(second)->generation_id, 1);
@@ -150,8 +160,10 @@ private slots:
         const auto first = fixture.join_dynamic({.protocols = {"sticky", "range", "roundrobin"}});
         fixture.join_dynamic({.protocols = {"roundrobin", "range"}});
         fixture.join_dynamic({.protocols = {"roundrobin", "range"}});
+
         const auto incompatible = fixture.join_dynamic({.protocols = {"sticky"}});
         QCOMPARE(fixture.joined(incompatible)->error_code, number(ErrorCode::inconsistent_group_protocol));
+
         fixture.wait(seconds(10));
         QCOMPARE(fixture.joined(first)->protocol_name.value_or(""), std::string("roundrobin"));
     }
@@ -165,12 +177,14 @@ private slots:
         const auto lead = *fixture.joined(fixture.join({.member = fixture.first.member_id}));
         fixture.sync(lead, {{desk.member_id, "three"}});
         fixture.sync(desk);
+
         const auto again = *fixture.joined(fixture.join({.instance = "desk"}));
         QCOMPARE_NE(again.member_id, desk.member_id);
         QCOMPARE(again.generation_id, desk.generation_id);
         QCOMPARE(fixture.part(fixture.sync(again)), std::string("three"));
         QCOMPARE(fixture.heartbeat(lead), ErrorCode::none);
         QCOMPARE(fixture.heartbeat(desk, "desk"), ErrorCode::fenced_instance_id);
+
         fixture.fail_over(); // The replacement member ID is in the log.
         QCOMPARE(fixture.heartbeat(again, "desk"), ErrorCode::none);
     }
@@ -179,10 +193,12 @@ private slots:
         GroupFixture fixture;
         const auto desk = *fixture.joined(fixture.join({.instance = "desk"}));
         fixture.sync(desk, {{desk.member_id, "all"}});
+
         const auto again = *fixture.joined(fixture.join({.instance = "desk"}));
         QVERIFY(again.skip_assignment);
         QCOMPARE(again.leader, again.member_id);
         QCOMPARE(again.members.size(), std::size_t{1});
+
         const auto older = *fixture.joined(fixture.join({.instance = "desk", .version = 7}));
         QVERIFY(!older.skip_assignment);
         QCOMPARE(older.leader, again.member_id); // The old member ID, so that it does not act as leader.
@@ -222,6 +238,7 @@ private slots:
         const auto code = [&](const GroupFixture::JoinParams& joining) {
             return fixture.joined(fixture.join(joining))->error_code;
         };
+
         QCOMPARE(code({.session_ms = 5'999}), number(ErrorCode::invalid_session_timeout));
         QCOMPARE(code({.session_ms = 1'800'001}), number(ErrorCode::invalid_session_timeout));
         QCOMPARE(code({.group = ""}), number(ErrorCode::invalid_group_id));
@@ -250,12 +267,16 @@ private slots:
     void take_changed_returns_only_changed_groups() {
         TwoMemberGroupFixture fixture;
         QCOMPARE(fixture.coordinator->take_changed(), std::set<std::string>{"orders"});
+
         (void)fixture.heartbeat(fixture.first);
         VERIFY_EMPTY(fixture.coordinator->take_changed());
+
         fixture.commit(5, {.group = "plain"});
         QCOMPARE(fixture.coordinator->take_changed(), std::set<std::string>{"plain"});
+
         fixture.leave(fixture.second.member_id);
         QCOMPARE(fixture.coordinator->take_changed(), std::set<std::string>{"orders"});
+
         fixture.fail_over();
         QCOMPARE(fixture.coordinator->take_changed().size(), std::size_t{2});
     }
@@ -263,12 +284,14 @@ private slots:
     void list_groups_filters_by_state_and_type() {
         TwoMemberGroupFixture fixture;
         fixture.commit(5, {.group = "plain"});
+
         const auto count = [&](std::vector<std::string> states, std::vector<std::string> types) {
             wire::ListGroupsRequest filters;
             filters.states_filter = std::move(states);
             filters.types_filter = std::move(types);
             return fixture.coordinator->list(filters).size();
         };
+
         QCOMPARE(count({}, {}), std::size_t{2});
         QCOMPARE(count({"stable"}, {}), std::size_t{1});
         QCOMPARE(count({"Empty", "Dead"}, {"Classic"}), std::size_t{1});

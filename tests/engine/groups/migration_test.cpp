@@ -46,6 +46,7 @@ public:
             join_ = fixture_.join(subscription());
             return;
         }
+
         wire::JoinGroupResponse me;
         me.member_id = id_;
         me.generation_id = generation_;
@@ -71,12 +72,15 @@ private:
     void on_join_response() {
         const auto joined = fixture_.joined(*join_);
         if (!joined) return;
+
         join_.reset();
         last = static_cast<ErrorCode>(joined->error_code);
         if (last == ErrorCode::member_id_required) id_ = joined->member_id;
         if (last != ErrorCode::none) return on_error(last);
+
         id_ = joined->member_id;
         generation_ = joined->generation_id;
+
         std::vector<std::pair<std::string, std::string>> parts;
         // As leader, split four partitions into ranges.
         for (std::size_t i = 0; i < joined->members.size(); ++i) {
@@ -87,20 +91,25 @@ private:
             }
             parts.emplace_back(joined->members[i].member_id, serialized_assignment(part));
         }
+
         sync_ = fixture_.sync(*joined, parts);
     }
     void on_sync_response() {
         const auto synced = fixture_.response_to<wire::SyncGroupResponse>(*sync_);
         if (!synced) return;
+
         sync_.reset();
         last = static_cast<ErrorCode>(synced->error_code);
         if (last != ErrorCode::none) return on_error(last);
+
         wire::ConsumerProtocolAssignment part;
         const auto bytes = base::Buffer::copy_of(base::Bytes(synced->assignment).subspan(2));
         QVERIFY(wire::decode(bytes, 1, part));
+
         const auto before = std::exchange(owned, {});
         for (const auto& topic : part.assigned_partitions)
             owned.insert(topic.partitions.begin(), topic.partitions.end());
+
         // After revoking partitions it rejoins, so that other members can get them.
         if (!std::ranges::includes(owned, before)) generation_ = -1;
     }
@@ -139,6 +148,7 @@ struct MixedProtocolGroupFixture : GroupFixture {
             for (const auto& [topic, partitions] : modern.owned)
                 count += partitions.size(), read.insert(partitions.begin(), partitions.end());
         }
+
         QCOMPARE(read.size(), count);
         all_read = read.size() == 4;
     }
@@ -155,20 +165,24 @@ private slots:
         fixture.act(10, false);
         QVERIFY(fixture.all_read);
         QCOMPARE(fixture.coordinator->describe("orders").group_state, std::string("Stable"));
+
         fixture.act(12, true);
         QVERIFY(fixture.all_read);
         QCOMPARE(fixture.coordinator->describe_consumers("orders").group_state, std::string("Stable"));
         QCOMPARE_GT(fixture.modern.count(), 0);
+
         fixture.fail_over();
         fixture.act(3, true);
         QVERIFY(fixture.all_read);
         QCOMPARE(fixture.state(), std::string("Stable"));
+
         fixture.modern.epoch = -1;
         QCOMPARE(fixture.send_heartbeat(fixture.modern), ErrorCode::none);
         fixture.act(12, false);
         QVERIFY(fixture.all_read);
         // A classic group again.
         QCOMPARE(fixture.coordinator->describe("orders").group_state, std::string("Stable"));
+
         fixture.fail_over();
         fixture.act(2, false);
         QCOMPARE(fixture.coordinator->describe("orders").group_state, std::string("Stable"));
@@ -177,6 +191,7 @@ private slots:
         MixedProtocolGroupFixture fixture;
         fixture.act(10, false);
         fixture.act(12, true);
+
         fixture.two.leave();
         for (int i = 0; i < 20; ++i) { // The other classic member's session expires.
             (void)fixture.send_heartbeat(fixture.modern);
@@ -189,9 +204,11 @@ private slots:
         settings.consumer_upgrade = settings.consumer_downgrade = false;
         MixedProtocolGroupFixture fixture(settings);
         fixture.act(6, false);
+
         QCOMPARE(fixture.send_heartbeat(fixture.modern), ErrorCode::group_id_not_found);
         fixture.act(3, false);
         QVERIFY(fixture.all_read);
+
         ConsumerClient alone{.id = "alone", .group = "new"};
         QCOMPARE(fixture.send_heartbeat(alone), ErrorCode::none);
         QCOMPARE(fixture.joined(fixture.join({.group = "new"}))->error_code,
@@ -200,15 +217,18 @@ private slots:
     void a_rejected_member_leaves_the_classic_group_unchanged() {
         MixedProtocolGroupFixture fixture;
         fixture.act(10, false);
+
         fixture.modern.pattern = "(";
         QCOMPARE(fixture.send_heartbeat(fixture.modern), ErrorCode::invalid_regular_expression);
         QCOMPARE(fixture.coordinator->describe("orders").group_state, std::string("Stable"));
+
         fixture.auto_commit_appends = false;
         fixture.modern.pattern.reset();
         const auto joins = fixture.ask(fixture.modern.request());
         fixture.settle(ErrorCode::not_enough_replicas);
         QCOMPARE(fixture.response_to<groups::ConsumerHeartbeatResponse>(joins)->error_code,
                  static_cast<std::int16_t>(ErrorCode::coordinator_not_available));
+
         fixture.auto_commit_appends = true;
         QCOMPARE(fixture.coordinator->describe("orders").group_state, std::string("Stable"));
         fixture.act(3, false);

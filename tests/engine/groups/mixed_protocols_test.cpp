@@ -33,11 +33,13 @@ private slots:
         const auto upgrades = [](GroupFixture& group) {
             return group.error_of(group.ask(ConsumerClient{"c"}.request()));
         };
+
         const auto with_user_data = [](const std::string& data) {
             wire::ConsumerProtocolAssignment assignment;
             assignment.user_data = GroupFixture::bytes(data);
             return test_support::with_version(assignment, 1);
         };
+
         const std::string topics = subscription_bytes({"t"});
         const struct {
             std::string type, subscription, assignment;
@@ -48,6 +50,7 @@ private slots:
                      {"consumer", topics, "?", false},
                      {"consumer", "?", "", false},
                      {"connect", topics, "", false}};
+
         for (const auto& row : cases) {
             GroupFixture group;
             const auto member =
@@ -55,8 +58,10 @@ private slots:
             group.sync(member, {{member.member_id, row.assignment}});
             QCOMPARE(upgrades(group), row.accepted ? ErrorCode::none : ErrorCode::group_id_not_found);
         }
+
         ClassicPair group;
         QCOMPARE(group.error_of(group.ask({"orders", "c", 2})), ErrorCode::group_id_not_found);
+
         group.fail_over({.consumer_max_size = 1});
         QCOMPARE(upgrades(group), ErrorCode::group_id_not_found);
         group.fail_over({.consumer_max_size = 2});
@@ -67,11 +72,13 @@ private slots:
         ClassicPair group;
         group.rejoin_both();
         const auto sync = group.sync(group.follower);
+
         group.auto_commit_appends = false;
         group.ask(ConsumerClient{"c"}.request());
         QCOMPARE(group.error_of(sync), ErrorCode::rebalance_in_progress);
         QCOMPARE(group.heartbeat(group.leader), ErrorCode::rebalance_in_progress);
         QCOMPARE(group.error_of(group.commit(1, {group.a.member, 3})), ErrorCode::rebalance_in_progress);
+
         const auto join = group.join(group.a);
         group.settle(ErrorCode::not_leader_or_follower);
         QCOMPARE_NE(group.error_of(join), ErrorCode::none);
@@ -100,6 +107,7 @@ private slots:
                      {group.a.member, 3, "b", ErrorCode::fenced_instance_id},
                      {group.a.member, 3, "c", ErrorCode::unknown_member_id},
                      {"modern", 3, {}, ErrorCode::unknown_member_id}};
+
         for (const auto& [member, generation, instance, error] : cases) {
             QCOMPARE(group.coordinator->heartbeat(
                          group.now, group.request_of<wire::HeartbeatRequest>(member, generation, instance)),
@@ -108,13 +116,16 @@ private slots:
                          group.request_of<wire::SyncGroupRequest>(member, generation, instance))),
                      error);
         }
+
         const auto inconsistent = ErrorCode::inconsistent_group_protocol;
         QCOMPARE(group.sync_with_protocol(group.leader, "connect", "range"), inconsistent);
         QCOMPARE(group.sync_with_protocol(group.leader, "consumer", "sticky"), inconsistent);
         QCOMPARE(group.sync_with_protocol(group.leader, "consumer", "range"), ErrorCode::none);
+
         QCOMPARE(group.error_of(group.commit(1, {group.a.member, 4})), ErrorCode::illegal_generation);
         QCOMPARE(group.leave("unknown"), ErrorCode::unknown_member_id);
         QCOMPARE(group.leave(group.a.member, "b"), ErrorCode::fenced_instance_id);
+
         QCOMPARE(group.leave("", "b"), ErrorCode::none);
         QCOMPARE(group.heartbeat(group.follower), ErrorCode::unknown_member_id);
     }
@@ -122,15 +133,18 @@ private slots:
     void a_classic_join_is_validated() {
         UpgradedPair group;
         group.fail_over({.consumer_max_size = 5, .consumer_upgrade = false});
+
         const auto error = [&](GroupFixture::JoinParams params) {
             params.metadata = group.a.metadata;
             return group.error_of(group.join(params));
         };
+
         QCOMPARE(error({.instance = "c", .type = "connect"}), ErrorCode::inconsistent_group_protocol);
         QCOMPARE(error({.instance = "c", .protocols = {"sticky"}}), ErrorCode::inconsistent_group_protocol);
         QCOMPARE(error({"x", "c"}), ErrorCode::unknown_member_id);
         QCOMPARE(error({.instance = "c"}), ErrorCode::none);
         QCOMPARE(error({"x", "c"}), ErrorCode::fenced_instance_id);
+
         QCOMPARE(error({.version = 4}), ErrorCode::member_id_required);
         QCOMPARE(error({.version = 3}), ErrorCode::none);
         QCOMPARE(error({.version = 3}), ErrorCode::group_max_size_reached);
@@ -151,6 +165,7 @@ private slots:
         const auto restarted = group.joined(group.restart(group.b)).value();
         QCOMPARE(restarted.generation_id, 3);
         QCOMPARE(group.part(group.sync(restarted)), assignment_bytes({2, 3}));
+
         ConsumerClient upgraded{.id = "new", .instance = "b"};
         QCOMPARE(group.send_heartbeat(upgraded), ErrorCode::none);
         QCOMPARE(upgraded.epoch, 3);
@@ -189,11 +204,14 @@ private slots:
     void without_downgrade_the_classic_members_trigger_the_next_assignment() {
         UpgradedPair group;
         group.fail_over({.consumer_downgrade = false});
+
         group.leave(group.b.member);
         QCOMPARE(group.heartbeat(group.leader), ErrorCode::none);
+
         group.leave("modern");
         QCOMPARE(group.state(), "Assigning");
         QCOMPARE(group.heartbeat(group.leader), ErrorCode::rebalance_in_progress);
+
         group.wait(seconds(1));
         QCOMPARE(group.heartbeat(group.joined(group.join(group.a)).value()), ErrorCode::none);
     }
@@ -202,14 +220,17 @@ private slots:
         UpgradedPair group;
         group.a.protocols = {"sticky", "range"};
         group.join(group.a);
+
         group.auto_commit_appends = false;
         const auto leave = group.ask({"orders", "modern", -1});
         group.settle(ErrorCode::not_enough_replicas);
         QCOMPARE(group.error_of(leave), ErrorCode::coordinator_not_available);
         QCOMPARE(group.coordinator->describe_consumers("orders").members.size(), 3U);
+
         group.leave("modern");
         group.settle();
         group.fail_over();
+
         const auto described = group.coordinator->describe("orders");
         QCOMPARE(described.protocol_data, "range");
         QCOMPARE(described.members.at(0).member_metadata, GroupFixture::bytes(group.a.metadata));

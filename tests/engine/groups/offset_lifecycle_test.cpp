@@ -34,6 +34,7 @@ private slots:
         const auto error = [&](const GroupFixture::CommitParams& params) {
             return group.error_of(group.commit(1, params));
         };
+
         QCOMPARE(error({.generation = 0}), ErrorCode::group_id_not_found);
         QCOMPARE(error({.generation = 0, .version = 8}), ErrorCode::illegal_generation);
         QCOMPARE(error({.generation = 0, .transaction = open_transaction}), ErrorCode::illegal_generation);
@@ -41,6 +42,7 @@ private slots:
             QCOMPARE(error({.generation = 0, .partition = partition}), ErrorCode::unknown_topic_or_partition);
         QCOMPARE(group.coordinator->check_offset_fetch("orders", "a", 1), ErrorCode::none);
         QCOMPARE(group.coordinator->group_count(), 0U);
+
         QCOMPARE(error({.partition = 3, .metadata = std::string(4096, 'x')}), ErrorCode::none);
         QCOMPARE(error({.generation = 0, .metadata = std::string(4097, 'x')}), ErrorCode::unknown_member_id);
         QCOMPARE(group.coordinator->check_offset_fetch("orders", "a", 1), ErrorCode::none);
@@ -59,10 +61,12 @@ private slots:
     void a_transactional_commit_is_fenced_by_any_group_metadata_that_it_has() {
         ClassicPair group;
         group.rejoin_both();
+
         const auto error = [&](GroupFixture::CommitParams params) {
             params.transaction = open_transaction;
             return group.error_of(group.commit(1, params));
         };
+
         QCOMPARE(error({}), ErrorCode::none);
         QCOMPARE(error({.generation = 0}), ErrorCode::unknown_member_id);
         QCOMPARE(error({.instance = "a"}), ErrorCode::fenced_instance_id);
@@ -76,6 +80,7 @@ private slots:
         ConsumerClient a{"a"}, b{"b", {"other"}};
         group.settle_members({&a, &b});
         group.fail_over();
+
         for (std::int32_t epoch = 1; epoch <= 4; ++epoch) {
             const bool valid = epoch == 2 || epoch == 3;
             QCOMPARE(group.error_of(group.commit(1, {"a", epoch})),
@@ -84,6 +89,7 @@ private slots:
                 1, {.member = "a", .generation = epoch, .transaction = open_transaction, .version = 3});
             QCOMPARE(group.error_of(commit), valid ? ErrorCode::none : ErrorCode::illegal_generation);
         }
+
         QCOMPARE(group.error_of(group.commit(1, {.member = "a", .generation = 3, .version = 8})),
                  ErrorCode::unsupported_version);
         QCOMPARE(group.coordinator->check_offset_fetch("orders", {}, 0), ErrorCode::unknown_member_id);
@@ -116,14 +122,17 @@ private slots:
         GroupFixture group;
         group.commit(5);
         group.auto_commit_appends = false;
+
         const auto requests = {group.commit(6), group.delete_offset("t")};
         group.settle(ErrorCode::not_enough_replicas);
         const auto deletion = group.delete_group();
         group.settle(ErrorCode::not_enough_replicas);
+
         QCOMPARE(group.error_of(deletion), ErrorCode::coordinator_not_available);
         for (const auto token : requests)
             QCOMPARE(group.error_of(token), ErrorCode::coordinator_not_available);
         QCOMPARE(group.committed(), 5);
+
         const auto commit = group.commit(7);
         group.coordinator->resign();
         group.settle();
@@ -145,16 +154,20 @@ private slots:
     void tombstones_are_written_only_for_offsets_that_exist() {
         GroupFixture group;
         QCOMPARE(group.error_of(group.delete_offset("t")), ErrorCode::group_id_not_found);
+
         for (const std::int32_t partition : {0, 1}) group.commit(5, {.partition = partition});
         group.auto_commit_appends = false;
         group.coordinator->topic_deleted(group.now, "other");
         QCOMPARE(group.error_of(group.delete_offset("other")), ErrorCode::none);
         QCOMPARE(group.error_of(group.delete_offset("t", 2)), ErrorCode::none);
+
         const auto unknown = group.response_to<wire::OffsetDeleteResponse>(group.delete_offset("t", 4));
         QCOMPARE(ErrorCode{unknown->topics.at(0).partitions.at(0).error_code},
                  ErrorCode::unknown_topic_or_partition);
+
         group.wait(minutes(10));
         QCOMPARE(group.pending_appends(), 0U);
+
         group.delete_offset("t");
         group.settle();
         QCOMPARE(group.committed("t", 0), -1);
@@ -170,6 +183,7 @@ private slots:
                 group.leave("a");
             }
             group.commit(5);
+
             group.auto_commit_appends = false;
             group.delete_group();
             for (const auto token : {group.commit(6), group.join({}), group.ask(join)})
@@ -178,6 +192,7 @@ private slots:
                 QCOMPARE(group.error_of(token), ErrorCode::group_id_not_found);
             QCOMPARE(group.state(), "Dead");
             VERIFY_EMPTY(group.coordinator->list({}));
+
             group.coordinator->topic_deleted(group.now, "t");
             group.wait(seconds(2));
             QCOMPARE(group.pending_appends(), 1U);
@@ -189,6 +204,7 @@ private slots:
             GroupFixture group(one_second_retention());
             group.commit(5, {.retention_ms = retention});
             group.fail_over();
+
             for (int i = 0; i < checks; ++i) {
                 QCOMPARE(group.committed(), 5);
                 group.wait(milliseconds(500));
@@ -201,10 +217,12 @@ private slots:
         for (const ConsumerClient& member : {ConsumerClient{"a"}, ConsumerClient{"a", {}, "t+"}}) {
             GroupFixture group(one_second_retention());
             for (const char* topic : {"t", "other"}) group.commit(5, {.topic = topic});
+
             group.ask(member.request());
             group.wait(seconds(2));
             QCOMPARE(group.committed("t"), 5);
             QCOMPARE(group.committed("other"), -1);
+
             group.leave("a");
             group.wait(seconds(2));
             QCOMPARE(group.state(), "Dead");
@@ -218,8 +236,10 @@ private slots:
                 group.commit(5);
                 const auto join = group.join_dynamic(
                     {.metadata = readable ? subscription_bytes({"other"}) : "?", .type = type});
+
                 group.wait(seconds(2));
                 QCOMPARE(group.committed(), 5); // The rebalance has not finished.
+
                 group.sync(group.joined(join).value());
                 group.wait(seconds(2));
                 QCOMPARE(group.committed(), type == "consumer" && readable ? -1 : 5);
@@ -246,6 +266,7 @@ private slots:
         group.commit(5);
         group.wait(seconds(1));
         QCOMPARE(group.state(), "Empty");
+
         group.settle();
         group.delete_offset("t");
         group.settle();

@@ -72,9 +72,11 @@ private slots:
     void only_members_of_the_current_generation_can_commit() {
         GroupFixture fixture;
         const auto joined = consumer(fixture);
+
         const auto code = [&](const GroupFixture::CommitParams& params) {
             return fixture.commit_code(fixture.commit(1, params));
         };
+
         QCOMPARE(code({}), code_of(ErrorCode::unknown_member_id));
         QCOMPARE(code({.member = "unknown", .generation = 1}), code_of(ErrorCode::unknown_member_id));
         QCOMPARE(code({.member = joined.member_id, .generation = 0}), code_of(ErrorCode::illegal_generation));
@@ -96,17 +98,21 @@ private slots:
         const auto joined = consumer(fixture, 1'800'000);
         const auto day = std::chrono::hours(24);
         fixture.commit(5, {.member = joined.member_id, .generation = joined.generation_id});
+
         for (int i = 0; i < 10 * 24 * 3; ++i) { // Ten days without a commit.
             fixture.wait(std::chrono::minutes(20));
             QCOMPARE(fixture.heartbeat(joined), ErrorCode::none);
         }
         QCOMPARE(fixture.committed(), std::int64_t{5});
+
         fixture.leave(joined.member_id);
         fixture.wait(6 * day);
         QCOMPARE(fixture.committed(), std::int64_t{5});
+
         fixture.wait(2 * day);
         QCOMPARE(fixture.committed(), std::int64_t{-1});
         QCOMPARE(fixture.state(), std::string("Dead"));
+
         fixture.fail_over();
         VERIFY_EMPTY(fixture.coordinator->groups()); // The deletion is in the log too.
     }
@@ -114,12 +120,14 @@ private slots:
     void offsets_of_subscribed_topics_cannot_be_deleted() {
         GroupFixture fixture;
         const auto joined = consumer(fixture);
+
         const GroupFixture::CommitParams member{.member = joined.member_id,
                                                 .generation = joined.generation_id};
         fixture.commit(5, member);
         auto other = member;
         other.topic = "other";
         fixture.commit(6, other);
+
         wire::OffsetDeleteRequest request;
         request.group_id = "orders";
         for (const char* name : {"t", "other"}) {
@@ -127,9 +135,11 @@ private slots:
             topic.name = name;
             topic.partitions.emplace_back();
         }
+
         const auto token = fixture.next_token();
         fixture.coordinator->delete_offsets(fixture.now, token, request);
         fixture.perform();
+
         const auto response = *fixture.response_to<wire::OffsetDeleteResponse>(token);
         QCOMPARE(int(response.topics[0].partitions[0].error_code),
                  code_of(ErrorCode::group_subscribed_to_topic));
@@ -142,16 +152,19 @@ private slots:
         GroupFixture fixture;
         const auto joined = consumer(fixture);
         fixture.commit(5, {.member = joined.member_id, .generation = joined.generation_id});
+
         const auto remove = [&] {
             const auto token = fixture.next_token();
             fixture.coordinator->delete_group(fixture.now, token, "orders");
             fixture.perform();
             return fixture.response_to<groups::Deleted>(token)->code;
         };
+
         QCOMPARE(remove(), ErrorCode::non_empty_group);
         fixture.leave(joined.member_id);
         QCOMPARE(remove(), ErrorCode::none);
         QCOMPARE(remove(), ErrorCode::group_id_not_found);
+
         fixture.fail_over();
         QCOMPARE(fixture.committed(), std::int64_t{-1});
         VERIFY_EMPTY(fixture.coordinator->groups());
@@ -182,9 +195,11 @@ private slots:
         for (const bool fails_over : {false, true}) {
             GroupFixture fixture;
             fixture.commit(8, {.transaction = groups::Producer{77, 0}});
+
             fixture.coordinator->topic_deleted(fixture.now, "t");
             fixture.perform();
             if (fails_over) fixture.fail_over();
+
             fixture.coordinator->transaction_ended(77, true);
             QCOMPARE(fixture.committed(), std::int64_t{-1});
         }
@@ -193,13 +208,16 @@ private slots:
     void offset_delete_removes_a_pending_transactional_offset() {
         GroupFixture fixture;
         fixture.commit(8, {.transaction = groups::Producer{77, 0}});
+
         wire::OffsetDeleteRequest request;
         request.group_id = "orders";
         auto& topic = request.topics.emplace_back();
         topic.name = "t";
         topic.partitions.emplace_back().partition_index = 0;
+
         fixture.coordinator->delete_offsets(fixture.now, 4711, request);
         fixture.perform();
+
         fixture.coordinator->transaction_ended(77, true);
         QCOMPARE(fixture.committed(), std::int64_t{-1});
     }
@@ -209,16 +227,21 @@ private slots:
         fixture.commit(5);
         fixture.commit(8, {.transaction = groups::Producer{77, 0}});
         QCOMPARE(fixture.committed(), std::int64_t{5});
+
         const wire::OffsetFetchRequest::OffsetFetchRequestTopics fetch_topic =
             GroupFixture::fetch_request_for("t", 0);
         const auto stable = fixture.coordinator->offsets("orders", {{fetch_topic}}, true);
         QCOMPARE(int(stable[0].partitions[0].error_code), code_of(ErrorCode::unstable_offset_commit));
+
         fixture.fail_over(); // The producer ID is restored from the batch.
         QCOMPARE(fixture.committed(), std::int64_t{5});
+
         fixture.coordinator->transaction_ended(78, true);
         QCOMPARE(fixture.committed(), std::int64_t{5});
+
         fixture.coordinator->transaction_ended(77, true);
         QCOMPARE(fixture.committed(), std::int64_t{8});
+
         fixture.commit(9, {.transaction = groups::Producer{77, 0}});
         fixture.coordinator->transaction_ended(77, false);
         QCOMPARE(fixture.committed(), std::int64_t{8});

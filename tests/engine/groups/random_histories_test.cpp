@@ -29,6 +29,7 @@ groups::Now GroupHistory::now() const {
 
 void GroupHistory::step() {
     pass(milliseconds(rng_.below(400)));
+
     const std::uint64_t roll = rng_.below(1000);
     Consumer& consumer = consumers_[rng_.below(consumers_.size())];
     if (roll < 5)
@@ -52,6 +53,7 @@ void GroupHistory::heal() {
         replicate(4);
         act(consumers_[static_cast<std::size_t>(i) % consumers_.size()]);
     }
+
     std::map<std::int32_t, int> owned;
     for (const Consumer& consumer : consumers_)
         for (const auto& [partition, position] : consumer.positions) ++owned[partition];
@@ -71,6 +73,7 @@ void GroupHistory::perform(std::size_t node) {
     if (!nodes_[node].core) return;
     nodes_[node].core->check_invariants();
     groups::Ready ready = nodes_[node].core->take_ready();
+
     // A deposed leader's appends would be truncated, so they are dropped.
     if (nodes_[node].leads)
         for (auto& append : ready.append) uncommitted_.push_back({std::move(append), node});
@@ -87,10 +90,12 @@ void GroupHistory::elect() {
         uncommitted_.pop_front();
     }
     uncommitted_.clear();
+
     if (!nodes_.empty()) nodes_.back().leads = false;
     groups::Settings settings;
     settings.initial_rebalance_delay = milliseconds(rng_.chance(1, 2) ? 0 : 3000);
     nodes_.push_back({std::make_unique<groups::Coordinator>(settings, topics_)});
+
     for (const records::KeyValue& record : log_) {
         std::optional<base::Bytes> value;
         if (record.value) value = base::Bytes(*record.value);
@@ -98,6 +103,7 @@ void GroupHistory::elect() {
     }
     nodes_.back().core->loaded(now());
     perform(nodes_.size() - 1);
+
     // The previous leader may not know yet that it was deposed. Older leaders do.
     for (std::size_t i = 0; i + 2 < nodes_.size(); ++i) {
         if (!nodes_[i].core) continue;
@@ -120,11 +126,13 @@ void GroupHistory::replicate(std::uint64_t batches) {
 void GroupHistory::write(const groups::Append& append) {
     for (const records::KeyValue& record : append.records) {
         log_.push_back(record);
+
         std::optional<base::Bytes> value;
         if (record.value) value = base::Bytes(*record.value);
         const auto parsed = groups::parse_record(record.key, value);
         const auto* offset = parsed ? std::get_if<groups::OffsetRecord>(&*parsed) : nullptr;
         if (!offset || !offset->committed) continue;
+
         std::int64_t& last = committed_offsets_[offset->key.partition];
         if (offset->committed->offset < last) {
             fail(fmt::format("partition {} goes back from {} to {}", offset->key.partition, last,
@@ -156,6 +164,7 @@ groups::Caller GroupHistory::caller(std::int16_t version) {
 
 void GroupHistory::act(Consumer& consumer) {
     if (!coordinator(consumer)) return;
+
     const auto* joined = response_to<wire::JoinGroupResponse>(consumer.pending);
     const auto* synced = response_to<wire::SyncGroupResponse>(consumer.pending);
     switch (consumer.state) {
@@ -170,6 +179,7 @@ void GroupHistory::act(Consumer& consumer) {
     case Consumer::State::working:
         return work(consumer);
     }
+
     // The request times out because the coordinator has not responded.
     if (!healthy_ && rng_.chance(1, 40))
         on_error(consumer, static_cast<std::int16_t>(ErrorCode::not_coordinator));
@@ -177,6 +187,7 @@ void GroupHistory::act(Consumer& consumer) {
 
 void GroupHistory::join(Consumer& consumer) {
     consumer.positions.clear();
+
     wire::JoinGroupRequest request;
     request.group_id = history_group;
     request.member_id = consumer.id;
@@ -184,6 +195,7 @@ void GroupHistory::join(Consumer& consumer) {
     request.rebalance_timeout_ms = 12'000;
     request.protocol_type = "consumer";
     request.protocols.emplace_back().name = "range";
+
     const groups::Caller request_caller = caller(9);
     consumer.pending = request_caller.token;
     consumer.state = Consumer::State::joining;
@@ -198,16 +210,19 @@ void GroupHistory::on_join_response(Consumer& consumer, const wire::JoinGroupRes
         return;
     }
     if (joined.error_code != 0) return on_error(consumer, joined.error_code);
+
     consumer.generation = joined.generation_id;
     wire::SyncGroupRequest request;
     request.group_id = history_group;
     request.member_id = consumer.id = joined.member_id;
     request.generation_id = joined.generation_id;
+
     for (const auto& member : joined.members) request.assignments.emplace_back().member_id = member.member_id;
     for (std::int32_t i = 0; i < partitions && !request.assignments.empty(); ++i) {
         request.assignments[static_cast<std::size_t>(i) % request.assignments.size()].assignment.push_back(
             static_cast<base::Byte>(i));
     }
+
     const groups::Caller request_caller = caller(5);
     consumer.pending = request_caller.token;
     consumer.state = Consumer::State::syncing;
@@ -218,6 +233,7 @@ void GroupHistory::on_join_response(Consumer& consumer, const wire::JoinGroupRes
 void GroupHistory::on_sync_response(Consumer& consumer, const wire::SyncGroupResponse& synced) {
     if (synced.error_code != 0) return on_error(consumer, synced.error_code);
     consumer.state = Consumer::State::working;
+
     wire::OffsetFetchRequest::OffsetFetchRequestTopics topic;
     topic.name = "t";
     for (const base::Byte partition : synced.assignment) {
@@ -228,6 +244,7 @@ void GroupHistory::on_sync_response(Consumer& consumer, const wire::SyncGroupRes
                              partition, consumer.generation));
         }
     }
+
     const auto offsets = nodes_[consumer.node].core->offsets(history_group, {{topic}});
     for (const auto& partition : offsets.at(0).partitions) {
         consumer.positions[partition.partition_index] = std::max(
@@ -254,6 +271,7 @@ void GroupHistory::commit(Consumer& consumer) {
     request.group_id = history_group;
     request.member_id = consumer.id;
     request.generation_id_or_member_epoch = consumer.generation;
+
     auto& topic = request.topics.emplace_back();
     topic.name = "t";
     for (auto& [index, position] : consumer.positions) {
@@ -262,6 +280,7 @@ void GroupHistory::commit(Consumer& consumer) {
         partition.committed_offset = position += static_cast<std::int64_t>(rng_.below(5));
         consumer.reached[{consumer.generation, index}] = position;
     }
+
     // The client sends the commit, gives up, and joins another generation before it is delivered.
     if (!healthy_ && !consumer.positions.empty() && rng_.chance(1, 20)) {
         delayed_commits_.push_back(std::move(request));
@@ -281,12 +300,14 @@ std::int16_t GroupHistory::send(const wire::OffsetCommitRequest& request, std::s
 
 void GroupHistory::deliver_delayed_commit() {
     if (delayed_commits_.empty()) return;
+
     const auto at =
         delayed_commits_.begin() + static_cast<std::ptrdiff_t>(rng_.below(delayed_commits_.size()));
     const auto& groups = nodes_.back().core->groups();
     const auto group = groups.find(history_group);
     // Within a generation, the member itself is responsible for the order of its commits.
     if (group != groups.end() && group->second->generation() == at->generation_id_or_member_epoch) return;
+
     (void)send(*at, nodes_.size() - 1);
     delayed_commits_.erase(at);
 }
@@ -307,6 +328,7 @@ private slots:
     void committed_offsets_never_decrease_and_each_partition_has_one_owner() {
         const bool chosen = qEnvironmentVariableIsSet("RIPARIUM_SEED");
         const std::uint64_t first = chosen ? qEnvironmentVariable("RIPARIUM_SEED").toULongLong() : 1;
+
         std::int64_t commits = 0;
         std::size_t generations = 0;
         for (std::uint64_t seed = first; seed < first + (chosen ? 1 : 300); ++seed) {
@@ -315,9 +337,11 @@ private slots:
             history.heal();
             QVERIFY2(history.failure().empty(),
                      fmt::format("RIPARIUM_SEED={}: {}", seed, history.failure()).c_str());
+
             commits += history.commits();
             generations += history.generations();
         }
+
         qInfo("%lld commits, %zu owners", static_cast<long long>(commits), generations);
         QVERIFY(chosen || (commits > 10'000 && generations > 3'000)); // The runs made progress.
     }

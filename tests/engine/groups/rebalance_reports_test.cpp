@@ -58,17 +58,20 @@ private slots:
     void a_report_names_the_new_member_and_the_partitions_that_moved() {
         TwoMembers fixture;
         QCOMPARE(fixture.rebalances.size(), std::size_t{2});
+
         const groups::Rebalance& report = fixture.rebalances.back();
         QCOMPARE(report.group, std::string("orders"));
         QCOMPARE(report.generation_before, 1);
         QCOMPARE(report.generation, 2);
         QCOMPARE(report.protocol, std::string("range"));
         QCOMPARE(report.pause, milliseconds(700));
+
         QCOMPARE(report.parts.size(), std::size_t{2});
         QCOMPARE(report.parts[0].client_id, std::string("two"));
         QCOMPARE(report.parts[0].cause, Cause::joined);
         VERIFY_EMPTY(report.parts[0].before);
         QCOMPARE(report.parts[0].after, partitions_of_topic_t({1}));
+
         QCOMPARE(report.parts[1].cause, Cause::none);
         QCOMPARE(report.parts[1].before, partitions_of_topic_t({0, 1}));
         QCOMPARE(report.parts[1].after, partitions_of_topic_t({0}));
@@ -80,10 +83,12 @@ private slots:
         fixture.first = *fixture.joined(fixture.join(
             {.member = fixture.first.member_id, .client = "one", .metadata = subscription_bytes({"t"})}));
         fixture.sync(fixture.first, {{fixture.first.member_id, assignment_bytes({0, 1})}});
+
         const groups::Part& left = fixture.rebalances.back().parts[0];
         QCOMPARE(left.cause, Cause::left);
         QVERIFY(!left.stays);
         QCOMPARE(left.before, partitions_of_topic_t({1}));
+
         fixture.wait(seconds(11));
         const groups::Rebalance& last = fixture.rebalances.back();
         VERIFY_EMPTY(last.protocol); // The group is empty.
@@ -117,6 +122,7 @@ private slots:
         const auto before =
             *fixture.joined(fixture.join({.instance = "i", .metadata = subscription_bytes({"t"})}));
         fixture.sync(before, {{before.member_id, assignment_bytes({0, 1})}});
+
         const auto after =
             *fixture.joined(fixture.join({.instance = "i", .metadata = subscription_bytes({"t"})}));
         const groups::Rebalance& report = fixture.rebalances.back();
@@ -134,10 +140,12 @@ private slots:
         fixture.fail_over();
         QCOMPARE(fixture.taken_over.size(), std::size_t{1});
         QCOMPARE(fixture.taken_over[0].members, 2);
+
         QCOMPARE(fixture.leave(fixture.second.member_id), ErrorCode::none);
         fixture.first = *fixture.joined(fixture.join(
             {.member = fixture.first.member_id, .client = "one", .metadata = subscription_bytes({"t"})}));
         fixture.sync(fixture.first, {{fixture.first.member_id, assignment_bytes({0, 1})}});
+
         const groups::Rebalance& report = fixture.rebalances.back();
         QCOMPARE(report.parts[0].before, partitions_of_topic_t({1}));
         QCOMPARE(report.parts[1].before, partitions_of_topic_t({0}));
@@ -183,6 +191,7 @@ private slots:
     void consumer_reports_tell_joins_restarts_and_subscription_changes_apart() {
         GroupFixture fixture;
         ConsumerClient a{.id = "a", .instance = "desk"};
+
         const auto reports = [&](Cause cause) {
             a.sends_all_fields = true;
             fixture.settle_members({&a});
@@ -190,13 +199,18 @@ private slots:
             return all.size() == 1 && all[0].parts.size() == 1 && all[0].parts[0].cause == cause &&
                    all[0].parts[0].timeout_ms == 0;
         };
+
         QVERIFY(reports(Cause::joined));
+
         a.topics.insert("other");
         QVERIFY(reports(Cause::subscribed));
+
         a.pattern = "x.*";
         QVERIFY(reports(Cause::subscribed));
+
         fixture.topics.make("t", 5);
         QVERIFY(reports(Cause::none));
+
         fixture.ask({"orders", "a", a.epoch, "desk", "east"}); // Another rack is no rebalance.
         fixture.ask({"orders", "a", groups::static_leave_epoch, "desk"});
         a = {"b", a.topics, a.pattern, a.instance};
@@ -207,10 +221,12 @@ private slots:
         GroupFixture fixture;
         ConsumerClient a{.id = "a", .rebalance_ms = 2000}, b{.id = "b"};
         for (ConsumerClient* member : {&a, &b, &a}) fixture.send_heartbeat(*member);
+
         fixture.wait(seconds(1));
         fixture.ask({"orders", "b", b.epoch, {}, "east"});
         fixture.wait(seconds(1));
         fixture.settle_members({&b});
+
         const groups::Part& removed = fixture.rebalances.back().parts.at(1);
         QCOMPARE(removed.cause, Cause::rebalance_timeout);
         QCOMPARE(removed.timeout_ms, 2000);
@@ -221,9 +237,11 @@ private slots:
         fixture.join({.instance = "c"});
         fixture.b.metadata = subscription_bytes({"other"});
         fixture.rejoin_both();
+
         fixture.leave(fixture.a.member);
         fixture.leave("", "c");
         fixture.sync(fixture.joined(fixture.join(fixture.b)).value());
+
         const auto& parts = fixture.rebalances.back().parts;
         QCOMPARE(parts.at(0).cause, Cause::removed);
         QCOMPARE(parts[0].timeout_ms, 0);
@@ -241,8 +259,10 @@ private slots:
                                                                      .metadata = subscription_bytes({"t"}),
                                                                      .type = again.type}));
             again.member = first.member_id;
+
             fixture.sync(first, {{first.member_id, assignment_bytes({0})}});
             fixture.sync(fixture.joined(fixture.join(again)).value());
+
             const groups::Part& part = fixture.rebalances.back().parts.at(0);
             QCOMPARE(part.cause, Cause::rejoined);
             QCOMPARE(part.before.empty(), again.type != "consumer");

@@ -24,6 +24,7 @@ private slots:
         for (const char letter : {'a', 'b'})
             topics.make(std::string(3000, letter), 1); // Each exceeds the limit.
         const std::string costly = "c[a-z]{900}";
+
         for (const bool cancelled : {false, true}) {
             groups::RegexResolver resolver;
             resolver.request(costly);

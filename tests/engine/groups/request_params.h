@@ -58,6 +58,7 @@ struct HeartbeatParams {
         request.subscribed_topic_regex = subscribed_topic_regex;
         request.server_assignor = server_assignor;
         request.topic_partitions = topic_partitions;
+
         return request;
     }
 };
@@ -71,11 +72,13 @@ inline wire::JoinGroupRequest join_request_of(const JoinParams& joining) {
     request.rebalance_timeout_ms = joining.rebalance_ms;
     request.protocol_type = joining.type;
     request.reason = joining.reason;
+
     for (const std::string& name : joining.protocols) {
         auto& protocol = request.protocols.emplace_back();
         protocol.name = name;
         protocol.metadata = {joining.metadata.begin(), joining.metadata.end()};
     }
+
     return request;
 }
 
@@ -86,12 +89,14 @@ inline wire::OffsetCommitRequest commit_request_of(std::int64_t offset, const Co
     request.generation_id_or_member_epoch = params.generation;
     request.group_instance_id = params.instance;
     request.retention_time_ms = params.retention_ms;
+
     auto& topic = request.topics.emplace_back();
     topic.name = params.topic;
     auto& partition = topic.partitions.emplace_back();
     partition.partition_index = params.partition;
     partition.committed_offset = offset;
     partition.committed_metadata = params.metadata;
+
     return request;
 }
 

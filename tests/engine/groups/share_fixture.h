@@ -43,10 +43,12 @@ struct ShareFixture {
         for (const records::KeyValue& record : log) {
             std::optional<base::Bytes> value;
             if (record.value) value = base::Bytes(*record.value);
+
             const auto replayed = core->replay(base::Bytes(record.key), value);
             QVERIFY(replayed);
             QVERIFY(*replayed);
         }
+
         core->loaded(now);
         taken_over = core->take_ready().taken_over;
     }
@@ -66,6 +68,7 @@ struct ShareFixture {
             }
             appends.insert(appends.end(), ready.append.begin(), ready.append.end());
             calls.insert(calls.end(), ready.calls.begin(), ready.calls.end());
+
             if (!holds_appends && appends_done < appends.size()) {
                 const groups::Append& item = appends[appends_done++];
                 if (log_code == ErrorCode::none)
@@ -111,6 +114,7 @@ struct ShareFixture {
             for (const std::int32_t index : partitions)
                 request.topics.back().partitions.emplace_back().partition_index = index;
         }
+
         core->alter_offsets(now, next_token, request);
         settle();
         return next_token++;
@@ -170,9 +174,11 @@ struct ShareClient {
         request.member_id = id;
         request.member_epoch = epoch;
         if (epoch == 0) request.subscribed_topic_names = {"jobs"};
+
         const auto response = fixture.send_heartbeat(request);
         if (response.error_code == 0) epoch = response.member_epoch;
         interval_ms = response.heartbeat_interval_ms;
+
         if (response.assignment) reads.clear();
         if (response.assignment) {
             for (const auto& topic : response.assignment->topic_partitions)

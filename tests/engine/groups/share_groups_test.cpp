@@ -31,15 +31,18 @@ private slots:
         ShareFixture fixture;
         fixture.topics.make("jobs", 3);
         ShareClient a{"a"};
+
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         QCOMPARE(a.count(), std::size_t{0});
         QCOMPARE(fixture.calls.size(), std::size_t{1});
         QVERIFY(fixture.calls[0].begins);
         QCOMPARE(fixture.calls[0].partitions.size(), std::size_t{3});
+
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         QCOMPARE(a.count(), std::size_t{3});
         QCOMPARE(a.interval_ms, 5000);
         QCOMPARE(state_of(fixture), std::string("Stable"));
+
         const std::size_t written = fixture.log.size();
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         QCOMPARE(fixture.log.size(), written); // Nothing new was written.
@@ -61,10 +64,12 @@ private slots:
         fixture.topics.make("jobs", 1);
         fixture.share_code = ErrorCode::coordinator_not_available;
         ShareClient a{"a"};
+
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         QCOMPARE(fixture.calls.size(), std::size_t{2});
         QCOMPARE(a.count(), std::size_t{0});
+
         fixture.share_code = ErrorCode::none;
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
@@ -77,6 +82,7 @@ private slots:
         ShareClient a{"a"};
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
+
         fixture.topics.make("jobs", 2);
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
@@ -90,10 +96,13 @@ private slots:
         fixture.topics.make("jobs", 2);
         ShareClient a{"a"};
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
+
         fixture.pass(seconds(44));
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
+
         fixture.pass(seconds(44));
         QCOMPARE(state_of(fixture), std::string("Stable"));
+
         fixture.pass(seconds(2));
         QCOMPARE(state_of(fixture), std::string("Empty"));
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::unknown_member_id);
@@ -105,12 +114,14 @@ private slots:
         ShareClient a{"a"};
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
+
         const auto before = fixture.core->describe("workers");
         fixture.restart();
         const auto after = fixture.core->describe("workers");
         QCOMPARE(after.group_epoch, before.group_epoch);
         QCOMPARE(after.members.at(0).assignment.topic_partitions.at(0).partitions,
                  before.members.at(0).assignment.topic_partitions.at(0).partitions);
+
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         QCOMPARE(fixture.calls.size(), std::size_t{1}); // Share state is not initialized again.
     }
@@ -147,6 +158,7 @@ private slots:
     void alter_offsets_sets_the_start_offset_of_an_empty_group() {
         ShareFixture fixture;
         const base::TopicId jobs = fixture.topics.make("jobs", 2);
+
         wire::AlterShareGroupOffsetsRequest request;
         request.group_id = "workers";
         auto& topic = request.topics.emplace_back();
@@ -156,6 +168,7 @@ private slots:
             row.partition_index = index;
             row.start_offset = 40;
         }
+
         fixture.core->alter_offsets(fixture.now, 900, request);
         const auto response = fixture.response_to<wire::AlterShareGroupOffsetsResponse>(900);
         QCOMPARE(response.error_code, std::int16_t{0});
@@ -164,6 +177,7 @@ private slots:
                  static_cast<std::int16_t>(ErrorCode::unknown_topic_or_partition));
         QCOMPARE(fixture.calls.at(0).partitions.at(0).start, std::int64_t{40});
         QCOMPARE(fixture.core->find("workers")->progress().initialized.at(jobs), std::set<std::int32_t>{1});
+
         ShareClient a{"a"};
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         fixture.core->alter_offsets(fixture.now, 901, request);
@@ -176,20 +190,25 @@ private slots:
         fixture.topics.make("jobs", 2);
         ShareClient a{"a"};
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
+
         fixture.core->delete_group(fixture.now, 900, "workers");
         QCOMPARE(fixture.response_to<Deleted>(900).code, ErrorCode::non_empty_group);
+
         a.epoch = -1;
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
+
         fixture.share_code = ErrorCode::coordinator_not_available;
         fixture.core->delete_group(fixture.now, 901, "workers");
         QCOMPARE(fixture.response_to<Deleted>(901).code, ErrorCode::coordinator_not_available);
         QCOMPARE(state_of(fixture), std::string("Empty"));
+
         fixture.share_code = ErrorCode::none;
         fixture.core->delete_group(fixture.now, 902, "workers");
         QCOMPARE(fixture.response_to<Deleted>(902).code, ErrorCode::none);
         QVERIFY(!fixture.calls.back().begins);
         QCOMPARE(fixture.calls.back().partitions.size(), std::size_t{2});
         QVERIFY(!fixture.core->find("workers"));
+
         fixture.restart();
         QVERIFY(!fixture.core->find("workers"));
     }
@@ -201,10 +220,12 @@ private slots:
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
         a.epoch = -1;
         QCOMPARE(a.send_heartbeat(fixture), ErrorCode::none);
+
         wire::DeleteShareGroupOffsetsRequest request;
         request.group_id = "workers";
         request.topics.emplace_back().topic_name = "jobs";
         request.topics.emplace_back().topic_name = "nothing";
+
         fixture.core->delete_offsets(fixture.now, 900, request);
         const auto response = fixture.response_to<wire::DeleteShareGroupOffsetsResponse>(900);
         QCOMPARE(response.responses.at(0).error_code, std::int16_t{0});
@@ -216,14 +237,17 @@ private slots:
     void a_pending_heartbeat_fails_with_not_coordinator_on_resignation() {
         ShareFixture fixture;
         fixture.topics.make("jobs", 1);
+
         Caller caller;
         caller.token = 5;
         ShareHeartbeat request;
         request.group_id = "workers";
         request.member_id = "a";
         request.subscribed_topic_names = {"jobs"};
+
         fixture.core->heartbeat(fixture.now, caller, request);
         (void)fixture.core->take_ready();
+
         fixture.core->resign();
         const auto ready = fixture.core->take_ready();
         QCOMPARE(ready.responses.size(), std::size_t{1});
@@ -234,6 +258,7 @@ private slots:
     void every_partition_has_a_member_and_every_member_a_partition() {
         base::TopicId topic;
         topic.bytes[15] = 1;
+
         for (std::size_t members = 1; members <= 7; ++members) {
             for (std::int32_t partitions = 1; partitions <= 7; ++partitions) {
                 Partitions all;
@@ -241,6 +266,7 @@ private slots:
                 std::vector<Subscriber> readers;
                 for (std::size_t i = 0; i < members; ++i)
                     readers.push_back(subscriber(std::to_string(i), {topic}));
+
                 const auto assignment = assign_simple(readers, all);
                 std::set<std::int32_t> read;
                 std::size_t min_count = 100, max_count = 0;
@@ -250,6 +276,7 @@ private slots:
                     min_count = std::min(min_count, parts.at(topic).size());
                     max_count = std::max(max_count, parts.at(topic).size());
                 }
+
                 QCOMPARE(read.size(), static_cast<std::size_t>(partitions));
                 QCOMPARE_LE(max_count - min_count, 1);
             }

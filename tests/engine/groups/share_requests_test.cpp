@@ -32,14 +32,17 @@ private slots:
         TwoQueues group;
         group.settings.max_size = 1;
         group.restart();
+
         for (const auto token :
              {group.join(" "), group.join("a", {}), group.ask({" ", "a", 1}), group.ask({"workers", "a", 0}),
               group.ask({"workers", "a", -2}), group.ask({"workers", "a", 1, " "})})
             QCOMPARE(group.error_of(token), ErrorCode::invalid_request);
         QCOMPARE(group.error_of(group.leave("a")), ErrorCode::group_id_not_found);
+
         group.join("a");
         QCOMPARE(group.error_of(group.join("b")), ErrorCode::group_max_size_reached);
         QCOMPARE(group.error_of(group.leave("b")), ErrorCode::unknown_member_id);
+
         QCOMPARE(group.send().member_epoch, 3);
         for (const std::int32_t epoch : {1, 2, 3, 4}) {
             QCOMPARE(group.error_of(group.ask({"workers", "a", epoch})),
@@ -52,14 +55,17 @@ private slots:
         TwoQueues group;
         group.join("a");
         group.send();
+
         const std::size_t written = group.log.size();
         QVERIFY(!group.send({.rack_id = "east"}).assignment);
+
         group.client_id = "renamed";
         group.send();
         group.client_host = "/10.0.0.1";
         group.send();
         QCOMPARE(group.member().rack_id, "east");
         QCOMPARE(group.member().client_host, "/10.0.0.1");
+
         QVERIFY(group.send({.subscribed_topic_names = std::vector<std::string>{"jobs"}}).assignment);
         QCOMPARE(group.log.size(), written + 3);
     }
@@ -68,14 +74,18 @@ private slots:
         TwoQueues group;
         group.settings.assignment_interval_ms = 1000;
         group.restart();
+
         group.join("a", {"jobs", "mail"});
         group.pass(milliseconds(999));
         for (int i = 0; i < 2; ++i) QVERIFY(!group.send().assignment);
+
         group.pass(milliseconds(1));
         QCOMPARE(group.send().member_epoch, 3);
+
         group.topics.remove("mail");
         QCOMPARE(group.core->describe("workers").members.at(0).assignment.topic_partitions.size(), 1U);
         QCOMPARE(group.send().assignment.value().topic_partitions.size(), 1U);
+
         group.send({.subscribed_topic_names = std::vector<std::string>{"unknown"}});
         VERIFY_EMPTY(group.member().assigned);
         QCOMPARE(group.member().previous_epoch, 2);
@@ -84,14 +94,17 @@ private slots:
     void members_get_only_the_topics_that_they_subscribe_to() {
         TwoQueues group;
         group.alter_offsets({"jobs", "mail"}, {0, 1});
+
         const groups::Partitions jobs{{group.jobs, {0, 1}}}, mail{{group.mail, {0, 1}}};
         for (const auto& [member, topic] : {std::pair("a", "jobs"), {"b", "unknown"}, {"c", "mail"}}) {
             group.join(member, {topic});
             QCOMPARE(group.state().target("a"), jobs);
         }
+
         VERIFY_EMPTY(group.state().target("b"));
         QCOMPARE(group.state().target("c"), mail);
         QVERIFY(group.state().has_target("b"));
+
         group.leave("c");
         QVERIFY(!group.state().has_target("c"));
     }
@@ -99,12 +112,15 @@ private slots:
     void each_group_override_applies_alone() {
         TwoQueues group;
         group.join("a");
+
         group.core->configure("workers", {.heartbeat_interval_ms = 7000});
         QCOMPARE(group.send().heartbeat_interval_ms, 7000);
+
         group.core->configure("workers", {.session_timeout_ms = 50000});
         group.send();
         group.pass(milliseconds(49999));
         QCOMPARE(group.state().members().size(), 1U);
+
         group.pass(milliseconds(1));
         VERIFY_EMPTY(group.state().members());
     }
@@ -113,6 +129,7 @@ private slots:
         TwoQueues group;
         group.holds_appends = true;
         const auto requests = {group.join("a"), group.join("b"), group.delete_group()};
+
         group.pass(milliseconds(4999));
         group.core->tick(group.now);
         group.settle();
@@ -121,9 +138,11 @@ private slots:
         QCOMPARE(group.appends.size(), 1);
         QVERIFY(!group.core->find("workers"));
         VERIFY_EMPTY(group.core->list({}));
+
         group.pass(milliseconds(1));
         for (const auto token : requests)
             QCOMPARE(group.error_of(token), ErrorCode::coordinator_not_available);
+
         group.release();
         const auto listed = [&](const char* state, const char* type) {
             wire::ListGroupsRequest filters;
@@ -131,6 +150,7 @@ private slots:
             filters.types_filter = {type};
             return !group.core->list(filters).empty();
         };
+
         QVERIFY(listed("stable", "Share"));
         QVERIFY(!listed("Empty", "share"));
         QVERIFY(!listed("Stable", "classic"));
@@ -140,14 +160,17 @@ private slots:
         TwoQueues group;
         group.join("a");
         group.send();
+
         group.restart();
         QCOMPARE(group.taken_over.size(), 1U);
         group.send();
+
         group.holds_appends = true;
         group.leave("a");
         const auto heartbeat = group.ask({"workers", "a", 3});
         group.release();
         QCOMPARE(group.error_of(heartbeat), ErrorCode::unknown_member_id);
+
         group.restart();
         VERIFY_EMPTY(group.taken_over);
     }
@@ -168,6 +191,7 @@ private slots:
         const auto calling = group.alter_offsets({"jobs"});
         group.holds_appends = true;
         const auto writing = group.alter_offsets({"mail"});
+
         group.core->resign();
         group.release();
         for (const auto token : {calling, writing})
@@ -178,15 +202,19 @@ private slots:
     void a_partition_is_initialized_once_unless_a_step_fails() {
         TwoQueues group;
         group.join("a", {"unknown"});
+
         group.log_code = ErrorCode::not_enough_replicas;
         group.join("a");
+
         group.log_code = ErrorCode::none;
         group.holds_calls = true;
         group.join("a");
         group.join("b");
         QCOMPARE(group.calls.size(), 1U);
+
         group.complete_call({ErrorCode::none, ErrorCode::not_coordinator});
         VERIFY_EMPTY(group.state().progress().init_requested);
+
         group.send();
         QCOMPARE(group.calls.at(1).partitions.at(0).index, 1);
     }
@@ -195,12 +223,15 @@ private slots:
         TwoQueues group;
         QCOMPARE(group.error_of(group.delete_group()), ErrorCode::group_id_not_found);
         QCOMPARE(group.error_of(group.delete_offsets({"jobs"})), ErrorCode::group_id_not_found);
+
         const auto unknown = group.alter_offsets({"unknown"});
         QVERIFY(group.response_to<wire::AlterShareGroupOffsetsResponse>(unknown)
                     .responses.at(0)
                     .topic_id.is_zero());
+
         group.log_code = ErrorCode::not_enough_replicas;
         QCOMPARE(group.error_of(group.alter_offsets({"jobs"})), ErrorCode::coordinator_not_available);
+
         group.others.insert("workers");
         QCOMPARE(group.error_of(group.alter_offsets({"jobs"})), ErrorCode::group_id_not_found);
         VERIFY_EMPTY(group.calls);
@@ -212,6 +243,7 @@ private slots:
         group.holds_calls = true;
         const auto token = group.alter_offsets({"jobs", "mail"}, {0, 1, 1});
         group.complete_call({ErrorCode::fenced_state_epoch, {}, {}, {}});
+
         const auto response = group.response_to<wire::AlterShareGroupOffsetsResponse>(token);
         for (const auto& topic : response.responses) {
             for (const auto& row : topic.partitions) {
@@ -228,16 +260,19 @@ private slots:
     void delete_offsets_can_be_retried_for_the_topics_that_failed() {
         TwoQueues group;
         group.alter_offsets({"jobs", "mail"}, {0, 1});
+
         const auto error = [&](groups::Token token, std::size_t row) {
             return ErrorCode{
                 group.response_to<wire::DeleteShareGroupOffsetsResponse>(token).responses.at(row).error_code};
         };
+
         group.holds_calls = true;
         const auto both = group.delete_offsets({"jobs", "mail"});
         group.complete_call({ErrorCode::not_coordinator, {}, {}, {}});
         QCOMPARE(error(both, 0), ErrorCode::not_coordinator);
         QCOMPARE(error(both, 1), ErrorCode::none);
         QCOMPARE(error(group.delete_offsets({"mail"}), 0), ErrorCode::unknown_topic_or_partition);
+
         group.release();
         QCOMPARE(error(group.delete_offsets({"jobs"}), 0), ErrorCode::none);
     }
@@ -249,8 +284,10 @@ private slots:
         group.leave("a");
         group.restart();
         group.calls.clear();
+
         group.delete_group();
         QCOMPARE(group.calls.at(0).partitions.size(), 2U);
+
         group.release();
         QVERIFY(!group.core->find("workers"));
     }
@@ -258,11 +295,13 @@ private slots:
     void a_member_that_joins_during_the_deletion_keeps_the_group() {
         TwoQueues group;
         group.alter_offsets({"jobs"});
+
         group.holds_calls = true;
         const auto deletion = group.delete_group();
         group.join("a");
         group.release();
         QCOMPARE(group.error_of(deletion), ErrorCode::non_empty_group);
+
         group.leave("a");
         group.topics.remove("jobs");
         group.holds_calls = true; // A deleted topic needs no call.
@@ -273,10 +312,12 @@ private slots:
         TwoQueues group;
         const base::TopicId logs = group.topics.make("logs", 2);
         group.alter_offsets({"jobs", "mail"});
+
         group.holds_calls = true;
         for (const std::int32_t partition : {0, 1}) group.alter_offsets({"logs"}, {partition});
         group.complete_call({ErrorCode::not_coordinator});
         QCOMPARE(group.state().progress().init_requested.size(), 1U);
+
         group.delete_offsets({"mail"});
         for (const base::TopicId& topic : {group.jobs, group.mail, logs})
             group.core->topic_deleted(group.now, topic);

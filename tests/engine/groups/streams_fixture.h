@@ -22,6 +22,7 @@ inline wire::StreamsSubtopology subtopology(const std::string& id, std::vector<s
     made.repartition_source_topics = std::move(repartitions);
     made.repartition_sink_topics = std::move(sinks);
     made.state_changelog_topics = std::move(changelogs);
+
     return made;
 }
 
@@ -50,16 +51,20 @@ struct StreamsClient {
         request.member_id = id;
         request.member_epoch = epoch;
         request.endpoint_information_epoch = endpoint_epoch;
+
         request.active_tasks = groups::to_task_ids(owned, groups::TaskRole::active);
         request.standby_tasks = groups::to_task_ids(owned, groups::TaskRole::standby);
         request.warmup_tasks.emplace();
+
         if (epoch != 0) return request;
+
         request.rebalance_timeout_ms = 30'000;
         request.process_id = process;
         request.topology = groups::StreamsHeartbeat::Topology();
         request.topology->epoch = topology_epoch;
         request.topology->subtopologies = topology;
         if (port != 0) request.user_endpoint.emplace().port = port;
+
         return request;
     }
 
@@ -67,9 +72,11 @@ struct StreamsClient {
         using kafka::ErrorCode;
         last = std::move(result);
         const auto& response = last.response;
+
         const ErrorCode code{response.error_code};
         if (code == ErrorCode::fenced_member_epoch || code == ErrorCode::unknown_member_id) restart();
         if (code != ErrorCode::none) return code;
+
         epoch = response.member_epoch;
         endpoint_epoch = response.endpoint_information_epoch;
         if (response.active_tasks)

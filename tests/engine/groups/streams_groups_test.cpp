@@ -56,13 +56,16 @@ private slots:
         StreamsFixture group;
         StreamsClient a{"a"}, b{"b"};
         QCOMPARE(group.converge({&a}), "Stable");
+
         a.delays_revocation = true;
         QCOMPARE(group.converge({&a, &b}), "Reconciling");
         QCOMPARE(b.count(), 0);
+
         a.delays_revocation = false;
         QCOMPARE(group.converge({&a, &b}), "Stable");
         QCOMPARE(a.count(), 4);
         QCOMPARE(b.count(), 4);
+
         const std::size_t records = group.log.size();
         group.converge({&a, &b});
         QCOMPARE(group.log.size(), records);
@@ -73,13 +76,16 @@ private slots:
         StreamsFixture group;
         StreamsClient a{"a", "p"}, b{"b", "p"}, c{"c", "q"};
         group.coordinator->configure_streams("orders", StreamsFixture::settings(1).streams);
+
         QCOMPARE(group.converge({&a, &b}), "Stable");
         QCOMPARE(a.count(TaskRole::standby) + b.count(TaskRole::standby), 0);
+
         QCOMPARE(group.converge({&a, &b, &c}), "Stable");
         const auto standbys = [&] {
             return a.count(TaskRole::standby) + b.count(TaskRole::standby) + c.count(TaskRole::standby);
         };
         QCOMPARE(standbys(), 4);
+
         group.coordinator->configure_streams("orders", StreamsFixture::settings(0).streams);
         QCOMPARE(group.converge({&a, &b, &c}), "Stable");
         QCOMPARE(standbys(), 0);
@@ -91,16 +97,20 @@ private slots:
         group.converge({&a});
         a.delays_revocation = true;
         group.converge({&a, &b});
+
         group.wait(seconds(29));
         QCOMPARE(group.beat(a), ErrorCode::none);
+
         group.wait(seconds(1));
         QCOMPARE(group.converge({&b}), "Stable");
         QCOMPARE(b.count(), 8);
         QCOMPARE(std::ranges::count(group.rebalances.back().parts, Cause::rebalance_timeout, &Part::cause),
                  1);
+
         group.fail_over();
         group.wait(seconds(44));
         QCOMPARE(group.streams_state(), "Stable");
+
         group.wait(seconds(1));
         QCOMPARE(group.streams_state(), "Empty");
         QCOMPARE(group.beat(b), ErrorCode::unknown_member_id);
@@ -110,13 +120,17 @@ private slots:
         StreamsFixture group;
         group.coordinator->configure_streams("orders", {});
         StreamsClient a{"a"}, b{"b"};
+
         QCOMPARE(group.converge({&a}), "Assigning");
         QCOMPARE_GT(a.epoch, 0);
         VERIFY_ENDS_WITH(a.status(StreamsStatusCode::assignment_delayed), "rebalance delay.");
+
         group.wait(seconds(3));
         QCOMPARE(group.converge({&a}), "Stable");
+
         QCOMPARE(group.converge({&b, &a}), "Assigning");
         VERIFY_ENDS_WITH(a.status(StreamsStatusCode::assignment_delayed), "assignment interval.");
+
         group.wait(seconds(1));
         QCOMPARE(group.converge({&a, &b}), "Stable");
     }
@@ -125,10 +139,12 @@ private slots:
         StreamsFixture group;
         StreamsClient a{"a"}, b{"b"};
         group.converge({&a, &b});
+
         QCOMPARE(group.leave_group(b), ErrorCode::none);
         group.send(a.request());
         QCOMPARE(group.beat(a), ErrorCode::none);
         QCOMPARE(a.count(), 8);
+
         ++a.epoch;
         QCOMPARE(group.beat(a), ErrorCode::fenced_member_epoch);
     }
@@ -137,14 +153,18 @@ private slots:
         StreamsFixture group;
         StreamsClient a{"a"};
         group.auto_commit_appends = false;
+
         const Token failed = group.send(a.request());
         QVERIFY(group.is_pending(failed));
+
         group.settle(ErrorCode::not_enough_replicas);
         QCOMPARE(group.error_of(failed), ErrorCode::coordinator_not_available);
         QVERIFY(!group.coordinator->has("orders"));
+
         const Token slow = group.send(a.request());
         group.wait(seconds(5));
         QCOMPARE(group.error_of(slow), ErrorCode::coordinator_not_available);
+
         const Token queued = group.send(a.request());
         group.fail_over();
         QCOMPARE(group.error_of(queued), ErrorCode::not_coordinator);
@@ -154,9 +174,11 @@ private slots:
         StreamsFixture group(1);
         StreamsClient a{"a", "p", 1}, b{"b", "p", 1}, c{"c", "q", 2};
         group.converge({&a, &b, &c});
+
         group.fail_over();
         group.beat(a);
         QVERIFY(!a.last.response.partitions_by_user_endpoint);
+
         a.endpoint_epoch = -1;
         group.beat(a);
         const auto endpoints = a.last.response.partitions_by_user_endpoint.value();
@@ -164,6 +186,7 @@ private slots:
         QCOMPARE(endpoints[0].active_partitions.back().topic, "words");
         QCOMPARE(endpoints[0].active_partitions.back().partitions,
                  endpoints[1].standby_partitions.at(0).partitions);
+
         group.leave_group(c);
         group.fail_over();
         group.beat(a);
@@ -174,12 +197,14 @@ private slots:
         StreamsFixture group;
         StreamsClient a{"a"}, b{"b"};
         group.converge({&a, &b});
+
         auto request = a.request();
         request.member_epoch = -1;
         request.shutdown_application = true;
         group.send(request);
         group.beat(b);
         VERIFY_STARTS_WITH(b.status(StreamsStatusCode::shutdown_application), "Streams group member a ");
+
         group.leave_group(b);
         group.beat(b);
         QCOMPARE(b.status(StreamsStatusCode::shutdown_application), "");
@@ -191,6 +216,7 @@ private slots:
         a.topology_epoch = reordered.topology_epoch = changed.topology_epoch = 1;
         std::ranges::reverse(reordered.topology);
         changed.topology = older.topology = {subtopology("0", {"other"})};
+
         QCOMPARE(group.converge({&a, &reordered}), "Stable");
         QCOMPARE(group.beat(changed), ErrorCode::invalid_request);
         QCOMPARE(group.beat(older), ErrorCode::none);
@@ -208,12 +234,14 @@ private slots:
             [](auto& it) { it.member_id.clear(); },
             [](auto& it) { it.rebalance_timeout_ms = -1; },
             [](auto& it) { it.member_epoch = -2; }};
+
         StreamsClient a{"a"}, b{"b"};
         for (const auto& change : changes) {
             auto request = a.request();
             change(request);
             QCOMPARE(group.beat(a, request), ErrorCode::invalid_request);
         }
+
         b.topology = {subtopology("0", {})};
         QCOMPARE(group.beat(b), ErrorCode::streams_invalid_topology);
         VERIFY_EMPTY(group.log);
@@ -222,6 +250,7 @@ private slots:
         group.coordinator->configure_streams("orders", {.initial_delay_ms = 0, .max_size = 1});
         QCOMPARE(group.converge({&a}), "Stable");
         QCOMPARE(group.beat(b), ErrorCode::group_max_size_reached);
+
         a.owned[{"0", 4}];
         QCOMPARE(group.beat(a), ErrorCode::invalid_request);
     }
@@ -234,14 +263,17 @@ private slots:
         group.converge({&a, &b});
         QVERIFY(a.owned.contains({"0", 0}));
         QVERIFY(b.owned.contains({"0", 3}));
+
         group.fail_over();
         QCOMPARE(group.commit_as("a", old, 0), ErrorCode::none);
         QCOMPARE(group.commit_as("a", old, 3), ErrorCode::stale_member_epoch);
         QCOMPARE(group.commit_as("a", old, 3, true), ErrorCode::illegal_generation);
         QCOMPARE(group.commit_as("a", a.epoch + 1), ErrorCode::stale_member_epoch);
         QCOMPARE(group.commit_as("", -1), ErrorCode::unknown_member_id);
+
         QCOMPARE(group.coordinator->check_offset_fetch("orders", "a", old), ErrorCode::stale_member_epoch);
         QCOMPARE(group.coordinator->check_offset_fetch("orders", "a", a.epoch), ErrorCode::none);
+
         group.leave_group(b);
         group.converge({&a});
         QCOMPARE(group.commit_as("a", old, 3, true), ErrorCode::illegal_generation); // It had lost the task.
@@ -253,26 +285,31 @@ private slots:
             auto settings = StreamsFixture::settings();
             settings.offsets_retention_ms = 1000;
             settings.retention_check = seconds(10);
+
             StreamsFixture group;
             group.fail_over(settings);
             StreamsClient a{"a"};
             group.converge({&a});
             QCOMPARE(group.commit_as("a", a.epoch), ErrorCode::none);
+
             group.wait(seconds(10));
             const auto refused = group.response_to<wire::OffsetDeleteResponse>(group.delete_offset("t"));
             QCOMPARE(ErrorCode{refused->topics.at(0).partitions.at(0).error_code},
                      ErrorCode::group_subscribed_to_topic);
             QCOMPARE(group.error_of(group.delete_group()), ErrorCode::non_empty_group);
             QCOMPARE(group.committed(), 5);
+
             group.leave_group(a);
             if (expires)
                 group.wait(seconds(10));
             else
                 QCOMPARE(group.error_of(group.delete_group()), ErrorCode::none);
+
             std::set<std::vector<base::Byte>> live_keys;
             for (const auto& [record, transaction] : group.log)
                 record.value ? void(live_keys.insert(record.key)) : void(live_keys.erase(record.key));
             VERIFY_EMPTY(live_keys);
+
             group.fail_over();
             QVERIFY(!group.coordinator->has("orders"));
         }
@@ -284,16 +321,20 @@ private slots:
         const auto type = [&group] {
             return group.fail_over(), group.coordinator->list({}).at(0).group_type;
         };
+
         QCOMPARE(group.commit_as("", -1), ErrorCode::none);
         const auto classic = group.joined(group.join_dynamic()).value();
         QCOMPARE(group.beat(a), ErrorCode::group_id_not_found);
+
         group.leave(classic.member_id);
         QCOMPARE(group.converge({&a}), "Stable");
         QCOMPARE(type(), "streams");
         QCOMPARE(group.error_of(group.join({})), ErrorCode::inconsistent_group_protocol);
+
         ConsumerClient consumer;
         consumer.id = "c";
         QCOMPARE(group.send_heartbeat(consumer), ErrorCode::group_id_not_found);
+
         group.leave_group(a);
         QCOMPARE(group.error_of(group.join_dynamic()), ErrorCode::none);
         QCOMPARE(type(), "classic");
@@ -305,9 +346,11 @@ private slots:
             base::Rng rng(seed);
             StreamsFixture group(1);
             std::vector<StreamsClient> clients{{"a", "p"}, {"b", "p"}, {"c", "q"}, {"d", "q"}, {"e", "r"}};
+
             for (int step = 0; step < 200; ++step) {
                 StreamsClient& client = clients[rng.below(clients.size())];
                 client.delays_revocation = rng.below(3) == 0;
+
                 const auto event = rng.below(20);
                 group.auto_commit_appends = event != 0;
                 if (event <= 2)
@@ -319,13 +362,16 @@ private slots:
                 else
                     group.beat(client);
                 if (event == 0) group.settle(ErrorCode::not_enough_replicas);
+
                 group.coordinator->check_invariants();
                 QVERIFY2(!has_conflict(clients), qPrintable(QString::number(seed)));
             }
+
             group.auto_commit_appends = true;
             std::vector<StreamsClient*> all;
             for (StreamsClient& client : clients) all.emplace_back(&client)->delays_revocation = false;
             QCOMPARE(group.converge(all), "Stable");
+
             std::ptrdiff_t tasks = 0;
             for (const StreamsClient& client : clients) tasks += std::ssize(client.owned);
             QCOMPARE(tasks, 12);

@@ -19,8 +19,10 @@ std::string configured_text(const std::vector<wire::StreamsSubtopology>& subtopo
     for (const auto& [name, partitions] : existing) topics.make(name, partitions);
     wire::StreamsGroupTopologyValue value;
     value.subtopologies = subtopologies;
+
     const auto configured = configure_topology(StreamsTopology(value), topics);
     if (!configured) return std::string(kafka::name(configured.error().code));
+
     std::string text;
     for (const auto& topic : configured->topics_to_create)
         text += fmt::format("{}={} ", topic.name, topic.partitions);
@@ -64,12 +66,14 @@ private slots:
     void the_inputs_of_a_join_need_equal_partition_counts() {
         const std::map<std::string, int> topics{{"a", 2}, {"b", 5}};
         const auto rekey = subtopology("0", {"b"}, {}, {"x"});
+
         QCOMPARE(configured_text({rekey, joined(subtopology("1", {"a"}, {internal_topic("x")}))}, topics),
                  "x=2 ");
         QCOMPARE(configured_text({rekey, subtopology("1", {"a"}, {}, {"y"}),
                                   joined(subtopology("2", {}, {internal_topic("x"), internal_topic("y")}))},
                                  topics),
                  "x=5 y=5 ");
+
         QCOMPARE(configured_text({joined(subtopology("0", {"a", "b"}))}, topics),
                  "Following topics do not have the same number of partitions: [{a=2, b=5}]");
         QCOMPARE(configured_text({rekey, joined(subtopology("1", {"a"}, {internal_topic("x", 3)}))}, topics),
@@ -100,6 +104,7 @@ private slots:
             {subtopology("0", {"t"}, {internal_topic("never written")})},
             {subtopology("0", {}, {internal_topic("x")}, {"y"}),
              subtopology("1", {}, {internal_topic("y")}, {"x"})}};
+
         for (const auto& topology : invalid)
             QCOMPARE(configured_text(topology, {}), "STREAMS_INVALID_TOPOLOGY");
     }
@@ -108,10 +113,12 @@ private slots:
         const std::vector<TaskRange> ranges{{"0", 6, 0}, {"1", 6, 0}};
         std::vector<StreamThread> threads{{"p", {}}};
         QCOMPARE(reassign(threads, ranges), 12);
+
         threads.push_back({"q", {}});
         QCOMPARE(reassign(threads, ranges), 6);
         for (const auto& ids : to_task_ids(threads[1].before, TaskRole::active))
             QCOMPARE(ids.partitions.size(), 3U);
+
         threads.push_back({"r", {}});
         QCOMPARE(reassign(threads, ranges), 4);
     }
@@ -127,6 +134,7 @@ private slots:
     void random_groups_get_a_balanced_and_stable_assignment() {
         base::Rng rng(1);
         const auto below = [&rng](std::size_t limit) { return static_cast<std::size_t>(rng.below(limit)); };
+
         for (int round = 0; round < 200; ++round) {
             const std::vector<TaskRange> ranges{
                 {"0", static_cast<int>(1 + below(9)), 0},
@@ -137,6 +145,7 @@ private slots:
                     threads.erase(threads.begin() + static_cast<std::ptrdiff_t>(below(threads.size())));
                 else
                     threads.push_back({std::to_string(below(4)), {}});
+
                 reassign(threads, ranges);
                 check_assignment(threads, ranges);
                 QCOMPARE(reassign(threads, ranges), 0);
@@ -151,6 +160,7 @@ private:
         std::set<StreamsTask> active;
         std::set<std::string> processes;
         std::set<std::size_t> loads;
+
         for (const StreamThread& thread : threads) {
             processes.insert(thread.process);
             const std::size_t before = active.size();
@@ -160,6 +170,7 @@ private:
             }
             loads.insert(active.size() - before);
         }
+
         QCOMPARE_LE(*loads.rbegin() - *loads.begin(), 1);
         QCOMPARE(std::ssize(active), ranges[0].count + ranges[1].count);
         for (const auto& [task, places] : holders) {

@@ -15,9 +15,11 @@ private slots:
         QTest::addColumn<QString>("pattern");
         QTest::addColumn<QString>("matching");
         QTest::addColumn<QString>("others");
+
         const auto row = [](const char* pattern, const char* matching, const char* others) {
             QTest::newRow(pattern) << pattern << matching << others;
         };
+
         row("orders", "orders", "orders2 xorders order");
         row("orders.*", "orders orders-eu", "xorders");
         row("(eu|us)-[a-c]+", "eu-a us-cab", "eu- uk-a eu-d");
@@ -26,6 +28,7 @@ private slots:
         row("x{2,}", "xx xxxx", "x");
         row("(ab){0,2}c", "c abc ababc", "abababc");
         row("^t$", "t", "tt");
+
         row(R"(\Aorders\.v\d\z)", "orders.v1", "orders-v1 orders.vx");
         row(R"(\w+\.\w+)", "a.b a_1.b2", "a-b ab");
         row(R"([^.]+)", "a-b", "a.b");
@@ -34,6 +37,7 @@ private slots:
         row(R"([[:^alpha:]]+)", "12-", "a");
         row(R"(\p{Lu}\P{Lu}*)", "Ab1", "ab AB");
         row(R"(\pN+)", "123", "a");
+
         row("(?i)Orders", "ORDERS orders", "order");
         row("(?i:a)b", "Ab ab", "AB");
         row("(?P<zone>eu|us)-x", "eu-x", "x");
@@ -41,12 +45,14 @@ private slots:
         row(R"(\Qa.b\E+)", "a.b a.bbb", "axb");
         row(R"(.*\bv1\b.*)", "orders.v1.eu v1", "orders.v12 xv1");
         row(R"(x\Bx)", "xx", "x");
+
         row(R"(\x61\x{62}\0143)", "", "abc"); // An octal escape has two digits after the 0.
         row("a{", "", "a");
         row("[]a]+", "a", "b");
         row("[a-]+", "a-a", "b");
         row("|x", "x", "y");
         row("(a*)*b", "b aaaab", "aaaa");
+
         row("größe.*", "größe größen", "groesse");
         row(".*", "größe 日本 🐟", "");
         row("gr..e", "größe", "groesse");
@@ -56,8 +62,10 @@ private slots:
         QFETCH(QString, pattern);
         QFETCH(QString, matching);
         QFETCH(QString, others);
+
         auto parsed = TopicPattern::parse(pattern.toStdString());
         QVERIFY(parsed);
+
         for (const QString& name : matching.split(' ', Qt::SkipEmptyParts))
             QVERIFY2(parsed->matches(name.toStdString()), qPrintable(name));
         for (const QString& name : others.split(' ', Qt::SkipEmptyParts))
@@ -68,6 +76,7 @@ private slots:
              {"(", ")", "a)", "[", "[z-a]", "*", "a**", "a{1001}", "a{3,2}", "\\", "\\1", "(?=a)", "(?<!a)b",
               "\\p{Klingon}", "[[:nothing:]]", "(?x)a", "\\y", "\\x{"}) {
             const auto parsed = TopicPattern::parse(invalid);
+
             QVERIFY2(!parsed.has_value(), invalid);
             QCOMPARE(parsed.error().code, kafka::ErrorCode::invalid_regular_expression);
             QVERIFY2(parsed.error().detail.find("is not a valid regular expression: ") != std::string::npos,
@@ -80,9 +89,11 @@ private slots:
         QVERIFY(!TopicPattern::parse("((((){1000}){1000}){1000}){1000}").has_value());
         for (const char* piece : {"\\pL", "a{0,1000}", "a?b?", "(?i)[a-🐟]"})
             QVERIFY2(!TopicPattern::parse(QByteArray(piece).repeated(2000).toStdString()).has_value(), piece);
+
         std::string many_topics = "orders";
         for (int i = 0; i < 150; ++i) many_topics += "|" + std::to_string(i) + "-payments-europe-west";
         QVERIFY(TopicPattern::parse(many_topics)->matches("149-payments-europe-west"));
+
         auto hard = *TopicPattern::parse("(a|aa|aaa)*(a?){100}a{100}b");
         const std::string name(249, 'a');
         for (int i = 0; i < 1000; ++i) QVERIFY(!hard.matches(name));

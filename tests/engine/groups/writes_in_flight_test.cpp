@@ -20,11 +20,13 @@ private slots:
         group.topics.make("jobs", 1);
         group.holds_calls = true;
         group.join("a");
+
         group.holds_appends = true;
         group.join("b"); // Its write is in flight.
         group.join("c"); // It is queued before the result of the call.
         group.complete_call({ErrorCode::none});
         group.join("d");
+
         group.holds_appends = false;
         group.settle();
         QVERIFY(!group.state().member("d")->assigned.empty());
@@ -34,11 +36,13 @@ private slots:
     void a_repeated_sync_of_the_leader_does_not_change_the_assignment_in_the_log() {
         ClassicPair group;
         group.rejoin_both();
+
         group.auto_commit_appends = false;
         group.sync(group.leader, {{group.a.member, "one"}, {group.b.member, "two"}});
         const auto retry = group.sync(group.leader, {{group.a.member, "two"}, {group.b.member, "one"}});
         group.settle();
         QCOMPARE(group.error_of(retry), ErrorCode::none);
+
         group.fail_over();
         QCOMPARE_NE(group.part(group.sync(group.follower)), group.part(retry));
     }
@@ -46,10 +50,12 @@ private slots:
     void deleting_a_group_covers_a_commit_that_is_being_written() {
         GroupFixture group;
         group.commit(5, {.topic = "other"});
+
         group.auto_commit_appends = false;
         group.commit(7);
         group.delete_group();
         group.settle();
+
         const std::int64_t before = group.committed();
         group.fail_over();
         QCOMPARE(group.committed(), before);
@@ -89,9 +95,11 @@ private slots:
         group.topics.make("jobs", 1);
         group.holds_calls = true;
         group.alter_offsets({"jobs"});
+
         for (const auto later :
              {group.alter_offsets({"jobs"}), group.delete_offsets({"jobs"}), group.delete_group()})
             QCOMPARE(group.error_of(later), ErrorCode::coordinator_load_in_progress);
+
         group.release();
         QCOMPARE(group.error_of(group.delete_group()), ErrorCode::none);
     }

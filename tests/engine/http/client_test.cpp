@@ -37,19 +37,23 @@ QString fetch_over_tls(const net::TlsFiles& server, const std::string& ca_file) 
                                                                SSL_CTX_free);
     SSL_CTX_use_certificate_chain_file(context.get(), server.certificates.c_str());
     SSL_CTX_use_PrivateKey_file(context.get(), server.key.c_str(), SSL_FILETYPE_PEM);
+
     std::unique_ptr<BIO, void (*)(BIO*)> acceptor(BIO_new_accept("127.0.0.1:0"), BIO_free_all);
     BIO_set_accept_bios(acceptor.get(), BIO_new_ssl(context.get(), 0));
     BIO_do_accept(acceptor.get()); // The first call binds the port.
     const std::string url = std::string("https://127.0.0.1:") + BIO_get_accept_port(acceptor.get());
+
     const std::jthread serving([&] {
         sigset_t all;
         sigfillset(&all);
         pthread_sigmask(SIG_BLOCK, &all, nullptr); // OpenSSL's writes can raise SIGPIPE.
+
         char request[1024];
         if (BIO_do_accept(acceptor.get()) > 0 && BIO_read(acceptor.get(), request, sizeof request) > 0)
             BIO_puts(acceptor.get(), "HTTP/1.1 200 OK\r\nContent-Length: 6\r\n\r\nsecure");
         acceptor.reset(); // This writes the TLS close_notify.
     });
+
     return outcome_of(http::fetch({.url = url, .ca_file = ca_file}));
 }
 
@@ -65,6 +69,7 @@ private slots:
                     net::identify_peer(request.local, request.remote) == net::PeerKind::owner;
                 respond(http::Response{.body = is_owner ? "owner" : "other"});
             }));
+
         QCOMPARE(outcome_of(http::fetch({.url = server.url("/who")})), "200 other");
         using enum http::Authority;
         for (const auto authority : {owner_to_helper, proxy, owner_to_helper, owner, proxy, owner}) {
@@ -81,13 +86,16 @@ private slots:
                 text += ' ' + std::string(http::header_value(request.headers, name));
             respond(http::Response{409, "", text + request.body, {{"X-Id", "7"}}});
         };
+
         TestServer server(http::Router().add("PUT", "/a", describe));
+
         const FetchResult result = http::fetch({.method = "PUT",
                                                 .url = "http://u:p%77@" + server.endpoint.text() + "/a?b",
                                                 .headers = {{"Content-Type", "a/b"}},
                                                 .body = "body"});
         QCOMPARE(outcome_of(result), "409 /a?b Basic dTpwdw== a/b body");
         QCOMPARE(http::header_value(result->headers, "x-id"), "7");
+
         QCOMPARE(outcome_of(http::fetch({.method = "HEAD", .url = server.url("/hello")})), "200 ");
     }
     void other_protocols_and_line_breaks_are_rejected() {
@@ -106,6 +114,7 @@ private slots:
              {std::pair("/moved", "/hello"), {"/loop", "/loop"}, {"/file", "file:///etc/passwd"}})
             router.add("GET", path, responding({302, "", "", {{"Location", location}}}));
         TestServer server(router);
+
         QCOMPARE(outcome_of(http::fetch({.url = server.url("/moved")})), "302 ");
         QCOMPARE(outcome_of(http::fetch({.url = server.url("/moved"), .max_redirects = 1})), "200 hello");
         QVERIFY(!http::fetch({.url = server.url("/loop"), .max_redirects = 3}));
@@ -116,6 +125,7 @@ private slots:
         qputenv("http_proxy", proxy.url("").c_str());
         qunsetenv("no_proxy");
         qunsetenv("NO_PROXY");
+
         const QString direct = outcome_of(http::fetch({.url = server.url("/other")}));
         qunsetenv("http_proxy");
         VERIFY_STARTS_WITH(direct, "404 ");
@@ -129,9 +139,11 @@ private slots:
                 .add("GET", "/body", responding({.stream = endless}))
                 .add("GET", "/headers",
                      responding({.headers = http::Headers(100, {"A", std::string(1000, 'a')})})));
+
         for (const char* path : {"/body", "/headers"})
             VERIFY_CONTAINS(outcome_of(http::fetch({.url = server.url(path)})), "size limit");
         QCOMPARE(outcome_of(http::fetch({.url = server.url("/body"), .discard_body = true})), "200 ");
+
         QVERIFY(http::fetch({.url = server.url("/hello"), .max_response_bytes = 5}));
         QVERIFY(!http::fetch({.url = server.url("/hello"), .max_response_bytes = 4}));
     }
@@ -153,10 +165,12 @@ private slots:
         Awaited<bool> started, disconnected;
         Awaited<QString> outcome;
         TestServer server(hanging_router(started, disconnected));
+
         std::jthread fetching([&](const std::stop_token& stop) {
             outcome.set(outcome_of(http::fetch({.url = server.url("/hang"), .timeout = 1h}, stop)));
         });
         started.get();
+
         fetching.request_stop();
         VERIFY_CONTAINS(outcome.get(), "cancelled");
     }
@@ -165,6 +179,7 @@ private slots:
         Awaited<QString> outcome;
         TestServer server(hanging_router(started, disconnected));
         http::Client client(server.loop);
+
         bool called = false;
         http::Client::TransferId hanging = 0;
         server.loop.run([&] {
@@ -172,6 +187,7 @@ private slots:
                                   [&](const FetchResult&) { called = true; });
         });
         started.get();
+
         server.loop.run([&] {
             client.send({.url = server.url("/hello")}, [&](const FetchResult& result) {
                 client.cancel(hanging);
@@ -180,6 +196,7 @@ private slots:
         });
         QCOMPARE(outcome.get(), "200 hello");
         QVERIFY(disconnected.get());
+
         server.loop.stop();
         QVERIFY(!called);
     }
@@ -191,6 +208,7 @@ private slots:
         const auto port = [&](bool keep) {
             return http::fetch({.url = server.url("/port"), .keep_connection = keep}).value().body;
         };
+
         const std::string kept = port(true);
         QCOMPARE(port(true), kept);
         QCOMPARE_NE(port(false), kept);
@@ -200,6 +218,7 @@ private slots:
         Awaited<int> status;
         TestServer server(hanging_router(started, disconnected));
         http::Client client(server.loop);
+
         server.loop.run([&] {
             client.send_streamed({.url = server.url("/hang"), .timeout = 1h}, {},
                                  [&](const base::Result<http::Response>& response) {
@@ -208,18 +227,21 @@ private slots:
         });
         QCOMPARE(status.get(), 200);
         QVERIFY(disconnected.get());
+
         server.loop.stop();
     }
     void destroying_the_client_cancels_its_transfers() {
         Awaited<bool> started, disconnected;
         TestServer server(hanging_router(started, disconnected));
         auto client = std::make_unique<http::Client>(server.loop);
+
         bool called = false;
         server.loop.run([&] {
             client->send({.url = server.url("/hang"), .timeout = 1h},
                          [&](const FetchResult&) { called = true; });
         });
         started.get();
+
         server.loop.run([&] { client.reset(); });
         QVERIFY(disconnected.get());
         server.loop.stop();

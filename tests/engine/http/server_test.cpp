@@ -39,15 +39,19 @@ private slots:
         http::Router router;
         router.add("PUT", "/subjects/{name}/versions/{version}", responding({}));
         router.add("GET", "/subjects/{name}/versions/{version}", responding({}));
+
         const auto match = router.match("PUT", "/subjects/a%2Fb%zz%4/versions/%31");
         QVERIFY(match.handler);
         QCOMPARE(match.path_parameters.at("name"), "a/b%zz%4");
         QCOMPARE(match.path_parameters.at("version"), "1");
+
         for (const char* path : {"/subjects//versions/1", "/subjects/a/versions/1/", "/subjects/a", "", "*"})
             QCOMPARE(router.match("PUT", path).error.status, 404);
+
         const http::Response refused = router.match("POST", "/subjects/a/versions/1").error;
         QCOMPARE(refused.status, 405);
         QCOMPARE(refused.headers, (http::Headers{{"Allow", "GET, HEAD, PUT"}}));
+
         QVERIFY(router.otherwise(responding({})).match("POST", "/other").handler);
     }
     void pipelined_requests_share_a_connection_until_it_is_closed() {
@@ -57,6 +61,7 @@ private slots:
                     "POST /echo HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n1\r\nb\r\n0\r\n\r\n"
                     "POST /echo HTTP/1.1\r\nContent-Length: 1\r\nConnection: close\r\n\r\nc" +
                         get_hello);
+
         const QByteArray hello = "HTTP/1.1 200 OK\r\nContent-Type: text/plain\r\nContent-Length: 5\r\n\r\n";
         QCOMPARE(client.read_until_closed(),
                  hello + "hello" + hello +
@@ -78,9 +83,11 @@ private slots:
     void hostile_requests_get_one_error_and_are_disconnected_data() {
         QTest::addColumn<QByteArray>("request");
         QTest::addColumn<int>("status");
+
         const auto row = [](const char* name, const QByteArray& request, int status) {
             QTest::newRow(name) << request << status;
         };
+
         const QByteArray post = "POST /echo HTTP/1.1\r\n", chunked = post + "Transfer-Encoding: chunked\r\n";
         row("garbage", "\1\2\r\n\r\n", 400);
         row("negative_length", post + "Content-Length: -1\r\n\r\n", 400);
@@ -90,9 +97,11 @@ private slots:
         row("bad_chunk_size", chunked + "\r\nz\r\n", 400);
         row("endless_chunk_extension", chunked + "\r\n1;" + QByteArray(100'000, 'a'), 400);
         row("endless_trailer", chunked + "\r\n0\r\nA: " + QByteArray(100'000, 'a'), 400);
+
         row("two_hosts", post + "Host: localhost\r\nHost: localhost\r\n\r\n", 400);
         row("dns_rebinding", post + "Host: evil.example\r\n\r\n", 403);
         row("request_in_unread_body", "POST /missing HTTP/1.1\r\nContent-Length: 23\r\n\r\n", 404);
+
         row("large_length", post + "Content-Length: 999999999999\r\nExpect: 100-continue\r\n\r\n", 413);
         row("large_chunk", chunked + "\r\nffffff\r\n" + QByteArray(101, 'a'), 413);
         row("unknown_expectation", post + "Expect: more\r\n\r\n", 417);
@@ -137,11 +146,14 @@ private slots:
         TestServer server(deferred_router(responder));
         const Socket client(server, "GET /later HTTP/1.1\r\n\r\n");
         const http::Responder respond = responder.get();
+
         server.loop.run([&] { respond(http::Response{.body = "first"}); });
         VERIFY_ENDS_WITH(client.read_until("first"), "first");
+
         responder = {};
         client.send("GET /later HTTP/1.1\r\n\r\n");
         const http::Responder respond_again = responder.get();
+
         server.loop.run([&] {
             respond(http::Response{.body = "stale."});
             respond_again(http::Response{.body = "second."});
@@ -152,8 +164,10 @@ private slots:
         Awaited<http::Responder> responder;
         const TestServer idle({}, {.idle_timeout = 50ms}), slow({}, {.client_timeout = 100ms}),
             silent(deferred_router(responder), {.handler_timeout = 50ms});
+
         QCOMPARE(Socket(idle).read_until_closed(), "");
         QCOMPARE(Socket(silent, "GET /later HTTP/1.1\r\n\r\n").read_until_closed(), "");
+
         // One byte every 10 ms must not extend the timeout.
         const Socket client(slow, "GET /");
         int bytes = 0;
@@ -165,13 +179,16 @@ private slots:
         TestServer server(deferred_router(responder), {.max_connections = 2});
         const Socket busy(server, "GET /later HTTP/1.1\r\n\r\n");
         const http::Responder respond = responder.get();
+
         const Socket idle(server, "GET /hel"), second(server, get_hello);
         QCOMPARE(idle.read_until_closed(), "");
         VERIFY_ENDS_WITH(second.read_until("hello"), "hello");
+
         responder = {};
         second.send("GET /later HTTP/1.1\r\n\r\n");
         responder.get();
         QCOMPARE(Socket(server, get_hello).read_until_closed(), "");
+
         server.loop.run([&] { respond(http::Response{.body = "done"}); });
         VERIFY_ENDS_WITH(busy.read_until("done"), "done");
     }
@@ -194,6 +211,7 @@ private slots:
         TestServer server(deferred_router(responder));
         const Socket client(server, "GET /later HTTP/1.1\r\n\r\n");
         const http::Responder respond = responder.get();
+
         server.loop.run([&] {
             server.server.reset();
             respond(http::Response{});
@@ -205,12 +223,15 @@ private slots:
         const auto pipe = [](http::Request request, const http::Responder& respond) {
             respond(http::Response{.stream = request.stream});
         };
+
         TestServer server(http::Router().add("POST", "/pipe", pipe, http::BodyMode::streamed));
         const Socket client(server,
                             "POST /pipe HTTP/1.1\r\nContent-Length: 6\r\nExpect: 100-continue\r\n\r\n");
         QCOMPARE(client.read_until("\r\n\r\n"), "HTTP/1.1 100 Continue\r\n\r\n");
+
         client.send("one");
         VERIFY_CONTAINS(client.read_until("3\r\none\r\n"), "Transfer-Encoding: chunked");
+
         client.send("two");
         QCOMPARE(client.read_until_closed(), "3\r\ntwo\r\n0\r\n\r\n");
     }
@@ -219,11 +240,13 @@ private slots:
         TestServer server(upload_router(awaited));
         const Socket client(server, "POST /upload HTTP/1.1\r\nContent-Length: 1000000000\r\n\r\n");
         const http::BodyStream stream = awaited.get();
+
         const std::string block(1 << 16, 'a');
         std::size_t sent = 0, received = 0;
         for (pollfd writable{client.fd(), POLLOUT, 0}; sent < 100'000'000 && ::poll(&writable, 1, 200) == 1;)
             sent += client.send_some(block);
         QCOMPARE_LT(sent, 100'000'000);
+
         client.shutdown_write_side();
         // Everything that was sent arrives, and then an error because the body is incomplete.
         for (auto chunk = next_chunk(server, stream); chunk; chunk = next_chunk(server, stream)) {
@@ -238,22 +261,26 @@ private slots:
         VERIFY_STARTS_WITH(
             Socket(server, "POST /upload HTTP/1.1\r\nContent-Length: 5\r\n\r\n").read_until_closed(),
             "HTTP/1.1 413");
+
         const Socket client(server,
                             "POST /upload HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n4\r\nabcd\r\n");
         const http::BodyStream stream = awaited.get();
         QCOMPARE(next_chunk(server, stream).value(), "abcd");
+
         client.send("1\r\ne\r\n");
         QVERIFY(!next_chunk(server, stream));
     }
     void a_response_stream_waits_for_a_client_that_does_not_read_and_is_then_dropped() {
         std::atomic<int> chunks = 0;
         Awaited<bool> dropped;
+
         const auto endless = [&](const http::Request&, const http::Responder& respond) {
             const std::shared_ptr<void> on_drop(nullptr, [&](void*) { dropped.set(true); });
             respond(http::Response{.stream = [&chunks, on_drop](const http::ChunkCallback& callback) {
                 callback(std::string(++chunks < 1000 ? 1 << 17 : 0, 'a'));
             }});
         };
+
         TestServer server(http::Router().add("GET", "/", endless), {.client_timeout = 200ms});
         const Socket client(server, "GET / HTTP/1.1\r\n\r\n");
         QVERIFY(dropped.get());
@@ -274,12 +301,14 @@ private slots:
         const auto large = [](const http::Request&, const http::Responder& respond) {
             respond(http::Response{.body = std::string(size, 'a')});
         };
+
         TestServer first(http::Router().add("GET", "/", large)),
             second(http::Router().add("GET", "/", large));
         std::list<Socket> clients;
         for (const TestServer* server : {&first, &second, &second, &second, &second})
             clients.emplace_back(*server, "GET / HTTP/1.0\r\n\r\n").read_until("\r\n\r\n");
         VERIFY_ENDS_WITH(Socket(first, get_hello).read_until("hello"), "hello");
+
         std::string body(size, ' ');
         QCOMPARE_LT(::recv(clients.front().fd(), body.data(), size, MSG_WAITALL), std::ssize(body));
         QCOMPARE(::recv(clients.back().fd(), body.data(), size, MSG_WAITALL), std::ssize(body));
@@ -291,9 +320,11 @@ private slots:
                 "POST /echo HTTP/1.1\r\nContent-Length: " + std::to_string(size) + "\r\n\r\n";
             return Socket(server, header + std::string(size, 'a')).read_until("\r\n").mid(9, 3);
         };
+
         auto held = http::reserve_for_handler(http::buffer_budget_bytes / 2);
         QCOMPARE(status(http::min_budgeted_bytes), "503");
         QCOMPARE(status(100), "200");
+
         held.reset();
         QCOMPARE(status(http::min_budgeted_bytes), "200");
     }

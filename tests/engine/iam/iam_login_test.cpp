@@ -35,6 +35,7 @@ std::string oauth_payload(std::string_view signature) {
         "&User-Agent=signer%2F1.0",
         signature)));
     std::erase(token, '=');
+
     return fmt::format("n,,\1auth=Bearer {}\1\1", token);
 }
 
@@ -44,6 +45,7 @@ security::SaslResponse log_in(std::string_view mechanism, const std::string& mes
     base::make_at(document, "users.alice.keys.AKIDEXAMPLE") = example_secret;
     base::make_at(document, "users.alice.policies.own") =
         fmt::format(R"({{"Statement": {{"Effect": "Allow", "Action": "{}", "Resource": "*"}}}})", allowed);
+
     auto access = std::make_shared<iam::ClusterAccess>();
     access->directory = *iam::IdentityStore::from_json(document);
     return iam::sasl_server(mechanism, {access, {std::string(broker_name)}, "127.0.0.1", "id"})
@@ -82,8 +84,10 @@ private slots:
                          {"X-Amz-Credential", "AKIDEXAMPLE/20240102/us-east-1/kafka-cluster/aws4_request"},
                          {"X-Amz-Algorithm", "AWS4-HMAC-SHA256"},
                          {"Action", "kafka-cluster:Connect"}};
+
         QCOMPARE(iam::compute_signature(request, example_secret),
                  "b1dfc5200e49b0dba41d27aa4112cbd08898f9dc9cf2dca63bd7c29f855056b0");
+
         request.headers = {{"host", "kafka.us-east-1.amazonaws.com"}};
         QCOMPARE(iam::compute_signature(request, example_secret),
                  "722995f9884ce75e84f2ab1c79e9f9973e0c5a56dd66a2218695c664f4688ed7");
@@ -106,6 +110,7 @@ private slots:
                                   "secret"));
         QVERIFY(is_denied_because(log_in(iam::msk_iam, java_payload(java_signature, "elsewhere"), signed_at),
                                   "another host"));
+
         for (const base::TimestampMs skew : {-301'000, 901'000}) {
             QVERIFY(is_denied_because(log_in(iam::msk_iam, java_payload(java_signature), signed_at + skew),
                                       "the broker's time is"));
@@ -136,12 +141,14 @@ private slots:
     void each_field_of_a_login_is_checked_even_without_a_secret() {
         auto access = std::make_shared<iam::ClusterAccess>();
         access->arn = "arn:aws:kafka:us-east-1:000000000000:cluster/demo/1";
+
         const auto log_in_with = [&](std::string_view field, std::string_view replacement) {
             std::string message = java_payload("any");
             message.replace(message.find(field), field.size(), replacement);
             return iam::sasl_server(iam::msk_iam, {access, {std::string(broker_name)}, "", "id", true})
                 ->respond(base::as_bytes(message), signed_at);
         };
+
         for (const auto& [field, wrong] : {std::pair("aws4_request", "aws5_request"),
                                            {"aws4_request", "aws4_request/x"},
                                            {"AKIDEXAMPLE", ""},
@@ -153,12 +160,15 @@ private slots:
                                            {"900", "0"},
                                            {"900", "901"}})
             QVERIFY2(is_denied_because(log_in_with(field, wrong), "not a signed"), field);
+
         QVERIFY(is_denied_because(log_in_with("2020_10_22", "1"), "signer"));
         QVERIFY(is_denied_because(log_in_with("/us-east-1/", "/eu-west-1/"), "eu-west-1"));
         QVERIFY(is_denied_because(log_in_with("AKID", "ASIA"), "is unknown"));
         QVERIFY(log_in_with("900", "1").login);
+
         access->arn = iam::ClusterAccess().arn; // A cluster outside the AWS API has no region.
         QVERIFY(log_in_with("/us-east-1/", "/eu-west-1/").login);
+
         access->policy = iam::Policy{{{"Closed", false, {"*"}, {"*"}}}};
         QVERIFY(is_denied_because(log_in_with("", ""), "cluster policy: Closed"));
     }

@@ -22,6 +22,7 @@ base::Result<IdentityStore> account_with(const std::string& bob,
                             {"s3", policy_text("'Effect':'Allow','Action':'s3:*','Resource':'*'")},
                             {"damaged", 1}};
     base::make_at(document, "roles.app.trust") = policy_text(trust);
+
     return IdentityStore::from_json(document);
 }
 
@@ -44,6 +45,7 @@ private slots:
             QVERIFY2(decision.allowed == allowed && decision.denied == denied, bob);
             QCOMPARE(decision.deciding_statement, statement);
         }
+
         QVERIFY(!account_with("'policies':{'own':'{}'}"));
         QVERIFY(!account_with("", allow_all));
     }
@@ -60,6 +62,7 @@ private slots:
         QVERIFY(!store.find_principal("OFF", "", 0));
         QVERIFY(!store.find_principal("OLD", "", 0));
         QVERIFY(!store.find_principal("ON", "token", 0));
+
         store.any_credentials = false; // Without a session key, anyone could sign a token.
         QVERIFY(
             !store.find_principal("ASIA1", store.issue_session_credentials(bob_arn, "ASIA1", 9).token, 0));
@@ -67,6 +70,7 @@ private slots:
     void assuming_a_role_requires_its_trust() {
         const std::string role = iam::role_arn("app"),
                           allow = "'Effect':'Allow','Action':'sts:AssumeRole','Principal':";
+
         for (const auto& [bob, trust, user_may, service_may] :
              {std::tuple("", allow + "'*'", true, true),
               {"'attached':'none'", allow + "'*'", false, true},
@@ -83,6 +87,7 @@ private slots:
             QVERIFY2(store.trusts_service({"kafka.amazonaws.com", "sts:AssumeRole", role}) == service_may,
                      trust.c_str());
         }
+
         QVERIFY(!IdentityStore().may_assume({.resource = role}));
         QVERIFY(!IdentityStore().trusts_service({.resource = role}));
     }
@@ -105,6 +110,7 @@ private slots:
             QCOMPARE(iam::ClusterAccess{.serverless = true}.decide(root, action, "a", 0).allowed,
                      action.on_serverless);
         }
+
         QCOMPARE(iam::resource_arn("*", wire::ResourceType::topic, "orders"), "*");
         const std::string cluster = iam::ClusterAccess().arn;
         QCOMPARE(iam::resource_arn(cluster, wire::ResourceType::cluster, "kafka-cluster"), cluster);

@@ -60,6 +60,7 @@ private slots:
                                              {"NumericGreaterThan", "1"},
                                              {"NumericGreaterThanEquals", "01"}}) {
             std::string matching;
+
             for (const char* number : {"-1", "0", "1"}) {
                 if (condition_holds(name, number, "0")) matching += number;
                 QVERIFY2(!condition_holds(name, number, "0x") && !condition_holds(name, "0x", number), name);
@@ -72,6 +73,7 @@ private slots:
         const iam::RequestContext full{bob_arn, "",    "",   "10.0.0.1", 2000,   "eu",
                                        "id",    &tags, true, "kafka",    "arn:s"},
             bare{session_arn};
+
         for (const auto& [key, in_full, in_bare] :
              {std::tuple("aws:username", "bob", "none"),
               {"aws:PrincipalArn", bob_arn.c_str(), "arn:aws:iam::000000000000:role/app"},
@@ -91,6 +93,7 @@ private slots:
             QCOMPARE(bare.value_of(key).value_or("none"), in_bare);
             QVERIFY2(iam::RequestContext::is_known_key(key), key);
         }
+
         QVERIFY(!full.value_of("ec2:ResourceTag/env"));
     }
     void condition_values_may_be_lists_numbers_and_booleans() {
@@ -108,6 +111,7 @@ private slots:
             QVERIFY2(!parse_policy("'Effect':'Allow'," + rest), rest.c_str());
         QVERIFY(!parse_policy(allow_all + "},7,{" + allow_all));
         QVERIFY(!parse_policy(allow_all + "}],'Statements':[{"));
+
         std::string longest = policy_text(allow_all);
         longest.resize(20480, ' ');
         QVERIFY(iam::Policy::parse(longest, {}));
@@ -125,6 +129,7 @@ private slots:
               {"'*'},{'Effect':'Allow','Action':'*','Principal':{'AWS':'000000000000'}", true, true}}) {
             const auto policy =
                 parse_policy(allow_all + ",'Principal':" + principal, iam::Policy::Kind::trust);
+
             const auto result = policy.value().evaluate({session_arn});
             QVERIFY2(bool(result.statement) == applies && result.names_caller == names_caller, principal);
         }
@@ -138,6 +143,7 @@ private slots:
               {"'Deny','Resource':'arn:b:x'", false, false},
               {"'Deny','NotResource':'arn:a:x'", true, true}}) {
             const auto policy = parse_policy(std::string("'NotAction':'s3:*','Effect':") + members).value();
+
             QVERIFY2(bool(policy.evaluate({.resource = "arn:a:<unknown>"}).statement) == to_unknown, members);
             QVERIFY2(bool(policy.evaluate({.resource = "arn:a:orders-eu"}).statement) == to_known, members);
             QVERIFY(!policy.evaluate({.action = "s3:GetObject", .resource = "arn:a:x"}).statement);

@@ -57,6 +57,7 @@ private slots:
     void an_explicit_deny_wins_in_any_statement_order() {
         const std::string allow = statement_of("Allow", "KAFKA-cluster:*Data", demo_topics + "*"),
                           deny = statement_of("Deny", "*", demo_topics + "secret-?");
+
         for (const auto& statements : {std::vector{allow, deny}, std::vector{deny, allow}}) {
             const auto access = access_with_policy(policy_of(statements));
             QVERIFY(authorize_write(access, "orders").allowed);
@@ -90,13 +91,16 @@ private slots:
         const iam::IdentityStore identities =
             access_with_policy(policy_of({statement_of("Allow", "*", "*")})).directory;
         const iam::Credentials credentials = identities.issue_session_credentials(alice_arn, "ASIA1", 1000);
+
         const auto principal = identities.find_principal("ASIA1", credentials.token, 999);
         QVERIFY(principal);
         QCOMPARE(principal->arn, alice_arn);
         QCOMPARE(principal->secret, credentials.secret);
+
         QCOMPARE(identities.find_principal("ASIA1", credentials.token, 1000).error(),
                  iam::IdentityStore::AuthError::expired_token);
         QVERIFY(!identities.find_principal("ASIA2", credentials.token, 999));
+
         iam::IdentityStore open = identities;
         open.any_credentials = true;
         QVERIFY(open.find_principal("AKIA1", "", 999));
@@ -123,12 +127,14 @@ private slots:
         QVERIFY(has_lint_warning(policy_of({statement_of("Allow", "kafka:*", "*")}), "is the control plane"));
         QVERIFY(has_lint_warning(policy_of({statement_of("Allow", "kafka-cluster:WriteData", demo_arn)}),
                                  "applies to a topic"));
+
         for (const std::string topics : {"orders*", "*"}) {
             const std::string arn = iam::resource_arn(demo_arn, wire::ResourceType::topic, topics);
             QCOMPARE(has_lint_warning(policy_of({statement_of("Allow", "kafka-cluster:WriteData", arn)}),
                                       "Idempotent"),
                      topics != "*");
         }
+
         QVERIFY(
             has_lint_warning(policy_of({statement_of("Allow", "kafka-cluster:Write", "*")}), "no action"));
         for (const auto use : {iam::PolicyTemplateKind::producer, iam::PolicyTemplateKind::consumer,

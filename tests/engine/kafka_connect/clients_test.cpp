@@ -56,10 +56,12 @@ private slots:
              {"GET /connector-plugins/C/config", {{200, "[{'name':'pin','type':'PASSWORD'}]"}}},
              {"PUT /connectors/a/config", {{400, "{'message':'Invalid value 1234'}"}}}});
         auto client = rest_client(worker.url());
+
         const auto error =
             client.put({{"a"}, {{"connector.class", "C"}, {"pin", "********"}}, true}, {}).error();
         QCOMPARE(error.code, ErrorCode::invalid_config);
         QCOMPARE(error.detail, "Invalid value ********");
+
         QVERIFY(!client.put({{"a"}, {{"other", "********"}}, true}, {}));
         QCOMPARE(worker.writes(),
                  "PUT /connectors/a/config {'connector.class':'C','name':'a','pin':'1234'};");
@@ -70,6 +72,7 @@ private slots:
                                {"PUT /connectors/a/stop", {{204, ""}}},
                                {"PUT /connectors/a/pause", {{202, ""}}}});
         auto client = rest_client(worker.url());
+
         QCOMPARE(client.alter_offsets({{"a"}, {{"{}", "7"}}}, {}).error().code, ErrorCode::invalid_request);
         QCOMPARE(client.alter_offsets({{"a"}, {{"{}", "null"}}}, {}).error().code,
                  ErrorCode::unsupported_version);
@@ -97,11 +100,14 @@ private slots:
             {"kafkaconnect", "eu-west-1", aws.url()},
             [](const auto&) { return aws_sdk::Credentials{"a", "b"}; },
             "b-1-public.shop.x.c2.kafka.eu-west-1.amazonaws.com:9198");
+
         const auto reports = client.list({}).value();
         QCOMPARE(reports.size(), 1U);
         QCOMPARE(reports[0].instance.trace, "Why");
+
         QCOMPARE(client.control({{"b"}, Action::remove}, {}).error().code, ErrorCode::resource_not_found);
         QCOMPARE(client.put({{"new"}}, {}).error().code, ErrorCode::unsupported_version);
+
         QVERIFY(client.put({{"a"}, {{"password", "********"}}, true}, {}));
         QCOMPARE(aws.writes(),
                  "PUT /v1/connectors/arn%3Aa?currentVersion=V1 {'connectorConfiguration':{'password':'p'}};");

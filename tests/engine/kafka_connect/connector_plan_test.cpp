@@ -31,6 +31,7 @@ private slots:
         api::ConnectorSpec& spec = desired_.connectors->front();
         spec.config.erase("tasks.max");
         QCOMPARE(api::plan_connectors(current_, desired_, false).at(0).action, Action::impossible);
+
         spec.secrets["database.password"] = "hunter2";
         const auto update = api::plan_connectors(current_, desired_, false).at(0);
         QCOMPARE(update.action, Action::update);

@@ -50,6 +50,7 @@ private slots:
              {"key.converter", "io.confluent.connect.avro.AvroConverter"}});
         const std::string wrapper =
             "ConnectException: Tolerance exceeded in error handler\n\tat a.B\nCaused by: ";
+
         for (const KnownFailure& known : known_failures) {
             const auto failure = kafka_connect::diagnose(wrapper + known.root, config, Deployment::local);
             QCOMPARE(failure.config_key, known.config_key);
@@ -81,6 +82,7 @@ private slots:
             QVERIFY(base::is_secret(key, "x${env:A}"));
             QVERIFY(!base::is_secret(key, "${file:/a/db-password:password}"));
         }
+
         for (const char* key : {"key.converter", "oauth2.token.url", "s3.credentials.provider.class"})
             QVERIFY2(!base::is_secret(key, "x"), key);
         for (const char* value :
@@ -90,6 +92,7 @@ private slots:
             QVERIFY2(base::is_secret("a", value), value);
             QVERIFY2(base::mask_secrets(value).find("@ss") == std::string::npos, value);
         }
+
         for (const char* value :
              {"mongodb://${env:U}:${env:P}@h", "http://h:80/a@b", "IAMLoginModule required;",
               "Module required password=\"${env:P}\";", "(using password: YES)"})

@@ -52,12 +52,16 @@ private slots:
     void a_dead_worker_overrides_the_reported_state() {
         WatchedConnector it;
         QCOMPARE(it.now().health, Health::running);
+
         it.worker().state = api::WorkerStatus::State::starting;
         QCOMPARE(it.now().health, Health::starting);
+
         it.worker().problem = "Out of memory.";
         QCOMPARE(it.now().failure.value().cause, "Out of memory.");
+
         it.worker().state = api::WorkerStatus::State::running;
         VERIFY_ENDS_WITH(it.now().notices.at(0), "Out of memory.");
+
         it.seen.group->workers.clear();
         QCOMPARE(it.now().tasks.at(0).health, Health::worker_down);
     }
@@ -73,11 +77,13 @@ private slots:
     void lag_without_progress_is_a_stall() {
         WatchedConnector it;
         QCOMPARE(it.after(1000).health, Health::running);
+
         it.partition.high_watermark = 50;
         it.committed = 10;
         QCOMPARE(it.after(80).health, Health::running);
         QCOMPARE(it.after(20).health, Health::stalled);
         QCOMPARE(it.now().lag.value(), 40);
+
         ++it.counters().records;
         QCOMPARE(it.now().health, Health::running);
     }
@@ -90,6 +96,7 @@ private slots:
         buffer.counters().active_records = 50;
         file.report.config["flush.size"] = "100";
         paused.report.instance.state = "PAUSED";
+
         for (WatchedConnector* it : {&marker, &buffer, &file, &paused}) QVERIFY(!it->after(1000).failure);
         VERIFY_STARTS_WITH(marker.now().notices.at(0), "The topic typo does not exist");
     }

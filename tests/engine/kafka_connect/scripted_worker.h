@@ -35,11 +35,13 @@ private:
         const std::lock_guard lock(mutex_);
         const std::string line = request.method + ' ' + request.target;
         if (request.method != "GET") writes_ += line + ' ' + request.body + ';';
+
         auto& responses = script_[line];
         if (responses.empty())
             responses.emplace_back(404, "{'error_code':404,'message':'HTTP 404 Not Found'}");
         auto [status, body] = responses.front();
         if (responses.size() > 1) responses.pop_front();
+
         std::ranges::replace(body, '\'', '"');
         if (status != 0) respond(http::Response{.status = status, .body = body});
     }

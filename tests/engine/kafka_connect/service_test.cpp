@@ -80,16 +80,19 @@ private slots:
                                {"DELETE /connectors/a", {{204, ""}}}});
         ConnectorSession session;
         session.add_group("", worker);
+
         const api::ValidateConnector validate{{"a"}, {{"connector.class", "C"}}};
         const auto validation = session.send(validate);
         for (int i = 0; i < 8; ++i) session.send(validate);
         QCOMPARE(session.list().size(), 1U);
+
         session.add_group("hanging", hanging);
         session.send(api::ListConnectors{});
         session.loop.run([&] { session.clock.advance(std::chrono::seconds(4)); });
         QCOMPARE(session.list().size(), 1U);
         VERIFY_HOLDS(session.send(api::ControlConnector{{"a"}, api::ControlConnector::Action::remove})->get(),
                      api::Done);
+
         session.loop.run([&] { session.groups = {}; });
         QCOMPARE(validation->get().get<api::Failed>().code, kafka::ErrorCode::operation_not_attempted);
     }
@@ -100,9 +103,12 @@ private slots:
             {{"PUT /connectors/a/pause", {{409, ""}, {202, ""}}}, {"PUT /connectors/a/resume", {{202, ""}}}});
         ConnectorSession session;
         session.add_group("msk", worker, WorkerState::starting);
+
         VERIFY_HOLDS(session.send(api::ControlConnector{{"a", "msk"}, pause})->get(), api::Failed);
+
         session.send(api::ControlConnector{{"a", "msk"}, pause, {}, true});
         const auto resumed = session.send(api::ControlConnector{{"a", "msk"}, resume, {}, true});
+
         session.loop.run([&] { session.groups.groups[0].workers[0].state = WorkerState::running; });
         VERIFY_HOLDS(resumed->get(), api::Done);
         QCOMPARE(worker.writes(),

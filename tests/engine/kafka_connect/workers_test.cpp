@@ -24,6 +24,7 @@ private slots:
     void every_client_of_a_worker_gets_the_iam_settings() {
         WorkerConfig config;
         config.access = {"127.10.1.1:9098", "CA", {}, true};
+
         auto properties = worker_properties(config, {"127.10.1.201", 8083}, "/w");
         for (const std::string prefix : {"", "producer.", "consumer.", "admin."}) {
             QCOMPARE(properties[prefix + "security.protocol"], "SASL_SSL");
@@ -31,6 +32,7 @@ private slots:
             QCOMPARE(properties[prefix + "ssl.truststore.location"], "/w/truststore.pem");
             VERIFY_NOT_CONTAINS(properties, prefix + "ssl.keystore.location");
         }
+
         QCOMPARE(properties["config.storage.topic"], base::connect_config_topic);
     }
 
@@ -66,6 +68,7 @@ private slots:
             faults[i].kind = api::FaultKind::power_lost;
             faults[i++].node = api::NodeRef{api::NodeKind::broker, broker};
         }
+
         const auto zones = worker_zones(*api::preset("ha6"), 12, faults);
         QVERIFY(zones[0].down);
         QVERIFY(!zones[1].down);
@@ -87,15 +90,18 @@ private slots:
         VERIFY_EMPTY(reader.read(
             Lines{"@ERROR\t[a|b|task-0|offsets] \tLogin with hunter2 at mysql://u:opensesame@db"}));
         reader.read(Lines(10'000, "\tat Some.frame(Some.java:1)"));
+
         const auto events = reader.read(Lines{"Caused by: the root", "@INFO\t\tNext"});
         QCOMPARE(events.size(), 1U);
         QCOMPARE(events[0].connector, "a|b");
         QCOMPARE(events[0].level, "ERROR");
+
         const std::string& message = events[0].message;
         QCOMPARE_LT(message.size(), 30'000);
         VERIFY_ENDS_WITH(message, "the root");
         QVERIFY(!contains(message, "hunter2"));
         QVERIFY(!contains(message, "opensesame"));
+
         QCOMPARE(reader.read({}).at(0).message, "Next");
     }
 
@@ -123,11 +129,13 @@ private slots:
         for (int i = 0; i < 10; ++i)
             log.append("g", log_event("big", std::string(WorkerLog::max_group_bytes / 4, 'x')));
         for (const char* message : {"1", "2", "3"}) log.append("g", log_event("c", message));
+
         QCOMPARE(log.read({"g", "big", 0, 100}).size(), 3U);
         const auto newest = log.read({"g", "", -1, 2});
         QCOMPARE(newest.at(0).message, "2");
         QCOMPARE(log.read({"g", "c", 0, 1}).at(0).message, "1");
         QCOMPARE(log.read({"g", "c", newest[0].sequence, 9}).at(0).message, "3");
+
         for (std::size_t i = 0; i < WorkerLog::max_groups; ++i)
             log.append(std::to_string(i), log_event("", ""));
         VERIFY_EMPTY(log.read({"g", "", 0, 1}));
@@ -137,20 +145,24 @@ private slots:
         namespace fs = std::filesystem;
         const QTemporaryDir dir;
         const fs::path root = dir.path().toStdString();
+
         WorkerConfig config;
         config.java = root / "java";
         std::ofstream(config.java)
             << "#!/bin/sh\necho Terminating due to java.lang.OutOfMemoryError\nexit 3\n";
         fs::permissions(config.java, fs::perms::owner_all);
+
         WorkerLog log;
         {
             WorkerProcess worker(config, {"127.0.0.1", 1}, root / "workers/1", nullptr, log);
             QVERIFY(worker.start("-Xshare:auto"));
             QCOMPARE(fs::status(root / "workers/1/keystore.pem").permissions(), fs::perms(0600));
             QTRY_VERIFY_WITH_TIMEOUT(contains(worker.status().problem, "KAFKA_HEAP_OPTS"), 60'000);
+
             worker.stop(false);
             QTRY_VERIFY_WITH_TIMEOUT(worker.has_ended(), 60'000);
         }
+
         QCOMPARE(log.read({}).at(0).level, "ERROR");
         QVERIFY(!fs::exists(root / "workers"));
     }
@@ -162,8 +174,10 @@ private slots:
         workers[0].state = api::WorkerStatus::State::az_down;
         workers[0].problem = "AZ a is down";
         QCOMPARE(status.summary(true).state, api::ConnectRow::State::failed);
+
         workers.emplace_back();
         QCOMPARE(status.summary(true).state, api::ConnectRow::State::starting);
+
         workers[1].state = api::WorkerStatus::State::running;
         QCOMPARE(status.summary(true).state, api::ConnectRow::State::running);
         QCOMPARE(status.summary(true).problem, "AZ a is down");

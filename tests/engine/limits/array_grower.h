@@ -122,11 +122,13 @@ public:
                 array.start(1);
                 array.visit_new(defaults);
             }
+
             if (path_ == goal_.path)
                 grow(array);
             else
                 array.visit_at(0, *this);
         }
+
         path_ = outer;
     }
 
@@ -135,11 +137,13 @@ private:
         ElementCounter nested(version(), flexible());
         array.visit_at(0, nested);
         const std::size_t count = goal_.elements / (1 + nested.count);
+
         wire::Encoder encoder(version(), flexible());
         array.visit_at(0, encoder);
         std::string one, all;
         for (const base::Buffer& part : encoder.take()) one += base::as_text(part.bytes());
         for (std::size_t i = 0; i < count; ++i) all += one;
+
         wire::Decoder decoder(base::Buffer::copy_of(base::as_bytes(all)), version(), flexible());
         ElementNumberer numberer(version(), flexible());
         array.start(count);

@@ -93,10 +93,12 @@ private slots:
         boost::asio::ip::tcp::socket socket(fixture_->client_context());
         socket.connect(
             {boost::asio::ip::make_address(fixture_->endpoint(1).host), fixture_->endpoint(1).port});
+
         const auto frame = produce_frame(std::vector(200, zeros_batch(records::Codec::zstd, 20)));
         boost::asio::write(socket, boost::asio::buffer(frame));
         QTRY_VERIFY(
             fixture_->on_loop([&] { return fixture_->replica(1, "orders", 0)->log_end().value > 0; }));
+
         fixture_->kill(1);
         fixture_->start(1);
         QTRY_VERIFY(fixture_->ready());
@@ -108,10 +110,12 @@ private slots:
         base::store_be(batch.writable().data() + 23, std::int32_t{3}); // last offset delta
         base::store_be(batch.writable().data() + 57, std::int32_t{4}); // record count
         records::set_max_timestamp(batch.writable(), 1, false);        // Recomputes the CRC.
+
         const auto frame = produce_frame({batch});
         std::vector<base::Byte> frames;
         constexpr std::size_t count = 600;
         for (std::size_t i = 0; i < count; ++i) frames.insert(frames.end(), frame.begin(), frame.end());
+
         const RequestCost cost = fixture_->measure(frames, count);
         QCOMPARE(cost.responses.size(), count);
         QCOMPARE(cost.violation(), std::string());
@@ -122,12 +126,14 @@ private slots:
         fixture_->measure(produce_frame({zeros_batch(records::Codec::gzip, 100)}));
         constexpr std::int16_t version = 7;
         constexpr std::int64_t max_timestamp = -3;
+
         for (const auto& [timestamp, offset] :
              {std::pair<std::int64_t, std::int64_t>{1090, 90}, {max_timestamp, 99}}) {
             wire::ListOffsetsRequest request;
             request.replica_id = -1;
             request.topics.emplace_back().name = "orders";
             request.topics[0].partitions.emplace_back().timestamp = timestamp;
+
             const RequestCost cost = fixture_->measure(frame_of(request, version));
             if (resource_usage_is_meaningful) QCOMPARE_LT(cost.cpu_ms, 100);
             const auto response = decoded_response<wire::ListOffsetsResponse>(cost.responses.at(0), version);
@@ -146,6 +152,7 @@ private slots:
 
     void the_protocols_of_two_members_are_compared_in_linear_time() {
         constexpr std::int16_t version = 3;
+
         const auto join = [&](const std::string& prefix) {
             wire::JoinGroupRequest request;
             request.group_id = "billing";
@@ -153,11 +160,13 @@ private slots:
             request.protocol_type = "connect";
             for (int i = 0; i < 100'000; ++i)
                 request.protocols.emplace_back().name = prefix + std::to_string(i);
+
             const RequestCost cost = fixture_->measure(frame_of(request, version));
             if (!cost.violation().empty()) QTest::qFail(cost.violation().c_str(), __FILE__, __LINE__);
             return static_cast<ErrorCode>(
                 decoded_response<wire::JoinGroupResponse>(cost.responses.at(0), version).error_code);
         };
+
         bool joined = false; // QTRY_VERIFY evaluates its condition again after it succeeds.
         QTRY_VERIFY(joined = joined || join("a") == ErrorCode::none);
         QCOMPARE(join("b"), ErrorCode::inconsistent_group_protocol);
@@ -194,11 +203,14 @@ private slots:
         resource.resource_type = 2;
         resource.resource_name = "orders";
         request.resources.resize(2000, request.resources[0]);
+
         const auto frame = frame_of(request, 4);
         const RequestCost single = fixture_->measure(frame);
+
         std::vector<base::Byte> frames;
         constexpr std::size_t count = 24;
         for (std::size_t i = 0; i < count; ++i) frames.insert(frames.end(), frame.begin(), frame.end());
+
         const RequestCost all = fixture_->measure(frames, count);
         QCOMPARE(all.responses.size(), count);
         QCOMPARE(all.violation(), std::string());
@@ -208,6 +220,7 @@ private slots:
     void a_costly_regex_subscription_does_not_starve_other_clients() {
         // Irregular names make RE2 give up its cache of DFA states.
         base::Rng rng(1);
+
         wire::CreateTopicsRequest topics;
         topics.timeout_ms = 60'000;
         for (int i = 0; i < 500; ++i) {
@@ -215,8 +228,10 @@ private slots:
             topic.num_partitions = topic.replication_factor = 1;
             while (topic.name.size() < 240) topic.name += rng.below(8) == 0 ? 'b' : 'a';
         }
+
         fixture_->measure(frame_of(topics, 5));
         QTRY_COMPARE(fixture_->leader(topics.topics.back().name, 0), 1);
+
         wire::ConsumerGroupHeartbeatRequest request;
         request.group_id = request.member_id = "billing";
         request.rebalance_timeout_ms = 60'000;
@@ -224,6 +239,7 @@ private slots:
         std::string& regex = request.subscribed_topic_regex.emplace("c");
         for (int i = 0; i < 50; ++i)
             regex += fmt::format("|[a-{}]*a[a-z]{{{}}}c", char('b' + i % 20), 30 + i);
+
         RequestCost cost;
         const auto join = [&] {
             cost = fixture_->measure(frame_of(request, 1));
@@ -232,6 +248,7 @@ private slots:
         };
         bool joined = false;
         QTRY_VERIFY(joined = joined || join());
+
         qInfo("longest turn %.0f ms", cost.longest_turn_ms);
         QCOMPARE(cost.violation(), std::string());
     }

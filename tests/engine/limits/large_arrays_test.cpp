@@ -124,6 +124,7 @@ public:
     void prepare() {
         create_topic("orders", full_size ? 10'000 : 50);
         topic_id_ = on_loop([this] { return broker(1).topic_id("orders"); }).text();
+
         QTRY_VERIFY(succeeds(8, 8,
                              fmt::format(R"({{"groupId":"billing","topics":[{{"name":"orders","partitions":)"
                                          R"([{{"partitionIndex":0,"committedMetadata":"{}"}}]}}]}})",
@@ -131,12 +132,14 @@ public:
         QTRY_VERIFY(succeeds(22, 4, R"({"transactionalId":"tx","transactionTimeoutMs":60000})"));
         QTRY_VERIFY(succeeds(
             83, 0, R"({"groupId":"billing","topics":[{"topicId":"@id","partitions":[{"partition":0}]}]})"));
+
         wire::JoinGroupRequest join;
         join.group_id = "billing";
         join.session_timeout_ms = join.rebalance_timeout_ms = 1'800'000;
         join.protocol_type = "connect";
         join.protocols.emplace_back().name = "default";
         join.protocols[0].metadata.resize(500'000);
+
         wire::JoinGroupResponse joined;
         QVERIFY(call(1, join, joined, 3));
         QVERIFY(succeeds(14, 2,
@@ -153,6 +156,7 @@ public:
         const bool capped = limit <= 50'000;
         const double share =
             large_rows || capped ? 1 : static_cast<double>(large) / static_cast<double>(limit);
+
         std::string problem;
         // Work left over from earlier requests can fall into a measurement, so only a repeated failure
         // counts.
@@ -163,6 +167,7 @@ public:
                 qInfo("%s, %s: longest turn %.0f ms", path.c_str(), distinct ? "distinct" : "repeated",
                       whole.longest_turn_ms);
             }
+
             // Absolute times depend on the machine, so the default run checks only how the time grows.
             if (!full_size) whole.longest_turn_ms = 0;
             problem = whole.violation(share);
@@ -172,12 +177,14 @@ public:
                 problem = fmt::format("the time grew from {:.0f} to {:.0f} ms", quarter.cpu_ms, whole.cpu_ms);
             if (resource_usage_is_meaningful && whole.memory_mb > 9 * quarter.memory_mb + 40)
                 problem = fmt::format("the memory grew from {} to {} MB", quarter.memory_mb, whole.memory_mb);
+
             // The controller closes a Fetch or FetchSnapshot that is not for the metadata partition alone.
             const bool raft = sample.node == controller_id && wire::api_name(sample.key).starts_with("Fetch");
             const bool may_close = raft || (large_rows && (full_size || !distinct));
             if (!may_close && whole.responses.empty()) problem = "there was no response";
             if (problem.empty()) return {};
         }
+
         return fmt::format("v{} {}, {}: {}\n", sample.versions.max, path, distinct ? "distinct" : "repeated",
                            problem);
     }
@@ -186,6 +193,7 @@ private:
     std::unique_ptr<wire::Message> request_of(std::int16_t key, std::int16_t version, std::string json) {
         records::BatchBuilder batch;
         batch.add(1000, std::nullopt, base::as_bytes("value"));
+
         const std::pair<std::string_view, std::string> marks[] = {
             {"@id", topic_id_},
             {"@v", "0"},
@@ -195,6 +203,7 @@ private:
             if (const auto at = json.find(mark); at != std::string::npos)
                 json.replace(at, mark.size(), value);
         }
+
         auto request = wire::make_request(key);
         if (const std::string error = support::fill_from_json(*request, version, json); !error.empty())
             qFatal("%s: %s", json.c_str(), error.c_str());
@@ -249,13 +258,16 @@ private slots:
     void every_array_costs_linear_time_and_bounded_memory() {
         QFETCH(std::int16_t, key);
         QFETCH(bool, to_controller);
+
         const std::vector<Sample> samples = to_controller ? controller_samples_of(key) : samples_of(key);
         QVERIFY(!samples.empty());
+
         std::string problems;
         for (const Sample& sample : samples) {
             const auto blank = wire::make_request(key);
             ArrayFinder finder(sample.versions.max, sample.versions.max >= blank->info().flexible_since);
             blank->fields(finder);
+
             for (const std::string& path : finder.paths) {
                 problems += allowed_->check(sample, path, true);
                 problems += allowed_->check(sample, path, false);
@@ -263,6 +275,7 @@ private slots:
                     problems += "without rights: " + problem;
             }
         }
+
         VERIFY_EMPTY(problems);
     }
 };

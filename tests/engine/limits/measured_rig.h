@@ -60,26 +60,31 @@ public:
         const PeakMemory memory;
         std::optional<net::Timer> timer;
         double start = 0, last = 0;
+
         const auto sample = [&] {
             const double now = thread_cpu_ms();
             cost.longest_turn_ms = std::max(cost.longest_turn_ms, now - std::exchange(last, now));
         };
+
         // A timer runs exactly when another client's request would be served.
         const std::function<void()> tick = [&] {
             sample();
             timer->set_after(std::chrono::milliseconds(5), tick);
         };
+
         loop().run([&] {
             start = last = thread_cpu_ms();
             timer.emplace(loop());
             tick();
         });
+
         cost.responses = exchange(frames, count, node);
         loop().run([&] {
             sample();
             cost.cpu_ms = last - start;
             timer.reset();
         });
+
         cost.memory_mb = memory.growth_mb();
         return cost;
     }
@@ -92,6 +97,7 @@ private:
               "transaction.state.log.num.partitions", "share.coordinator.state.topic.replication.factor",
               "share.coordinator.state.topic.min.isr", "share.coordinator.state.topic.num.partitions"})
             settings.try_emplace(key, "1");
+
         settings.try_emplace("group.initial.rebalance.delay.ms", "0");
         settings.try_emplace("auto.create.topics.enable", "false");
         return settings;
@@ -101,12 +107,15 @@ private:
                                        std::int32_t node) {
         namespace asio = boost::asio;
         constexpr std::size_t kept = 64 << 10;
+
         asio::ip::tcp::socket socket(client_context());
         const net::Endpoint to =
             node == controller_id ? config(1).controllers.at(0).endpoint : endpoint(node);
         socket.connect({asio::ip::make_address(to.host), to.port});
+
         boost::system::error_code error;
         asio::write(socket, asio::buffer(frames), error);
+
         std::vector<base::Buffer> responses;
         std::vector<base::Byte> skipped(kept);
         for (base::Byte length[4];
@@ -118,6 +127,7 @@ private:
             if (error) break;
             responses.push_back(base::Buffer::of(std::move(head)));
         }
+
         return responses;
     }
 };

@@ -105,14 +105,17 @@ private slots:
     void the_audit_log_rotates_and_keeps_the_newest_entries() {
         QTemporaryDir folder;
         platform::PosixDisk disk;
+
         const std::string line = local::AuditLog::lines_of({denial_event("User:0")});
         VERIFY_ENDS_WITH(line, "}\n");
         QCOMPARE(local::AuditLog::lines_of({api::Event{1, api::TopicDeleted{"orders"}}}), std::string());
+
         local::AuditLog log(disk, folder.path().toStdString(), {2 * line.size(), 3});
         for (int i = 0; i < 9; ++i) {
             const std::string principal = "User:" + std::to_string(i);
             QVERIFY(log.append(local::AuditLog::lines_of({denial_event(principal.c_str())})));
         }
+
         const char* const files[] = {"audit.jsonl", "audit.1.jsonl", "audit.2.jsonl"};
         const std::vector<std::string> newest[] = {{"8"}, {"6", "7"}, {"4", "5"}};
         for (int i = 0; i < 3; ++i) {

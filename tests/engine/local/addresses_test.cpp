@@ -88,10 +88,12 @@ private slots:
     void an_address_in_use_is_reported_and_the_range_changes_only_on_request() {
         AddressAllocationFixture user;
         QCOMPARE(user.allocate(user.folder("one")).plan.range, 10);
+
         user.taken = {"127.10.2.1"};
         const Addresses stuck = user.allocate(user.folder("one"), 10);
         QCOMPARE(stuck.plan.range, 10);
         QCOMPARE(stuck.occupied_endpoint, Endpoint("127.10.2.1", 9092));
+
         const Addresses moved = user.allocate(user.folder("one"), 10, {}, true);
         QCOMPARE(moved.plan.range, 11);
         QVERIFY(!moved.occupied_endpoint);
@@ -103,6 +105,7 @@ private slots:
         const local::KnownAddresses known{{{api::NodeKind::broker, 1}, {"127.14.1.1", 9092}},
                                           {{api::NodeKind::broker, 2}, {"127.14.1.2", 9092}},
                                           {{api::NodeKind::broker, 3}, {"127.14.1.3", 9092}}};
+
         const auto found = local::find_addresses(AddressRegistry({}), {layout, 1, known, {}, false},
                                                  [](const Endpoint&) { return true; });
         QCOMPARE(found->plan.range, 14);
@@ -113,11 +116,13 @@ private slots:
     void ports_on_a_shared_address_are_also_kept() {
         const auto layout = *api::preset("single");
         const auto only_localhost = [](const Endpoint& endpoint) { return endpoint.host == "127.0.0.1"; };
+
         const auto first =
             local::find_addresses(AddressRegistry({}), {layout, 1, {}, {}, false}, only_localhost);
         const Endpoint broker = first->plan.endpoints[0][0], controller = first->plan.endpoints[1][0];
         const local::KnownAddresses known{{{api::NodeKind::broker, 1}, broker},
                                           {{api::NodeKind::controller, 101}, controller}};
+
         auto grown = layout;
         grown.azs[0].brokers.insert(grown.azs[0].brokers.begin(), {2});
         const auto again =

@@ -62,15 +62,19 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         const char* key = "log.segment.bytes";
         QCOMPARE(entry(watch, all_brokers, key).source, api::ConfigSource::default_value);
+
         VERIFY_HOLDS(watch.ask(api::AlterConfig{all_brokers, {{key, "2000000"}}}), api::Done);
         VERIFY_HOLDS(watch.ask(api::AlterConfig{broker_2, {{key, "3000000"}}}), api::Done);
         QTRY_COMPARE(entry(watch, broker_2, key).value, std::optional<std::string>("3000000"));
+
         const api::ConfigEntry own = entry(watch, broker_2, key);
         QCOMPARE(own.source, api::ConfigSource::dynamic_broker);
         QCOMPARE(own.default_value, std::optional<std::string>("2000000"));
         QCOMPARE(own.default_source, api::ConfigSource::dynamic_default_broker);
+
         const api::ConfigEntry all = entry(watch, all_brokers, key);
         QCOMPARE(all.value, std::optional<std::string>("2000000"));
         QCOMPARE(all.source, api::ConfigSource::dynamic_default_broker);
@@ -82,9 +86,11 @@ private slots:
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         const auto validate = [&](const char* key, const char* value) {
             return error_of(watch.ask(api::AlterConfig{all_brokers, {{key, value}}, true}));
         };
+
         QCOMPARE(validate("log.segment.bytes", "2000000"), std::string());
         VERIFY_CONTAINS(validate("log.segment.bytes", "-5"), "log.segment.bytes");
         VERIFY_CONTAINS(validate("node.id", "7"), "Cannot update these configs dynamically");
@@ -96,13 +102,16 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+
         const api::ClientQuotaEntity default_client{{"client-id", std::nullopt}};
         VERIFY_HOLDS(watch.ask(api::AlterQuota{default_client, {{"producer_byte_rate", 1}}}), api::Done);
+
         const auto response = watch.ask(api::DescribeQuotas{});
         const auto& quotas = response.get<api::QuotasResponse>().quotas;
         QCOMPARE(quotas.size(), std::size_t{1});
         QCOMPARE(quotas[0].owner, default_client);
         QCOMPARE(quotas[0].limits.at("producer_byte_rate"), 1.0);
+
         api::ProduceRecord record = cluster_test::record("orders", "key", "more than one byte a second");
         record.repeat = 5;
         session.submit(record);
@@ -112,6 +121,7 @@ private slots:
             });
         };
         QVERIFY(watch.wait_for(is_throttled));
+
         QCOMPARE_NE(error_of(watch.ask(api::AlterQuota{{{"ip", "127.0.0.1"}}, {{"producer_byte_rate", 5}}})),
                     "");
         VERIFY_HOLDS(
@@ -126,11 +136,13 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
         VERIFY_EMPTY(transactions(watch));
+
         const auto left = support::leave_transaction_open(watch.cluster.bootstrap, "copy", "orders");
         QVERIFY(left);
         const auto stable = [&] { return watch.partitions[{"orders", 0}].last_stable_offset; };
         QVERIFY(watch.wait_for([&] { return watch.partitions[{"orders", 0}].high_watermark == 1; }));
         QCOMPARE(stable(), std::optional<std::int64_t>(0));
+
         const auto open = transactions(watch);
         QCOMPARE(open.size(), std::size_t{1});
         QCOMPARE(open[0].id, std::string("copy"));
@@ -138,6 +150,7 @@ private slots:
         QVERIFY(open[0].started_ms);
         QCOMPARE(open[0].places.size(), std::size_t{1});
         QCOMPARE(open[0].places[0].first_offset, std::optional<std::int64_t>(0));
+
         VERIFY_HOLDS(watch.ask(api::AbortTransaction{"copy"}), api::Done);
         QVERIFY(watch.wait_for([&] { return stable() == 2; })); // The record and its abort marker.
         QVERIFY(!transactions(watch).at(0).started_ms);
@@ -149,6 +162,7 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
         QVERIFY(support::leave_transaction_open(watch.cluster.bootstrap, "copy", "orders"));
+
         // The coordinator loses its state.
         VERIFY_HOLDS(watch.ask(api::DeleteTopic{"__transaction_state"}), api::Done);
         const auto found = [&] {
@@ -157,10 +171,12 @@ private slots:
         };
         QTRY_VERIFY_WITH_TIMEOUT(found(), 20'000);
         const api::Transaction hanging = transactions(watch).at(0);
+
         client::WaitingClient client(support::options_for(watch.cluster.bootstrap));
         const auto held = client.wait(client::unstable_partitions(*client));
         QVERIFY(held);
         QCOMPARE(*held, (client::TopicPartitions{{"orders", 0}}));
+
         const api::TransactionPartition& place = hanging.places.at(0);
         QCOMPARE(place.topic, std::string("orders"));
         VERIFY_HOLDS(watch.ask(api::AbortHangingTransaction{place.topic, place.partition, hanging.producer_id,
@@ -174,8 +190,10 @@ private slots:
         const std::vector<client::OpenProducer> before{open_producer(1, 10), open_producer(2, 20)};
         const std::vector<client::OpenProducer> after{open_producer(2, 30), open_producer(3, 40)};
         VERIFY_EMPTY(admin::merge_transactions({}, before, after).transactions);
+
         const auto unchanged = admin::merge_transactions({}, before, before).transactions;
         QCOMPARE(unchanged.size(), std::size_t{2});
+
         client::TransactionRow known;
         known.id = "copy";
         known.state = "PrepareCommit"; // In this state, partitions leave the list one by one.

@@ -56,6 +56,7 @@ private slots:
             create_directories((it.code / moved).parent_path());
             create_directory(it.root / "foreign");
             it.backdate_last_use();
+
             rename(it.root / "foreign", it.code / moved);
             (void)it.store.begin_use(it.approval, "fingerprint", {it.code / "broker-1/configs"});
             QVERIFY2(!it.store.contains(it.approval), moved);

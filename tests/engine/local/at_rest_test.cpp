@@ -83,15 +83,19 @@ private slots:
         LockedFolder fixture;
         QVERIFY(fixture.at_rest.open());
         const auto before = platform::read_private_file(fixture.at_rest.file());
+
         VERIFY_CONTAINS(open_error(AtRest(fixture.data, {}, fixture.clock).open()),
                         "is encrypted: specify its master key file");
         VERIFY_CONTAINS(open_error(AtRest(fixture.data, fixture.data / "gone", fixture.clock).open()),
                         "is missing");
         QVERIFY(!fs::exists(fixture.data / "gone"));
+
         QVERIFY(platform::write_private_file(fixture.master, crypto::SecretKey::random().text()));
         VERIFY_CONTAINS(open_error(fixture.at_rest.open()), "does not match the keyring");
+
         QVERIFY(platform::write_private_file(fixture.master, "password\n"));
         VERIFY_CONTAINS(open_error(fixture.at_rest.open()), "64 hexadecimal digits");
+
         fs::permissions(fixture.master, fs::perms::others_read, fs::perm_options::add);
         VERIFY_CONTAINS(open_error(fixture.at_rest.open()), "Others may read");
         QCOMPARE(*platform::read_private_file(fixture.at_rest.file()), *before);
@@ -101,6 +105,7 @@ private slots:
         LockedFolder fixture;
         SharedKeyring running(*fixture.at_rest.open());
         QVERIFY(fixture.at_rest.refresh(running));
+
         AtRest other(fixture.data, fixture.master, fixture.clock);
         QVERIFY(other.change([](crypto::Keyring& ring) {
             ring.rotate(0);
@@ -108,6 +113,7 @@ private slots:
         }));
         fs::last_write_time(fixture.at_rest.file(),
                             fs::file_time_type::clock::now() + std::chrono::seconds(5));
+
         QVERIFY(fixture.at_rest.refresh(running));
         QCOMPARE(running.current().first, 2U);
         QVERIFY(!running.key(1));
@@ -160,12 +166,15 @@ private slots:
         EncryptedDisk disk(plain);
         disk.enable_encryption(std::make_shared<SharedKeyring>(*fixture.at_rest.open_and_encrypt()),
                                fixture.data);
+
         const fs::path folder = fixture.data / "broker-1" / (std::string(249, 't') + "-0");
         fs::create_directory(folder);
         QVERIFY(platform::write_new_file(disk, folder / "0.log", base::as_bytes("kept")));
+
         const std::string suffix = "-0." + std::string(32, 'a') + "-stray";
         const fs::path stray = fixture.data / "broker-1" / (std::string(255 - suffix.size(), 't') + suffix);
         fs::rename(folder, stray);
+
         QVERIFY(fixture.at_rest.change_key(key_change(api::KeyAction::rotate)));
         QVERIFY(fixture.at_rest.change_key(key_change(api::KeyAction::re_encrypt)));
         QVERIFY(decrypt_cluster(fixture.data, fixture.at_rest));
@@ -194,6 +203,7 @@ private slots:
         QVERIFY(fixture.at_rest.open_and_encrypt());
         platform::PosixDisk plain;
         QVERIFY(platform::write_new_file(plain, fixture.data / "broker-1" / "meta.properties", {}));
+
         {
             const auto held = DataDir(plain, fixture.data).lock();
             QVERIFY(held);
@@ -201,6 +211,7 @@ private slots:
             QVERIFY(!fixture.at_rest.change_key(key_change(api::KeyAction::re_encrypt)));
             QVERIFY(!decrypt_cluster(fixture.data, fixture.at_rest));
         }
+
         QVERIFY(fixture.at_rest.change_key(key_change(api::KeyAction::re_encrypt)));
     }
 
@@ -209,11 +220,13 @@ private slots:
         platform::PosixDisk plain;
         EncryptedDisk disk(plain);
         disk.enable_encryption(std::make_shared<SharedKeyring>(*fixture.at_rest.open()), fixture.data);
+
         const fs::path log = fixture.data / "broker-1" / "0.log";
         const std::string text(3'000'000, 'x');
         QVERIFY(platform::replace_file(disk, log, base::as_bytes(text), false));
         const auto modified = fs::file_time_type::clock::now() - std::chrono::hours(100);
         fs::last_write_time(log, modified);
+
         QCOMPARE(*decrypt_cluster(fixture.data, fixture.at_rest), 1U);
         const auto bytes = platform::read_file(plain, log);
         QVERIFY(bytes);

@@ -23,17 +23,20 @@ private slots:
         QVERIFY(local::save_document(document, *api::preset("dev")));
         const local::ApprovalStore approvals(root / "approvals");
         const api::Approval approval{api::ApprovalKind::command, data.string(), "true"};
+
         {
             local::EmbeddedCluster cluster(*api::preset("dev"),
                                            {.data_dir = data, .master_key = root / "master.key"});
             cluster_test::Watcher watch(cluster);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             QVERIFY(approvals.set(approval, true));
+
             QVERIFY(!local::delete_cluster_files(document, data, approvals));
             QVERIFY(exists(document));
             QVERIFY(exists(data / "broker-1/meta.properties"));
             VERIFY_CONTAINS(approvals, approval);
         }
+
         create_directories(root / "outside");
         create_directories(data / "kafka/bin");
         for (const Path& file : {root / "outside/precious", data / "broker-notes", root / "notes.txt"})
@@ -54,6 +57,7 @@ private slots:
         QVERIFY(exists(root / "master.key"));
         QVERIFY(!exists(document));
         VERIFY_NOT_CONTAINS(approvals, approval);
+
         QVERIFY(local::delete_cluster_files(document, data, approvals)); // It can be repeated.
     }
     void leaves_a_folder_that_holds_no_cluster_untouched() {
@@ -61,6 +65,7 @@ private slots:
         const Path root = home.path().toStdString();
         create_directories(root / "security");
         std::ofstream(root / "nodes.json") << "[]";
+
         const auto kept = local::delete_cluster_files({}, root, local::ApprovalStore(Path()));
         QVERIFY(kept);
         QCOMPARE(*kept, (Names{"nodes.json", "security"}));
@@ -75,6 +80,7 @@ private slots:
         for (const char* file : {"security/ca.pem", "security/ca.key", "security/broker-1.key.tmp",
                                  "security/issued/0A1B.pem", "security/mine.pem", "nodes.json.tmp"})
             std::ofstream(data / file) << "text";
+
         const auto kept = local::delete_cluster_files({}, data, local::ApprovalStore(Path()));
         QVERIFY(kept);
         QCOMPARE(*kept, (Names{"broker-1-journal", "security", "security.tmp"}));

@@ -67,12 +67,15 @@ private slots:
         options.data_dir = dir_.path().toStdString() + "/changed";
         auto layout = *api::preset("single");
         layout.features.set_count(api::connect_workers_setting, 1);
+
         local::EmbeddedCluster session(layout, options);
         Watcher watch(session);
+
         const char* topic = base::connect_config_topic;
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(cluster_test::topic(topic, 1)), api::Done);
         QVERIFY(!watch.ask(cluster_test::record(topic, "connector-a", "{}")).is<api::Failed>());
+
         const auto log = options.data_dir / "broker-1/__riparium_connect_configs-0/00000000000000000000.log";
         for (const bool changed : {false, true}) {
             VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
@@ -88,11 +91,14 @@ private slots:
         options.data_dir = dir_.path().toStdString() + "/crafted";
         fs::create_directories(options.data_dir / "hidden/__riparium_connect_configs-0");
         fs::create_symlink("elsewhere", options.data_dir / "link");
+
         auto layout = *api::preset("single");
         layout.features.set_count(api::connect_workers_setting, 1);
         local::EmbeddedCluster session(layout, options);
         Watcher watch(session);
+
         VERIFY_HOLDS(watch.ask(api::EnableConnect{1}), api::Failed);
+
         fs::remove(options.data_dir / "link");
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_CONTAINS(problem_of(watch, ""), u"not approved");
@@ -101,10 +107,13 @@ private slots:
     void workers_do_not_run_while_containers_need_no_credentials() {
         api::ListenerPlan plan{.scram = true, .reach = api::ListenerReach::network};
         QVERIFY(kafka_connect::check_worker_exposure(plan, {}));
+
         plan.reach = api::ListenerReach::containers;
         QVERIFY(!kafka_connect::check_worker_exposure(plan, {}));
+
         plan.plaintext = false;
         QVERIFY(kafka_connect::check_worker_exposure(plan, {}));
+
         plan.iam = true;
         QVERIFY(!kafka_connect::check_worker_exposure(plan, {}));
         QVERIFY(kafka_connect::check_worker_exposure(

@@ -55,11 +55,13 @@ private slots:
     void only_a_new_cluster_replaces_a_deleted_owner() {
         const local::DefaultPortOwner owner{"/first", false}, temporary{"/first", true};
         const local::DefaultPortCandidate existing{false, false, false}, created{true, false, false};
+
         QVERIFY(local::takes_default_port(std::nullopt, existing));
         QVERIFY(!local::takes_default_port(owner, existing));
         QVERIFY(local::takes_default_port(owner, created));
         QVERIFY(!local::takes_default_port(owner, {true, true, false}));
         QVERIFY(!local::takes_default_port(local::DefaultPortOwner(), created));
+
         QVERIFY(!local::takes_default_port(temporary, existing));
         QVERIFY(!local::takes_default_port(temporary, {false, true, false}));
         QVERIFY(local::takes_default_port(temporary, {true, true, false}));
@@ -96,11 +98,14 @@ private slots:
         Cluster cluster("single", options("first"));
         QVERIFY(cluster.start());
         VERIFY_HOLDS(cluster.watch.ask(api::StopCluster{}), api::Done);
+
         net::Loop loop("previous");
         auto previous = net::PortForwarder::open(loop, local::default_kafka_port, {});
         QVERIFY(previous);
+
         VERIFY_HOLDS(cluster.watch.ask(api::SetDefaultPort{true}), api::Done);
         QVERIFY(cluster.start());
+
         previous->reset();
         QVERIFY(cluster.watch.wait_for([&] { return cluster.port().listening; }));
     }

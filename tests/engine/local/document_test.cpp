@@ -33,6 +33,7 @@ private slots:
             layout.broker_config["ssl.principal.mapping.rules"] = "RULE:\"quoted\"";
             layout.plaintext_port = 19092;
             layout.address_range = 33;
+
             const auto again = local::parse_document(local::print_document(layout));
             QVERIFY(again);
             QCOMPARE(local::print_document(*again), local::print_document(layout));
@@ -49,9 +50,11 @@ private slots:
     void an_error_names_the_path_data() {
         QTest::addColumn<QString>("text");
         QTest::addColumn<QString>("path");
+
         const auto row = [](const char* name, const std::string& text, const char* path) {
             QTest::newRow(name) << QString::fromStdString(text) << QString::fromUtf8(path);
         };
+
         row("not json", "{", "this is not valid JSON");
         row("not an object", "[]", "document: ");
         row("newer version", replaced("\"version\": 1", "\"version\": 2"), "version: ");
@@ -75,6 +78,7 @@ private slots:
                 "\"version\"", "\"broker_config\": {\"" + key + "\": \"" + value + "\"}, \"version\""));
             return layout ? std::string() : layout.error().detail;
         };
+
         QCOMPARE(error_for("log.cleanup.policy", "compact"), std::string());
         QCOMPARE(error_for("log.cleanup.policy", "delete,"),
                  std::string("broker_config: Configuration 'log.cleanup.policy' values must not be empty."));
@@ -95,8 +99,10 @@ private slots:
         QTemporaryDir dir;
         const std::filesystem::path path = dir.filePath(QStringLiteral("lab.riparium")).toStdString();
         const auto layout = *local::parse_document(valid_document_json);
+
         QVERIFY(local::save_document(path, layout));
         QCOMPARE(local::load_document(path)->name, layout.name);
+
         std::ofstream(path) << "{\"version\": 7}";
         const auto bad = local::load_document(path);
         QVERIFY(!bad.has_value());

@@ -36,31 +36,37 @@ private slots:
         const auto layout = *api::preset("ha");
         std::string cluster_id;
         std::optional<std::int64_t> last_record_ms;
+
         {
             local::EmbeddedCluster session(layout, {data_dir("kept"), 1});
             Watcher watch(session);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             QCOMPARE(watch.cluster.state, api::ClusterState::running);
             cluster_id = watch.cluster.cluster_id;
+
             VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
             for (int i = 0; i < 20; ++i) {
                 const auto produced = watch.ask(record("orders", ("k" + std::to_string(i)).c_str(), "v"));
                 VERIFY_HOLDS(produced, api::ProduceResponse);
                 QVERIFY(!produced.get<api::ProduceResponse>().failure);
             }
+
             QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records == 20; }));
             last_record_ms = watch.topics["orders"].last_record_ms;
             QVERIFY(last_record_ms);
+
             VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
             QCOMPARE(watch.cluster.state, api::ClusterState::stopped);
             VERIFY_EMPTY(watch.topics);
         }
+
         local::EmbeddedCluster session(layout, {data_dir("kept"), 2});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QCOMPARE(watch.cluster.cluster_id, cluster_id);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records == 20; }));
         QCOMPARE(watch.topics["orders"].last_record_ms, last_record_ms);
+
         api::ScanRecords scan;
         scan.topic = "orders";
         scan.start = api::FromOldest{};
@@ -74,12 +80,14 @@ private slots:
                 if (row.lost.committed > 0) found[key] = row.lost.committed;
             return found;
         };
+
         std::map<api::PartitionKey, std::int64_t> reported;
         {
             local::EmbeddedCluster session(*api::preset("ha"), {data_dir("dark"), 1});
             Watcher watch(session);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
+
             // Power loss right after a sync loses nothing, so try several times.
             for (int cuts = 0; cuts < 20 && reported.empty(); ++cuts) {
                 const std::int64_t before = watch.topics["orders"].records;
@@ -88,26 +96,33 @@ private slots:
                 endless.repeat = 10'000'000;
                 session.submit(endless);
                 QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records > before + 500; }));
+
                 VERIFY_HOLDS(watch.ask(api::LosePower{}), api::Done);
                 VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
                 VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
                 QVERIFY(watch.wait_for([&] { return all_in_sync(watch, 6); }));
                 reported = lost(watch);
             }
+
             QVERIFY(!reported.empty());
         }
+
         {
             local::EmbeddedCluster session(*api::preset("ha"), {data_dir("dark"), 1});
             Watcher watch(session);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             QVERIFY(watch.wait_for([&] { return all_in_sync(watch, 6); }));
+
             const auto still = lost(watch);
             for (const auto& [key, records] : reported) {
                 VERIFY_CONTAINS(still, key);
                 QCOMPARE_GE(still.at(key), records);
             }
+
             VERIFY_HOLDS(watch.ask(api::DismissLosses{}), api::Done);
         }
+
         local::EmbeddedCluster session(*api::preset("ha"), {data_dir("dark"), 1});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
@@ -121,26 +136,32 @@ private slots:
             for (const auto& [id, row] : watch.brokers) found[id] = row.address;
             return found;
         };
+
         {
             local::EmbeddedCluster session(*api::preset("dev"), {data_dir("changed"), 1});
             Watcher watch(session);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
+
             VERIFY_HOLDS(watch.ask(api::AddBroker{"a", 20LL << 30}), api::Done);
             VERIFY_HOLDS(watch.ask(api::RemoveBroker{1}), api::Done);
             QVERIFY(watch.wait_for([&] { return !watch.brokers.contains(1); }));
+
             addresses = broker_addresses(watch);
             QCOMPARE(watch.cluster.layout->azs[0].brokers.size(), std::size_t{3});
         }
+
         local::EmbeddedCluster session(*api::preset("dev"), {data_dir("changed"), 1});
         Watcher watch(session);
         QVERIFY(watch.wait_for([&] { return !watch.brokers.empty(); }));
         QCOMPARE(broker_addresses(watch), addresses); // Reported before the cluster starts.
+
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.partitions.size() == 6; }));
         QCOMPARE(broker_addresses(watch), addresses);
         QCOMPARE(watch.brokers[4].disk_size, 20LL << 30);
         VERIFY_EMPTY(watch.cluster.findings);
+
         QVERIFY(watch.wait_for([&] {
             return std::ranges::all_of(watch.partitions, [](const auto& it) { return it.second.leader > 1; });
         }));
@@ -158,10 +179,12 @@ private slots:
         local::EmbeddedCluster session(layout, {data_dir("unlisted"), 1});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         QCOMPARE(watch.cluster.findings.size(), std::size_t{1});
         QCOMPARE(watch.cluster.findings[0].kind, api::FindingKind::broker_found);
         QCOMPARE(watch.cluster.findings[0].broker, 4);
         QCOMPARE_GT(watch.cluster.findings[0].replicas, 0);
+
         QVERIFY(watch.wait_for([&] {
             return watch.partitions.size() == 8 &&
                    std::ranges::all_of(watch.partitions,
@@ -171,6 +194,7 @@ private slots:
     void preferred_leaders_are_restored_after_a_restart() {
         auto layout = *api::preset("ha");
         layout.broker_config["auto.leader.rebalance.enable"] = "false"; // It would hide a failure.
+
         {
             local::EmbeddedCluster session(layout, {data_dir("home"), 1});
             Watcher watch(session);
@@ -178,9 +202,11 @@ private slots:
             VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
             VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         }
+
         local::EmbeddedCluster session(layout, {data_dir("home"), 1});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         QVERIFY(watch.wait_for([&] {
             return watch.partitions.size() == 6 &&
                    std::ranges::all_of(watch.partitions, [](const auto& entry) {
@@ -197,17 +223,20 @@ private slots:
             folder = watch.cluster.data_dir;
             QVERIFY(std::filesystem::exists(folder / "broker-1"));
         }
+
         QVERIFY(!std::filesystem::exists(folder));
     }
     void a_second_cluster_on_the_same_folder_fails_without_affecting_the_first() {
         local::EmbeddedCluster first(*api::preset("single"), {data_dir("shared"), 1});
         Watcher watch(first);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         local::EmbeddedCluster second(*api::preset("single"), {data_dir("shared"), 1});
         Watcher other(second);
         VERIFY_HOLDS(other.ask(api::StartCluster{}), api::Failed);
         QCOMPARE(other.cluster.state, api::ClusterState::failed);
         VERIFY_CONTAINS(other.cluster.failure, "shared");
+
         VERIFY_HOLDS(watch.ask(topic("still-here", 1)), api::Done);
     }
     void concurrent_clusters_get_different_address_ranges() {
@@ -223,11 +252,13 @@ private slots:
         local::EmbeddedCluster first(*api::preset("single"), {});
         Watcher watch(first);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         const std::string bootstrap = watch.cluster.bootstrap;
         for (const auto& [id, broker] : watch.brokers)
             VERIFY_HOLDS(watch.ask(api::KillNode{{api::NodeKind::broker, broker.id}}), api::Done);
         for (const auto& [id, controller] : watch.controllers)
             VERIFY_HOLDS(watch.ask(api::KillNode{{api::NodeKind::controller, controller.id}}), api::Done);
+
         local::EmbeddedCluster second(*api::preset("single"), {});
         Watcher other(second);
         VERIFY_HOLDS(other.ask(api::StartCluster{}), api::Done);
@@ -236,6 +267,7 @@ private slots:
     void a_cluster_does_not_start_if_most_controller_folders_are_missing() {
         const auto layout = *api::preset("ha");
         const auto start = [&](Watcher& watch) { return watch.ask(api::StartCluster{}); };
+
         {
             local::EmbeddedCluster session(layout, {data_dir("lost"), 1});
             Watcher watch(session);
@@ -243,6 +275,7 @@ private slots:
             VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
             VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         }
+
         std::filesystem::remove_all(data_dir("lost") / "controller-102");
         { // The third controller catches up from the other two.
             local::EmbeddedCluster session(layout, {data_dir("lost"), 1});
@@ -252,10 +285,12 @@ private slots:
             QCOMPARE(watch.controllers.size(), std::size_t{3});
             VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         }
+
         std::filesystem::remove_all(data_dir("lost") / "controller-101");
         std::filesystem::remove_all(data_dir("lost") / "controller-103");
         local::EmbeddedCluster session(layout, {data_dir("lost"), 1});
         Watcher watch(session);
+
         const auto refused = start(watch);
         VERIFY_HOLDS(refused, api::Failed);
         VERIFY_CONTAINS(refused.get<api::Failed>().detail, "controller-101, controller-103 are missing");
@@ -267,11 +302,13 @@ private slots:
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
         VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
+
         const auto leader = [&]() -> const api::BrokerRow& {
             return watch.brokers[watch.partitions[{"orders", 0}].leader];
         };
         QVERIFY(watch.wait_for(
             [&] { return !leader().clients.empty() && leader().clients[0].bytes_in_rate > 0; }));
+
         for (const auto& [id, broker] : watch.brokers) {
             for (const api::ClientTraffic& client : broker.clients) {
                 QCOMPARE(client.client_id, std::string("riparium"));
@@ -279,6 +316,7 @@ private slots:
                 QCOMPARE_GE(client.connections, 1);
             }
         }
+
         VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         VERIFY_EMPTY(leader().clients);
     }
@@ -286,9 +324,11 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         api::CreateTopic command = topic("seven", 1);
         command.replication_factor = 7;
         const auto response = watch.ask(command);
+
         VERIFY_HOLDS(response, api::Failed);
         QCOMPARE(response.get<api::Failed>().code, kafka::ErrorCode::invalid_replication_factor);
         QCOMPARE_GT(response.get<api::Failed>().detail.size(), 20);
@@ -296,18 +336,22 @@ private slots:
     void two_stops_during_a_start_tear_down_once() {
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
+
         const api::RequestId start = session.submit(api::StartCluster{});
         const api::RequestId first = session.submit(api::StopCluster{});
         const api::RequestId second = session.submit(api::StopCluster{});
         watch.ask(api::Ping{});
+
         // If this thread was delayed, the second stop found a stopped cluster and reported that state again.
         const bool stops_overlap = !watch.finished.contains(first);
         for (const api::RequestId request_id : {start, first, second})
             QVERIFY(watch.wait_for([&] { return watch.finished.contains(request_id); }));
         VERIFY_HOLDS(watch.finished.at(first), api::Done);
         VERIFY_HOLDS(watch.finished.at(second), api::Done);
+
         watch.ask(api::Ping{});
         QCOMPARE(watch.cluster.state, api::ClusterState::stopped);
+
         const auto stopped_events = std::ranges::count_if(watch.events, [](const api::Event& event) {
             const auto* change = std::get_if<api::ClusterStateChanged>(&event.body);
             return change && change->state == api::ClusterState::stopped;
@@ -326,10 +370,13 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(topic("orders", 2)), api::Done);
+
         VERIFY_HOLDS(watch.ask(api::AlterConfig{{{}, "orders"}, {{"retention.ms", "60000"}}}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].retention_ms == 60000; }));
+
         VERIFY_HOLDS(watch.ask(api::AddPartitions{"orders", 5}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].partitions == 5; }));
+
         VERIFY_HOLDS(watch.ask(api::DeleteTopic{"orders"}), api::Done);
         QVERIFY(watch.wait_for([&] { return !watch.topics.contains("orders"); }));
     }

@@ -71,11 +71,13 @@ struct ModelFile {
     }
     void compare(base::Rng& rng) {
         QCOMPARE(*file->size(), expected.size());
+
         const std::size_t position = rng.below(expected.size() + 10);
         std::vector<Byte> got(rng.below(9000));
         const std::size_t expected_size =
             position >= expected.size() ? 0 : std::min(got.size(), expected.size() - position);
         QCOMPARE(*file->pread(got, position), expected_size);
+
         got.resize(expected_size);
         QVERIFY(
             std::equal(got.begin(), got.end(),
@@ -93,9 +95,11 @@ private slots:
         const std::uint64_t seed = base::Rng::from_system().next();
         std::cout << "seed " << seed << std::endl;
         base::Rng rng(seed);
+
         EncryptedDiskFixture fixture;
         ModelFile model;
         model.file = *fixture.disk.open(fixture.log, OpenMode::create);
+
         for (int step = 0; step < 1500; ++step) {
             const std::uint64_t size = model.expected.size();
             switch (rng.below(12)) {
@@ -117,8 +121,10 @@ private slots:
             default:
                 model.write(rng, size);
             }
+
             model.compare(rng);
             if (model.expected.size() > 300'000) model.cut(rng.below(9000));
+
             const auto listed = fixture.disk.list(fixture.log.parent_path());
             QCOMPARE(listed->at(0).size, model.expected.size());
         }
@@ -155,10 +161,12 @@ private slots:
     void a_copy_is_accepted_only_under_its_own_name_data() {
         QTest::addColumn<QString>("place");
         QTest::addColumn<bool>("accepted");
+
         QTest::newRow("another topic") << "broker-1/public-0/0.log" << false;
         QTest::newRow("another partition") << "broker-1/orders-1/0.log" << false;
         QTest::newRow("another segment") << "broker-1/orders-0/7.log" << false;
         QTest::newRow("an index") << "broker-1/orders-0/0.index" << false;
+
         QTest::newRow("another replica") << "broker-2/orders-0/0.log" << true;
         QTest::newRow("during compaction") << "broker-1/orders-0/0.log.swap" << true;
         QTest::newRow("set aside") << "broker-1/orders-0.0123abcd-stray/0.log" << true;
@@ -202,8 +210,10 @@ private slots:
                    reader = *fixture.disk.open(fixture.log, OpenMode::read);
         std::vector<Byte> got(20);
         QCOMPARE(*reader->pread(got, 0), 0U);
+
         append(*writer, "one");
         QCOMPARE(*reader->pread(got, 0), 3U);
+
         QVERIFY(writer->truncate(0));
         append(*writer, "other");
         QCOMPARE(*reader->pread(got, 0), 5U);
@@ -213,13 +223,16 @@ private slots:
     void tampering_is_reported_with_the_file_and_position() {
         EncryptedDiskFixture fixture;
         append(**fixture.disk.open(fixture.log, OpenMode::create), std::string(9000, 'x'));
+
         const auto file = *fixture.plain.open(fixture.log, OpenMode::read_write);
         const Byte other = 'y';
         const Bytes part(&other, 1);
         QVERIFY(file->pwritev({&part, 1}, 5000));
+
         const QString message = QString::fromStdString(text_of(fixture.disk, fixture.log));
         VERIFY_CONTAINS(message, "0.log");
         VERIFY_CONTAINS(message, "changed or damaged near byte 4016");
+
         std::vector<Byte> got(4000); // The preceding page is intact.
         QCOMPARE(*(*fixture.disk.open(fixture.log, OpenMode::read))->pread(got, 0), got.size());
     }
@@ -227,6 +240,7 @@ private slots:
     void a_disabled_key_locks_its_files() {
         EncryptedDiskFixture fixture;
         append(**fixture.disk.open(fixture.log, OpenMode::create), "old");
+
         fixture.keys->with([](crypto::Keyring& ring) {
             ring.rotate(0);
             return ring.disable(1).has_value();
@@ -234,6 +248,7 @@ private slots:
         const auto refused = fixture.disk.open(fixture.log, OpenMode::read);
         QVERIFY(!refused);
         VERIFY_CONTAINS(QString::fromStdString(refused.error().detail), "Key 1 is disabled");
+
         fixture.keys->with([](crypto::Keyring& ring) { return ring.enable(1).has_value(); });
         QCOMPARE(text_of(fixture.disk, fixture.log), "old");
     }
@@ -242,12 +257,15 @@ private slots:
         EncryptedDiskFixture fixture;
         const auto file = *fixture.disk.open(fixture.log, OpenMode::create);
         append(*file, std::string(10'000, 'x'));
+
         const std::string before = text_of(fixture.plain, fixture.log);
         QVERIFY(file->truncate(5000));
+
         // The shortened last page has been written, but the file still has its old length.
         const std::string after = text_of(fixture.plain, fixture.log);
         const std::string between = after + before.substr(after.size());
         QVERIFY(platform::write_new_file(fixture.plain, fixture.log, base::as_bytes(between)));
+
         std::vector<Byte> got(10'000);
         QCOMPARE(*(*fixture.disk.open(fixture.log, OpenMode::read))->pread(got, 0), 5000U);
     }

@@ -45,6 +45,7 @@ private slots:
         history.add(topic_deleted("orders"));
         for (std::size_t i = 0; i < History::max_events + 10; ++i)
             history.add({history_now, api::AccessRefused{}});
+
         const auto events = History::parse(history.serialize(), history_now).events();
         QCOMPARE(events.size(), History::max_events + 2);
         QCOMPARE(std::get<api::GroupRebalanced>(events[0].body).group, std::string("billing"));
@@ -56,9 +57,11 @@ private slots:
         const std::size_t intact = history.serialize().size();
         history.add(topic_deleted("second"));
         const std::string bytes = history.serialize();
+
         for (std::size_t at = 0; at < bytes.size(); ++at) {
             std::string flipped = bytes;
             flipped[at] = static_cast<char>(~flipped[at]);
+
             const std::size_t expected = at < intact ? 0 : 1;
             QCOMPARE(History::parse(flipped, history_now).events().size(), expected);
             QCOMPARE(History::parse(bytes.substr(0, at), history_now).events().size(), expected);
@@ -75,17 +78,21 @@ private slots:
     void events_with_an_enum_out_of_range_are_skipped() {
         api::GroupRebalanced rebalance;
         rebalance.members.emplace_back().cause = static_cast<api::GroupCause>(100);
+
         api::AccessRefused denial;
         denial.acl = api::Acl{};
         denial.acl->resource.kind = static_cast<api::ResourceKind>(0);
+
         api::FaultRow fault;
         fault.node = api::NodeRef{static_cast<api::NodeKind>(2), 1};
+
         History history;
         history.add({history_now, api::ClusterStateChanged{static_cast<api::ClusterState>(-1), {}}});
         history.add({history_now, rebalance});
         history.add({history_now, denial});
         history.add({history_now, api::FaultStarted{fault}});
         history.add({history_now, api::ClusterStateChanged{api::ClusterState::failed, {}}});
+
         QCOMPARE(History::parse(history.serialize(), history_now).events().size(), 1U);
     }
     void the_file_is_private_and_bounded() {
@@ -93,11 +100,13 @@ private slots:
         History history;
         local::EventHistoryFile file(folder.path);
         file.replace(history);
+
         for (int i = 0; i < 30; ++i) {
             file.append(history.add(topic_deleted(std::string(300'000, 'x'))), history);
             file.flush();
             QCOMPARE_LE(file_size(folder.file), local::EventHistoryFile::max_bytes);
         }
+
         QCOMPARE(folder.saved(), 3U);
         using std::filesystem::perms;
         QCOMPARE(status(folder.file).permissions(), perms::owner_read | perms::owner_write);
@@ -106,12 +115,14 @@ private slots:
         const HistoryFolder folder;
         QCOMPARE(::mkfifo(folder.file.c_str(), 0600), 0);
         QCOMPARE(folder.saved(), 0U);
+
         History history;
         history.add(topic_deleted("orders"));
         std::ofstream(folder.path / "target") << history.serialize();
         remove(folder.file);
         create_symlink(folder.path / "target", folder.file);
         QCOMPARE(folder.saved(), 0U);
+
         local::EventHistoryFile file(folder.path);
         file.replace(History());
         file.flush();
@@ -123,11 +134,13 @@ private slots:
         local::EventHistoryFile file(folder.path);
         file.replace(history);
         file.flush();
+
         remove(folder.file);
         create_symlink("/dev/full", folder.file);
         file.append(history.add(topic_deleted("orders")), history);
         file.flush();
         QVERIFY(file.has_failed());
+
         file.replace(history);
         file.flush();
         QVERIFY(!file.has_failed());

@@ -51,15 +51,18 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         auto single = topic("single", 6);
         single.replication_factor = 1;
         VERIFY_HOLDS(watch.ask(single), api::Done);
+
         watch.events.clear();
         VERIFY_HOLDS(watch.ask(api::KillNode{broker_2}), api::Done);
         const auto leaderless = [](const api::LeaderChanged& change) {
             return change.topic == "single" && change.from == 2 && change.to == -1;
         };
         QVERIFY(watch.wait_for([&] { return event_index<api::LeaderChanged>(watch, leaderless) > 0; }));
+
         const auto killed = event_index<api::FaultStarted>(
             watch, [](const auto& change) { return change.fault.kind == FaultKind::node_killed; });
         const auto fenced = event_index(watch, NodeState::fenced);
@@ -67,13 +70,16 @@ private slots:
         QCOMPARE_LT(killed, event_index(watch, NodeState::offline));
         QCOMPARE_LT(event_index(watch, NodeState::offline), fenced);
         QCOMPARE_LT(fenced, event_index<api::LeaderChanged>(watch, [](const auto&) { return true; }));
+
         const auto& fencing =
             std::get<api::BrokerStateChanged>(watch.events[static_cast<std::size_t>(fenced)].body);
         QCOMPARE(fencing.reason, api::StateReason::connection_lost);
         QCOMPARE(watch.brokers[2].state, NodeState::offline);
+
         watch.events.clear();
         VERIFY_HOLDS(watch.ask(api::StartNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return event_index(watch, NodeState::online) > 0; }));
+
         VERIFY_HOLDS(watch.ask(api::StopNode{broker_2}), api::Done);
         const auto stopped = event_index<api::FaultStarted>(
             watch, [](const auto& change) { return change.fault.kind == FaultKind::node_stopped; });
@@ -84,15 +90,18 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         watch.events.clear();
         VERIFY_HOLDS(watch.ask(api::FreezeNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return event_index(watch, NodeState::fenced) >= 0; }));
+
         const auto fenced = event_index(watch, NodeState::fenced);
         QCOMPARE_GT(fenced, 0); // The freeze itself is reported first.
         const auto& fencing =
             std::get<api::BrokerStateChanged>(watch.events[static_cast<std::size_t>(fenced)].body);
         QCOMPARE(fencing.reason, api::StateReason::session_expired);
         QCOMPARE_GT(fencing.session_ms, 0);
+
         QCOMPARE(watch.brokers[2].state_reason, api::StateReason::session_expired);
         QCOMPARE(watch.brokers[2].session_ms, fencing.session_ms);
     }
@@ -102,11 +111,14 @@ private slots:
         start(watch);
         for (int i = 0; i < 12; ++i)
             VERIFY_HOLDS(watch.ask(record("orders", std::to_string(i).c_str(), "v")), api::ProduceResponse);
+
         VERIFY_HOLDS(watch.ask(api::KillNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[2].state == NodeState::offline; }));
         QVERIFY(watch.wait_for([&] { return find_fault(watch, FaultKind::node_killed) != nullptr; }));
+
         VERIFY_HOLDS(watch.ask(api::LiftFault{find_fault(watch, FaultKind::node_killed)->key}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.faults.empty() && all_online(watch); }));
+
         api::ScanRecords scan;
         scan.topic = "orders";
         scan.start = api::FromOldest{};
@@ -117,10 +129,12 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         VERIFY_HOLDS(watch.ask(api::FreezeNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[2].frozen; }));
         QCOMPARE_NE(find_fault(watch, FaultKind::node_frozen), nullptr);
         VERIFY_HOLDS(watch.ask(api::FreezeNode{broker_2}), api::Failed);
+
         VERIFY_HOLDS(watch.ask(api::ThawNode{broker_2}), api::Done);
         QVERIFY(watch.wait_for([&] { return !watch.brokers[2].frozen && watch.faults.empty(); }));
         VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
@@ -167,13 +181,16 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         watch.events.clear();
         VERIFY_HOLDS(watch.ask(api::SetDisk{broker_2, api::DiskState::full}), api::Done);
+
         // A broker detects a full disk only when it writes.
         api::ProduceRecord batch = record("orders", "k", "v");
         batch.repeat = 200;
         VERIFY_HOLDS(watch.ask(batch), api::ProduceResponse);
         QVERIFY(watch.wait_for([&] { return event_index(watch, NodeState::fenced) >= 0; }));
+
         const auto fenced = static_cast<std::size_t>(event_index(watch, NodeState::fenced));
         const auto& fencing = std::get<api::BrokerStateChanged>(watch.events[fenced].body);
         QCOMPARE(fencing.reason, api::StateReason::disk_full);
@@ -182,12 +199,15 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         VERIFY_HOLDS(watch.ask(api::SetDisk{broker_2, api::DiskState::full}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[2].disk == api::DiskState::full; }));
         QCOMPARE_NE(find_fault(watch, FaultKind::disk_full), nullptr);
+
         VERIFY_HOLDS(watch.ask(api::SetDisk{broker_2, api::DiskState::slow, 20}), api::Done);
         QVERIFY(watch.wait_for(
             [&] { return find_fault(watch, FaultKind::disk_slow) && watch.faults.size() == 1; }));
+
         VERIFY_HOLDS(watch.ask(api::LiftAllFaults{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.faults.empty(); }));
         QCOMPARE(watch.brokers[2].disk, api::DiskState::ok);
@@ -206,10 +226,12 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         api::ProduceRecord batch = record("orders", "k", "v");
         batch.repeat = 200;
         VERIFY_HOLDS(watch.ask(batch), api::ProduceResponse);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records_in_rate > 0; }));
+
         VERIFY_HOLDS(watch.ask(api::LosePower{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.topics["orders"].records_in_rate == 0; }));
     }
@@ -217,8 +239,10 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         VERIFY_HOLDS(watch.ask(api::LosePower{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[1].state == NodeState::offline; }));
+
         VERIFY_HOLDS(watch.ask(api::LiftAllFaults{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.faults.empty() && all_online(watch); }));
         VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
@@ -228,13 +252,16 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         VERIFY_HOLDS(watch.ask(api::KillNode{{NodeKind::broker, 1}}), api::Done);
         VERIFY_HOLDS(watch.ask(api::FreezeNode{broker_2}), api::Done);
         VERIFY_HOLDS(watch.ask(api::CutAz{"c"}), api::Done);
         VERIFY_HOLDS(watch.ask(api::SetLink{"a", "b", {.latency_ms = 50, .loss = 0.2}}), api::Done);
         VERIFY_HOLDS(watch.ask(api::SetDisk{{NodeKind::broker, 3}, api::DiskState::full}), api::Done);
+
         VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.faults.empty(); }));
+
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QVERIFY(all_online(watch));
         VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
@@ -243,9 +270,11 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         VERIFY_HOLDS(watch.ask(api::StartMaintenance{}), api::Done);
         QVERIFY(!watch.cluster.maintenance);
         QVERIFY(all_online(watch));
+
         std::vector<std::int32_t> restarted;
         for (const api::Event& event : watch.events) {
             if (const auto* step = std::get_if<api::MaintenanceChanged>(&event.body))
@@ -260,12 +289,15 @@ private slots:
     }
     void a_rolling_operation_waits_while_no_controller_is_active() {
         QFETCH(bool, restarts_controllers);
+
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         // Every node runs, so the operation is accepted, but the controllers cannot reach each other.
         for (const auto& [from, to] : {std::pair("a", "b"), std::pair("b", "c"), std::pair("c", "a")})
             VERIFY_HOLDS(watch.ask(api::SetLink{from, to, {.cut = true}}), api::Done);
+
         api::Command command = api::StartMaintenance{};
         if (restarts_controllers) {
             command = api::AlterConfig{.owner = {api::ConfigResource::all_brokers, {}},
@@ -273,12 +305,14 @@ private slots:
                                        .at_start = true};
         }
         const api::RequestId request_id = session.submit(command);
+
         const auto is_active = [](const auto& row) { return row.second.active; };
         QVERIFY(watch.wait_for(
             [&] { return watch.cluster.maintenance && std::ranges::none_of(watch.controllers, is_active); }));
         QVERIFY(watch.cluster.maintenance->waiting_for_isr);
         QCOMPARE(watch.cluster.maintenance->done, 0);
         for (const auto& [id, row] : watch.controllers) QCOMPARE(row.state, NodeState::online);
+
         const auto restarting = [](const auto& change) {
             return change.step == api::MaintenanceStep::restarting;
         };
@@ -293,18 +327,22 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         const auto refused = watch.ask(api::StartMaintenance{2 * api::StartMaintenance::max_hold_ms});
         VERIFY_HOLDS(refused, api::Failed);
+
         const api::RequestId request_id =
             session.submit(api::StartMaintenance{api::StartMaintenance::max_hold_ms});
         QVERIFY(watch.wait_for(
             [&] { return watch.cluster.maintenance && watch.cluster.maintenance->down_until_ms; }));
         QCOMPARE(watch.brokers[1].state, NodeState::offline);
         VERIFY_HOLDS(watch.ask(record("orders", "k", "v")), api::ProduceResponse);
+
         VERIFY_HOLDS(watch.ask(api::StopMaintenance{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.finished.contains(request_id); }));
         VERIFY_HOLDS(watch.finished.at(request_id), api::Failed);
         QVERIFY(all_online(watch));
+
         // Stopping the cluster does not wait for the hold time.
         session.submit(api::StartMaintenance{api::StartMaintenance::max_hold_ms});
         QVERIFY(watch.wait_for(
@@ -317,8 +355,10 @@ private slots:
         start(watch);
         for (int i = 0; i < 12; ++i)
             VERIFY_HOLDS(watch.ask(record("orders", std::to_string(i).c_str(), "v")), api::ProduceResponse);
+
         const std::filesystem::path folder = watch.cluster.data_dir + "/broker-2";
         QVERIFY(std::filesystem::exists(folder));
+
         VERIFY_HOLDS(watch.ask(api::RemoveBroker{2}), api::Done);
         QVERIFY(watch.wait_for([&] { return !watch.brokers.contains(2); }));
         QVERIFY(!std::filesystem::exists(folder));
@@ -326,11 +366,13 @@ private slots:
             QCOMPARE(std::ranges::count(row.replicas, 2), 0);
             QCOMPARE(row.replicas.size(), std::size_t{3});
         }
+
         api::ScanRecords scan;
         scan.topic = "orders";
         scan.start = api::FromOldest{};
         VERIFY_HOLDS(watch.ask(scan), api::RecordsResponse);
         QCOMPARE(watch.records.size(), std::size_t{12});
+
         // Broker 5 is alone in its AZ now.
         VERIFY_HOLDS(watch.ask(api::RemoveBroker{5}), api::Failed);
     }
@@ -338,16 +380,19 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         const auto active = [&] {
             const auto found =
                 std::ranges::find_if(watch.controllers, [](const auto& row) { return row.second.active; });
             return found == watch.controllers.end() ? -1 : found->first;
         };
         QVERIFY(watch.wait_for([&] { return active() > 0; }));
+
         const std::int32_t first = active();
         VERIFY_HOLDS(watch.ask(api::KillNode{{NodeKind::controller, first}}), api::Done);
         QVERIFY(watch.wait_for([&] { return active() > 0 && active() != first; }));
         VERIFY_HOLDS(watch.ask(topic("after", 3)), api::Done);
+
         VERIFY_HOLDS(watch.ask(api::StartNode{{NodeKind::controller, first}}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.controllers[first].state == NodeState::online; }));
         QVERIFY(watch.wait_for([&] { return watch.faults.empty(); }));
@@ -391,12 +436,15 @@ private slots:
         local::EmbeddedCluster session(*api::preset("ha"), {});
         Watcher watch(session);
         start(watch);
+
         VERIFY_HOLDS(watch.ask(api::AddBroker{"b"}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers.contains(4) && all_online(watch); }));
         QCOMPARE(watch.brokers[4].az, std::string("b"));
         VERIFY_CONTAINS(watch.cluster.bootstrap, watch.brokers[4].address);
+
         VERIFY_HOLDS(watch.ask(topic("wide", 60)), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.brokers[4].leaders > 0; }));
+
         VERIFY_HOLDS(watch.ask(api::AddBroker{"x"}), api::Failed);
     }
 };

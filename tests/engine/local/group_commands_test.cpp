@@ -69,23 +69,28 @@ private slots:
         auto layout = *api::preset("dev");
         layout.broker_config["offsets.topic.replication.factor"] = "1";
         layout.broker_config["min.insync.replicas"] = "1";
+
         local::EmbeddedCluster session(layout, {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
         const std::vector<api::GroupOffset> committed{{"orders", 0, 0}};
         VERIFY_HOLDS(watch.ask(api::ResetGroup{"billing", committed}), api::Done);
+
         for (const std::int32_t id : {1, 2, 3}) { // One of them is the coordinator.
             const api::NodeRef broker{api::NodeKind::broker, id};
             VERIFY_HOLDS(watch.ask(api::StopNode{broker}), api::Done);
             const api::RequestId request_id = session.submit(api::DescribeGroups{"billing"});
             VERIFY_HOLDS(watch.ask(api::StartNode{broker}), api::Done);
             QVERIFY(watch.wait_for([&] { return watch.finished.contains(request_id); }));
+
             const api::ResponseBody& response = watch.finished.at(request_id);
             if (is<api::Failed>(response)) { // It timed out before the coordinator was back.
                 QCOMPARE_NE(response.get<api::Failed>().code, kafka::ErrorCode::group_id_not_found);
                 continue;
             }
+
             QCOMPARE(response.get<api::GroupsResponse>().groups.size(), std::size_t{1});
             QCOMPARE(response.get<api::GroupsResponse>().groups[0].offsets, committed);
         }

@@ -37,6 +37,7 @@ class ListenersTest : public QObject {
         if (!brokers) return brokers.error();
         options.bootstrap = *brokers;
         options.operation_timeout = std::chrono::seconds(10);
+
         if (kind != api::ListenerKind::plaintext) {
             net::TlsFiles files;
             files.authorities = watch.cluster.security.authority_file;
@@ -44,6 +45,7 @@ class ListenersTest : public QObject {
             if (!tls) return tls.error();
             options.connection.tls = *tls;
         }
+
         client::WaitingClient client(std::move(options));
         return client.wait(client->metadata());
     }
@@ -60,12 +62,15 @@ private slots:
         local::EmbeddedCluster session(layout, options("both"));
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         VERIFY_HOLDS(watch.ask(topic("orders", 6)), api::Done);
         const auto produced = watch.ask(record("orders", "k", "v"));
         VERIFY_HOLDS(produced, api::ProduceResponse);
         QVERIFY(!produced.get<api::ProduceResponse>().failure);
+
         const auto plain = fetch_metadata(watch, api::ListenerKind::plaintext);
         QVERIFY2(plain && all_at_port(*plain, 9092, 3), plain ? "" : plain.error().detail.c_str());
+
         const auto secure = fetch_metadata(watch, api::ListenerKind::tls);
         QVERIFY2(secure && all_at_port(*secure, 9094, 3), secure ? "" : secure.error().detail.c_str());
         VERIFY_EMPTY(bootstrap(watch, api::ListenerKind::scram));
@@ -75,15 +80,18 @@ private slots:
         api::ClusterLayout layout = *api::preset("single");
         layout.listeners.plaintext = false;
         layout.listeners.tls = true;
+
         local::EmbeddedCluster session(layout, options("closed"));
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+
         api::AddBroker add_broker;
         add_broker.az = "a";
         VERIFY_HOLDS(watch.ask(add_broker), api::Done);
         QVERIFY(watch.wait_for(
             [&] { return watch.brokers.contains(2) && watch.brokers[2].state == api::NodeState::online; }));
+
         const auto secure = fetch_metadata(watch, api::ListenerKind::tls);
         QVERIFY2(secure && all_at_port(*secure, 9094, 2), secure ? "" : secure.error().detail.c_str());
     }
@@ -95,23 +103,29 @@ private slots:
             Watcher watch(session);
             VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
             VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done);
+
             VERIFY_HOLDS(watch.ask(key), api::Failed);
             VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
             VERIFY_HOLDS(watch.ask(key), api::Done);
         }
+
         local::EmbeddedCluster session(*api::preset("single"), options("locked"));
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Failed);
         QCOMPARE(watch.cluster.security.at_rest, api::AtRestRow({key.place, {}}));
+
         VERIFY_HOLDS(watch.ask(api::UseMasterKey{key.place, std::string(64, 'b')}), api::Failed);
         VERIFY_HOLDS(watch.ask(key), api::Done);
+
         VERIFY_HOLDS(watch.ask(api::ChangeKey{}), api::Done);
         VERIFY_HOLDS(watch.ask(api::ChangeKey{api::KeyAction::disable, 1}), api::Done);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Failed);
+
         VERIFY_HOLDS(watch.ask(api::ChangeKey{api::KeyAction::enable, 1}), api::Done);
         VERIFY_HOLDS(watch.ask(api::ChangeKey{api::KeyAction::schedule_deletion, 1}), api::Failed);
         VERIFY_HOLDS(watch.ask(api::ChangeKey{api::KeyAction::re_encrypt}), api::Done);
         VERIFY_HOLDS(watch.ask(api::ChangeKey{api::KeyAction::schedule_deletion, 1}), api::Done);
+
         VERIFY_HOLDS(watch.ask(api::DecryptCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QVERIFY(!watch.cluster.security.at_rest);
@@ -122,12 +136,15 @@ private slots:
         local::EmbeddedOptions kept = options("stopped.data");
         kept.document = kept.data_dir.parent_path() / "stopped.riparium";
         QVERIFY(local::save_document(kept.document, *api::preset("single")));
+
         local::EmbeddedCluster session(*api::preset("single"), kept);
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
+
         VERIFY_HOLDS(watch.ask(api::SwitchListeners{{.plaintext = false}}), api::Failed);
         VERIFY_HOLDS(watch.ask(api::SwitchListeners{{.plaintext = false, .tls = true}}), api::Done);
+
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_EMPTY(bootstrap(watch, api::ListenerKind::plaintext));
         QVERIFY(fetch_metadata(watch, api::ListenerKind::tls));
@@ -147,8 +164,10 @@ private slots:
         local::EmbeddedOptions linked = options("linked.data");
         linked.document = linked.data_dir.parent_path() / "linked.riparium";
         QVERIFY(local::save_document(linked.document, *api::preset("single")));
+
         const QTemporaryDir outside;
         std::filesystem::create_directory_symlink(outside.path().toStdString(), linked.data_dir);
+
         local::EmbeddedCluster session(*api::preset("single"), linked);
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::SwitchListeners{{.tls = true}}), api::Failed);
@@ -172,16 +191,20 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_EMPTY(bootstrap(watch, api::ListenerKind::tls));
+
         api::SwitchListeners command;
         command.plan.tls = true;
         const auto switched = watch.ask(command);
         QVERIFY2(is<api::Done>(switched),
                  is<api::Failed>(switched) ? switched.get<api::Failed>().detail.c_str() : "");
+
         const auto secure = fetch_metadata(watch, api::ListenerKind::tls);
         QVERIFY2(secure && all_at_port(*secure, 9094, 3), secure ? "" : secure.error().detail.c_str());
+
         VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QVERIFY(fetch_metadata(watch, api::ListenerKind::tls));
+
         command.plan.plaintext = command.plan.tls = false;
         VERIFY_HOLDS(watch.ask(command), api::Failed);
     }
@@ -191,15 +214,18 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
+
         api::SwitchListeners command;
         command.plan.plaintext = false;
         command.plan.tls = true;
         VERIFY_HOLDS(watch.ask(command), api::Done);
         QVERIFY(watch.cluster.security.plan.in_cluster_tls);
         VERIFY_EMPTY(bootstrap(watch, api::ListenerKind::plaintext));
+
         const auto over_tls = watch.ask(record("orders", "k", "secret"));
         VERIFY_HOLDS(over_tls, api::ProduceResponse);
         QVERIFY(!over_tls.get<api::ProduceResponse>().failure);
+
         VERIFY_HOLDS(watch.ask(api::SwitchListeners{}), api::Done);
         const auto plain = fetch_metadata(watch, api::ListenerKind::plaintext);
         QVERIFY2(plain && all_at_port(*plain, 9092, 3), plain ? "" : plain.error().detail.c_str());
@@ -211,12 +237,15 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         QVERIFY(fetch_metadata(watch, api::ListenerKind::plaintext));
+
         VERIFY_HOLDS(watch.ask(api::SetNetworkRules{{{"192.0.2.0/24:9092"}}}), api::Done);
         QVERIFY(!fetch_metadata(watch, api::ListenerKind::plaintext));
         VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done); // The cluster's own client is exempt.
         QVERIFY(watch.wait_for([&] { return watch.cluster.security.denied_connections > 0; }));
+
         VERIFY_HOLDS(watch.ask(api::SetNetworkRules{{{"not-an-address"}}}), api::Failed);
         QCOMPARE(watch.cluster.security.network_rules->front().rule, std::string("192.0.2.0/24:9092"));
+
         VERIFY_HOLDS(watch.ask(api::SetNetworkRules{}), api::Done);
         QVERIFY(fetch_metadata(watch, api::ListenerKind::plaintext));
     }
@@ -227,11 +256,13 @@ private slots:
         local::EmbeddedCluster session(layout, options("refused"));
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         client::ClusterOptions plaintext_options;
         plaintext_options.bootstrap = net::parse_bootstrap(bootstrap(watch, api::ListenerKind::tls)).value();
         plaintext_options.operation_timeout = std::chrono::milliseconds(300);
         client::WaitingClient client(std::move(plaintext_options));
         QVERIFY(!client.wait(client->metadata()));
+
         QVERIFY(watch.wait_for([&] {
             return std::ranges::any_of(watch.events, [](const api::Event& event) {
                 const auto* refused = std::get_if<api::AccessRefused>(&event.body);

@@ -41,6 +41,7 @@ struct AggregatorRunFixture {
         topic.partitions[0].leader = leader;
         topic.partitions[0].leader_epoch = leader_epoch;
         topic.partitions[0].replicas = topic.partitions[0].isr = {1};
+
         aggregator.metadata({{topic}, {}, {}});
     }
     void report_leader(std::int32_t epoch, std::int64_t epoch_start, std::int64_t end,
@@ -50,6 +51,7 @@ struct AggregatorRunFixture {
         report.topic = "orders";
         report.topic_id = base::Uuid::metadata_topic();
         report.high_watermark = committed.value_or(end);
+
         node::BrokerReport broker;
         broker.id = base::BrokerId(1);
         broker.state = state;
@@ -77,6 +79,7 @@ private slots:
         topic.partitions[0].leader_epoch = 0;
         topic.partitions[0].replicas = topic.partitions[0].isr = {1, 2, 3};
         run.aggregator.metadata({{topic}, {}, {}});
+
         node::BrokerReport broker;
         broker.id = base::BrokerId(1);
         broker.state = api::NodeState::online;
@@ -84,17 +87,20 @@ private slots:
         broker.partitions[0].topic = "orders";
         broker.partitions[0].size = 100;
         run.aggregator.broker(broker);
+
         QCOMPARE(run.aggregator.rows().topics.at(0).size, 300);
     }
     void a_broker_is_not_counted_as_leader_after_the_controller_has_moved_the_leadership() {
         AggregatorRunFixture run;
         run.report_topic(0);
+
         node::BrokerReport broker;
         broker.id = base::BrokerId(1);
         broker.state = api::NodeState::online;
         broker.leaders = 1;
         run.aggregator.broker(broker);
         QCOMPARE(run.aggregator.rows().brokers.at(0).leaders, 1);
+
         run.report_topic(1, base::Uuid::metadata_topic(), 2);
         QCOMPARE(run.aggregator.rows().brokers.at(0).leaders, 0);
     }
@@ -131,10 +137,12 @@ private slots:
         AggregatorRunFixture run;
         run.report_topic(4);
         run.report_leader(4, 0, 500);
+
         run.report_topic(5);
         run.report_leader(5, 510, 510, 90);
         QCOMPARE(run.aggregator.rows().partitions.at(0).high_watermark, 500);
         QCOMPARE(run.aggregator.rows().topics.at(0).records, 500);
+
         run.report_topic(6);
         run.report_leader(6, 121, 130, 121);
         QCOMPARE(run.aggregator.rows().partitions.at(0).high_watermark, 121);
@@ -144,8 +152,10 @@ private slots:
         run.report_topic(4);
         run.report_leader(4, 0, 100);
         run.report_leader(4, 0, 130, 130, api::NodeState::offline); // Reported as the broker dies.
+
         run.report_leader(4, 60, 60, 60, api::NodeState::starting);
         QCOMPARE(run.lost().committed, 0);
+
         run.report_topic(6);
         run.report_leader(6, 120, 120);
         QCOMPARE(run.lost().committed, 10);
@@ -163,11 +173,13 @@ private slots:
         AggregatorRunFixture run;
         run.report_topic(4);
         run.report_leader(4, 0, 100);
+
         api::ReplicaTruncated event = truncation(2, 105, 60);
         event.partition = 0;
         event.leader_epoch = 5;
         run.aggregator.event(event);
         QCOMPARE(run.lost().uncommitted, 5);
+
         run.report_topic(5);
         run.report_leader(5, 60, 60);
         QCOMPARE(run.lost().committed, 40);
@@ -180,11 +192,13 @@ private slots:
                 run.report_topic(4);
                 run.report_leader(4, 0, 100);
                 run.report_topic(5);
+
                 const api::ReplicaTruncated cut{"orders", 0, 3, 108, 100, 5};
                 if (follower_is_first) run.aggregator.event(cut);
                 run.aggregator.handed_over(
                     {"orders", base::Uuid::metadata_topic(), 0, 2, 5, 108, acknowledged_end});
                 if (!follower_is_first) run.aggregator.event(cut);
+
                 QCOMPARE(run.lost().uncommitted, acknowledged_end - 100);
             }
         }
@@ -200,8 +214,10 @@ private slots:
         const base::TopicId id = base::Uuid::metadata_topic();
         run.report_topic(4);
         run.report_leader(4, 0, 100);
+
         run.report_topic(5, id, 2);
         run.aggregator.handed_over({"orders", id, 0, 1, 5, 108, 100});
+
         run.report_topic(6);
         run.report_topic(7, id, 2);
         run.aggregator.event(api::ReplicaTruncated{"orders", 0, 1, 105, 100, 7});
@@ -210,13 +226,16 @@ private slots:
     void only_the_first_election_of_a_replica_that_was_in_sync_resumes_after_a_crash() {
         AggregatorRunFixture run;
         run.report_topic(4);
+
         const auto resumes = [&](std::int32_t broker) {
             return run.aggregator.resumes_after_crash({"orders", 0}, base::BrokerId(broker));
         };
         QVERIFY(!resumes(1)); // It is not running yet.
+
         run.report_leader(4, 0, 100, {}, api::NodeState::starting);
         QVERIFY(resumes(1));
         QVERIFY(!resumes(2));
+
         run.report_leader(5, 100, 100);
         QVERIFY(!resumes(1));
     }
@@ -225,14 +244,17 @@ private slots:
         api::PartitionRow row;
         record_loss(row, {"orders", 3, 2, 60, 40}, 1'000);
         row.leader_epoch = 5;
+
         TruncatedRange last;
         QVERIFY(record_truncation(row, known, last, truncation(1, 110, 60), 2'000));
         QCOMPARE(row.lost.committed, 40);
         QCOMPARE(row.lost.uncommitted, 10);
+
         QVERIFY(!record_truncation(row, known, last, truncation(3, 105, 60), 3'000));
         QVERIFY(!record_truncation(row, known, last, truncation(3, 90, 60), 3'000));
         QCOMPARE(row.lost.uncommitted, 10);
         QCOMPARE(row.lost.at_ms, 2'000);
+
         row.leader_epoch = 6;
         QVERIFY(record_truncation(row, known, last, truncation(1, 205, 200), 4'000));
         QCOMPARE(row.lost.uncommitted, 15);
@@ -241,19 +263,23 @@ private slots:
         const QTemporaryDir dir;
         const std::filesystem::path folder = dir.path().toStdString();
         platform::PosixDisk disk;
+
         const auto save = [&](const AggregatorRunFixture& run) {
             return save_losses(disk, folder, run.aggregator.loss_state());
         };
+
         const auto restore = [&](AggregatorRunFixture& run) {
             const auto left = load_losses(disk, folder);
             QVERIFY(left);
             run.aggregator.restore_loss_state(*left);
         };
+
         AggregatorRunFixture first;
         restore(first); // Nothing has been saved yet.
         first.report_topic(5);
         first.report_leader(5, 0, 301);
         QVERIFY(save(first));
+
         AggregatorRunFixture second;
         restore(second);
         QCOMPARE(second.aggregator.loss_state(), first.aggregator.loss_state()); // No topic seen yet.
@@ -262,14 +288,17 @@ private slots:
         QCOMPARE(second.lost().committed, 13);
         QVERIFY(second.aggregator.losses_changed());
         QVERIFY(save(second));
+
         AggregatorRunFixture third;
         restore(third);
         third.report_topic(6);
         third.report_leader(6, 288, 290);
         QCOMPARE(third.lost(), second.lost());
         QVERIFY(!third.aggregator.losses_changed());
+
         third.aggregator.dismiss_losses();
         QVERIFY(save(third));
+
         AggregatorRunFixture fourth;
         restore(fourth);
         fourth.report_topic(7);

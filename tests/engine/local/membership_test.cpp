@@ -45,6 +45,7 @@ private slots:
     void exported_server_properties_are_valid_for_apache_kafka() {
         local::NodeList list;
         list.cluster = "lab";
+
         const auto node = [&](api::NodeKind kind, std::int32_t id, const char* name, const char* host,
                               std::uint16_t port) {
             auto& entry = list.nodes.emplace_back();
@@ -53,9 +54,11 @@ private slots:
             entry.az = "a";
             entry.endpoint = {host, port};
         };
+
         node(api::NodeKind::broker, 1, "broker-1", "127.10.1.1", 9092);
         node(api::NodeKind::controller, 101, "controller-101", "127.10.1.101", 9093);
         list.settings = {{"broker.session.timeout.ms", "600"}, {"num.partitions", "4"}};
+
         const std::string text = local::server_properties(list, list.nodes[0], "/data/\xc3\xa9t\xc3\xa9");
         for (const char* line :
              {"process.roles=broker\n", "node.id=1\n", "broker.rack=a\n", "num.partitions=4\n",

@@ -67,11 +67,13 @@ private slots:
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         VERIFY_HOLDS(watch.ask(api::KillNode{broker}), api::Done);
         // The removal then waits for the controller to unregister the broker.
         VERIFY_HOLDS(watch.ask(api::FreezeNode{{NodeKind::controller, 101}}), api::Done);
         const api::RequestId removal = session.submit(api::RemoveBroker{2});
         VERIFY_ENDS_WITH(watch.ask(api::StartNode{broker}).get<api::Failed>().detail, "is being removed.");
+
         VERIFY_HOLDS(watch.ask(api::LiftAllFaults{}), api::Done);
         QVERIFY(watch.wait_for([&] { return watch.finished.contains(removal); }));
         VERIFY_HOLDS(watch.finished.at(removal), api::Done);
@@ -101,10 +103,12 @@ private slots:
         local::EmbeddedCluster session(*api::preset("dev"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         const api::RequestId removal = session.submit(api::RemoveBroker{2});
         const bool created = is<api::Done>(watch.ask(api::CreateTopic{"orders", 3, 3, {}}));
         QVERIFY(watch.wait_for([&] { return watch.finished.contains(removal); }));
         if (!created) return;
+
         VERIFY_HOLDS(watch.finished.at(removal), api::Failed);
         QVERIFY(watch.wait_for([&] { return watch.brokers[2].state == NodeState::online; }));
     }
@@ -113,11 +117,13 @@ private slots:
         secure.plan.tls = secure.plan.in_cluster_tls = true;
         const std::vector<api::Command> commands{api::AddBroker{"a"}, api::RemoveBroker{2}, secure,
                                                  api::StartMaintenance{}};
+
         for (const api::Command& command : commands) {
             for (int turns = 0; turns < 200; turns += 1 + turns) {
                 local::EmbeddedCluster session(*api::preset("dev"), {});
                 Watcher watch(session);
                 VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
                 const api::RequestId request_id = session.submit(command);
                 for (int turn = 0; turn < turns; ++turn) watch.ask(api::DismissLosses{});
                 VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);

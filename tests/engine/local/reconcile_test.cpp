@@ -73,6 +73,7 @@ private slots:
     void a_broker_added_to_the_document_joins() {
         ReconcileInputs inputs = unchanged_cluster_inputs();
         add(inputs.document, 2, 9, 30);
+
         const auto result = *local::reconcile(inputs);
         QCOMPARE(ids(result.layout), (std::vector<std::int32_t>{1, 2, 3, 9}));
         QCOMPARE(result.layout.azs[2].brokers[1].storage_bytes, 30LL << 30);
@@ -113,6 +114,7 @@ private slots:
         inputs.previous_document.reset();
         inputs.folders.insert(4);
         inputs.assigned[4] = {"b", 3};
+
         const auto result = *local::reconcile(inputs);
         QCOMPARE(ids(result.layout), (std::vector<std::int32_t>{1, 2, 4, 3}));
         QCOMPARE(result.findings.size(), std::size_t{1});
@@ -128,6 +130,7 @@ private slots:
         ReconcileInputs inputs = unchanged_cluster_inputs();
         inputs.folders = {1, 3};
         inputs.assigned[7] = {"a", 2};
+
         const auto result = *local::reconcile(inputs);
         QCOMPARE(ids(result.layout), (std::vector<std::int32_t>{1, 2, 3}));
         QCOMPARE(result.findings.size(), std::size_t{2});
@@ -135,6 +138,7 @@ private slots:
         QCOMPARE(result.findings[0].broker, 7);
         QCOMPARE(result.findings[1].kind, FindingKind::folder_missing);
         QCOMPARE(result.findings[1].broker, 2);
+
         for (const auto& finding : result.findings) QCOMPARE_GT(local::finding_message(finding).size(), 40);
     }
     void edited_settings_and_addresses_are_applied() {
@@ -198,35 +202,42 @@ private slots:
         const QTemporaryDir dir;
         const std::filesystem::path home = dir.path().toStdString();
         platform::PosixDisk disk;
+
         const auto start = [&](const std::filesystem::path& document, const std::filesystem::path& data) {
             local::TopologyStore store(disk, document);
             auto memory = store.load(data, *local::load_document(document));
             if (memory && !store.save(data, memory->layout, {})) qFatal("cannot keep");
             return memory;
         };
+
         const auto write = [&](const char* folder, const api::ClusterLayout& layout) {
             std::filesystem::create_directories(home / folder);
             const auto path = home / folder / "ha.riparium";
             if (!local::save_document(path, layout)) qFatal("cannot save");
             return path;
         };
+
         std::filesystem::create_directories(home / "data");
         const auto own = write("one", ha());
         QVERIFY(start(own, home / "data"));
+
         api::ClusterLayout changed = ha();
         add(changed, 0, 4);
         QVERIFY(start(write("one", changed), home / "data")); // The folder's own document may change.
         QVERIFY(start(write("copy", changed), home / "data"));
+
         const auto other = write("two", ha());
         const auto refused = start(other, home / "data");
         QVERIFY(!refused);
         for (const std::string& expected :
              {(home / "copy" / "ha.riparium").string(), other.string(), (home / "two" / "ha.data").string()})
             VERIFY_CONTAINS(refused.error().detail, expected);
+
         std::filesystem::create_directories(home / "three" / "ha.data");
         QVERIFY(start(write("three", ha()), home / "three" / "ha.data"));
         QVERIFY(
             !start(write("three", changed), home / "data")); // Same contents, but it has its own data folder.
+
         std::filesystem::rename(home / "data", home / "two" / "ha.data");
         QVERIFY(start(other, home / "two" / "ha.data")); // The move that the error message suggests.
     }

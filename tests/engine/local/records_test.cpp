@@ -83,6 +83,7 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
+
         api::ProduceRecords many;
         for (int i = 0; i < 3000; ++i) {
             api::ProduceRecord& one =
@@ -90,8 +91,10 @@ private slots:
             one.partition = i % 3 == 0 ? 0 : 2;
             if (i >= 2990) one.value.reset();
         }
+
         VERIFY_HOLDS(watch.ask(std::move(many)), api::ProduceResponse);
         VERIFY_HOLDS(watch.ask(api::DeleteRecords{"orders", 0, 500}), api::Done);
+
         const auto analysis = watch.ask(api::AnalyzeTopic{"orders"}).get<api::AnalysisResponse>();
         QVERIFY(!analysis.failure);
         QCOMPARE(analysis.offsets_read, 2500);
@@ -100,6 +103,7 @@ private slots:
         QCOMPARE(analysis.statistics.values.nulls, 10);
         QCOMPARE(analysis.statistics.hot_keys.at(0).records, 2000);
         QCOMPARE(analysis.statistics.skew, 2.4); // Partition 1 is empty.
+
         QVERIFY(watch.ask(api::AnalyzeTopic{"absent"}).get<api::AnalysisResponse>().failure);
     }
     void an_analysis_does_not_count_transaction_markers() {
@@ -107,16 +111,19 @@ private slots:
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
         VERIFY_HOLDS(watch.ask(topic("orders", 3)), api::Done);
+
         const api::ProducerPlan plan{
             .topic = "orders", .rate = 500, .delivery = api::Delivery::transactional};
         VERIFY_HOLDS(watch.ask(api::StartLoadGenerators{"writer", plan}), api::Done);
         const auto writer = [&] { return watch.applications.begin()->second; };
         QVERIFY(watch.wait_for([&] { return !watch.applications.empty() && writer().acknowledged > 0; }));
+
         VERIFY_HOLDS(watch.ask(api::ControlLoadGenerator{writer().id, api::LoadGeneratorAction::stop}),
                      api::Done);
         QVERIFY(watch.wait_for([&] {
             return api::has_ended(writer().state) && watch.topics["orders"].records > writer().acknowledged;
         }));
+
         const auto analysis = watch.ask(api::AnalyzeTopic{"orders"}).get<api::AnalysisResponse>();
         QCOMPARE(analysis.statistics.records, writer().acknowledged);
         QCOMPARE_GT(analysis.offsets_total, analysis.statistics.records);

@@ -50,19 +50,23 @@ private slots:
     void a_killed_and_a_frozen_broker_return_but_a_stopped_one_does_not() {
         Cluster it;
         const std::string address = it.watch.brokers[1].address;
+
         QVERIFY(it.does(api::KillNode{broker(1)}));
         QVERIFY(it.does(api::FreezeNode{broker(2)}));
         QVERIFY(it.does(api::StopNode{broker(3)}));
         QVERIFY(it.does(api::LoseVolume{3}));
         VERIFY_EMPTY(it.watch.cluster.recoveries);
+
         QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}));
         QVERIFY(it.reaches(1, Step::recovered));
         QVERIFY(it.reaches(2, Step::recovered));
         QCOMPARE(it.steps(1),
                  std::vector({Step::detected, Step::replacing, Step::catching_up, Step::recovered}));
+
         QVERIFY(it.watch.wait_for([&] { return it.watch.cluster.recoveries.empty(); }));
         QCOMPARE(it.watch.brokers[1].address, address);
         QVERIFY(!it.watch.brokers[2].frozen);
+
         VERIFY_EMPTY(it.steps(3));
         QCOMPARE(it.watch.faults.size(), std::size_t{2});
         QCOMPARE(it.watch.brokers[3].state, api::NodeState::offline);
@@ -72,13 +76,16 @@ private slots:
         const std::int32_t leader = it.partition().leader;
         QVERIFY(it.does(api::LoseVolume{leader}));
         QVERIFY(!std::filesystem::exists(it.watch.cluster.data_dir + "/broker-" + std::to_string(leader)));
+
         QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}));
         QVERIFY(it.reaches(leader, Step::recovered));
+
         for (const std::int32_t other : {1, 2, 3})
             if (other != leader) QVERIFY(it.does(api::StopNode{broker(other)}));
         api::ScanRecords scan;
         scan.topic = "orders";
         scan.start = api::FromOldest{};
+
         VERIFY_HOLDS(it.watch.ask(scan), api::RecordsResponse);
         QCOMPARE(it.watch.records.size(), std::size_t{10});
         QCOMPARE(it.partition().lost.committed, 0);
@@ -97,13 +104,17 @@ private slots:
         const auto waiting = [&](std::size_t count) {
             return it.watch.wait_for([&] { return it.watch.cluster.recoveries.size() == count; });
         };
+
         QVERIFY(!it.does(api::SetAutomaticRecovery{true, -1}));
+
         QVERIFY(it.does(api::KillNode{broker(1)}));
         QVERIFY(it.does(api::KillNode{broker(2)}));
         QVERIFY(it.does(api::SetAutomaticRecovery{true, api::max_recovery_delay_ms}));
         QVERIFY(waiting(2));
+
         QVERIFY(it.does(api::StartNode{broker(1)}));
         QVERIFY(waiting(1));
+
         QVERIFY(it.does(api::SetAutomaticRecovery{false, {}}));
         QVERIFY(waiting(0));
         QCOMPARE(it.steps(2), std::vector{Step::detected});
@@ -130,9 +141,11 @@ private slots:
         Cluster it;
         const net::Endpoint address = *net::Endpoint::parse(it.watch.brokers[1].address);
         QVERIFY(it.does(api::KillNode{broker(1)}));
+
         net::Loop loop("other");
         const auto other_program = net::PortForwarder::open(loop, address.port, {}, {.host = address.host});
         QVERIFY(other_program);
+
         QVERIFY(it.does(api::SetAutomaticRecovery{true, 0}));
         QVERIFY(it.reaches(1, Step::failed));
         QVERIFY(it.watch.wait_for([&] { return it.watch.cluster.recoveries.at(0).step == Step::failed; }));

@@ -58,14 +58,17 @@ private slots:
         layout.tiered_storage.emplace();
         EmbeddedOptions options;
         options.data_dir = root_ / "original";
+
         EmbeddedCluster cluster(layout, options);
         cluster_test::Watcher watcher(cluster);
         cluster.submit(api::StartCluster{});
         QVERIFY(watcher.wait_for_state(api::ClusterState::running));
+
         api::CreateTopic topic = cluster_test::topic("orders", 1);
         topic.configs = {
             {"remote.storage.enable", "true"}, {"local.retention.bytes", "1"}, {"segment.bytes", "1048576"}};
         VERIFY_HOLDS(watcher.ask(topic), api::Done);
+
         for (int n = 0; n < 7; ++n)
             watcher.ask(cluster_test::record("orders", "confidential", std::string(300'000, 'v').c_str()));
         QVERIFY(watcher.wait_for([&] {
@@ -107,6 +110,7 @@ private slots:
     void only_the_valid_part_of_a_segment_is_downloaded() {
         const auto cache = OfflineLogs(disk_, data_).read_remote_metadata(newest_image(disk_, data_));
         const tiering::SegmentPtr first = cache.value().logs().begin()->second.finished().begin()->second;
+
         fs::create_directory(data_ / "part");
         download_segment(open_offline_store(data_).value(), {first, {Offset(1), Offset(2)}}, disk_,
                          {data_ / "part"}, {})
@@ -119,12 +123,15 @@ private slots:
     void remote_segments_are_encrypted_re_encrypted_and_decrypted() {
         keys_.open_and_encrypt().value();
         QCOMPARE(content_of_logs(remote_).find("confidential"), std::string::npos);
+
         QVERIFY(keys_.change_key({api::KeyAction::rotate}));
         QCOMPARE(remote_segments_by_key(data_).value().at(1), 2);
         VERIFY_FAILS_WITH(check_key_unused_remotely(data_, 1), "Re-encrypt");
+
         keys_.change_key({api::KeyAction::re_encrypt}).value();
         QCOMPARE(remote_segments_by_key(data_).value().at(2), 2);
         QVERIFY(!check_key_unused_remotely(data_, 2));
+
         keys_.change_key({api::KeyAction::schedule_deletion, 1, 7}).value();
         decrypt_cluster(data_, keys_).value();
         QCOMPARE(content_of_logs(remote_), remote_part_);
@@ -140,11 +147,13 @@ private slots:
         fs::rename(remote_, data_ / "away");
         VERIFY_FAILS_WITH(keys_.open_and_encrypt(), "unavailable");
         QVERIFY(!keys_.is_encrypted());
+
         fs::rename(data_ / "away", remote_);
         keys_.open_and_encrypt().value();
         QVERIFY(platform::write_new_file(disk_, *logs_below(remote_).begin(), base::as_bytes(local_part_)));
         VERIFY_FAILS_WITH(keys_.change_key({api::KeyAction::re_encrypt}), "is not encrypted");
         VERIFY_FAILS_WITH(decrypt_cluster(data_, keys_), "is not encrypted");
+
         fs::remove_all(remote_);
         VERIFY_FAILS_WITH(decrypt_cluster(data_, keys_), "unavailable");
         QVERIFY(keys_.is_encrypted());
@@ -154,14 +163,17 @@ private slots:
         fs::rename(segment, backup);
         VERIFY_FAILS_WITH(keys_.open_and_encrypt(), segment);
         QVERIFY(!keys_.is_encrypted());
+
         fs::rename(backup, segment);
         keys_.open_and_encrypt().value();
+
         fs::rename(segment, backup);
         QVERIFY(keys_.change_key({api::KeyAction::rotate}));
         VERIFY_FAILS_WITH(keys_.change_key({api::KeyAction::re_encrypt}), "orders -p 0 --offset 3");
         QVERIFY(!check_key_unused_remotely(data_, 1));
         VERIFY_FAILS_WITH(decrypt_cluster(data_, keys_), segment);
         QVERIFY(keys_.is_encrypted());
+
         fs::rename(backup, segment);
         decrypt_cluster(data_, keys_).value();
         QCOMPARE(content_of_logs(remote_), remote_part_);
@@ -173,10 +185,12 @@ private slots:
             ring.set_enforced(false); // The first step of a decryption.
             return base::Result<>();
         }));
+
         fs::rename(segment, backup);
         VERIFY_FAILS_WITH(keys_.change_key({api::KeyAction::re_encrypt}), "interrupted");
         VERIFY_FAILS_WITH(decrypt_cluster(data_, keys_), segment);
         QVERIFY(keys_.is_encrypted());
+
         fs::rename(backup, segment);
         decrypt_cluster(data_, keys_).value();
         QCOMPARE(content_of_logs(remote_), remote_part_);

@@ -48,14 +48,17 @@ private slots:
             remote.session.submit(api::ScanRecords{.topic = "orders", .start = api::LiveTail{}});
             for (const char* value : {R"({"n":1})", R"({"n":2})"})
                 remote.watch.ask(record("orders", "k", value));
+
             VERIFY_HOLDS(remote.watch.ask(api::KillNode{{api::NodeKind::broker, 3}}), api::Done);
             QVERIFY(remote.watch.wait_for(
                 [&] { return remote.watch.brokers[3].state == api::NodeState::offline; }));
         }
+
         RemoteSession remote(host.folder);
         const auto filter = std::make_shared<serde::Filter>(std::get<0>(serde::Filter::parse("$.n > 1")));
         remote.watch.ask(api::ScanRecords{.topic = "orders", .start = api::FromOldest{}, .where = filter});
         QCOMPARE(remote.watch.records.size(), 1U);
+
         QVERIFY(remote.watch.cluster.capabilities.served);
         QCOMPARE(remote.watch.faults.size(), 1);
         QVERIFY(!remote.watch.events.empty());
@@ -64,6 +67,7 @@ private slots:
 
         VERIFY_HOLDS(remote.watch.ask(api::StopCluster{}), api::Done);
         VERIFY_HOLDS(remote.watch.ask(topic("late", 1)), api::Failed);
+
         host.watch.ask(api::StartCluster{});
         QVERIFY(remote.watch.wait_for_state(api::ClusterState::running));
     }
@@ -74,13 +78,16 @@ private slots:
         const std::string schema = R"({"type":"enum","name":"State","symbols":["PAID"]})";
         VERIFY_HOLDS(host.watch.ask(api::RegisterSchema{"states", {.text = schema}}),
                      api::RegisteredSchemaResponse);
+
         RemoteSession remote(host.folder);
         const auto start = [&](const char* subject) {
             return remote.watch.ask(api::StartLoadGenerators{
                 "writer", api::ProducerPlan{.topic = "orders", .value_subject = subject}});
         };
+
         VERIFY_HOLDS(start("missing"), api::Failed);
         VERIFY_HOLDS(start("states"), api::Done);
+
         const auto filter =
             std::make_shared<serde::Filter>(std::get<0>(serde::Filter::parse("$ == \"PAID\"")));
         remote.session.submit(api::ScanRecords{
@@ -116,8 +123,10 @@ private slots:
         HostCluster host;
         host.watch.ask(api::StartCapture{1, {.nodes = true}, 60'000});
         for (int i = 0; i < 5; ++i) host.watch.ask(record("orders", "k", "v"));
+
         const auto produces = host.watch.ask(api::ReadWire{.api = 0}).get<api::WireResponse>().exchanges;
         QCOMPARE_GE(produces.size(), 4);
+
         const auto trace =
             host.watch.ask(api::FollowExchange{produces.end()[-2].number}).get<api::WireResponse>().exchanges;
         QCOMPARE(trace.size(), 5U);
@@ -125,6 +134,7 @@ private slots:
         QCOMPARE(trace[1].from, trace[2].from);
         QCOMPARE(trace[3].from, trace[4].from);
         QCOMPARE_NE(trace[1].from, trace[3].from);
+
         for (const std::int32_t broker : {1, 2, 3}) {
             const auto files =
                 host.watch.ask(api::ReadLogFiles{"orders", 0, broker}).get<api::LogFilesResponse>();

@@ -55,13 +55,16 @@ private slots:
         const crypto::Identity ca{text_in(account.secrets.authority()),
                                   text_in(account.secrets.folder() / "ca.key")};
         const base::TimestampMs now = account.clock.wall_ms();
+
         const QTemporaryDir folder;
         Secrets cluster(folder.path().toStdString(), account.clock);
         QVERIFY(cluster.join_account(ca));
+
         const std::string chain = text_in(cluster.node("broker-1", names)->certificates);
         QVERIFY(crypto::check_chain(chain, ca.certificates, crypto::Side::server, now));
         QVERIFY(crypto::check_chain(chain, text_in(cluster.authority()), crypto::Side::client, now));
         QVERIFY(!crypto::check_chain(chain, ca.certificates, crypto::Side::client, now));
+
         const std::string own = text_in(cluster.authority());
         QVERIFY(cluster.join_account(ca));
         QCOMPARE(text_in(cluster.authority()), own);
@@ -71,9 +74,11 @@ private slots:
         SecretsFolderFixture fixture;
         QVERIFY(fixture.secrets.node("broker-1", names));
         fixture.client("CN=app");
+
         struct stat status{};
         QCOMPARE(::stat(fixture.secrets.folder().c_str(), &status), 0);
         QCOMPARE(status.st_mode & 0777U, 0700U);
+
         int files = 0;
         for (const auto& entry : fs::recursive_directory_iterator(fixture.secrets.folder())) {
             QCOMPARE(::stat(entry.path().c_str(), &status), 0);
@@ -158,15 +163,18 @@ private slots:
         const auto before = fixture.secrets.node("broker-1", names);
         QVERIFY(before);
         fixture.client("CN=app");
+
         const auto imported =
             crypto::create_ca("CN=Acme", crypto::validity_period(fixture.clock.wall_ms(), 1000));
         QVERIFY(imported);
         QVERIFY(fixture.secrets.import_authority(*imported));
+
         const auto after = fixture.secrets.node("broker-1", names);
         QVERIFY(after);
         QCOMPARE(certificate_info(after->certificates).issuer, "CN=Acme");
         QCOMPARE(text_in(fixture.secrets.trusted()), imported->certificates);
         VERIFY_EMPTY(*fixture.secrets.issued());
+
         const auto refused = fixture.secrets.import_authority(fixture.client("CN=app"));
         QVERIFY(!refused); // A client certificate is not a CA.
         QCOMPARE(text_in(fixture.secrets.authority()), imported->certificates);
@@ -176,6 +184,7 @@ private slots:
         SecretsFolderFixture fixture;
         const auto root =
             crypto::create_ca("CN=Acme", crypto::validity_period(fixture.clock.wall_ms(), 1000));
+
         crypto::CertificateSpec spec;
         spec.subject = "CN=kafka.acme.example";
         spec.names = {"kafka.acme.example"};
@@ -183,9 +192,11 @@ private slots:
         spec.period = crypto::validity_period(fixture.clock.wall_ms(), 90);
         const auto imported = crypto::issue(*root, spec);
         QVERIFY(imported);
+
         QVERIFY(!fixture.secrets.import_server_certificate("broker-1", *imported,
                                                            text_in(fixture.secrets.authority())));
         QVERIFY(fixture.secrets.import_server_certificate("broker-1", *imported, root->certificates));
+
         const auto served = fixture.secrets.server_certificate("broker-1", names),
                    own = fixture.secrets.node("broker-1", names);
         QVERIFY(served);
@@ -194,9 +205,11 @@ private slots:
         QCOMPARE(certificate_info(own->certificates).subject, "CN=broker-1");
         VERIFY_ENDS_WITH(text_in(fixture.secrets.trusted()), root->certificates);
         QCOMPARE_NE(text_in(fixture.secrets.authority()), root->certificates);
+
         fixture.clock.advance(100 * day);
         QVERIFY(fixture.secrets.server_certificate("broker-1",
                                                    names)); // The broker starts even though it has expired.
+
         QVERIFY(fixture.secrets.reset_server_certificate("broker-1"));
         QCOMPARE(text_in(fixture.secrets.trusted()), text_in(fixture.secrets.authority()));
     }

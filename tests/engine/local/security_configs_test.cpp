@@ -37,9 +37,11 @@ private slots:
                             .scram = true,
                             .iam = true,
                             .in_cluster_tls = true};
+
         local::EmbeddedCluster session(layout, {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         auto configs = described_configs(watch);
         QCOMPARE(configs["authorizer.class.name"], "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         QCOMPARE(configs["allow.everyone.if.no.acl.found"], "true");
@@ -61,11 +63,13 @@ private slots:
         local::EmbeddedCluster session(*api::preset("single"), {});
         Watcher watch(session);
         VERIFY_HOLDS(watch.ask(api::StartCluster{}), api::Done);
+
         const auto alice_may_write = [&] {
             const api::AccessQuery query{"User:alice", "127.0.0.1", api::Operation::write, {.name = "*"}};
             return watch.ask(api::CheckAccess{{query}}).get<api::AccessResponse>().verdicts.at(0).allowed;
         };
         QVERIFY(alice_may_write());
+
         const api::AlterConfig deny{{api::ConfigResource::all_brokers, ""},
                                     {{"allow.everyone.if.no.acl.found", "false"}}};
         VERIFY_HOLDS(watch.ask(deny), api::Done);
@@ -73,6 +77,7 @@ private slots:
         QCOMPARE(described_configs(watch)["allow.everyone.if.no.acl.found"], "false");
         QVERIFY(!alice_may_write());
         VERIFY_HOLDS(watch.ask(topic("orders", 1)), api::Done); // The window's own client is not locked out.
+
         VERIFY_HOLDS(watch.ask(api::StopCluster{}), api::Done);
         QVERIFY(!watch.cluster.security.open_without_acl);
     }

@@ -32,6 +32,7 @@ bool offload_first_segment(Watcher& watcher) {
     topic.configs = {
         {"remote.storage.enable", "true"}, {"segment.bytes", "1048576"}, {"local.retention.bytes", "1"}};
     if (watcher.ask(topic).is<api::Failed>()) return false;
+
     for (int i = 0; i < 2; ++i)
         (void)watcher.ask(cluster_test::record("events", "key", std::string(600'000, 'x').c_str()));
     return watcher.wait_for([&] {
@@ -85,6 +86,7 @@ private slots:
         api::RowStore rows;
         rows.cluster.state = api::ClusterState::running;
         rows.partitions[{"events", 2}].remote.emplace().segment_error = "0.log is missing";
+
         const auto problems = api::problems_of(rows);
         const auto found =
             std::ranges::find(problems, api::ProblemKind::remote_segment_damaged, &api::Problem::kind);
@@ -98,19 +100,24 @@ private slots:
         local::EmbeddedCluster cluster(
             layout_with("broker_config: {remote.log.manager.task.interval.ms: 20}").value(), options);
         Watcher watcher(cluster);
+
         const auto enable = [&](const fs::path& store) {
             return error_of(watcher.ask(api::EnableTieredStorage{{.location = store}}));
         };
+
         QCOMPARE(error_of(watcher.ask(api::StartCluster{})), "");
         VERIFY_HOLDS(watcher.ask(api::SetRemoteStore{api::RemoteStoreState::slow}), api::Failed);
         QCOMPARE_NE(enable(path("shop.data/nodes.json/unwritable")), "");
         QVERIFY(!watcher.cluster.layout->tiered_storage);
+
         QCOMPARE(error_of(watcher.ask(api::StopCluster{})), "");
         QCOMPARE(enable(path("store")), "");
         QCOMPARE(error_of(watcher.ask(api::StartCluster{})), "");
         QVERIFY(offload_first_segment(watcher));
+
         VERIFY_CONTAINS(enable(path("other")), "stop the cluster");
         check_segments_under_faults(watcher);
+
         QCOMPARE(error_of(watcher.ask(api::StopCluster{})), "");
         VERIFY_CONTAINS(enable(path("other")), "left behind");
 
@@ -144,14 +151,17 @@ private:
         options.data_dir = path("approved.data");
         fs::copy(path("shop.data"), options.data_dir, fs::copy_options::recursive);
         fs::create_directory_symlink(path("store"), path("link"));
+
         for (const char* store : {"store", "link"}) {
             layout.tiered_storage->location = path(store);
             local::ApprovalStore().grant(
                 local::remote_store_approval(options.data_dir, *layout.tiered_storage));
+
             local::EmbeddedCluster copy(layout, options);
             const std::string error = error_of(Watcher(copy).ask(api::StartCluster{}));
             VERIFY_CONTAINS(error, "same cluster ID");
         }
+
         QVERIFY(!local::check_remote_objects_reachable(options.data_dir));
         QVERIFY(local::remote_segments_by_key(options.data_dir));
         VERIFY_EMPTY(local::delete_cluster_files({}, options.data_dir).value());
@@ -163,12 +173,14 @@ private:
             files = watcher.ask(api::ReadLogFiles{"events", 0, 1, 0}).get<api::LogFilesResponse>();
             return files.segment == 0 && !files.segments.front().local;
         };
+
         (void)watcher.ask(api::SetRemoteStore{api::RemoteStoreState::slow});
         (void)watcher.ask(api::SetRemoteStore{api::RemoteStoreState::unavailable});
         QCOMPARE(watcher.faults.size(), 1U);
         QVERIFY(QTest::qWaitFor([&] { return lists_remote_segment(); }, 30'000));
         VERIFY_EMPTY(files.batches);
         QVERIFY(!files.remote_error.empty());
+
         QCOMPARE(error_of(watcher.ask(api::LiftFault{watcher.faults.begin()->first})), "");
         VERIFY_EMPTY(watcher.faults);
         QVERIFY(QTest::qWaitFor([&] { return lists_remote_segment(); }, 30'000));

@@ -69,21 +69,25 @@ private:
     void drain() {
         api::Batch batch = session_.drain();
         if (batch.cluster) cluster = *batch.cluster;
+
         for (const auto& row : batch.brokers) brokers[row.id] = row;
         for (const auto& key : batch.removed_brokers) brokers.erase(key.id);
         for (const auto& row : batch.controllers) controllers[row.id] = row;
         for (const auto& row : batch.azs) azs[row.name] = row;
         for (const auto& row : batch.partitions) partitions[row.key] = row;
         for (const auto& key : batch.removed_partitions) partitions.erase(key);
+
         for (const auto& row : batch.links) links[row.key] = row;
         for (const auto& row : batch.faults) faults[row.key] = row;
         for (const auto& key : batch.removed_faults) faults.erase(key);
+
         for (const auto& row : batch.load_generators) applications[row.id] = row;
         for (const auto& key : batch.removed_load_generators) applications.erase(key.id);
         for (const auto& row : batch.groups) groups[row.id] = row;
         for (const auto& key : batch.removed_groups) groups.erase(key.id);
         for (const auto& row : batch.topics) topics[row.name] = row;
         for (const auto& key : batch.removed_topics) topics.erase(key.name);
+
         events.insert(events.end(), batch.events.begin(), batch.events.end());
         for (auto& response : batch.responses) on_response(response);
     }
@@ -105,10 +109,12 @@ private:
 inline api::ProduceRecord record(const char* topic, const char* key, const char* value) {
     api::ProduceRecord record;
     record.topic = topic;
+
     const auto bytes = [](const char* text) {
         const auto span = base::as_bytes(text);
         return std::vector<base::Byte>(span.begin(), span.end());
     };
+
     record.key = bytes(key);
     record.value = bytes(value);
     return record;

@@ -24,6 +24,7 @@ wire::CreateAclsRequest::AclCreation acl_on(const std::string& topic, std::int8_
     acl.host = "*";
     acl.operation = write_operation;
     acl.permission_type = allow_permission;
+
     return acl;
 }
 
@@ -48,6 +49,7 @@ std::vector<std::string> matching_resource_names(const Cluster& cluster, std::in
     request.resource_type_filter = request.operation = request.permission_type = any_kind;
     request.pattern_type_filter = pattern;
     request.resource_name_filter = std::move(name);
+
     std::vector<std::string> names;
     for (const auto& resource : describe_acls(cluster.image(), request).resources)
         names.push_back(resource.resource_name);
@@ -66,6 +68,7 @@ wire::DeleteAclsRequest deletion_of(const wire::CreateAclsRequest::AclCreation& 
     filter.host_filter = acl.host;
     filter.operation = acl.operation;
     filter.permission_type = acl.permission_type;
+
     return request;
 }
 
@@ -88,6 +91,7 @@ private slots:
         Cluster cluster;
         const std::int16_t invalid = code(kafka::ErrorCode::invalid_request);
         using Creation = wire::CreateAclsRequest::AclCreation;
+
         const std::vector<void (*)(Creation&)> mistakes{
             [](Creation& acl) { acl.resource_type = any_kind; },
             [](Creation& acl) { acl.resource_type = 8; },
@@ -102,6 +106,7 @@ private slots:
         };
         for (const auto mistake : mistakes) QCOMPARE(error_code_for_modified_acl(cluster, mistake), invalid);
         VERIFY_EMPTY(cluster.image().acls().by_id());
+
         const auto response = create_acls_on(cluster, {acl_on(""), acl_on("orders")});
         QCOMPARE(response.results.at(0).error_code, invalid);
         QCOMPARE(response.results.at(1).error_code, std::int16_t{0});
@@ -112,11 +117,13 @@ private slots:
         Cluster cluster;
         create_acls_on(cluster,
                        {acl_on("orders"), acl_on("ord", prefixed_pattern), acl_on("*"), acl_on("other")});
+
         QCOMPARE(matching_resource_names(cluster, any_kind, {}), (AclNames{"*", "ord", "orders", "other"}));
         QCOMPARE(matching_resource_names(cluster, literal_pattern, "orders"), AclNames{"orders"});
         QCOMPARE(matching_resource_names(cluster, prefixed_pattern, {}), AclNames{"ord"});
         QCOMPARE(matching_resource_names(cluster, prefixed_pattern, "orders"), AclNames{});
         QCOMPARE(matching_resource_names(cluster, match_pattern, "orders"), (AclNames{"*", "ord", "orders"}));
+
         wire::DescribeAclsRequest unknown;
         QCOMPARE(describe_acls(cluster.image(), unknown).error_code, code(kafka::ErrorCode::invalid_request));
     }
@@ -125,6 +132,7 @@ private slots:
         Cluster cluster;
         create_acls_on(cluster,
                        {acl_on("orders"), acl_on("orders", literal_pattern, "User:eve"), acl_on("other")});
+
         wire::DeleteAclsRequest request;
         auto& filter = request.filters.emplace_back();
         filter.resource_type_filter = topic_type;
@@ -133,6 +141,7 @@ private slots:
         filter.operation = filter.permission_type = any_kind;
         request.filters.push_back(filter); // Matches the same ACLs, which are deleted only once.
         request.filters.emplace_back();    // An invalid filter.
+
         const auto response = cluster.commit(cluster.core.delete_acls(request));
         QCOMPARE(response.filter_results.at(0).matching_acls.size(), std::size_t{2});
         QCOMPARE(response.filter_results.at(1).matching_acls.size(), std::size_t{2});
@@ -143,6 +152,7 @@ private slots:
 
     void the_work_for_the_filters_of_one_request_is_limited() {
         Cluster cluster;
+
         wire::CreateAclsRequest creations;
         wire::DeleteAclsRequest by_name;
         for (int i = 0; i < 3000; ++i) {
@@ -153,17 +163,20 @@ private slots:
             filter.resource_name_filter = creations.creations.back().resource_name;
         }
         cluster.commit(cluster.core.create_acls(creations));
+
         wire::DeleteAclsRequest everything = by_name;
         for (auto& filter : everything.filters) filter.resource_name_filter.reset();
         const auto rejected = cluster.core.delete_acls(everything);
         QCOMPARE(rejected.response.filter_results.at(0).error_code, code(kafka::ErrorCode::invalid_request));
         VERIFY_EMPTY(rejected.records);
+
         QCOMPARE(cluster.core.delete_acls(by_name).records.size(), std::size_t{3000});
     }
 
     void a_snapshot_has_every_acl() {
         Cluster cluster;
         create_acls_on(cluster, {acl_on("orders"), acl_on("ord", prefixed_pattern)});
+
         ClusterImage restored;
         ImageDelta delta;
         Offset next{0};
@@ -171,6 +184,7 @@ private slots:
             QVERIFY(restored.apply(record.record, next, LeaderEpoch(1), delta));
             next += 1;
         }
+
         QVERIFY(restored.same_content(cluster.image()));
         QCOMPARE(restored.acls().by_id().size(), std::size_t{2});
         QCOMPARE(delta.changed_acls.size(), std::size_t{2});
@@ -185,10 +199,12 @@ private slots:
         acls[5].host = "10.0.0.1";
         --acls[6].operation;
         --acls[7].permission_type;
+
         create_acls_on(cluster, acls);
         auto request = deletion_of(acls[0]);
         cluster.commit(cluster.core.delete_acls(request));
         QCOMPARE(cluster.image().acls().by_id().size(), 7U);
+
         request.filters[0].pattern_type_filter = match_pattern; // This adds the wildcard and the prefix.
         cluster.commit(cluster.core.delete_acls(request));
         QCOMPARE(cluster.image().acls().by_id().size(), 5U);
@@ -202,6 +218,7 @@ private slots:
                       {&Acl::resource_pattern_type, 3, 4},
                       {&Acl::operation, 2, 15},
                       {&Acl::permission_type, 2, 3}};
+
         Cluster cluster;
         for (const auto& [field, first_concrete, last] : ranges) {
             for (std::int8_t value = -1; value <= last + 1; ++value) {
@@ -209,6 +226,7 @@ private slots:
                 acl.*field = value;
                 QCOMPARE(create_acls_on(cluster, {acl}).results.at(0).error_code == 0,
                          value >= first_concrete && value <= last);
+
                 const auto response = cluster.commit(cluster.core.delete_acls(deletion_of(acl)));
                 QCOMPARE(response.filter_results.at(0).error_code == 0, value >= any_kind && value <= last);
             }

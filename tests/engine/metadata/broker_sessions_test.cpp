@@ -41,11 +41,14 @@ private slots:
         request.log_dirs = {base::Uuid()};
         request.log_dirs[0].bytes[15] = 99;
         QCOMPARE(registration_error(cluster, request), ErrorCode::invalid_registration);
+
         request.log_dirs[0].bytes[15] = 100;
         request.features[0].min_supported_version = 1;
         QCOMPARE(registration_error(cluster, request), ErrorCode::none);
+
         request.features[0].min_supported_version = request.features[0].max_supported_version = 2;
         QCOMPARE(registration_error(cluster, request), ErrorCode::unsupported_version);
+
         request = Cluster::registration(2);
         request.is_migrating_zk_broker = true;
         QCOMPARE(registration_error(cluster, request), ErrorCode::broker_id_not_registered);
@@ -53,13 +56,16 @@ private slots:
     void a_broker_has_caught_up_when_it_has_replayed_its_registration() {
         Cluster cluster(0);
         const std::int64_t epoch = cluster.register_broker(1);
+
         const auto behind = heartbeat_at(cluster, 1, epoch - 1);
         QVERIFY(behind.is_fenced);
         QVERIFY(!behind.is_caught_up);
         VERIFY_EMPTY(cluster.delta);
+
         const auto current = heartbeat_at(cluster, 1, epoch);
         QVERIFY(!current.is_fenced);
         QVERIFY(current.is_caught_up);
+
         cluster.heartbeat_from(1);
         VERIFY_EMPTY(cluster.delta);
     }
@@ -70,8 +76,10 @@ private slots:
             cluster.now += 5s;
             for (const int id : {1, 3}) cluster.heartbeat_from(id);
             cluster.core.connection_lost(BrokerId(9), cluster.now);
+
             QCOMPARE(cluster.core.next_deadline(), end);
             QVERIFY(!cluster.core.tick(end - 1ms));
+
             const TickResult result = cluster.commit(cluster.core.tick(end + delay).value());
             QCOMPARE(result.fenced.value, 2);
             QCOMPARE(result.cause, TickResult::Cause::session_expired);
@@ -82,18 +90,22 @@ private slots:
         Cluster cluster;
         cluster.kill_broker(3);
         cluster.put_topic("t", {partition_state({1, 2}, 1, {1, 2})});
+
         cluster.heartbeat_from(1, true);
         const std::int64_t moved = cluster.image().last_offset().value;
         heartbeat_at(cluster, 2, moved - 1);
         QVERIFY(!cluster.heartbeat_from(1, true).should_shut_down);
         VERIFY_EMPTY(cluster.delta);
+
         cluster.kill_broker(1); // A stopping broker may close its connection.
         QVERIFY(!cluster.image().broker(BrokerId(1))->fenced);
+
         cluster.write({versioned(NoOpRecord())});
         heartbeat_at(cluster, 2, moved);
         const auto last = cluster.heartbeat_from(1, true);
         QVERIFY(last.should_shut_down);
         QVERIFY(last.is_fenced);
+
         QVERIFY(cluster.heartbeat_from(1).is_fenced); // The shutdown cannot be cancelled.
         QVERIFY(cluster.heartbeat_from(1, true).should_shut_down);
     }
@@ -102,6 +114,7 @@ private slots:
             {partition_state({1, 2}, 1, {1}), false},     {partition_state({1, 2}, 1, {1, 2}), true},
             {partition_state({1, 2}, 1, {1}, {2}), true}, {partition_state({1, 2}, 2, {2}, {1}), true},
             {partition_state({1, 3}, 1, {1}), true},      {partition_state({1, 2, 3}, 1, {1}, {3}), false}};
+
         for (const auto& [state, fenced] : cases) {
             Cluster cluster(3, {}, 2);
             cluster.kill_broker(3);
@@ -115,8 +128,10 @@ private slots:
                 Cluster cluster(2, {}, 2);
                 if (!elr) cluster.disable_elr();
                 cluster.put_topic("t", {partition_state({1, 2}, 1, {1, 2})});
+
                 cluster.core.connection_lost(BrokerId(1), cluster.now);
                 cluster.register_broker(1, 2, cleanly);
+
                 const PartitionInfo& p = cluster.partition("t", 0);
                 QCOMPARE(p.isr, ids({2}));
                 QCOMPARE(p.elr, elr && cleanly ? ids({1}) : ids({}));
@@ -145,10 +160,12 @@ private slots:
         Cluster cluster(1);
         cluster.create("t");
         cluster.kill_broker(1);
+
         UnfenceBrokerRecord unfence;
         unfence.id = 1;
         unfence.epoch = cluster.image().broker(BrokerId(1))->epoch;
         QVERIFY(cluster.core.apply(unfence, cluster.next, LeaderEpoch(1), cluster.delta));
+
         cluster.commit(cluster.core.activate(cluster.now));
         QCOMPARE(cluster.partition("t", 0).leader.value, 1);
     }
@@ -157,6 +174,7 @@ private slots:
         ProducerIdsRecord used;
         used.next_producer_id = INT64_MAX - producer_id_block_size;
         cluster.write({versioned(used)});
+
         wire::AllocateProducerIdsRequest request;
         request.broker_id = 1;
         request.broker_epoch = cluster.image().broker(BrokerId(1))->epoch;

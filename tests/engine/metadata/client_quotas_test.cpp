@@ -18,10 +18,12 @@ std::int16_t set_quota(Cluster& cluster, const QuotaNames& entity, std::string_v
         part.entity_type = type;
         part.entity_name = name;
     }
+
     auto& op = entry.ops.emplace_back();
     op.key = key;
     op.value = value.value_or(0);
     op.remove = !value;
+
     return cluster.commit(cluster.core.alter_client_quotas(request)).entries.at(0).error_code;
 }
 
@@ -38,6 +40,7 @@ private slots:
         entry.ops.emplace_back().key = producer_byte_rate;
         entry.ops[0].value = 1000;
         entry.ops.push_back(entry.ops[0]);
+
         const auto decision = cluster.core.alter_client_quotas(request);
         QCOMPARE(decision.response.entries.at(0).error_code, code(kafka::ErrorCode::invalid_request));
         VERIFY_EMPTY(decision.records);
@@ -50,6 +53,7 @@ private slots:
             return quota ? quota->limit : 0;
         };
         QCOMPARE(limit("ann", "app"), 0.0);
+
         // From least to most specific, in Kafka's order of precedence.
         const std::vector<QuotaNames> order{
             {{"client-id", {}}},
@@ -67,6 +71,7 @@ private slots:
             QCOMPARE(limit("ann", "app"), value);
         }
         QCOMPARE(limit("bob", "other"), 400.0);
+
         QCOMPARE(set_quota(cluster, order.back(), producer_byte_rate, {}), code(kafka::ErrorCode::none));
         QCOMPARE(limit("ann", "app"), 700.0);
         QVERIFY(!quota_of(cluster.image(), consumer_byte_rate, "ann", "app"));
@@ -75,6 +80,7 @@ private slots:
     void invalid_quotas_are_rejected_and_change_nothing() {
         Cluster cluster;
         const auto refused = code(kafka::ErrorCode::invalid_request);
+
         QCOMPARE(set_quota(cluster, {}, producer_byte_rate, 5), refused);
         QCOMPARE(set_quota(cluster, {{"planet", "x"}}, producer_byte_rate, 5), refused);
         QCOMPARE(set_quota(cluster, {{"user", ""}}, producer_byte_rate, 5), refused);
@@ -83,6 +89,7 @@ private slots:
         QCOMPARE(set_quota(cluster, {{"user", "a"}}, producer_byte_rate, 0), refused);
         QCOMPARE(set_quota(cluster, {{"user", "a"}}, producer_byte_rate, 1.5), refused);
         VERIFY_EMPTY(cluster.image().quotas());
+
         QCOMPARE(set_quota(cluster, {{"user", "a"}}, request_percentage, 1.5), code(kafka::ErrorCode::none));
         QCOMPARE(set_quota(cluster, {{"ip", "127.0.0.1"}}, connection_creation_rate, 5),
                  code(kafka::ErrorCode::none));
@@ -96,6 +103,7 @@ private slots:
         set_quota(cluster, {{"user", "ann"}}, consumer_byte_rate, 2);
         set_quota(cluster, {{"user", {}}}, producer_byte_rate, 3);
         set_quota(cluster, {{"user", "ann"}, {"client-id", "app"}}, producer_byte_rate, 4);
+
         const auto found = [&](std::int8_t match, std::optional<std::string> name, bool strict) {
             wire::DescribeClientQuotasRequest request;
             auto& component = request.components.emplace_back();
@@ -105,10 +113,12 @@ private slots:
             request.strict = strict;
             return describe_client_quotas(cluster.image(), request).entries->size();
         };
+
         QCOMPARE(found(0, "ann", true), std::size_t{1});
         QCOMPARE(found(0, "ann", false), std::size_t{2});
         QCOMPARE(found(1, {}, true), std::size_t{1});
         QCOMPARE(found(2, {}, false), std::size_t{3});
+
         const auto all = describe_client_quotas(cluster.image(), {});
         QCOMPARE(all.entries->size(), std::size_t{3});
         QCOMPARE(all.entries->at(1).values.size() + all.entries->at(0).values.size() +
@@ -118,6 +128,7 @@ private slots:
     void each_quota_has_its_entity_type_and_range() {
         Cluster cluster;
         const QuotaNames user{{"user", "alice"}}, address{{"ip", "10.0.0.1"}};
+
         for (const auto key : {producer_byte_rate, consumer_byte_rate, request_percentage,
                                controller_mutation_rate, connection_creation_rate}) {
             const bool of_address = key == connection_creation_rate;
@@ -131,6 +142,7 @@ private slots:
                                                {qInf(), false}})
                 QCOMPARE(set_quota(cluster, of_address ? address : user, key, value) == 0, valid);
         }
+
         QCOMPARE_NE(set_quota(cluster, {{"user", "a"}, {"user", "b"}}, producer_byte_rate, 1), 0);
         QCOMPARE_NE(set_quota(cluster, {address[0], user[0]}, connection_creation_rate, 1), 0);
     }
@@ -151,12 +163,14 @@ private slots:
             set_quota(cluster, {{"user", "alice"}, {"client-id", "app"}}, key, 1);
             set_quota(cluster, {{"user", std::nullopt}}, key, 1);
         }
+
         enum : std::int8_t { exact, by_default, any };
         struct Part {
             const char* type;
             std::int8_t match_type;
             const char* match;
         };
+
         const ErrorCode invalid = ErrorCode::invalid_request;
         const struct {
             std::vector<Part> parts;
@@ -174,6 +188,7 @@ private slots:
                      {{{"user", any}, {"user", any}}, 0, invalid},
                      {{{"user", any}, {"ip", any}}, 0, invalid},
                      {{{"group", any}}, 0, ErrorCode::unsupported_version}};
+
         for (const auto& [parts, entries, error] : cases) {
             wire::DescribeClientQuotasRequest request;
             for (const Part& part : parts) {
@@ -182,6 +197,7 @@ private slots:
                 component.match_type = part.match_type;
                 if (part.match) component.match = part.match;
             }
+
             const auto response = describe_client_quotas(cluster.image(), request);
             QCOMPARE(response.error_code, code(error));
             QCOMPARE(response.entries ? response.entries->size() : 0, entries);

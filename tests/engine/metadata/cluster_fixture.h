@@ -67,12 +67,14 @@ public:
 
     void write(const std::vector<RecordToWrite>& records) {
         delta = {};
+
         for (const RecordToWrite& r : records) {
             const auto applied = core.apply(r.record, next, LeaderEpoch(1), delta);
             RIPARIUM_ASSERT(applied.has_value(), "the image accepts every record that the controller writes");
             log.push_back(r);
             next += 1;
         }
+
         const auto broken = broken_invariant(image());
         RIPARIUM_ASSERT(!broken, broken.value_or("").c_str());
     }
@@ -103,6 +105,7 @@ public:
         r.current_metadata_offset = next.value - 1;
         r.want_shut_down = want_shut_down;
         r.want_fence = want_fence;
+
         for (const auto& [topic, index] : image().lookup()->leaderless().sorted()) {
             const PartitionInfo& p = partition(topic->name, index.value);
             if (needs_log_info(p) && contains(p.replicas, BrokerId(id))) {
@@ -110,6 +113,7 @@ public:
                                                           logs[id].end, logs[id].high_watermark));
             }
         }
+
         return commit(core.heartbeat(r, now));
     }
     /// Sends a heartbeat from every active broker.
@@ -133,18 +137,21 @@ public:
         wire::AlterPartitionRequest r;
         r.broker_id = p.leader.value;
         r.broker_epoch = image().broker(p.leader)->epoch;
+
         auto& topic_data = r.topics.emplace_back();
         topic_data.topic_id = image().topic(topic)->id;
         auto& change = topic_data.partitions.emplace_back();
         change.partition_index = index;
         change.leader_epoch = p.leader_epoch.value;
         change.partition_epoch = p.partition_epoch;
+
         for (const int id : isr) {
             auto& state = change.new_isr_with_epochs.emplace_back();
             state.broker_id = id;
             const BrokerRegistration* broker = image().broker(BrokerId(id));
             state.broker_epoch = broker == nullptr ? 0 : broker->epoch;
         }
+
         return commit(core.alter_partition(r, 3)).topics.at(0).partitions.at(0).error_code;
     }
 
@@ -162,6 +169,7 @@ public:
             config.name = key;
             config.value = value;
         }
+
         return commit(core.create_topics(r)).topics.at(0);
     }
     wire::DeleteTopicsResponse::DeletableTopicResult remove(const std::string& name) {

@@ -16,10 +16,12 @@ private slots:
                                        {"PT1,09S", 1090},
                                        {"PT0.123456789S", 123}})
             QVERIFY2(parse_duration(text) == ms, text);
+
         for (const char* text : {"P", "PT", "P1DT", "X1D", "PD", "P-1D", "P1", "P1H", "PT1D", "PTT1S",
                                  "PT1S1M", "PT1S1S", "PT1.5M", "PT1.5", "PT0.1234567890S", "P999999999999D"})
             QVERIFY2(!parse_duration(text), text);
         QVERIFY(!parse_duration({}));
+
         for (const std::string_view text : {"PT1S", "PT1.5S"}) {
             for (std::size_t size = 0; size < text.size(); ++size)
                 QVERIFY(!parse_duration(text.substr(0, size)));
@@ -42,6 +44,7 @@ private slots:
                                           {"1e-999", 0.0},
                                           {"-Infinity", -qInf()}})
             QVERIFY2(parse_double(text) == value, text);
+
         QVERIFY(qIsNaN(parse_double("NaN").value()));
         for (const char* text : {"", "-", "--1", ".", "nan", "inf", "infinity", "0x10", "1x"})
             QVERIFY2(!parse_double(text), text);
@@ -62,10 +65,12 @@ private slots:
         QVERIFY(validate_value(hosts, "az-AZ.09:1, ::1:2,,"));
         for (const char* text : {"a/:1", "a@:1", "a[:1", "a{:1", "a:b", "1"})
             QVERIFY2(!validate_value(hosts, text), text);
+
         const ConfigDefinition& replicas = *find_topic_config("leader.replication.throttled.replicas");
         QVERIFY(validate_value(replicas, "0:9,,1:2"));
         for (const char* text : {"1", ":1", "1:", "a:1", "1:-1", "*,1:1"})
             QVERIFY2(!validate_value(replicas, text), text);
+
         QCOMPARE(parse_list(" b,a,,b "), std::vector<std::string_view>({"b", "a"}));
     }
     void unusable_stored_values_fall_back_to_safe_ones() {
@@ -83,6 +88,7 @@ private slots:
             const ClusterImage::Configs topic{{"compression.type", name}};
             QCOMPARE(effective_topic_config({.topic = &topic}).compression_type, CompressionType(type++));
         }
+
         const StaticConfig broker{{"log.cleanup.policy", "compact"}};
         for (const std::string_view policy : {"", "delete", "compact", "delete,compact"}) {
             const ClusterImage::Configs topic{{"cleanup.policy", std::string(policy)}};
@@ -97,6 +103,7 @@ private slots:
             int valid, invalid;
             StaticConfig config;
         };
+
         for (Limit limit : std::initializer_list<Limit>{
                  {"group.consumer.session.timeout.ms",
                   5001,
@@ -118,6 +125,7 @@ private slots:
                          limit.key);
             }
         }
+
         for (const int threads : {3, 4, 16, 17}) {
             QCOMPARE(validate_dynamic_broker_configs({{"num.io.threads", std::to_string(threads)}}, {}, true)
                          .has_value(),

@@ -33,9 +33,11 @@ std::string unescaped(const std::string& text) {
             out += text[i];
             continue;
         }
+
         const char c = text[++i];
         out += c == 't' ? '\t' : c == 'n' ? '\n' : c;
     }
+
     return out;
 }
 
@@ -49,6 +51,7 @@ struct Kafka {
             if (line[0] == "value") values.push_back(unescaped(line.at(1)));
             if (line[0] == "verdict") results.push_back({line.at(1), line.at(2), line.at(3)});
             if (line[0] != "key") continue;
+
             KafkaKey& key = keys.emplace_back();
             key.where = line.at(1);
             key.name = line.at(2);
@@ -79,6 +82,7 @@ bool accepts(const KafkaResults& recorded, const std::string& value) {
     const StaticConfig as_kafka{{"num.replica.fetchers", "1"}, {"num.network.threads", "3"}};
     ConfigLayers before;
     before.static_broker = &as_kafka;
+
     if (recorded.where == "topic") return validate_topic_configs({{recorded.key, value}}).has_value();
     if (recorded.where == "static")
         return validate_static_broker_configs({{recorded.key, value}}).has_value();
@@ -105,12 +109,14 @@ private slots:
     void every_value_is_accepted_or_rejected_as_in_apache_kafka() {
         QStringList different;
         std::size_t compared = 0;
+
         for (const KafkaResults& recorded : recorded_kafka_results().results) {
             const ConfigDefinition* key = recorded.where == "topic" ? find_topic_config(recorded.key)
                                                                     : find_broker_config(recorded.key);
             if (!key) continue; // every_key_has_kafkas_type_default_and_scope() checks for missing keys.
             if (key->layout_derived || (recorded.where == "static" && dynamic_only.contains(recorded.key)))
                 continue;
+
             QCOMPARE(recorded.accepted.size(), recorded_kafka_results().values.size());
             for (std::size_t i = 0; i < recorded.accepted.size(); ++i, ++compared) {
                 if (accepts(recorded, recorded_kafka_results().values[i]) != (recorded.accepted[i] == '1')) {
@@ -120,6 +126,7 @@ private slots:
                 }
             }
         }
+
         QVERIFY2(different.isEmpty(), qPrintable("Apache Kafka differs:\n" + different.join("\n")));
         QCOMPARE_GT(compared, 100'000);
     }
@@ -135,11 +142,13 @@ private slots:
         std::set<std::string> known;
         for (const KafkaKey& key : recorded_kafka_results().keys) {
             if (key.where == "topic" && key.internal) continue; // Internal segment sizes for Kafka's tests.
+
             const ConfigDefinition* ours =
                 key.where == "topic" ? find_topic_config(key.name) : find_broker_config(key.name);
             QVERIFY2(ours, key.name.c_str());
             QVERIFY2(type_of(*ours) == key.type, key.name.c_str());
             if (key.where == "topic") continue;
+
             known.insert(key.name);
             QVERIFY2(scope_of(*ours) == key.scope, key.name.c_str());
             QVERIFY2(ours->default_value == key.kafka_default || other_defaults.contains(key.name),
@@ -147,6 +156,7 @@ private slots:
             QVERIFY2(ours->only_when_set == (key.internal || dynamic_only.contains(key.name)),
                      key.name.c_str());
         }
+
         QStringList extra;
         for (const ConfigDefinition& key : broker_config_definitions()) {
             if (!known.contains(std::string(key.name)))

@@ -29,6 +29,7 @@ alter(Cluster& cluster, std::int8_t type, const std::string& name, std::vector<C
         config.config_operation = change.operation;
         config.value = change.value;
     }
+
     return cluster.commit(cluster.core.incremental_alter_configs(r)).responses.at(0);
 }
 
@@ -48,6 +49,7 @@ described(const Cluster& cluster, std::int8_t type, const std::string& name, con
     resource.resource_type = type;
     resource.resource_name = name;
     resource.configuration_keys = std::vector{key};
+
     return describe_configs(cluster.image(), r, BrokerId(1), static_config).results.at(0).configs.at(0);
 }
 
@@ -59,6 +61,7 @@ described_broker(const Cluster& cluster, const std::string& name, const StaticCo
     auto& resource = r.resources.emplace_back();
     resource.resource_type = 4;
     resource.resource_name = name;
+
     std::map<std::string, wire::DescribeConfigsResponse::DescribeConfigsResourceResult> keys;
     auto response = describe_configs(cluster.image(), r, BrokerId(1), own);
     for (auto& entry : response.results.at(0).configs) keys.emplace(entry.name, std::move(entry));
@@ -74,6 +77,7 @@ private slots:
         for (const auto definitions : {topic_config_definitions(), broker_config_definitions()}) {
             QVERIFY(std::is_sorted(definitions.begin(), definitions.end(),
                                    [](const auto& a, const auto& b) { return a.name < b.name; }));
+
             for (const ConfigDefinition& d : definitions) {
                 QVERIFY2(!d.documentation.empty() && d.documentation.ends_with('.'),
                          std::string(d.name).c_str());
@@ -82,6 +86,7 @@ private slots:
                 QVERIFY(ok);
             }
         }
+
         QCOMPARE(topic_config_definitions().size(), std::size_t{33});
         QCOMPARE_NE(find_topic_config("retention.ms"), nullptr);
         QCOMPARE(find_topic_config("retention"), nullptr);
@@ -108,6 +113,7 @@ private slots:
     void appending_beyond_the_maximum_value_size_is_rejected() {
         Cluster cluster;
         cluster.create("orders");
+
         const std::string key = "leader.replication.throttled.replicas";
         const auto append = [&](int broker) {
             std::string replicas = fmt::format("0:{}", broker);
@@ -115,6 +121,7 @@ private slots:
                 replicas += fmt::format(",{}:{}", partition, broker);
             return static_cast<ErrorCode>(alter(cluster, 2, "orders", {{key, 2, replicas}}).error_code);
         };
+
         QCOMPARE(append(1), ErrorCode::none);
         const std::string before = override_of(cluster, "orders", key);
         QCOMPARE(append(2), ErrorCode::invalid_config);
@@ -129,6 +136,7 @@ private slots:
             {"max.message.bytes", "not a number"}};
         ConfigLayers layers;
         layers.topic = &set;
+
         EffectiveTopicConfig expected;
         expected.cleanup_delete = false;
         expected.cleanup_compact = true;
@@ -139,15 +147,18 @@ private slots:
         expected.log_append_time = true;
         expected.min_cleanable_dirty_ratio = 0.25;
         expected.preallocate = true;
+
         QCOMPARE(effective_topic_config(layers), expected);
     }
     void invalid_values_are_rejected_with_kafkas_messages_data() {
         QTest::addColumn<QString>("key");
         QTest::addColumn<QString>("value");
         QTest::addColumn<QString>("message");
+
         const auto row = [](QString key, QString value, QString message) {
             QTest::newRow(qPrintable(key + "=" + value)) << key << value << message;
         };
+
         row("retention.ms", "x", "Invalid value x for configuration retention.ms: Not a number of type LONG");
         row("retention.ms", "-2",
             "Invalid value -2 for configuration retention.ms: Value must be at least -1");
@@ -225,6 +236,7 @@ private slots:
     void a_broker_lists_every_key_of_kafka_and_hides_passwords() {
         Cluster cluster;
         const StaticConfig own{{"ssl.key.password", "hunter2"}, {"node.id", "1"}, {"super.users", "User:a"}};
+
         const auto keys = described_broker(cluster, "1", own);
         QCOMPARE(keys.size(), std::size_t{340 + 1}); // super.users is listed because it is set.
         QVERIFY(!keys.at("ssl.key.password").value);
@@ -236,6 +248,7 @@ private slots:
     void a_broker_config_lists_its_synonyms() {
         Cluster cluster;
         const StaticConfig day{{"log.retention.hours", "24"}};
+
         const auto synonyms = [&](const char* key) {
             std::string all;
             const auto keys = described_broker(cluster, "1", day);
@@ -243,10 +256,12 @@ private slots:
                 all += fmt::format("{}={}:{} ", s.name, *s.value, s.source);
             return all;
         };
+
         // Recorded from Apache Kafka 4.3.1.
         QCOMPARE(synonyms("log.retention.hours"),
                  std::string("log.retention.hours=24:4 log.retention.hours=168:5 "));
         QCOMPARE(synonyms("log.retention.ms"), std::string());
+
         QCOMPARE(alter(cluster, 4, "1", {{"log.retention.ms", 0, "3600000"}}).error_code,
                  code(ErrorCode::none));
         QCOMPARE(
@@ -261,10 +276,12 @@ private slots:
                        {{"my.plug.in", 0, "secret"}, {"listener.name.plaintext.max.connections", 0, "5"}})
                      .error_code,
                  code(ErrorCode::none));
+
         const auto keys = described_broker(cluster, "1");
         QVERIFY(keys.at("my.plug.in").is_sensitive);
         QVERIFY(!keys.at("my.plug.in").value);
         QCOMPARE(keys.at("my.plug.in").config_type, std::int8_t{0});
+
         const auto& listener = keys.at("listener.name.plaintext.max.connections");
         QCOMPARE(listener.value, std::optional<std::string>("5"));
         QCOMPARE(listener.config_type, std::int8_t{3});
@@ -273,6 +290,7 @@ private slots:
         Cluster cluster;
         for (const ConfigDefinition& key : broker_config_definitions()) {
             if (key.scope != DynamicScope::read_only) continue;
+
             const std::string name(key.name);
             for (const char* broker : {"1", ""}) {
                 const auto response =
@@ -282,6 +300,7 @@ private slots:
                          "Cannot update these configs dynamically: [" + name + "]");
             }
         }
+
         VERIFY_EMPTY(cluster.image().configs_of(ConfigResourceType::broker, "1"));
     }
     void a_stored_invalid_config_does_not_block_other_changes() {
@@ -292,6 +311,7 @@ private slots:
         old.name = "log.dirs";
         old.value = "/elsewhere";
         cluster.write({versioned(std::move(old))});
+
         QCOMPARE(alter(cluster, 4, "1", {{"log.retention.ms", 0, "5"}}).error_code, code(ErrorCode::none));
         QCOMPARE(alter(cluster, 4, "1", {{"log.dirs", 0, "/again"}}).error_code,
                  code(ErrorCode::invalid_request));
@@ -309,10 +329,12 @@ private slots:
     void list_values_support_append_and_subtract() {
         Cluster cluster;
         cluster.create("t");
+
         const auto policy = [&](std::int8_t operation, const char* value) {
             const auto result = alter(cluster, 2, "t", {{"cleanup.policy", operation, value}});
             return std::pair(int{result.error_code}, override_of(cluster, "t", "cleanup.policy"));
         };
+
         QCOMPARE(policy(2, "compact"), (std::pair<int, std::string>(0, "delete,compact")));
         QCOMPARE(policy(2, "compact"), (std::pair<int, std::string>(0, "delete,compact")));
         QCOMPARE(policy(3, "delete"), (std::pair<int, std::string>(0, "compact")));
@@ -323,6 +345,7 @@ private slots:
     void invalid_changes_are_rejected() {
         Cluster cluster;
         cluster.create("t");
+
         QCOMPARE(alter(cluster, 2, "t", {{"retention.ms", 0, "1"}, {"retention.ms", 1, {}}}).error_code,
                  code(ErrorCode::invalid_request));
         QCOMPARE(alter(cluster, 2, "", {{"retention.ms", 0, "1"}}).error_code,
@@ -330,6 +353,7 @@ private slots:
         QCOMPARE(alter(cluster, 2, "a b", {{"retention.ms", 0, "1"}}).error_code,
                  code(ErrorCode::invalid_topic_exception));
         QCOMPARE(alter(cluster, 64, "odd", {{"x", 0, "1"}}).error_code, code(ErrorCode::invalid_request));
+
         QCOMPARE(alter(cluster, 4, "99", {{"log.retention.ms", 0, "1"}}).error_code,
                  code(ErrorCode::broker_id_not_registered));
         QCOMPARE(alter(cluster, 4, "one", {{"log.retention.ms", 0, "1"}}).error_code,
@@ -339,6 +363,7 @@ private slots:
                  code(ErrorCode::invalid_request));
         QCOMPARE(alter(cluster, 4, "", {{"log.retention.ms", 0, "x"}}).error_code,
                  code(ErrorCode::invalid_request));
+
         QCOMPARE(
             alter(cluster, 2, "t", {{"min.compaction.lag.ms", 0, "9"}, {"max.compaction.lag.ms", 0, "8"}})
                 .error_code,
@@ -348,6 +373,7 @@ private slots:
     void alter_configs_replaces_every_override() {
         Cluster cluster;
         cluster.create("t", 1, 1, {{"retention.ms", "1"}, {"segment.ms", "2"}});
+
         wire::AlterConfigsRequest r;
         auto& resource = r.resources.emplace_back();
         resource.resource_type = 2;
@@ -355,11 +381,13 @@ private slots:
         auto& config = resource.configs.emplace_back();
         config.name = "segment.ms";
         config.value = "3";
+
         QCOMPARE(cluster.commit(cluster.core.alter_configs(r)).responses.at(0).error_code,
                  code(ErrorCode::none));
         QCOMPARE(override_of(cluster, "t", "segment.ms"), std::string("3"));
         QCOMPARE(override_of(cluster, "t", "retention.ms"), std::string());
         QCOMPARE(cluster.delta.changed_configs.size(), std::size_t{1});
+
         r.validate_only = true;
         resource.configs.clear();
         VERIFY_EMPTY(cluster.core.alter_configs(r).records);
@@ -376,6 +404,7 @@ private slots:
         QVERIFY(validate_static_broker_configs({{"log.retention.hours", "24"}}));
         QVERIFY(validate_static_broker_configs({{"listener.name.plaintext.max.connections", "7"}}));
         QVERIFY(validate_static_broker_configs({{"max.connections.per.ip.overrides", "Db-1.Example:5"}}));
+
         QCOMPARE(validate_static_broker_configs({{"node.id", "1"}}).error().detail,
                  std::string("node.id is derived from the cluster's layout and cannot be set"));
         QVERIFY(!validate_static_broker_configs({{"log.retention.hours", "a day"}}));
@@ -386,12 +415,14 @@ private slots:
     void each_occurrence_of_a_duplicate_resource_is_rejected() {
         Cluster cluster;
         cluster.create("t");
+
         wire::AlterConfigsRequest r;
         for (int i = 0; i < 2; ++i) {
             auto& resource = r.resources.emplace_back();
             resource.resource_type = 2;
             resource.resource_name = "t";
         }
+
         const auto result = cluster.core.alter_configs(r).response;
         QCOMPARE(result.responses.size(), std::size_t{2});
         for (const auto& response : result.responses)
@@ -404,6 +435,7 @@ private slots:
                                  partition_state({1, 2}, 1, {1}, {}, {2}),
                                  partition_state({1, 3}, -1, {}, {3}), partition_state({1, 3}, -1, {})};
         for (const char* name : {"a", "b"}) cluster.put_topic(name, states);
+
         const auto unchanged = [&](const char* name) {
             return cluster.image().topic(name)->partitions == states;
         };
@@ -412,13 +444,16 @@ private slots:
             return p[0].elr.empty() && p[1].last_known_elr.empty() && p[2].elr.empty() &&
                    p[2].last_known_elr == ids({3}) && p[3] == states[3];
         };
+
         cluster.put_config(ConfigResourceType::topic, "a", "min.insync.replicas", "2");
         alter(cluster, 2, "a", {{"min.insync.replicas", 0, "2"}});
         VERIFY_EMPTY(cluster.delta);
+
         alter(cluster, 2, "b", {{"retention.ms", 0, "1"}});
         alter(cluster, 2, "a", {{"min.insync.replicas", 1}});
         QVERIFY(cleared("a"));
         QVERIFY(unchanged("b"));
+
         alter(cluster, 4, "", {{"min.insync.replicas", 0, "1"}});
         QVERIFY(cleared("b"));
     }
@@ -444,15 +479,18 @@ private slots:
                                   {"plugin.key", "secret"},
                                   {"unstable.api.versions.enable", "false"}};
         Cluster cluster(1, config);
+
         const auto shown = described_broker(cluster, "1", config);
         VERIFY_NOT_CONTAINS(shown, "riparium.kafka.version");
         VERIFY_NOT_CONTAINS(shown, "group.share.max.size");
         VERIFY_CONTAINS(shown, "unstable.api.versions.enable");
         VERIFY_CONTAINS(shown, "log.message.format.version");
+
         const auto plugin = described(cluster, 4, "1", "plugin.key", config);
         QVERIFY(plugin.is_sensitive);
         QVERIFY(!plugin.value);
         QVERIFY(!plugin.synonyms.at(0).value);
+
         for (const std::int8_t type : {std::int8_t{16}, std::int8_t{32}}) {
             QCOMPARE(alter(cluster, type, "name", {}).error_code, code(ErrorCode::invalid_request));
             wire::DescribeConfigsRequest request;

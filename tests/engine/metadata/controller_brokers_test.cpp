@@ -38,9 +38,11 @@ private slots:
     void an_invalid_registration_is_rejected_data() {
         QTest::addColumn<EditRegistration>("edit");
         QTest::addColumn<int>("error");
+
         const auto row = [](const char* name, EditRegistration edit, int error) {
             QTest::newRow(name) << edit << error;
         };
+
         row("another cluster", [](wire::BrokerRegistrationRequest& r) { r.cluster_id = "other"; }, 104);
         row(
             "alive with another incarnation",
@@ -68,26 +70,32 @@ private slots:
     }
     void a_broker_whose_directories_are_cordoned_gets_no_new_partitions() {
         Cluster cluster(2);
+
         const auto report_cordoned = [&](int id, std::vector<base::Uuid> cordoned) {
             wire::BrokerHeartbeatRequest request;
             request.broker_id = id;
             request.broker_epoch = cluster.image().broker(BrokerId(id))->epoch;
             request.current_metadata_offset = cluster.next.value - 1;
             request.cordoned_log_dirs = std::move(cordoned);
+
             const auto before = cluster.log.size();
             cluster.commit(cluster.core.heartbeat(request, cluster.now));
             return cluster.log.size() - before;
         };
+
         const std::vector<base::Uuid> own = cluster.image().broker(BrokerId(2))->directories;
         QCOMPARE(report_cordoned(2, {uuid_of(7, 7)}), std::size_t{0}); // Not one of its directories.
         QCOMPARE(report_cordoned(2, own), std::size_t{1});
         QCOMPARE(report_cordoned(2, own), std::size_t{0});
+
         QCOMPARE(cluster.create("orders", 4, 1).error_code, code(ErrorCode::none));
         for (int index = 0; index < 4; ++index)
             QCOMPARE(cluster.partition("orders", index).replicas, ids({1}));
         QCOMPARE(cluster.create("wide", 1, 2).error_code, code(ErrorCode::invalid_replication_factor));
+
         cluster.register_broker(2); // The same incarnation stays cordoned.
         QVERIFY(cluster.image().broker(BrokerId(2))->cordoned());
+
         QCOMPARE(report_cordoned(2, {}), std::size_t{1});
         QCOMPARE(cluster.create("wide", 1, 2).error_code, code(ErrorCode::none));
     }
@@ -102,18 +110,22 @@ private slots:
         Cluster cluster;
         cluster.create("orders", 3);
         QCOMPARE(*cluster.core.next_deadline(), cluster.now + std::chrono::seconds(9));
+
         cluster.now += std::chrono::seconds(5);
         cluster.heartbeat_from(1);
         cluster.heartbeat_from(2);
         cluster.now += std::chrono::seconds(4);
+
         const auto fenced = cluster.core.tick(cluster.now);
         QVERIFY(fenced);
         QCOMPARE(fenced->response.fenced, BrokerId(3));
         QCOMPARE(fenced->response.cause, TickResult::Cause::session_expired);
         QCOMPARE(fenced->response.session, base::Duration(std::chrono::seconds(9)));
+
         cluster.write(fenced->records);
         QVERIFY(!cluster.core.tick(cluster.now));
         QVERIFY(cluster.image().broker(BrokerId(3))->fenced);
+
         int offline = 0;
         for (const auto& p : cluster.image().topic("orders")->partitions) {
             if (p.leader != base::no_broker) continue;
@@ -123,6 +135,7 @@ private slots:
             QCOMPARE(p.last_known_elr, Replicas{BrokerId(3)});
             QCOMPARE(p.leader_epoch, LeaderEpoch(1));
         }
+
         QCOMPARE(offline, 1);
     }
     void a_disconnected_broker_is_fenced_unless_it_reconnects_quickly() {
@@ -130,15 +143,18 @@ private slots:
         cluster.create("orders", 3);
         cluster.core.connection_lost(BrokerId(2), cluster.now);
         QCOMPARE(*cluster.core.next_deadline(), cluster.now + std::chrono::milliseconds(50));
+
         cluster.now += std::chrono::milliseconds(20);
         cluster.heartbeat_from(2);
         cluster.now += std::chrono::milliseconds(40);
         QVERIFY(!cluster.core.tick(cluster.now));
+
         cluster.core.connection_lost(BrokerId(2), cluster.now);
         cluster.now += std::chrono::milliseconds(50);
         const auto fenced = cluster.core.tick(cluster.now);
         QVERIFY(fenced);
         QCOMPARE(fenced->response.cause, TickResult::Cause::connection_lost);
+
         cluster.write(fenced->records);
         QVERIFY(cluster.image().broker(BrokerId(2))->fenced);
         QVERIFY(!leads_any_partition(cluster.image(), BrokerId(2)));
@@ -170,6 +186,7 @@ private slots:
         for (int i = 0; i < 3 && !cluster.heartbeat_from(1, true).should_shut_down; ++i) {
         }
         QCOMPARE(cluster.partition("orders", 0).elr, Replicas{BrokerId(1)});
+
         cluster.start_broker(1, 2, true);
         const PartitionInfo& p = cluster.partition("orders", 0);
         QCOMPARE(p.leader, BrokerId(1));
@@ -191,10 +208,12 @@ private slots:
     void a_new_incarnation_is_accepted_immediately_after_a_controller_restart() {
         Cluster cluster;
         cluster.create("orders", 6);
+
         // After kill -9 of the whole process, the new controller replays a log in which the brokers are
         // unfenced.
         cluster.core.activate(cluster.now);
         for (int id = 1; id <= 3; ++id) cluster.start_broker(id, 2);
+
         for (const auto& p : cluster.image().topic("orders")->partitions) {
             QCOMPARE_NE(p.leader, base::no_broker);
             QCOMPARE(p.leader_epoch, LeaderEpoch(2));
@@ -205,12 +224,14 @@ private slots:
         cluster.now += std::chrono::seconds(100);
         cluster.core.activate(cluster.now);
         QVERIFY(!cluster.core.tick(cluster.now));
+
         cluster.now += std::chrono::seconds(9);
         int fenced = 0;
         while (const auto decision = cluster.core.tick(cluster.now)) {
             cluster.write(decision->records);
             ++fenced;
         }
+
         QCOMPARE(fenced, 3);
         QCOMPARE_GT(*cluster.core.next_deadline(),
                     cluster.now + std::chrono::seconds(60)); // Only the leader imbalance check remains.
@@ -222,6 +243,7 @@ private slots:
         r.broker_epoch = cluster.image().broker(BrokerId(1))->epoch - 1;
         QCOMPARE(cluster.core.heartbeat(r, cluster.now).response.error_code,
                  code(ErrorCode::stale_broker_epoch));
+
         r.broker_id = 7;
         QCOMPARE(cluster.core.heartbeat(r, cluster.now).response.error_code,
                  code(ErrorCode::stale_broker_epoch));
@@ -265,6 +287,7 @@ private slots:
     void a_broker_that_requests_fencing_gives_up_leadership_and_can_return() {
         Cluster cluster;
         cluster.create("orders", 3, 3);
+
         QVERIFY(cluster.heartbeat_from(2, false, true).is_fenced);
         for (int i = 0; i < 3; ++i) {
             QCOMPARE_NE(cluster.partition("orders", i).leader, BrokerId(2));
@@ -272,6 +295,7 @@ private slots:
             QCOMPARE(cluster.partition("orders", i).isr.size(), std::size_t{2});
             QVERIFY(!contains(cluster.partition("orders", i).isr, BrokerId(2)));
         }
+
         QVERIFY(cluster.heartbeat_from(2, false, true).is_fenced);
         QVERIFY(!cluster.heartbeat_from(2).is_fenced);
         QCOMPARE(cluster.alter_isr("orders", 0, {1, 2, 3}), code(ErrorCode::none));
@@ -279,10 +303,12 @@ private slots:
     void the_last_broker_that_requests_fencing_stays_available_for_reads() {
         Cluster cluster;
         cluster.create("orders", 3, 3);
+
         QVERIFY(cluster.heartbeat_from(1, false, true).is_fenced);
         QVERIFY(cluster.heartbeat_from(2, false, true).is_fenced);
         QVERIFY(!cluster.heartbeat_from(3, false, true).is_fenced);
         for (int i = 0; i < 3; ++i) QCOMPARE(cluster.partition("orders", i).leader, BrokerId(3));
+
         // Another broker is unfenced only when the last one is gone.
         QVERIFY(cluster.heartbeat_from(1, false, true).is_fenced);
         cluster.kill_broker(3);
@@ -293,10 +319,12 @@ private slots:
         Cluster cluster(2);
         cluster.create("orders", 1, 2);
         const int first = cluster.partition("orders", 0).leader.value, second = 3 - first;
+
         cluster.kill_broker(second);
         cluster.start_broker(second, 2);
         QCOMPARE(cluster.partition("orders", 0).isr, Replicas{BrokerId(first)});
         QVERIFY(!cluster.heartbeat_from(first, false, true).is_fenced);
+
         QCOMPARE(cluster.alter_isr("orders", 0, {first, second}), code(ErrorCode::none));
         QVERIFY(cluster.heartbeat_from(first, false, true).is_fenced);
         QCOMPARE(cluster.partition("orders", 0).leader, BrokerId(second));

@@ -34,15 +34,19 @@ private slots:
     void a_downgrade_requires_a_downgrade_type() {
         Cluster cluster;
         const auto level = [&] { return cluster.image().feature_level(transaction_feature); };
+
         QCOMPARE(
             change(cluster, transaction_feature, 1, upgrade),
             "Invalid update version 1 for feature transaction.version. Can't downgrade the version of this "
             "feature without setting the upgrade type to either safe or unsafe downgrade.");
         QCOMPARE(level(), std::int16_t{2});
+
         QCOMPARE(change(cluster, transaction_feature, 1, safe_downgrade), "");
         QCOMPARE(level(), std::int16_t{1});
+
         QCOMPARE(change(cluster, transaction_feature, 0, unsafe_downgrade), "");
         QCOMPARE(level(), std::int16_t{0});
+
         QCOMPARE(
             change(cluster, transaction_feature, 2, safe_downgrade),
             "Invalid update version 2 for feature transaction.version. Can't downgrade to a newer version.");
@@ -60,6 +64,7 @@ private slots:
         VERIFY_ENDS_WITH(change(cluster, transaction_feature, 1, 7),
                          "does not support the given upgrade type.");
         QVERIFY(!change(cluster, metadata_version_feature, metadata_version - 1, unsafe_downgrade).empty());
+
         auto older = Cluster::registration(4);
         for (auto& feature : older.features)
             if (feature.name == transaction_feature) feature.max_supported_version = 1;
@@ -73,15 +78,18 @@ private slots:
         Cluster cluster;
         auto request = update_request(transaction_feature, 1, safe_downgrade);
         request.feature_updates.push_back(update_request(elr_feature, 9, upgrade).feature_updates[0]);
+
         auto decision = cluster.core.update_features(request);
         VERIFY_EMPTY(decision.records);
         VERIFY_EMPTY(decision.response.results);
+
         request.feature_updates[1].max_version_level = 1;
         request.validate_only = true;
         decision = cluster.core.update_features(request);
         VERIFY_EMPTY(decision.records);
         QCOMPARE(decision.response.error_code, code(kafka::ErrorCode::none));
         QCOMPARE(decision.response.results.size(), std::size_t{2});
+
         request.validate_only = false;
         QCOMPARE(cluster.core.update_features(request).records.size(),
                  std::size_t{1}); // The other feature is unchanged.
@@ -93,16 +101,20 @@ private slots:
         cluster.create("t", 1, 2);
         const BrokerId last = cluster.partition("t", 0).leader;
         const int other = last.value == 1 ? 2 : 1;
+
         cluster.kill_broker(other);
         cluster.kill_broker(last.value);
         VERIFY_EMPTY(cluster.partition("t", 0).isr);
+
         QCOMPARE(change(cluster, elr_feature, 0, safe_downgrade), "");
         const Replicas complete_replicas = cluster.partition("t", 0).isr;
         QVERIFY(contains(complete_replicas, last));
         VERIFY_EMPTY(cluster.partition("t", 0).elr);
+
         QCOMPARE(change(cluster, elr_feature, 1, upgrade), "");
         VERIFY_EMPTY(cluster.partition("t", 0).isr);
         QCOMPARE(cluster.partition("t", 0).elr, complete_replicas);
+
         cluster.start_broker(last.value, 2, true);
         QCOMPARE(cluster.partition("t", 0).leader, last);
     }
@@ -110,6 +122,7 @@ private slots:
     void enabling_elr_makes_min_isr_cluster_wide() {
         Cluster cluster;
         QCOMPARE(change(cluster, elr_feature, 0, safe_downgrade), "");
+
         wire::IncrementalAlterConfigsRequest request;
         for (const char* broker : {"", "1"}) {
             auto& resource = request.resources.emplace_back();
@@ -120,8 +133,10 @@ private slots:
             config.config_operation = *broker ? 0 : 1;
             if (*broker) config.value = "2";
         }
+
         for (const auto& response : cluster.commit(cluster.core.incremental_alter_configs(request)).responses)
             QCOMPARE(response.error_code, code(kafka::ErrorCode::none));
+
         QCOMPARE(change(cluster, elr_feature, 1, upgrade), "");
         const auto& image = cluster.image();
         VERIFY_EMPTY(image.configs_of(ConfigResourceType::broker, "1"));
@@ -155,10 +170,12 @@ private slots:
         Cluster cluster(2, {{"unclean.leader.election.enable", "false"}}, 2);
         cluster.put_topic("t", {partition_state({1, 2}, 1, {1, 2})});
         cluster.logs[1] = {{{LeaderEpoch(0), Offset(0)}}, Offset(600), Offset(600)};
+
         for (const int id : {1, 2}) cluster.kill_broker(id);
         cluster.start_broker(2, 2); // Its log is empty.
         cluster.register_broker(1, 2);
         QCOMPARE(cluster.partition("t", 0).leader.value, -1);
+
         wire::UpdateFeaturesRequest request;
         request.feature_updates.emplace_back().feature = elr_feature;
         request.feature_updates[0].upgrade_type = 2; // A safe downgrade.

@@ -16,6 +16,7 @@ struct OrdersPartitionFixture : Cluster {
         TopicRecord topic;
         topic.name = "orders";
         topic.topic_id = id;
+
         PartitionInfo p;
         p.replicas = p.isr = ids({1, 2, 3});
         p.leader = BrokerId(1);
@@ -23,6 +24,7 @@ struct OrdersPartitionFixture : Cluster {
         p.partition_epoch = 0;
         for (const BrokerId replica : p.replicas)
             p.directories.push_back(default_directory(image(), replica));
+
         write({versioned(topic), versioned(partition_record(id, PartitionIndex(0), p))});
     }
     const PartitionInfo& p() const { return partition("orders", 0); }
@@ -31,6 +33,7 @@ struct OrdersPartitionFixture : Cluster {
         r.broker_id = 1;
         r.broker_epoch = image().broker(BrokerId(1))->epoch;
         r.topics.emplace_back().topic_id = image().topic("orders")->id;
+
         auto& change = r.topics[0].partitions.emplace_back();
         change.leader_epoch = p().leader_epoch.value;
         change.partition_epoch = p().partition_epoch;
@@ -56,6 +59,7 @@ private slots:
         QCOMPARE(response.leader_epoch, 0);
         QCOMPARE(response.leader_id, 1);
         QCOMPARE(cluster.p().isr, ids({1, 2}));
+
         QCOMPARE(cluster.alter_isr("orders", 0, {1, 2, 3}), std::int16_t{0});
         QCOMPARE(cluster.p().partition_epoch, 2);
         QCOMPARE(cluster.p().leader_epoch, LeaderEpoch(0));
@@ -72,12 +76,15 @@ private slots:
         OrdersPartitionFixture cluster;
         cluster.alter_isr("orders", 0, {1, 2});
         VERIFY_EMPTY(cluster.p().elr);
+
         cluster.alter_isr("orders", 0, {1});
         QCOMPARE(cluster.p().elr, ids({2}));
+
         cluster.kill_broker(1);
         QCOMPARE(cluster.p().leader, BrokerId(2)); // Broker 2 is alive and in the ELR.
         QCOMPARE(cluster.p().isr, ids({2}));
         QCOMPARE(cluster.p().elr, ids({1}));
+
         cluster.start_broker(1, 2); // An unclean restart may have lost unsynced records.
         VERIFY_EMPTY(cluster.p().elr);
         QVERIFY(!cluster.p().recovering);
@@ -85,10 +92,12 @@ private slots:
     void invalid_isr_changes_are_rejected_data() {
         QTest::addColumn<EditPartition>("edit");
         QTest::addColumn<int>("error");
+
         const auto row = [](const char* name, EditPartition edit, int error) {
             QTest::newRow(name) << edit << error;
         };
         using R = wire::AlterPartitionRequest;
+
         row(
             "a newer leader epoch means a stale controller",
             [](R& r) { r.topics[0].partitions[0].leader_epoch = 1; }, 41);
@@ -141,9 +150,11 @@ private slots:
     void a_fenced_or_stopping_follower_does_not_join() {
         OrdersPartitionFixture cluster;
         cluster.create("other", 3, 1);
+
         cluster.kill_broker(3);
         QCOMPARE(cluster.p().isr, ids({1, 2}));
         QCOMPARE(cluster.alter_isr("orders", 0, {1, 2, 3}), static_cast<std::int16_t>(107));
+
         cluster.heartbeat_from(2, true);
         QVERIFY(cluster.image().broker(BrokerId(2))->in_controlled_shutdown);
         QCOMPARE(cluster.p().isr, ids({1}));
@@ -164,14 +175,17 @@ private slots:
         cluster.start_broker(2, 2);
         cluster.start_broker(1, 2);
         QCOMPARE(cluster.p().leader, BrokerId(3)); // Broker 3 may still be alive.
+
         cluster.register_broker(3, 2);
         QCOMPARE(cluster.p().leader, base::no_broker);
         QCOMPARE(cluster.p().last_known_elr, ids({3, 1}));
+
         cluster.logs[3].end = Offset(10);
         cluster.heartbeat_from_all();
         cluster.heartbeat_from(3);
         QCOMPARE(cluster.p().leader, BrokerId(3));
         QVERIFY(cluster.p().recovering);
+
         QCOMPARE(cluster.alter_isr("orders", 0, {3, 1, 2}), std::int16_t{0});
         QVERIFY(!cluster.p().recovering);
     }
@@ -181,6 +195,7 @@ private slots:
         elected.recovering = true;
         cluster.write(
             {versioned(partition_record(cluster.image().topic("orders")->id, PartitionIndex(0), elected))});
+
         const auto propose = [&](std::initializer_list<int> isr, bool recovering) {
             auto request = cluster.request(isr);
             request.topics[0].partitions[0].leader_recovery_state = recovering ? 1 : 0;
@@ -189,12 +204,15 @@ private slots:
                 .partitions.at(0)
                 .error_code;
         };
+
         QCOMPARE(propose({1, 2}, true), code(ErrorCode::invalid_request));
         QCOMPARE(propose({1}, true), 0);
         QCOMPARE(cluster.p(), elected);
+
         QCOMPARE(propose({1}, false), 0);
         QVERIFY(!cluster.p().recovering);
         QCOMPARE(propose({1}, true), code(ErrorCode::invalid_request));
+
         apply_change(elected, {}); // A record without a recovery state keeps it.
         QVERIFY(elected.recovering);
     }
@@ -213,6 +231,7 @@ private slots:
         wire::AlterPartitionReassignmentsRequest request;
         wire::ListPartitionReassignmentsRequest listing;
         listing.topics.emplace().emplace_back().name = "unknown";
+
         for (const char* name : {"a", "b"}) {
             cluster.put_topic(name, {partition_state({1}, 1, {1})});
             auto& topic = request.topics.emplace_back();
@@ -221,9 +240,11 @@ private slots:
         }
         for (auto& topic : *listing.topics) topic.partition_indexes = {0};
         request.topics.push_back(request.topics[0]);
+
         const auto response = cluster.commit(cluster.core.alter_reassignments(request));
         QCOMPARE(response.responses.at(2).partitions.at(0).error_code, code(ErrorCode::invalid_request));
         QCOMPARE(cluster.core.list_reassignments(listing).topics.size(), 2U);
+
         QCOMPARE(cluster.alter_isr("a", 0, {1, 2}), 0);
         QCOMPARE(cluster.core.list_reassignments(listing).topics.size(), 1U);
     }
@@ -244,6 +265,7 @@ private slots:
         request.topics[0].partitions.emplace_back().new_isr = {1};
         request.topics.push_back(request.topics[0]);
         request.topics[1].partitions[0].new_isr = {1, 2};
+
         QCOMPARE(cluster.core.alter_partition(request, 2).records.size(), 1U);
     }
 };

@@ -22,6 +22,7 @@ create_assigned(Cluster& cluster, std::vector<std::vector<std::int32_t>> replica
         a.partition_index = first_index++;
         a.broker_ids = std::move(brokers);
     }
+
     return cluster.commit(cluster.core.create_topics(r)).topics.at(0);
 }
 
@@ -48,6 +49,7 @@ private slots:
         QCOMPARE(created.replication_factor, std::int16_t{1});
         QVERIFY(!created.topic_id.is_zero());
         QCOMPARE(cluster.image().topic(created.topic_id), cluster.image().topic("orders"));
+
         std::map<std::int32_t, int> led;
         for (const auto& p : cluster.image().topic("orders")->partitions) {
             QCOMPARE(p.leader_epoch, LeaderEpoch(0));
@@ -56,6 +58,7 @@ private slots:
             QCOMPARE(p.directories, std::vector{uuid_of(0xd1, static_cast<std::uint8_t>(p.leader.value))});
             ++led[p.leader.value];
         }
+
         QCOMPARE(led, (std::map<std::int32_t, int>{{1, 2}, {2, 2}, {3, 2}}));
         VERIFY_CONTAINS(cluster.delta.new_topics, created.topic_id);
         QCOMPARE(cluster.delta.changed_partitions.at(created.topic_id).size(), std::size_t{6});
@@ -64,6 +67,7 @@ private slots:
         Cluster cluster(3, {}, 2);
         const auto created = cluster.create("orders", 1, 1, {{"retention.ms", "5000"}});
         QCOMPARE(created.configs->size(), topic_config_definitions().size());
+
         for (const auto& config : *created.configs) {
             QVERIFY(config.value);
             if (config.name == "retention.ms") {
@@ -84,10 +88,12 @@ private slots:
         QTest::addColumn<QString>("config");
         QTest::addColumn<QString>("value");
         QTest::addColumn<int>("error");
+
         const auto row = [](const char* title, QString name, int partitions, int replicas, QString config,
                             QString value, int error) {
             QTest::newRow(title) << name << partitions << replicas << config << value << error;
         };
+
         row("empty name", "", 1, 1, "", "", 17);
         row("dot", ".", 1, 1, "", "", 17);
         row("dot dot", "..", 1, 1, "", "", 17);
@@ -97,12 +103,14 @@ private slots:
         row("exists", "taken.name", 1, 1, "", "", 36);
         row("collides", "taken_name", 1, 1, "", "", 17);
         row("metadata topic", "__cluster_metadata", 1, 1, "", "", 42);
+
         row("no partitions", "t", 0, 1, "", "", 37);
         row("minus two partitions", "t", -2, 1, "", "", 37);
         row("default partitions", "t", -1, -1, "", "", 0);
         row("too many partitions", "t", 10001, 1, "", "", 44);
         row("no replicas", "t", 1, 0, "", "", 38);
         row("more replicas than brokers", "t", 1, 4, "", "", 38);
+
         row("unknown config", "t", 1, 1, "no.such", "1", 40);
         row("config of the wrong type", "t", 1, 1, "retention.ms", "x", 40);
         row("config below its range", "t", 1, 1, "retention.ms", "-2", 40);
@@ -119,10 +127,12 @@ private slots:
         QFETCH(QString, config);
         QFETCH(QString, value);
         QFETCH(int, error);
+
         Cluster cluster;
         cluster.create("taken.name");
         std::map<std::string, std::string> configs;
         if (!config.isEmpty()) configs[config.toStdString()] = value.toStdString();
+
         const auto result =
             cluster.create(name.toStdString(), partitions, static_cast<std::int16_t>(replicas), configs);
         QCOMPARE(int{result.error_code}, error);
@@ -133,6 +143,7 @@ private slots:
     void replicas_of_a_partition_are_in_three_racks_and_in_sync_from_the_start() {
         Cluster cluster(6, {{"default.replication.factor", "3"}});
         QCOMPARE(cluster.create("orders", 12, -1).replication_factor, std::int16_t{3});
+
         std::map<BrokerId, int> led;
         for (const auto& p : cluster.image().topic("orders")->partitions) {
             std::set<std::string> racks;
@@ -142,6 +153,7 @@ private slots:
             QCOMPARE(p.leader, p.replicas.front());
             ++led[p.leader];
         }
+
         for (const auto& [id, partitions] : led) QCOMPARE(partitions, 2);
     }
     void the_error_for_more_replicas_than_brokers_includes_both_counts() {
@@ -155,6 +167,7 @@ private slots:
         Cluster cluster;
         cluster.kill_broker(2);
         cluster.create("orders", 3, 3);
+
         for (const auto& p : cluster.image().topic("orders")->partitions) {
             QCOMPARE(p.replicas.size(), std::size_t{3});
             QCOMPARE(p.isr.size(), std::size_t{2});
@@ -170,6 +183,7 @@ private slots:
         topic.num_partitions = 1;
         topic.replication_factor = 1;
         topic.configs.emplace_back().name = "retention.ms";
+
         const auto response = cluster.commit(cluster.core.create_topics(r));
         QCOMPARE(response.topics[0].error_code, code(ErrorCode::invalid_config));
         QCOMPARE(*response.topics[0].error_message,
@@ -183,6 +197,7 @@ private slots:
         topic.name = "t";
         topic.num_partitions = 4;
         topic.replication_factor = 1;
+
         const auto decision = cluster.core.create_topics(r);
         VERIFY_EMPTY(decision.records);
         QCOMPARE(decision.response.topics[0].num_partitions, 4);
@@ -196,6 +211,7 @@ private slots:
             topic.num_partitions = 1;
             topic.replication_factor = 1;
         }
+
         const auto response = cluster.commit(cluster.core.create_topics(r));
         QCOMPARE(response.topics.size(), std::size_t{2});
         QCOMPARE(response.topics[0].name, std::string("b"));
@@ -211,6 +227,7 @@ private slots:
             topic.num_partitions = 1;
             topic.replication_factor = 1;
         }
+
         const auto response = cluster.commit(cluster.core.create_topics(r));
         QCOMPARE(response.topics[0].error_code, code(ErrorCode::none));
         QCOMPARE(response.topics[1].error_code, code(ErrorCode::invalid_topic_exception));
@@ -236,6 +253,7 @@ private slots:
     }
     void bad_manual_assignments_are_refused() {
         Cluster cluster;
+
         QCOMPARE(create_assigned(cluster, {{99}}).error_code, code(ErrorCode::invalid_replica_assignment));
         QCOMPARE(create_assigned(cluster, {{}}).error_code, code(ErrorCode::invalid_replica_assignment));
         QCOMPARE(create_assigned(cluster, {{1, 1}}).error_code, code(ErrorCode::invalid_replica_assignment));
@@ -243,11 +261,13 @@ private slots:
                  code(ErrorCode::invalid_replica_assignment));
         QCOMPARE(create_assigned(cluster, {{1}}, 1).error_code, code(ErrorCode::invalid_replica_assignment));
         QCOMPARE(create_assigned(cluster, {{1}}, -1).error_code, code(ErrorCode::invalid_replica_assignment));
+
         VERIFY_EMPTY(cluster.image().topics());
     }
     void a_deleted_name_can_be_used_again_with_a_new_id() {
         Cluster cluster;
         const auto first = cluster.create("orders", 3, 1, {{"retention.ms", "1"}});
+
         const auto gone = cluster.remove("orders");
         QCOMPARE(gone.error_code, code(ErrorCode::none));
         QCOMPARE(gone.topic_id, first.topic_id);
@@ -255,6 +275,7 @@ private slots:
         QCOMPARE(cluster.delta.removed_topics[0].partitions, 3);
         VERIFY_EMPTY(cluster.image().configs_of(ConfigResourceType::topic, "orders"));
         QCOMPARE(cluster.image().partition_count(), std::size_t{0});
+
         const auto second = cluster.create("orders");
         QCOMPARE(second.error_code, code(ErrorCode::none));
         QCOMPARE_NE(second.topic_id, first.topic_id);
@@ -263,6 +284,7 @@ private slots:
         Cluster cluster;
         const auto id = cluster.create("orders").topic_id;
         QCOMPARE(cluster.remove("nope").error_code, code(ErrorCode::unknown_topic_or_partition));
+
         const auto delete_code = [&](std::optional<std::string> name, TopicId topic) {
             wire::DeleteTopicsRequest r;
             auto& t = r.topics.emplace_back();
@@ -270,10 +292,12 @@ private slots:
             t.topic_id = topic;
             return cluster.core.delete_topics(r, 6).response.responses.at(0).error_code;
         };
+
         QCOMPARE(delete_code("orders", id), code(ErrorCode::invalid_request));
         QCOMPARE(delete_code(std::nullopt, {}), code(ErrorCode::invalid_request));
         QCOMPARE(delete_code(std::nullopt, uuid_of(9, 9)), code(ErrorCode::unknown_topic_id));
         QCOMPARE(delete_code(std::nullopt, id), code(ErrorCode::none));
+
         wire::DeleteTopicsRequest both;
         both.topics.emplace_back().name = "orders";
         both.topics.emplace_back().topic_id = id;
@@ -299,6 +323,7 @@ private slots:
     void partitions_that_cannot_be_added_are_refused() {
         Cluster cluster;
         cluster.create("orders", 3);
+
         QCOMPARE(grow(cluster, "orders", 3), code(ErrorCode::invalid_partitions));
         QCOMPARE(grow(cluster, "orders", 0), code(ErrorCode::invalid_partitions));
         QCOMPARE(grow(cluster, "nope", 3), code(ErrorCode::unknown_topic_or_partition));
@@ -313,11 +338,13 @@ private slots:
         wire::AllocateProducerIdsRequest r;
         r.broker_id = 1;
         r.broker_epoch = cluster.image().broker(BrokerId(1))->epoch;
+
         const auto first = cluster.commit(cluster.core.allocate_producer_ids(r));
         const auto second = cluster.commit(cluster.core.allocate_producer_ids(r));
         QCOMPARE(first.producer_id_start, std::int64_t{0});
         QCOMPARE(first.producer_id_len, 1000);
         QCOMPARE(second.producer_id_start, std::int64_t{1000});
+
         r.broker_epoch = 12345;
         QCOMPARE(cluster.core.allocate_producer_ids(r).response.error_code,
                  code(ErrorCode::stale_broker_epoch));
@@ -335,10 +362,12 @@ private slots:
         Cluster cluster;
         cluster.kill_broker(3);
         QCOMPARE(create_assigned(cluster, {{3}}).error_code, code(ErrorCode::invalid_replica_assignment));
+
         wire::CreateTopicsRequest request;
         auto& topic = request.topics.emplace_back();
         topic.name = "t";
         topic.assignments.emplace_back().broker_ids = {1};
+
         for (const int count : {1, -1}) {
             topic.num_partitions = count;
             topic.replication_factor = static_cast<std::int16_t>(-count);
@@ -349,14 +378,18 @@ private slots:
     void the_mutation_quota_is_charged_per_partition_and_can_refuse() {
         Cluster cluster;
         cluster.create("old", 3);
+
         wire::CreateTopicsRequest creation;
         creation.topics.emplace_back().name = "new";
         creation.topics[0].num_partitions = creation.topics[0].replication_factor = 2;
+
         wire::CreatePartitionsRequest growth;
         growth.topics.emplace_back().name = "old";
         growth.topics[0].count = 7;
+
         wire::DeleteTopicsRequest deletion;
         deletion.topic_names = {"old"};
+
         for (const bool exceeded : {false, true}) {
             std::size_t charged = 0;
             const MutationQuota quota = [&](std::size_t count) -> base::Result<> {
@@ -364,6 +397,7 @@ private slots:
                 if (exceeded) return base::Error(ErrorCode::throttling_quota_exceeded);
                 return {};
             };
+
             QCOMPARE(cluster.core.create_topics(creation, quota).records.empty(), exceeded);
             QCOMPARE(cluster.core.create_partitions(growth, quota).records.empty(), exceeded);
             QCOMPARE(cluster.core.delete_topics(deletion, 5, quota).records.empty(), exceeded);
@@ -391,14 +425,17 @@ private slots:
         for (const bool tiered : {false, true}) {
             Cluster cluster(1, {{"remote.log.storage.system.enable", tiered ? "true" : "false"}});
             const std::string name(remote_log_metadata_topic);
+
             std::map<std::string, std::string> configs;
             for (const auto& [key, value] : remote_log_metadata_configs) {
                 QCOMPARE(cluster.create(name, 1, 1, configs).error_code, code(ErrorCode::invalid_config));
                 configs.emplace(key, value);
             }
+
             auto expiring = configs;
             expiring["retention.ms"] = "1";
             QCOMPARE(cluster.create(name, 1, 1, expiring).error_code, code(ErrorCode::invalid_config));
+
             QCOMPARE(cluster.create(name, 1, 1, configs).error_code, 0);
             QCOMPARE(grow(cluster, name, 2), code(ErrorCode::invalid_topic_exception));
             QCOMPARE(cluster.remove(name).error_code != 0, tiered);

@@ -32,6 +32,7 @@ wire::CreateDelegationTokenResponse make_token(Cluster& cluster, const TokenRequ
         entry.principal_type = "User";
         entry.principal_name = renewer;
     }
+
     return cluster.commit(cluster.core.create_token(request, context));
 }
 
@@ -64,11 +65,14 @@ private slots:
             request.owner_principal_name = "bob";
             return cluster.commit(cluster.core.create_token(request, request_by("eve"))).error_code;
         };
+
         for (const char* type : {"IAM", "Node", "Node:x", "user", ""})
             QCOMPARE(create_for(type), code(kafka::ErrorCode::invalid_principal_type));
+
         TokenRequestContext iam_user = request_by("alice");
         iam_user.principal = "IAM:arn:aws:iam::000000000000:user/alice";
         QCOMPARE(make_token(cluster, iam_user).error_code, code(kafka::ErrorCode::invalid_principal_type));
+
         VERIFY_EMPTY(cluster.image().tokens());
         QCOMPARE(create_for("User"), std::int16_t{0});
     }
@@ -81,6 +85,7 @@ private slots:
         QCOMPARE(token.hmac, request_by("").secret_of(token.token_id));
         QCOMPARE(token.expiry_timestamp_ms, token_start + token_day);
         QCOMPARE(token.max_timestamp_ms, token_start + 7 * token_day);
+
         for (int day = 1; day <= 7; ++day) {
             QCOMPARE(renew(cluster, token.hmac, request_by("alice", token_start + day * token_day - 1)),
                      std::int16_t{0});
@@ -89,8 +94,10 @@ private slots:
                  token_start + 7 * token_day);
         QCOMPARE(renew(cluster, token.hmac, request_by("alice", token_start + 7 * token_day + 1)),
                  code(kafka::ErrorCode::delegation_token_expired));
+
         make_token(cluster, request_by("bob", token_start + 8 * token_day));
         VERIFY_NOT_CONTAINS(cluster.image().tokens(), token.token_id); // The expired token was removed.
+
         QCOMPARE(make_token(cluster, request_by("alice"), {}, 1000).expiry_timestamp_ms, token_start + 1000);
         QCOMPARE(make_token(cluster, request_by("alice"), {}, INT64_MAX).max_timestamp_ms,
                  token_start + 7 * token_day);
@@ -99,6 +106,7 @@ private slots:
     void only_the_owner_and_renewers_can_change_a_token() {
         Cluster cluster;
         const auto token = make_token(cluster, request_by("alice"), "bob");
+
         QCOMPARE(renew(cluster, token.hmac, request_by("bob")), std::int16_t{0});
         QCOMPARE(renew(cluster, token.hmac, request_by("eve")),
                  code(kafka::ErrorCode::delegation_token_owner_mismatch));
@@ -106,10 +114,12 @@ private slots:
                  code(kafka::ErrorCode::delegation_token_owner_mismatch));
         QCOMPARE(renew(cluster, {1, 2}, request_by("alice")),
                  code(kafka::ErrorCode::delegation_token_not_found));
+
         QCOMPARE(expire(cluster, token.hmac, request_by("bob"), 5000), std::int16_t{0});
         QCOMPARE(cluster.image().tokens().at(token.token_id).expiration_timestamp, token_start + 5000);
         QCOMPARE(expire(cluster, token.hmac, request_by("bob"), INT64_MAX), std::int16_t{0});
         QCOMPARE(cluster.image().tokens().at(token.token_id).expiration_timestamp, token.max_timestamp_ms);
+
         QCOMPARE(expire(cluster, token.hmac, request_by("alice")), std::int16_t{0});
         VERIFY_EMPTY(cluster.image().tokens());
     }
@@ -118,6 +128,7 @@ private slots:
         Cluster cluster;
         make_token(cluster, request_by("alice"), "bob");
         make_token(cluster, request_by("eve"));
+
         const auto seen = [&](const std::string& user, bool may_see, const std::string& owner = {}) {
             wire::DescribeDelegationTokenRequest request;
             if (!owner.empty()) {
@@ -129,6 +140,7 @@ private slots:
                                               [&](const DelegationTokenRecord&) { return may_see; })
                 .tokens.size();
         };
+
         QCOMPARE(seen("alice", true), std::size_t{2});
         QCOMPARE(seen("alice", false), std::size_t{1});
         QCOMPARE(seen("bob", false), std::size_t{1});
@@ -158,11 +170,13 @@ private slots:
     void the_owner_filter_matches_owners_and_renewers() {
         Cluster cluster;
         make_token(cluster, request_by("alice"), "bob");
+
         for (const auto& [name, count] : {std::pair("alice", 1U), {"bob", 1U}, {"eve", 0U}}) {
             wire::DescribeDelegationTokenRequest request;
             auto& owner = request.owners.emplace().emplace_back();
             owner.principal_type = "User";
             owner.principal_name = name;
+
             QCOMPARE(describe_delegation_tokens(cluster.image(), request, request_by("admin")).tokens.size(),
                      count);
         }
@@ -194,6 +208,7 @@ private slots:
         wire::CreateDelegationTokenRequest request;
         request.owner_principal_type = "User";
         request.owner_principal_name = "alice";
+
         QCOMPARE(cluster.commit(cluster.core.create_token(request, caller)).error_code, 0);
         QCOMPARE(describe_delegation_tokens(cluster.image(), {}, caller, [](const auto&) { return false; })
                      .tokens.size(),

@@ -11,6 +11,7 @@ ClusterImage replayed(const std::vector<RecordToWrite>& records) {
     ClusterImage image;
     ImageDelta delta;
     Offset offset{0};
+
     for (const RecordToWrite& r : records) {
         // Encode and decode each record, as a restart does.
         const auto decoded = decode_record(encode_record(r));
@@ -19,6 +20,7 @@ ClusterImage replayed(const std::vector<RecordToWrite>& records) {
         RIPARIUM_ASSERT(applied.has_value(), "the log replays");
         offset += 1;
     }
+
     return image;
 }
 
@@ -34,6 +36,7 @@ void apply_random_operation(Cluster& cluster, base::Rng& rng) {
     const int broker = 1 + static_cast<int>(rng.below(5));
     const std::string topic = fmt::format("topic-{}", rng.below(12));
     const bool registered = cluster.image().broker(BrokerId(broker)) != nullptr;
+
     switch (rng.below(8)) {
     case 0:
         cluster.create(topic, 1 + static_cast<std::int32_t>(rng.below(20)), 1, {{"retention.ms", "77"}});
@@ -63,10 +66,12 @@ void apply_random_operation(Cluster& cluster, base::Rng& rng) {
         auto& resource = r.resources.emplace_back();
         resource.resource_type = 2;
         resource.resource_name = topic;
+
         auto& config = resource.configs.emplace_back();
         config.name = "segment.ms";
         config.config_operation = static_cast<std::int8_t>(rng.below(2));
         config.value = "9000";
+
         cluster.commit(cluster.core.incremental_alter_configs(r));
         break;
     }
@@ -93,6 +98,7 @@ private slots:
             base::Rng rng(seed);
             Cluster cluster;
             for (int i = 0; i < 150; ++i) apply_random_operation(cluster, rng);
+
             QVERIFY2(replayed(cluster.log).same_content(cluster.image()), qPrintable(QString::number(seed)));
             QVERIFY2(replayed(cluster.image().snapshot_records()).same_content(cluster.image()),
                      qPrintable(QString::number(seed)));
@@ -105,12 +111,15 @@ private slots:
         const auto apply = [&](const MetadataRecord& r) {
             QVERIFY(image.apply(r, Offset(image.last_offset().value + 1), LeaderEpoch(1), delta));
         };
+
         apply(BeginTransactionRecord{});
         apply(topic_record("a", uuid_of(1, 1)));
         QCOMPARE(image.topic("a"), nullptr);
         VERIFY_EMPTY(delta);
+
         apply(EndTransactionRecord{});
         QCOMPARE_NE(image.topic("a"), nullptr);
+
         apply(BeginTransactionRecord{});
         apply(topic_record("b", uuid_of(1, 2)));
         apply(AbortTransactionRecord{});
@@ -128,15 +137,18 @@ private slots:
     void records_that_contradict_the_image_are_refused() {
         Cluster cluster;
         const auto id = cluster.create("a").topic_id;
+
         ImageDelta delta;
         ClusterImage image = replayed(cluster.log);
         const auto refused = [&](const MetadataRecord& r) {
             return !image.apply(r, Offset(1000), LeaderEpoch(1), delta);
         };
+
         TopicRecord escaping;
         escaping.name = "../../outside";
         escaping.topic_id = uuid_of(8, 8);
         QVERIFY(refused(escaping));
+
         PartitionRecord orphan;
         orphan.partition_id = 0;
         orphan.topic_id = uuid_of(7, 7);
@@ -144,19 +156,23 @@ private slots:
         orphan.topic_id = id;
         orphan.partition_id = INT32_MAX;
         QVERIFY(refused(orphan));
+
         PartitionChangeRecord change;
         change.partition_id = 5;
         change.topic_id = id;
         QVERIFY(refused(change));
         QVERIFY(refused(topic_record("a", uuid_of(7, 7))));
+
         RemoveTopicRecord removed;
         removed.topic_id = uuid_of(7, 7);
         QVERIFY(refused(removed));
+
         BrokerRegistrationChangeRecord stale;
         stale.broker_id = 1;
         stale.broker_epoch = 123456;
         QVERIFY(refused(stale));
         QVERIFY(refused(EndTransactionRecord{}));
+
         VERIFY_EMPTY(delta);
         QVERIFY(image.same_content(cluster.image()));
     }
@@ -200,11 +216,13 @@ private slots:
         Cluster cluster;
         cluster.create("big", 10'000);
         QCOMPARE(cluster.image().partition_count(), std::size_t{10'000});
+
         PartitionChangeRecord change;
         change.partition_id = 1234;
         change.topic_id = cluster.image().topic("big")->id;
         change.leader = cluster.partition("big", 1234).leader.value; // The same leader still bumps the epoch.
         cluster.write({versioned(change)});
+
         QCOMPARE(cluster.delta.changed_partitions.size(), std::size_t{1});
         QCOMPARE(cluster.delta.changed_partitions.at(change.topic_id), std::set{PartitionIndex(1234)});
         QCOMPARE(cluster.partition("big", 1234).leader_epoch, LeaderEpoch(1));
@@ -216,6 +234,7 @@ private slots:
         ProducerIdsRecord block;
         block.next_producer_id = 1000;
         cluster.write({versioned(block), versioned(block)});
+
         --block.next_producer_id;
         ClearElrRecord clear;
         clear.topic_name = "unknown";
@@ -229,6 +248,7 @@ private slots:
             unregister.broker_id = fence.id = broker;
             records.insert(records.end(), {unregister, fence});
         }
+
         const ClusterImage before = replayed(cluster.log);
         for (const MetadataRecord& record : records) {
             QVERIFY(!cluster.core.apply(record, cluster.next, LeaderEpoch(1), cluster.delta));
@@ -252,6 +272,7 @@ private slots:
             records.push_back(
                 versioned(partition_record(id, PartitionIndex(i), partition_state({i}, i, {i}))));
         }
+
         const ClusterImage image = replayed(records);
         QCOMPARE(image.partition_count(), 3U);
         for (int broker = 0; broker <= 3; ++broker)
@@ -263,11 +284,13 @@ private slots:
         cluster.put_topic("t", {state});
         ProducerIdsRecord block;
         block.next_producer_id = 1000;
+
         const std::size_t before = cluster.image().snapshot_records().size();
         cluster.write({versioned(block), versioned(ZkMigrationStateRecord())});
         const auto snapshot = cluster.image().snapshot_records();
         QCOMPARE(snapshot.size(), before + 2);
         QCOMPARE(std::get<FeatureLevelRecord>(snapshot[0].record).name, metadata_version_feature);
+
         const ClusterImage restored = replayed(snapshot);
         QCOMPARE(restored.next_producer_id(), 1000);
         QCOMPARE(restored.features(), cluster.image().features());
@@ -281,6 +304,7 @@ private slots:
         broker.cordoned_log_dirs = std::vector{uuid_of(1, 1)};
         BrokerRegistrationChangeRecord update;
         QVERIFY(replayed({versioned(broker), versioned(update)}).same_content(replayed({versioned(broker)})));
+
         update.log_dirs = {uuid_of(1, 1)};
         const ClusterImage image = replayed({versioned(broker), versioned(update)});
         QVERIFY(image.broker(BrokerId(0))->cordoned());
@@ -293,6 +317,7 @@ private slots:
         const PartitionInfo one{.replicas = ids({1})}, two{.replicas = ids({1, 2})};
         const PartitionInfo growing{.replicas = ids({1, 2}), .adding = ids({2})};
         const PartitionInfo shrinking{.replicas = ids({1, 2}), .removing = ids({2})};
+
         const struct {
             PartitionInfo before, after;
             std::optional<Move> move;
@@ -300,6 +325,7 @@ private slots:
                      {growing, two, Move::completed}, {shrinking, one, Move::completed},
                      {growing, one, Move::cancelled}, {shrinking, two, Move::cancelled},
                      {two, one, Move::completed},     {growing, growing, std::nullopt}};
+
         for (const auto& [before, after, move] : cases) {
             Cluster cluster(0);
             PartitionChangeRecord record;
@@ -308,6 +334,7 @@ private slots:
             if (after.replicas != before.replicas) record.replicas = to_wire_ids(after.replicas);
             if (after.adding != before.adding) record.adding_replicas = to_wire_ids(after.adding);
             if (after.removing != before.removing) record.removing_replicas = to_wire_ids(after.removing);
+
             cluster.write({versioned(record)});
             QCOMPARE(cluster.delta.moves.empty(), !move);
             if (move) QCOMPARE(cluster.delta.moves.at(record.topic_id).at(PartitionIndex(0)), *move);
@@ -318,14 +345,18 @@ private slots:
         Cluster cluster;
         const TopicId id = cluster.put_topic("t", {partition_state({1, 2}, 1, {1, 2})});
         VERIFY_EMPTY(cluster.delta.grown_topics);
+
         cluster.write({versioned(partition_record(id, PartitionIndex(1), partition_state({1}, 1, {1})))});
         VERIFY_CONTAINS(cluster.delta.grown_topics, id);
+
         cluster.kill_broker(1);
         QCOMPARE(cluster.delta.lost_leaders[id].size(), 1U);
         QCOMPARE(cluster.delta.lost_leaders[id].at(PartitionIndex(1)).value, 1);
+
         cluster.put_config(ConfigResourceType::topic, "t", "retention.ms", std::nullopt);
         cluster.remove("t");
         VERIFY_EMPTY(cluster.delta.changed_configs);
+
         cluster.create("t", 1, 1, {{"retention.ms", "1"}});
         cluster.remove("t");
         QCOMPARE(cluster.delta.changed_configs.size(), 1U);

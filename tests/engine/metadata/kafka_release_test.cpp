@@ -62,6 +62,7 @@ private slots:
         register_with_release(cluster, 2, 1, 309);
         QCOMPARE(finalized_level(cluster.image(), upgraded, transaction_feature), 0);
         QCOMPARE(finalized_level(cluster.image(), upgraded, metadata_version_feature), 21);
+
         register_with_release(cluster, 2, 2, 400);
         QCOMPARE(finalized_level(cluster.image(), upgraded, transaction_feature), 2);
         QCOMPARE(finalized_level(cluster.image(), upgraded, metadata_version_feature), 25);
@@ -77,15 +78,18 @@ private slots:
                                           {"4.1.x", 27},
                                           {"4.2.x", 29}}) {
             const KafkaRelease release = parse_kafka_release(name).value();
+
             QCOMPARE(finalized_level(cluster.image(), release, metadata_version_feature), level);
             QCOMPARE(finalized_level(cluster.image(), release, share_feature), level >= 27 ? 1 : 0);
             QCOMPARE(finalized_level(cluster.image(), release, streams_feature), level == 29 ? 1 : 0);
             QCOMPARE(config_definitions(release, ConfigResourceType::group).empty(), level < 25);
             QCOMPARE(config_definitions(release, ConfigResourceType::client_metrics).empty(), level == 0);
+
             const StaticConfig config = of_version(name);
             QCOMPARE(effective_topic_config({.static_broker = &config}).timestamp_after_max_ms == INT64_MAX,
                      level < 25);
         }
+
         QCOMPARE(supported_features(KafkaRelease()).at("metadata.version").max, metadata_version);
         for (const char* name : {"3-6", "3.x", "-.6", "2.9.0"}) QVERIFY2(!parse_kafka_release(name), name);
     }

@@ -30,6 +30,7 @@ std::optional<std::string> array_mismatch(const Json::Array& expected, const Jso
                                           const std::string& path) {
     if (expected.size() != actual.size())
         return fmt::format("{}: {} elements, not {}", path, actual.size(), expected.size());
+
     std::vector<bool> used(actual.size(), false);
     for (std::size_t i = 0; i < expected.size(); ++i) {
         std::optional<std::string> problem = path + ": too few";
@@ -40,6 +41,7 @@ std::optional<std::string> array_mismatch(const Json::Array& expected, const Jso
         }
         if (problem) return problem;
     }
+
     return std::nullopt;
 }
 
@@ -50,6 +52,7 @@ std::optional<std::string> object_mismatch(const Json::Object& expected, const J
         if (found == actual.end()) return path + "." + name + ": missing";
         if (auto problem = mismatch(value, found->second, path + "." + name)) return problem;
     }
+
     for (const auto& [name, value] : actual)
         if (!expected.contains(name) && name != "throttleTimeMs") return path + "." + name + ": not expected";
     return std::nullopt;
@@ -68,6 +71,7 @@ std::optional<std::string> mismatch(const Json& expected, const Json& actual, co
         if (*text == "zero")
             return actual_text && *actual_text == zero_id ? std::nullopt : std::optional(path + ": not zero");
     }
+
     if (expected.array() && actual.array()) return array_mismatch(*expected.array(), *actual.array(), path);
     if (expected.object() && actual.object())
         return object_mismatch(*expected.object(), *actual.object(), path);
@@ -103,11 +107,13 @@ private slots:
     void responses_match_apache_kafka() {
         int compared = 0;
         QStringList skipped;
+
         for (const auto& line : support::read_vectors("answers.tsv.gz")) {
             const std::string& section = line.at(0);
             if (section != "metadata" && section != "create" && section != "delete" && section != "configs" &&
                 section != "admin" && section != "features" && section != "resources")
                 continue;
+
             const std::string name = section + " " + line.at(1);
             if (name == "delete again") cluster_.remove("TDEL"); // The recording omits the first deletion.
             const auto response = respond(line.at(2), request_of(line.at(3)));
@@ -115,6 +121,7 @@ private slots:
                 skipped << QString::fromStdString(name);
                 continue;
             }
+
             const auto expected = support::parse_json(expectation(name, line.at(4)));
             const auto actual = support::parse_json(*response);
             QVERIFY(expected);
@@ -123,6 +130,7 @@ private slots:
             QVERIFY2(!problem, (name + ": " + problem.value_or("") + "\n" + *response).c_str());
             ++compared;
         }
+
         qInfo() << compared << "compared; not handled by this library:" << skipped.join(", ");
         QCOMPARE(compared, 75);
     }
@@ -156,6 +164,7 @@ private:
         const std::string api = api_and_version.substr(0, space);
         const auto version = static_cast<std::int16_t>(std::stoi(api_and_version.substr(space + 2)));
         const ClusterImage& image = cluster_.image();
+
         if (api == "Metadata") {
             const auto request = filled<wire::MetadataRequest>(json, version);
             return wire::to_json(metadata_response(image, request, context_, version).response, version);
@@ -168,6 +177,7 @@ private:
             const auto request = filled<wire::DescribeConfigsRequest>(json, version);
             return wire::to_json(describe_configs(image, request, BrokerId(1), {}), version);
         }
+
         if (api == "CreateTopics") {
             const auto request = filled<wire::CreateTopicsRequest>(json, version);
             return wire::to_json(cluster_.commit(cluster_.core.create_topics(request)), version);
@@ -180,6 +190,7 @@ private:
             const auto request = filled<wire::CreatePartitionsRequest>(json, version);
             return wire::to_json(cluster_.commit(cluster_.core.create_partitions(request)), version);
         }
+
         if (api == "IncrementalAlterConfigs") {
             const auto request = filled<wire::IncrementalAlterConfigsRequest>(json, version);
             return wire::to_json(cluster_.commit(cluster_.core.incremental_alter_configs(request)), version);
@@ -188,6 +199,7 @@ private:
             const auto request = filled<wire::AlterConfigsRequest>(json, version);
             return wire::to_json(cluster_.commit(cluster_.core.alter_configs(request)), version);
         }
+
         if (api == "DescribeClientQuotas") {
             const auto request = filled<wire::DescribeClientQuotasRequest>(json, version);
             return wire::to_json(describe_client_quotas(image, request), version);
@@ -196,6 +208,7 @@ private:
             const auto request = filled<wire::AlterClientQuotasRequest>(json, version);
             return wire::to_json(cluster_.commit(cluster_.core.alter_client_quotas(request)), version);
         }
+
         if (api == "UpdateFeatures") {
             const auto request = filled<wire::UpdateFeaturesRequest>(json, version);
             return wire::to_json(cluster_.commit(cluster_.core.update_features(request)), version);
@@ -204,6 +217,7 @@ private:
             const auto request = filled<wire::ListConfigResourcesRequest>(json, version);
             return wire::to_json(list_config_resources(image, request, version), version);
         }
+
         if (api == "ElectLeaders") {
             const auto request = filled<wire::ElectLeadersRequest>(json, version);
             return wire::to_json(cluster_.commit(cluster_.core.elect_leaders(request)), version);
@@ -212,6 +226,7 @@ private:
             const auto request = filled<wire::AlterPartitionReassignmentsRequest>(json, version);
             return wire::to_json(cluster_.commit(cluster_.core.alter_reassignments(request)), version);
         }
+
         return std::nullopt;
     }
 

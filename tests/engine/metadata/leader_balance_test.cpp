@@ -24,8 +24,10 @@ private slots:
             states[0].leader = BrokerId(3);
             cluster.put_topic(fmt::format("one-of-{}", count), states);
         }
+
         QCOMPARE(cluster.core.next_deadline(), cluster.now + 1s);
         QVERIFY(!cluster.core.tick(cluster.now + 999ms));
+
         const auto decision = cluster.core.tick(cluster.now + 1s).value();
         QCOMPARE(decision.reason, "leader imbalance exceeded 10 %");
         cluster.write(decision.records);
@@ -44,10 +46,12 @@ private slots:
     void a_repeated_partition_is_elected_once() {
         Cluster cluster;
         cluster.put_topic("t", {partition_state({1, 2}, 2, {1, 2})});
+
         wire::ElectLeadersRequest request;
         auto& topic = request.topic_partitions.emplace().emplace_back();
         topic.topic = "t";
         topic.partitions = {0, 0};
+
         const auto response = cluster.commit(cluster.core.elect_leaders(request));
         QCOMPARE(response.replica_election_results.at(0).partition_result.at(1).error_code,
                  code(ErrorCode::election_not_needed));
@@ -57,6 +61,7 @@ private slots:
         Cluster cluster;
         for (const char* name : {"__remote_log_metadata", "t"})
             cluster.put_topic(name, {partition_state({1, 2}, 2, {1, 2}), partition_state({1, 2}, -1, {})});
+
         wire::ElectLeadersRequest request;
         for (; request.election_type < 2; ++request.election_type)
             QCOMPARE(cluster.commit(cluster.core.elect_leaders(request)).replica_election_results.size(), 2U);

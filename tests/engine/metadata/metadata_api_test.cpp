@@ -31,6 +31,7 @@ wire::DescribeTopicPartitionsResponse page(const Cluster& cluster, std::vector<s
         cursor.topic_name = from->first;
         cursor.partition_index = from->second;
     }
+
     return describe_topic_partitions(cluster.image(), r, request_context());
 }
 
@@ -58,6 +59,7 @@ private slots:
         cluster.commit(cluster.core.register_broker(request, cluster.next, cluster.now));
         cluster.heartbeat_from(4);
         cluster.heartbeat_from(3, false, true);
+
         const auto response = metadata_response(cluster.image(), named({}), request_context(), 12).response;
         QCOMPARE(response.brokers.size(), std::size_t{2});
         QCOMPARE(response.brokers[1].node_id, 2);
@@ -72,6 +74,7 @@ private slots:
         Cluster cluster;
         cluster.create("a");
         cluster.create("b");
+
         QCOMPARE(metadata_response(cluster.image(), named({}), request_context(), 0).response.topics.size(),
                  std::size_t{2});
         QCOMPARE(metadata_response(cluster.image(), named({}), request_context(), 1).response.topics.size(),
@@ -84,6 +87,7 @@ private slots:
         Cluster cluster(1);
         cluster.create("a");
         cluster.kill_broker(1);
+
         const auto response =
             metadata_response(cluster.image(), named({"a"}), request_context(), 12).response;
         const auto& p = response.topics.at(0).partitions.at(0);
@@ -100,36 +104,43 @@ private slots:
         cluster.create("a");
         MetadataContext tls = request_context();
         tls.listener = "TLS";
+
         const auto error = [&](std::int16_t version) {
             return metadata_response(cluster.image(), named({"a"}), tls, version)
                 .response.topics.at(0)
                 .partitions.at(0)
                 .error_code;
         };
+
         QCOMPARE(error(12), code(ErrorCode::listener_not_found));
         QCOMPARE(error(5), code(ErrorCode::leader_not_available));
     }
     void topics_are_found_by_id_from_version_12_on() {
         Cluster cluster;
         const auto id = cluster.create("a").topic_id;
+
         wire::MetadataRequest r;
         r.topics.emplace().emplace_back().topic_id = id;
         r.topics->emplace_back().topic_id = uuid_of(5, 5);
+
         const auto response = metadata_response(cluster.image(), r, request_context(), 12).response;
         QCOMPARE(*response.topics.at(0).name, std::string("a"));
         QCOMPARE(response.topics.at(1).error_code, code(ErrorCode::unknown_topic_id));
         QVERIFY(!response.topics.at(1).name);
+
         const auto early = metadata_response(cluster.image(), r, request_context(), 11).response;
         QCOMPARE(early.topics.at(0).error_code, code(ErrorCode::invalid_request));
     }
     void auto_creation_needs_both_the_broker_config_and_the_request_flag() {
         Cluster cluster;
         auto request = named({"new", "bad name", "new"});
+
         auto response = metadata_response(cluster.image(), request, request_context(true), 12);
         QCOMPARE(response.to_create, std::vector<std::string>{"new"});
         QCOMPARE(response.response.topics.size(), std::size_t{2});
         QCOMPARE(response.response.topics[0].error_code, code(ErrorCode::unknown_topic_or_partition));
         QCOMPARE(response.response.topics[1].error_code, code(ErrorCode::invalid_topic_exception));
+
         VERIFY_EMPTY(metadata_response(cluster.image(), request, request_context(false), 12).to_create);
         request.allow_auto_topic_creation = false;
         VERIFY_EMPTY(metadata_response(cluster.image(), request, request_context(true), 12).to_create);
@@ -141,11 +152,13 @@ private slots:
         cluster.create("a");
         cluster.create("__consumer_offsets");
         auto request = named({"a", "__consumer_offsets"});
+
         auto response = metadata_response(cluster.image(), request, request_context(), 9).response;
         QCOMPARE(response.cluster_authorized_operations, not_requested);
         QCOMPARE(response.topics[0].topic_authorized_operations, not_requested);
         QVERIFY(!response.topics[0].is_internal);
         QVERIFY(response.topics[1].is_internal);
+
         request.include_cluster_authorized_operations = request.include_topic_authorized_operations = true;
         response = metadata_response(cluster.image(), request, request_context(), 9).response;
         QCOMPARE(response.cluster_authorized_operations, 8096);
@@ -160,6 +173,7 @@ private slots:
         for (int t = 0; t < 5; ++t)
             for (int p = 0; p < t + 1; ++p) expected.emplace(fmt::format("t{}", t), p);
         for (int t = 0; t < 5; ++t) cluster.create(fmt::format("t{}", t), t + 1);
+
         for (std::int32_t limit = 1; limit <= 16; ++limit) {
             std::set<std::pair<std::string, std::int32_t>> seen;
             std::optional<std::pair<std::string, int>> from;
@@ -172,6 +186,7 @@ private slots:
                 if (!response.next_cursor) break;
                 from.emplace(response.next_cursor->topic_name, response.next_cursor->partition_index);
             }
+
             QVERIFY2(seen == expected, qPrintable(QString::number(limit)));
         }
     }
@@ -189,11 +204,14 @@ private slots:
         cluster.heartbeat_from(3, false, true);
         wire::DescribeClusterRequest r;
         QCOMPARE(describe_cluster(cluster.image(), r, request_context()).brokers.size(), std::size_t{2});
+
         r.include_fenced_brokers = true;
         QVERIFY(describe_cluster(cluster.image(), r, request_context()).brokers.at(2).is_fenced);
+
         r.endpoint_type = 2;
         QCOMPARE(describe_cluster(cluster.image(), r, request_context()).error_code,
                  code(ErrorCode::mismatched_endpoint_type));
+
         r.endpoint_type = 9;
         QCOMPARE(describe_cluster(cluster.image(), r, request_context()).error_code,
                  code(ErrorCode::unsupported_endpoint_type));
@@ -202,12 +220,15 @@ private slots:
         Cluster cluster;
         const TopicId id = cluster.create("hidden").topic_id;
         cluster.create("visible");
+
         const PermissionsByName rights;
         MetadataContext context = request_context();
         context.rights = &rights;
+
         auto request = named({"hidden", "hidden-and-missing"});
         request.topics->emplace_back().topic_id = id;
         request.include_topic_authorized_operations = true;
+
         const auto denied = metadata_response(cluster.image(), request, context, 12).response.topics;
         for (const auto& topic : denied) {
             QCOMPARE(topic.error_code, code(ErrorCode::topic_authorization_failed));
@@ -217,6 +238,7 @@ private slots:
         QVERIFY(denied.at(0).topic_id.is_zero());
         QVERIFY(!denied.at(2).name);
         QCOMPARE(metadata_response(cluster.image(), {}, context, 12).response.topics.size(), 1U);
+
         wire::DescribeTopicPartitionsRequest paged;
         QCOMPARE(describe_topic_partitions(cluster.image(), paged, context).topics.size(), 1U);
         paged.topics.emplace_back().name = "hidden";
@@ -230,10 +252,13 @@ private slots:
         context.rights = &rights;
         auto request = named({"other", "own"});
         const auto result = [&] { return metadata_response(cluster.image(), request, context, 4); };
+
         QCOMPARE(result().to_create, std::vector<std::string>{"own"});
         QCOMPARE(result().response.topics.at(0).error_code, code(ErrorCode::topic_authorization_failed));
+
         rights.on_cluster = true;
         QCOMPARE(result().to_create.size(), 2U);
+
         rights.on_cluster = request.allow_auto_topic_creation = false;
         QCOMPARE(result().response.topics.at(0).error_code, code(ErrorCode::unknown_topic_or_partition));
     }
@@ -242,6 +267,7 @@ private slots:
         const TopicId id = cluster.create("a").topic_id;
         MetadataContext tls = request_context();
         tls.listener = "TLS";
+
         for (std::int16_t version = 0; version <= 13; ++version) {
             auto request = named({"a"});
             request.include_cluster_authorized_operations = request.include_topic_authorized_operations =
@@ -249,15 +275,18 @@ private slots:
             const auto respond = [&] {
                 return metadata_response(cluster.image(), request, tls, version).response;
             };
+
             QCOMPARE(respond().cluster_authorized_operations != not_requested, version >= 8 && version <= 10);
             QCOMPARE(respond().topics.at(0).topic_authorized_operations != not_requested, version >= 8);
             QCOMPARE(respond().topics.at(0).partitions.at(0).error_code ==
                          code(ErrorCode::listener_not_found),
                      version >= 6);
+
             request.topics->at(0).topic_id = id;
             request.topics->push_back(request.topics->at(0));
             QCOMPARE(respond().topics.size(), version >= 12 ? 1U : 2U);
             QCOMPARE(respond().topics.at(0).topic_authorized_operations != not_requested, version >= 12);
+
             request.topics.emplace(1).at(0).name.reset();
             QCOMPARE(respond().topics.at(0).error_code, code(ErrorCode::invalid_request));
             QCOMPARE(respond().topics.at(0).name.has_value(), version < 12);
@@ -267,10 +296,12 @@ private slots:
         Cluster cluster;
         cluster.kill_broker(2);
         cluster.put_topic("a", {partition_state({1, 2, 9}, 1, {1})});
+
         MetadataContext context = request_context();
         const auto respond = [&] { return metadata_response(cluster.image(), {}, context, 12).response; };
         QCOMPARE(to_replicas(respond().topics.at(0).partitions.at(0).offline_replicas), ids({2, 9}));
         QCOMPARE(respond().controller_id, 1);
+
         context.listener = "TLS";
         QCOMPARE(to_replicas(respond().topics.at(0).partitions.at(0).offline_replicas), ids({1, 2, 9}));
         VERIFY_EMPTY(describe_cluster(cluster.image(), {}, context).brokers);
@@ -278,11 +309,13 @@ private slots:
     void a_cursor_points_into_the_requested_topics() {
         Cluster cluster;
         for (const char* name : {"a", "b"}) cluster.create(name, 2);
+
         QCOMPARE(page(cluster, {"a"}, 9, {{"b", 0}}).topics.at(0).error_code,
                  code(ErrorCode::invalid_request));
         QCOMPARE(page(cluster, {"a"}, 9, {{"a", -1}}).topics.at(0).error_code,
                  code(ErrorCode::invalid_request));
         QCOMPARE(page(cluster, {"a"}, 9, {{"a", 1}}).topics.at(0).partitions.size(), 1U);
+
         for (const int limit : {1, 2}) {
             const auto response = page(cluster, {"a", "b"}, limit);
             QCOMPARE(response.topics.size(), 1U);

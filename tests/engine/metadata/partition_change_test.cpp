@@ -18,6 +18,7 @@ PartitionInfo partition(std::initializer_list<int> replicas, std::initializer_li
     p.leader = BrokerId(leader);
     p.leader_epoch = LeaderEpoch(5);
     p.partition_epoch = 7;
+
     for (const int id : replicas) {
         p.directories.emplace_back().bytes[0] = static_cast<base::Byte>(id);
     }
@@ -38,8 +39,10 @@ struct Scenario {
                                       directory.bytes[0] = static_cast<base::Byte>(id.value);
                                       return directory;
                                   }};
+
         const auto record = change_partition({}, PartitionIndex(0), now, target, rules, brokers);
         if (written != nullptr) *written = record;
+
         PartitionInfo p = now;
         if (record) apply_change(p, *record);
         return p;
@@ -69,11 +72,13 @@ QString state_text(const PartitionInfo& p) {
         for (const BrokerId id : replicas) numbers.push_back(id.value);
         return fmt::format("{}", fmt::join(numbers, ","));
     };
+
     std::string text = fmt::format("leader {} epoch {}.{} isr {}", p.leader.value, p.leader_epoch.value,
                                    p.partition_epoch, list(p.isr));
     if (!p.elr.empty()) text += " elr " + list(p.elr);
     if (!p.last_known_elr.empty()) text += " last " + list(p.last_known_elr);
     if (p.recovering) text += " recovering";
+
     text += " of " + list(p.replicas);
     if (!p.adding.empty()) text += " +" + list(p.adding);
     if (!p.removing.empty()) text += " -" + list(p.removing);
@@ -96,10 +101,13 @@ private slots:
         QCOMPARE(state_text(scenario.without(3)), u"leader 1 epoch 6.8 isr 1,2 of 3,1,2"_qs);
         QCOMPARE(state_text(scenario.without(1)), u"leader 2 epoch 7.9 isr 2 elr 1 of 3,1,2"_qs);
         QCOMPARE(state_text(scenario.without(2)), u"leader -1 epoch 8.10 isr  elr 1,2 last 2 of 3,1,2"_qs);
+
         scenario.alive = ids({3});
         QCOMPARE(state_text(scenario.elected()), u"leader -1 epoch 8.10 isr  elr 1,2 last 2 of 3,1,2"_qs);
+
         scenario.alive = ids({3, 1});
         QCOMPARE(state_text(scenario.elected()), u"leader 1 epoch 9.11 isr 1 elr 2 of 3,1,2"_qs);
+
         // The ISR is at min ISR again, so the ELR is cleared.
         PartitionTarget grown(scenario.now);
         grown.isr = ids({1, 3});
@@ -117,9 +125,11 @@ private slots:
         scenario.without(1, true);
         scenario.without(3, true);
         QCOMPARE(state_text(scenario.without(2, true)), u"leader -1 epoch 7.10 isr  last 2,3 of 1,2,3"_qs);
+
         scenario.alive = ids({1, 2, 3});
         QCOMPARE(state_text(scenario.elected()), u"leader -1 epoch 7.10 isr  last 2,3 of 1,2,3"_qs);
         QCOMPARE(state_text(scenario.recovered_by(2)), u"leader 2 epoch 8.11 isr 2 recovering of 1,2,3"_qs);
+
         PartitionTarget settled(scenario.now);
         settled.isr = ids({2, 1});
         settled.recovering = false;
@@ -161,10 +171,12 @@ private slots:
         scenario.now.adding = ids({4, 5});
         scenario.now.removing = ids({1, 2});
         scenario.alive = ids({1, 2, 4, 5});
+
         PartitionTarget one(scenario.now);
         one.isr = ids({1, 2, 4});
         QCOMPARE(state_text(scenario.now = scenario.after(one)),
                  u"leader 1 epoch 5.8 isr 1,2,4 of 4,5,1,2 +4,5 -1,2"_qs);
+
         PartitionTarget both(scenario.now);
         both.isr = ids({1, 2, 4, 5});
         QCOMPARE(state_text(scenario.now = scenario.after(both)), u"leader 4 epoch 6.9 isr 4,5 of 4,5"_qs);

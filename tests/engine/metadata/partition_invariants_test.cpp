@@ -12,6 +12,7 @@ private slots:
         Cluster cluster;
         cluster.kill_broker(3);
         const TopicId topic = cluster.put_topic("t", {});
+
         const auto violation = [&](const PartitionInfo& p) {
             cluster.core
                 .apply(partition_record(topic, PartitionIndex(0), p), cluster.next, LeaderEpoch(1),
@@ -19,6 +20,7 @@ private slots:
                 .value();
             return QString::fromStdString(broken_invariant(cluster.image()).value_or(""));
         };
+
         const std::pair<PartitionInfo, const char*> cases[] = {
             {{}, "no replicas"},
             {partition_state({1}, 1, {1, 2}), "ISR is not among"},
@@ -34,6 +36,7 @@ private slots:
             {partition_state({1}, 1, {1}, {}, {1}), "overlaps"}};
         for (const auto& [state, message] : cases) QVERIFY2(violation(state).contains(message), message);
         QCOMPARE(violation(partition_state({1}, 1, {1})), "");
+
         cluster.disable_elr();
         QCOMPARE(violation(partition_state({1, 3}, 1, {1, 3})), "");
         QCOMPARE(violation(partition_state({1}, -1, {})), "t-0: its ISR is empty");
@@ -44,6 +47,7 @@ private slots:
         PartitionInfo moving = current;
         moving.adding = ids({1});
         const TopicInfo& topic = *cluster.image().topic(cluster.put_topic("t", {current}));
+
         const std::pair<PartitionInfo, const char*> cases[] = {
             {partition_state({1, 2, 3}, -1, {2, 3}), "partitions without a leader"},
             {partition_state({2, 1, 3}, 2, {2, 3}), "partitions without their preferred leader"},
@@ -59,12 +63,14 @@ private slots:
     void a_partition_set_behaves_like_a_set() {
         const TopicInfo topic;
         base::Rng rng(1);
+
         for (int round = 0; round < 50; ++round) {
             PartitionSet actual;
             std::set<std::size_t> expected;
             for (int step = 0; step < 20; ++step) {
                 const std::size_t index = std::array{0U, 5U, 63U, 64U, 69U, 128U, 100'000U}[rng.below(7)];
                 QCOMPARE(actual.contains(topic, index), expected.contains(index));
+
                 if (rng.chance(1, 2)) {
                     actual.insert(topic, index);
                     expected.insert(index);

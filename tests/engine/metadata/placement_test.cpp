@@ -32,6 +32,7 @@ private slots:
             const auto all = brokers(9, 3);
             const auto placed = place_replicas(all, 30, 3, rng);
             QVERIFY(placed);
+
             for (const auto& replicas : *placed) {
                 std::set<std::string> racks;
                 for (const BrokerId id : replicas) racks.insert(rack_of(all, id));
@@ -46,11 +47,13 @@ private slots:
             for (const int replicas : {1, 3}) {
                 base::Rng rng(seed);
                 const auto placed = place_replicas(brokers(6, 3), 60, replicas, rng);
+
                 std::map<std::int32_t, int> led, held;
                 for (const auto& partition : *placed) {
                     ++led[partition[0].value];
                     for (const BrokerId id : partition) ++held[id.value];
                 }
+
                 for (int id = 1; id <= 6; ++id) {
                     QCOMPARE_GE(led[id], 9);
                     QCOMPARE_LE(led[id], 11);
@@ -87,6 +90,7 @@ private slots:
             auto all = brokers(6, 3);
             all[0].fenced = all[3].fenced = true; // All of rack a.
             all[1].fenced = true;                 // One of the two brokers in rack b.
+
             const auto placed = place_replicas(all, 20, 3, rng);
             for (const auto& replicas : *placed) {
                 QVERIFY(!all[static_cast<std::size_t>(replicas[0].value - 1)].fenced);
@@ -106,12 +110,14 @@ private slots:
     void too_few_usable_brokers_is_an_error() {
         base::Rng rng(1);
         auto all = brokers(2, 2);
+
         QCOMPARE(
             place_replicas(all, 1, 3, rng).error().detail,
             std::string("The target replication factor of 3 cannot be reached because only 2 broker(s) are "
                         "registered."));
         QVERIFY(!place_replicas(all, 1, 0, rng));
         QVERIFY(!place_replicas({}, 1, 1, rng));
+
         all[0].fenced = all[1].fenced = true;
         QCOMPARE(place_replicas(all, 1, 1, rng).error().detail,
                  std::string("All brokers are currently fenced."));

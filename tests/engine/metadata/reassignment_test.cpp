@@ -21,6 +21,7 @@ struct ReassignmentCluster : Cluster {
         topic.num_partitions = -1;
         topic.replication_factor = -1;
         topic.assignments.emplace_back().broker_ids = std::move(replicas);
+
         RIPARIUM_ASSERT(commit(core.create_topics(r)).topics.at(0).error_code == 0, "the topic is made");
     }
     std::int16_t reassign(std::optional<Numbers> to, bool may_change_factor = true,
@@ -29,9 +30,11 @@ struct ReassignmentCluster : Cluster {
         r.allow_replication_factor_change = may_change_factor;
         auto& topic = r.topics.emplace_back();
         topic.name = name;
+
         auto& change = topic.partitions.emplace_back();
         change.partition_index = index;
         change.replicas = std::move(to);
+
         return commit(core.alter_reassignments(r)).responses.at(0).partitions.at(0).error_code;
     }
     std::int16_t elect(std::int8_t type, const std::string& name = "orders", std::int32_t index = 0) {
@@ -48,9 +51,11 @@ struct ReassignmentCluster : Cluster {
         auto& resource = r.resources.emplace_back();
         resource.resource_type = type;
         resource.resource_name = name;
+
         auto& config = resource.configs.emplace_back();
         config.name = key;
         config.value = value;
+
         RIPARIUM_ASSERT(commit(core.incremental_alter_configs(r)).responses.at(0).error_code == 0,
                         "it is set");
     }
@@ -59,6 +64,7 @@ struct ReassignmentCluster : Cluster {
         const auto list = [](const Replicas& ids) {
             return fmt::format("{}", fmt::join(to_wire_ids(ids), ","));
         };
+
         std::string text =
             fmt::format("leader {} isr {} of {}", p().leader.value, list(p().isr), list(p().replicas));
         if (!p().adding.empty()) text += " +" + list(p().adding);
@@ -66,6 +72,7 @@ struct ReassignmentCluster : Cluster {
         if (!p().elr.empty()) text += " elr " + list(p().elr);
         if (!p().last_known_elr.empty()) text += " last " + list(p().last_known_elr);
         if (p().recovering) text += " recovering";
+
         return QString::fromStdString(text);
     }
 };
@@ -79,8 +86,10 @@ private slots:
         ReassignmentCluster cluster;
         QCOMPARE(cluster.reassign(Numbers{4, 5, 6}), code(ErrorCode::none));
         QCOMPARE(cluster.state_text(), u"leader 1 isr 1,2,3 of 4,5,6,1,2,3 +4,5,6 -1,2,3"_qs);
+
         cluster.alter_isr("orders", 0, {1, 2, 3, 4, 5});
         QCOMPARE(cluster.p().leader, BrokerId(1));
+
         // The leader's last ISR change completes the reassignment and ends its leadership.
         QCOMPARE(cluster.alter_isr("orders", 0, {1, 2, 3, 4, 5, 6}), code(ErrorCode::new_leader_elected));
         QCOMPARE(cluster.state_text(), u"leader 4 isr 4,5,6 of 4,5,6"_qs);
@@ -114,8 +123,10 @@ private slots:
         cluster.reassign(Numbers{4, 5});
         cluster.alter_isr("orders", 0, {1, 4});
         cluster.kill_broker(1);
+
         QCOMPARE(cluster.state_text(), u"leader 4 isr 4 of 4,5,1 +4,5 -1 elr 1"_qs);
         QCOMPARE(cluster.reassign(std::nullopt), code(ErrorCode::invalid_replica_assignment));
+
         cluster.configure(2, "orders", "unclean.leader.election.enable", "true");
         QCOMPARE(cluster.reassign(std::nullopt), code(ErrorCode::none));
         QCOMPARE(cluster.p().replicas, Replicas{BrokerId(1)});
@@ -126,12 +137,16 @@ private slots:
         cluster.alter_isr("orders", 0, {1, 2, 4});
         for (const std::int32_t id : {1, 2, 4}) cluster.kill_broker(id);
         QCOMPARE(cluster.state_text(), u"leader -1 isr  of 4,2,3,1 +4 -1 elr 2,4 last 4"_qs);
+
         QCOMPARE(cluster.reassign(std::nullopt), code(ErrorCode::invalid_replica_assignment));
+
         // Broker 2 restarts uncleanly, so only broker 4 stays eligible.
         cluster.start_broker(2, 2);
         QCOMPARE(cluster.state_text(), u"leader -1 isr  of 4,2,3,1 +4 -1 elr 4 last 4,2"_qs);
+
         cluster.start_broker(4, 2, true);
         QCOMPARE(cluster.p().leader, BrokerId(4));
+
         cluster.alter_isr("orders", 0, {4, 2});
         QCOMPARE(cluster.reassign(std::nullopt), code(ErrorCode::none));
         QCOMPARE(cluster.state_text(), u"leader 2 isr 2 of 2,3,1"_qs);
@@ -149,6 +164,7 @@ private slots:
         QTest::addColumn<QList<int>>("to");
         QTest::addColumn<bool>("may_change_factor");
         QTest::addColumn<int>("error");
+
         QTest::newRow("no replicas") << QList<int>{} << true << 39;
         QTest::newRow("a broker twice") << QList<int>{1, 1} << true << 39;
         QTest::newRow("an unknown broker") << QList<int>{99} << true << 39;
@@ -176,12 +192,14 @@ private slots:
         ReassignmentCluster cluster;
         cluster.create("still", 2, 2);
         VERIFY_EMPTY(cluster.core.list_reassignments({}).topics);
+
         cluster.reassign(Numbers{4, 2, 3});
         const auto all = cluster.core.list_reassignments({});
         QCOMPARE(all.topics.size(), std::size_t{1});
         QCOMPARE(all.topics[0].partitions[0].adding_replicas, Numbers{4});
         QCOMPARE(all.topics[0].partitions[0].removing_replicas, Numbers{1});
         QCOMPARE(all.topics[0].partitions[0].replicas, (Numbers{4, 2, 3, 1}));
+
         wire::ListPartitionReassignmentsRequest named;
         auto& topic = named.topics.emplace().emplace_back();
         topic.name = "still";
@@ -198,26 +216,33 @@ private slots:
     void a_preferred_election_is_refused_when_it_is_not_needed_or_not_possible() {
         ReassignmentCluster cluster;
         QCOMPARE(cluster.elect(0), code(ErrorCode::election_not_needed));
+
         cluster.kill_broker(1);
         QCOMPARE(cluster.p().leader, BrokerId(2));
         QCOMPARE(cluster.elect(0), code(ErrorCode::preferred_leader_not_available));
+
         cluster.start_broker(1, 2);
         QCOMPARE(cluster.elect(0), code(ErrorCode::preferred_leader_not_available)); // Alive but not in sync.
+
         cluster.alter_isr("orders", 0, {2, 3, 1});
         QCOMPARE(cluster.elect(0), code(ErrorCode::none));
         QCOMPARE(cluster.p().leader, BrokerId(1));
+
         QCOMPARE(cluster.elect(0, "nope"), code(ErrorCode::unknown_topic_or_partition));
         QCOMPARE(cluster.elect(0, "orders", 9), code(ErrorCode::unknown_topic_or_partition));
     }
     void an_unclean_election_picks_a_live_replica_when_the_isr_is_empty() {
         ReassignmentCluster cluster;
         QCOMPARE(cluster.elect(1), code(ErrorCode::election_not_needed));
+
         cluster.alter_isr("orders", 0, {1, 2});
         cluster.kill_broker(2);
         cluster.kill_broker(1);
         QCOMPARE(cluster.state_text(), u"leader -1 isr  of 1,2,3 elr 1,2 last 1"_qs);
+
         QCOMPARE(cluster.elect(1), code(ErrorCode::none));
         QCOMPARE(cluster.state_text(), u"leader 3 isr 3 of 1,2,3 recovering"_qs);
+
         cluster.kill_broker(3);
         QCOMPARE(cluster.elect(1), code(ErrorCode::eligible_leaders_not_available));
     }
@@ -225,11 +250,13 @@ private slots:
         ReassignmentCluster cluster;
         cluster.create("still", 6, 1);
         cluster.reassign(Numbers{2, 1, 3});
+
         wire::ElectLeadersRequest r;
         const auto response = cluster.commit(cluster.core.elect_leaders(r));
         QCOMPARE(response.replica_election_results.size(), std::size_t{1});
         QCOMPARE(response.replica_election_results[0].topic, std::string("orders"));
         QCOMPARE(cluster.p().leader, BrokerId(2));
+
         r.election_type = 7;
         QCOMPARE(cluster.core.elect_leaders(r).response.error_code, code(ErrorCode::invalid_request));
     }
@@ -238,10 +265,12 @@ private slots:
         cluster.reassign(Numbers{2, 1, 3});
         QCOMPARE(*cluster.core.next_deadline(), cluster.now + std::chrono::seconds(5));
         QVERIFY(!cluster.core.tick(cluster.now));
+
         cluster.now += std::chrono::seconds(5);
         const auto balanced = cluster.core.tick(cluster.now);
         QVERIFY(balanced);
         QCOMPARE(balanced->response.fenced, base::no_broker);
+
         cluster.write(balanced->records);
         QCOMPARE(cluster.p().leader, BrokerId(2));
         QVERIFY(!cluster.core.tick(cluster.now));
@@ -271,6 +300,7 @@ private slots:
         cluster.kill_broker(2);
         cluster.kill_broker(1);
         QCOMPARE(cluster.p().leader, base::no_broker);
+
         cluster.configure(4, "", "unclean.leader.election.enable", "true");
         cluster.heartbeat_from(3);
         QCOMPARE(cluster.state_text(), u"leader 3 isr 3 of 1,2,3 recovering"_qs);
@@ -279,12 +309,16 @@ private slots:
         ReassignmentCluster cluster;
         cluster.alter_isr("orders", 0, {1});
         QCOMPARE(cluster.state_text(), u"leader 1 isr 1 of 1,2,3 elr 2,3"_qs);
+
         cluster.configure(2, "orders", "min.insync.replicas", "1");
         QCOMPARE(cluster.state_text(), u"leader 1 isr 1 of 1,2,3"_qs);
+
         cluster.kill_broker(1);
         QCOMPARE(cluster.state_text(), u"leader -1 isr  of 1,2,3 elr 1 last 1"_qs);
+
         cluster.configure(2, "orders", "min.insync.replicas", "2");
         QCOMPARE(cluster.state_text(), u"leader -1 isr  of 1,2,3 last 1"_qs);
+
         cluster.start_broker(1, 2, true);
         cluster.heartbeat_from_all();
         QCOMPARE(cluster.p().leader, BrokerId(1));

@@ -26,12 +26,14 @@ private slots:
         for (const auto& v : support::read_message_vectors()) {
             if (v.group != "metadata") continue;
             ++lines;
+
             const auto frame = framed(v);
             const auto decoded = decode_record(frame);
             QVERIFY2(decoded.has_value(), (v.name + " " + v.json).c_str());
             QCOMPARE(std::string(record_name(decoded->record)), v.name);
             QCOMPARE(decoded->version, v.version);
             QVERIFY2(encode_record(*decoded) == frame, (v.name + " " + v.json).c_str());
+
             MetadataRecord record = decoded->record;
             const auto expected = support::parse_json(v.json);
             const auto actual = support::parse_json(wire::to_json(as_message(record), v.version));
@@ -40,6 +42,7 @@ private slots:
             const auto difference = support::difference(*expected, *actual);
             QVERIFY2(!difference, (v.name + " " + difference.value_or("")).c_str());
         }
+
         QCOMPARE_GT(lines, 130);
     }
     void a_truncated_or_overlong_record_is_rejected() {

@@ -18,10 +18,12 @@ ErrorCode set(Cluster& cluster, ConfigResourceType type, const std::string& name
     auto& resource = request.resources.emplace_back();
     resource.resource_type = static_cast<std::int8_t>(type);
     resource.resource_name = name;
+
     auto& config = resource.configs.emplace_back();
     config.name = key;
     config.config_operation = value ? 0 : 1;
     config.value = value;
+
     const auto response = cluster.commit(cluster.core.incremental_alter_configs(request));
     return static_cast<ErrorCode>(response.responses.at(0).error_code);
 }
@@ -33,6 +35,7 @@ std::map<std::string, std::string> described(const Cluster& cluster, ConfigResou
     auto& resource = request.resources.emplace_back();
     resource.resource_type = static_cast<std::int8_t>(type);
     resource.resource_name = name;
+
     std::map<std::string, std::string> all;
     const auto response = describe_configs(cluster.image(), request, BrokerId(1), {});
     for (const auto& config : response.results.at(0).configs)
@@ -59,14 +62,17 @@ private slots:
         Cluster cluster;
         const std::string key = "consumer.session.timeout.ms";
         QCOMPARE(described(cluster, one_group, "readers").at(key), "45000 5");
+
         QCOMPARE(set(cluster, one_group, "readers", key, "50000"), ErrorCode::none);
         QCOMPARE(described(cluster, one_group, "readers").at(key), "50000 8");
         QCOMPARE(described(cluster, one_group, "writers").at(key), "45000 5");
+
         QCOMPARE(set(cluster, one_group, "readers", key, "60001"),
                  ErrorCode::invalid_config); // Above the broker's maximum.
         QCOMPARE(set(cluster, one_group, "readers", key, "44999"), ErrorCode::invalid_config);
         QCOMPARE(set(cluster, one_group, "readers", "retention.ms", "1"), ErrorCode::invalid_config);
         QCOMPARE(set(cluster, one_group, "", key, "50000"), ErrorCode::invalid_request);
+
         QCOMPARE(set(cluster, one_group, "readers", key, {}), ErrorCode::none);
         VERIFY_EMPTY(cluster.image().configs_of(one_group, "readers"));
     }
@@ -84,12 +90,14 @@ private slots:
     void client_metrics_subscriptions_are_validated_and_described() {
         Cluster cluster;
         QCOMPARE(set(cluster, metrics, "all", "interval.ms", "1000"), ErrorCode::none);
+
         QCOMPARE(set(cluster, metrics, "all", "interval.ms", "99"), ErrorCode::invalid_request);
         QCOMPARE(set(cluster, metrics, "all", "colour", "red"), ErrorCode::invalid_request);
         QCOMPARE(set(cluster, metrics, "all", "match", "client_id=app.*, client_source_port=9"),
                  ErrorCode::none);
         for (const char* invalid : {"client_id", "client_id=", "colour=red", "client_id=a=b"})
             QCOMPARE(set(cluster, metrics, "all", "match", invalid), ErrorCode::invalid_config);
+
         QCOMPARE(described(cluster, metrics, "all").at("interval.ms"), "1000 7");
         QCOMPARE(described(cluster, metrics, "all").at("metrics"), " 5");
     }
@@ -99,6 +107,7 @@ private slots:
         cluster.create("t");
         QCOMPARE(set(cluster, metrics, "all", "interval.ms", "1000"), ErrorCode::none);
         QCOMPARE(set(cluster, one_group, "readers", "consumer.session.timeout.ms", "50000"), ErrorCode::none);
+
         using Names = std::vector<std::string>;
         QCOMPARE(listed(cluster, {}, 0), (Names{"16 all"}));
         QCOMPARE(listed(cluster, {16, 32}, 1), (Names{"16 all", "32 readers"}));
@@ -113,6 +122,7 @@ private slots:
             }
             for (const int ms : {100 - excess, 3'600'000 + excess})
                 QCOMPARE(!validate_client_metrics_configs({{"interval.ms", std::to_string(ms)}}), excess > 0);
+
             const StaticConfig broker{
                 {"group.share.min.session.timeout.ms", "1"}}; // Heartbeats are 5 s apart.
             QCOMPARE(!validate_group_configs({{"share.session.timeout.ms", std::to_string(5001 - excess)}},

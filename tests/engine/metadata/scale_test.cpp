@@ -39,6 +39,7 @@ struct LargeClusterFixture : Cluster {
             topic.num_partitions = each;
             topic.replication_factor = 3;
         }
+
         auto decision = core.create_topics(r);
         RIPARIUM_ASSERT(decision.response.topics.at(0).error_code == 0, "the topics are created");
         return std::move(decision.records);
@@ -56,14 +57,17 @@ private slots:
         const double decided = LargeClusterFixture::milliseconds(
             "decide 10,000 partitions x 3", [&] { records = cluster.request_partitions(1, partitions); });
         QCOMPARE(records.size(), std::size_t{partitions + 1});
+
         const double applied =
             LargeClusterFixture::milliseconds("apply them", [&] { cluster.apply(records); });
+
         std::size_t bytes = 0;
         LargeClusterFixture::milliseconds("encode them", [&] {
             for (const RecordToWrite& r : records) bytes += encode_record(r).size();
         });
         qInfo("%zu bytes", bytes);
         QCOMPARE_LT(bytes, 8u << 20U); // Fits in one batch of the metadata log.
+
         QCOMPARE_LT(decided, 60'000);
         QCOMPARE_LT(applied, 60'000);
         QVERIFY(!broken_invariant(cluster.image()));
@@ -82,6 +86,7 @@ private slots:
         LargeClusterFixture cluster;
         cluster.apply(cluster.request_partitions(1, partitions));
         cluster.start_broker(10);
+
         const double idle = LargeClusterFixture::milliseconds("fence a broker without partitions", [&] {
             for (int i = 0; i < 100; ++i) {
                 cluster.core.connection_lost(BrokerId(10), cluster.now);
@@ -91,6 +96,7 @@ private slots:
             }
         });
         QCOMPARE_LT(idle, 1000); // For all one hundred runs.
+
         std::vector<RecordToWrite> records;
         cluster.core.connection_lost(BrokerId(1), cluster.now);
         cluster.now += std::chrono::milliseconds(50);
@@ -100,6 +106,7 @@ private slots:
                 cluster.apply(fenced->records);
             }
         });
+
         QCOMPARE_GT(records.size(), partitions / 4);
         QCOMPARE_LT(busy, 60'000);
         QVERIFY(!broken_invariant(cluster.image()));

@@ -73,12 +73,14 @@ private slots:
     void only_the_derived_keys_are_stored() {
         Cluster cluster;
         QCOMPARE(upsert(cluster, "alice"), std::int16_t{0});
+
         const auto* stored = scram_credential_of(cluster.image(), "alice", sha256);
         QVERIFY(stored);
         QCOMPARE(stored->salt, (std::vector<base::Byte>{1, 2}));
         QCOMPARE(stored->stored_key, (std::vector<base::Byte>{3, 4, 5}));
         QCOMPARE(stored->server_key, std::vector<base::Byte>{sha256});
         QVERIFY(!scram_credential_of(cluster.image(), "alice", sha512));
+
         QCOMPARE(delete_credential(cluster, "alice"), std::int16_t{0});
         QVERIFY(!scram_credential_of(cluster.image(), "alice", sha256));
     }
@@ -91,6 +93,7 @@ private slots:
         QCOMPARE(upsert(cluster, "a", sha512, 4095), code(kafka::ErrorCode::unacceptable_credential));
         QCOMPARE(upsert(cluster, "a", sha512, 16385), code(kafka::ErrorCode::unacceptable_credential));
         QCOMPARE(upsert(cluster, "a", sha512, 16384), std::int16_t{0});
+
         QCOMPARE(delete_credential(cluster, "a", sha256), code(kafka::ErrorCode::resource_not_found));
         QCOMPARE(delete_credential(cluster, "unknown"), code(kafka::ErrorCode::resource_not_found));
     }
@@ -98,12 +101,14 @@ private slots:
     void a_user_that_appears_twice_in_a_request_is_not_changed() {
         Cluster cluster;
         upsert(cluster, "alice");
+
         wire::AlterUserScramCredentialsRequest request;
         request.deletions.push_back(removal("alice"));
         request.upsertions.push_back(password("alice", sha512));
         request.upsertions.push_back(password("bob"));
         QCOMPARE(alter(cluster, request),
                  (std::vector<std::int16_t>{code(kafka::ErrorCode::duplicate_resource), 0}));
+
         QVERIFY(scram_credential_of(cluster.image(), "alice", sha256));
         QVERIFY(!scram_credential_of(cluster.image(), "alice", sha512));
         QVERIFY(scram_credential_of(cluster.image(), "bob", sha256));
@@ -112,15 +117,18 @@ private slots:
     void users_are_described_with_their_mechanisms() {
         Cluster cluster;
         VERIFY_EMPTY(describe(cluster).results);
+
         upsert(cluster, "bob", sha512, 8192);
         upsert(cluster, "alice");
         upsert(cluster, "alice", sha512);
+
         const auto all = describe(cluster);
         QCOMPARE(all.results.size(), std::size_t{2});
         QCOMPARE(all.results[0].user, std::string("alice"));
         QCOMPARE(all.results[0].credential_infos.size(), std::size_t{2});
         QCOMPARE(all.results[1].credential_infos.at(0).mechanism, sha512);
         QCOMPARE(all.results[1].credential_infos.at(0).iterations, 8192);
+
         const auto some = describe(cluster, {"bob", "eve", "alice", "alice"});
         QCOMPARE(some.results.size(), std::size_t{3});
         QCOMPARE(some.results[0].error_code, code(kafka::ErrorCode::duplicate_resource));

@@ -47,6 +47,7 @@ private:
         resource.resource_type =
             static_cast<std::int8_t>(topic.empty() ? ConfigResourceType::broker : ConfigResourceType::topic);
         resource.resource_name = topic;
+
         for (const auto& [key, value] : configs) {
             auto& config = resource.configs.emplace_back();
             config.name = key;
@@ -73,6 +74,7 @@ private slots:
         QCOMPARE(cluster.alter({{"local.retention.bytes", "-1"}, {"retention.bytes", "5"}}),
                  "Invalid value -1 for configuration local.retention.bytes: Value must not be -1 as "
                  "retention.bytes value is set as 5.");
+
         QCOMPARE(cluster.alter({{"local.retention.ms", "604800000"}, {"local.retention.bytes", "-1"}}), "");
         QCOMPARE(cluster.create("plain", 1, 1, {{"local.retention.ms", "-1"}}).error_code, 0);
     }
@@ -123,10 +125,12 @@ private slots:
         for (const char* version : {"2.8.2.tiered", "3.6.0", "4.1.x.kraft"}) {
             TieredController cluster(StaticConfig{{std::string(kafka_version_key), version}});
             VERIFY_ENDS_WITH(cluster.replace({}), "remote.log.msk.disable.policy=Delete`.");
+
             QCOMPARE(cluster.replace({{"remote.log.msk.disable.policy", "Delete"}}), "");
             QCOMPARE(cluster.replace({}), "");
             VERIFY_CONTAINS(cluster.alter({{"remote.storage.enable", "true"}}), "cannot enable it again");
             VERIFY_CONTAINS(cluster.alter({{"cleanup.policy", "compact"}}), "does not support altering");
+
             cluster.remove("t");
             cluster.create("t");
             QCOMPARE(cluster.alter({{"remote.storage.enable", "true"}, {"cleanup.policy", "delete"}}), "");
@@ -137,6 +141,7 @@ private slots:
         TieredController relaxed, strict(StaticConfig{{std::string(msk_tiered_limits_key), "true"}});
         const std::map<std::string, int> minimums{
             {"segment.bytes", 50'331'648}, {"segment.ms", 600'000}, {"retention.ms", 259'200'000}};
+
         for (const auto& [key, minimum] : minimums) {
             QCOMPARE(relaxed.alter({{key, std::to_string(minimum - 1)}}), "");
             VERIFY_CONTAINS(strict.alter({{key, std::to_string(minimum - 1)}}), "must be at least");

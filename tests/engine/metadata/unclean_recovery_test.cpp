@@ -18,6 +18,7 @@ struct RecoveringCluster : Cluster {
         request.topics[0].num_partitions = request.topics[0].replication_factor = -1;
         request.topics[0].assignments.emplace_back().broker_ids = {1, 2, 3};
         commit(core.create_topics(request));
+
         for (int id = 1; id <= 3; ++id) set_log(id, {{0, 0}}, 600);
         now += std::chrono::seconds(6); // Wait out the brokers' startup grace period.
         heartbeat_from_all();
@@ -57,6 +58,7 @@ private slots:
         QTest::addColumn<bool>("unclean_allowed");
         QTest::addColumn<bool>("clean_stop");
         QTest::addColumn<int>("records_left");
+
         for (const int min_isr : {1, 2}) {
             for (const bool unclean : {false, true}) {
                 for (const bool clean : {false, true}) {
@@ -75,6 +77,7 @@ private slots:
         QFETCH(bool, unclean_allowed);
         QFETCH(bool, clean_stop);
         QFETCH(int, records_left);
+
         for (int damaged = 1; damaged <= 3; ++damaged) {
             std::vector<int> order{1, 2, 3};
             do {
@@ -82,6 +85,7 @@ private slots:
                 for (int id = 1; clean_stop && id <= 3; ++id) cluster.heartbeat_from(id, true);
                 cluster.set_log(damaged, {{0, 0}}, records_left);
                 cluster.write(cluster.core.activate(cluster.now).records);
+
                 std::vector<int> running;
                 for (const int id : order) {
                     cluster.start_broker(id, 2, clean_stop && id != damaged);
@@ -91,6 +95,7 @@ private slots:
                         if (cluster.leader() == damaged) QCOMPARE(std::ranges::count(running, damaged), 0);
                     }
                 }
+
                 QCOMPARE_GT(cluster.leader(), 0);
             } while (std::ranges::next_permutation(order).found);
         }
@@ -120,11 +125,13 @@ private slots:
     void a_backup_with_unreplicated_records_does_not_beat_committed_ones() {
         QFETCH(int, high_watermark);
         QFETCH(int, leader);
+
         RecoveringCluster cluster(1);
         cluster.kill_all();
         cluster.set_log(3, {{0, 0}}, 110);
         for (const int id : {1, 2}) cluster.set_log(id, {{0, 0}, {1, 100}}, 1000);
         cluster.logs[2].high_watermark = Offset(high_watermark);
+
         for (const int id : {1, 2, 3}) cluster.restart(id);
         QCOMPARE(cluster.leader(), leader);
     }
@@ -143,6 +150,7 @@ private slots:
         cluster.set_log(3, {}, 0);
         for (const int id : {3, 2}) cluster.restart(id);
         QCOMPARE(cluster.leader(), -1);
+
         wire::ElectLeadersRequest request;
         request.election_type = 1;
         cluster.commit(cluster.core.elect_leaders(request));
@@ -153,11 +161,14 @@ private slots:
             RecoveringCluster cluster(min_isr);
             cluster.kill_all();
             cluster.set_log(2, {}, 0);
+
             wire::UnregisterBrokerRequest request;
             request.broker_id = 3;
             cluster.commit(cluster.core.unregister_broker(request));
+
             cluster.restart(2);
             QCOMPARE(cluster.leader(), -1);
+
             cluster.restart(1);
             QCOMPARE(cluster.leader(), 1);
         }
@@ -167,10 +178,12 @@ private slots:
         cluster.kill_all();
         cluster.set_log(3, {{0, 0}}, 601);
         for (const int id : {1, 2}) cluster.restart(id);
+
         cluster.register_broker(3, 2);
         cluster.heartbeat_from(3, false, true); // Its disk is full.
         cluster.heartbeat_from_all();
         QCOMPARE(cluster.leader(), -1);
+
         cluster.heartbeat_from(3);
         QCOMPARE(cluster.leader(), 3);
     }
@@ -180,10 +193,12 @@ private slots:
         cluster.restart(2);
         cluster.kill_broker(2);
         cluster.register_broker(2, 3);
+
         cluster.set_log(2, {}, 0);
         cluster.set_log(3, {{0, 0}}, 500);
         cluster.restart(3);
         QCOMPARE(cluster.leader(), -1);
+
         cluster.heartbeat_from(2);
         QCOMPARE(cluster.leader(), 3);
     }
@@ -198,6 +213,7 @@ private slots:
     void the_most_complete_log_is_chosen_in_any_assignment_order() {
         const auto rolled_back = reported_log({{0, 0}}, 20),
                    committed = reported_log({{0, 0}, {2, 10}}, 15, 11);
+
         const struct {
             const char* what;
             ReplicaLogInfo winner, loser;
@@ -211,6 +227,7 @@ private slots:
                      {"has an epoch that the other lacks", reported_log({{0, 0}, {1, 5}}, 9),
                       reported_log({{0, 0}, {2, 10}}, 15), ids({1})},
                      {"proves a rollback", committed, rolled_back, ids({2})}};
+
         for (const auto& c : cases) {
             for (const auto strategy : {RecoveryStrategy::balanced, RecoveryStrategy::aggressive}) {
                 std::vector<RecoveryCandidate> candidates{{BrokerId(1), &c.winner, true},
@@ -225,6 +242,7 @@ private slots:
     void each_strategy_waits_for_different_replicas() {
         const auto old = reported_log({{0, 0}}, 20), shorter = reported_log({{0, 0}}, 19),
                    newer = reported_log({{0, 0}, {1, 10}}, 15, 15);
+
         // The leader under the balanced, the aggressive and the immediate strategy.
         const auto leaders = [](const PartitionInfo& p, std::vector<RecoveryCandidate> candidates) {
             for (int id = 1; RecoveryCandidate & candidate : candidates) candidate.id = BrokerId(id++);
@@ -234,6 +252,7 @@ private slots:
                 chosen.push_back(choose_recovery_leader(p, candidates, strategy));
             return chosen;
         };
+
         const RecoveryCandidate ready{.log = &old, .active = true}, behind{.log = &shorter, .active = true};
         QCOMPARE(leaders({}, {{.log = &old}, ready, ready}), ids({2, 2, 2}));
         QCOMPARE(leaders({}, {{.log = &old}, behind}), ids({-1, 2, 2}));
@@ -250,6 +269,7 @@ private slots:
             cluster.put_topic("t", {partition_state({1, 2}, -1, {})});
             if (failover) cluster.commit(cluster.core.activate(cluster.now));
             cluster.now += std::chrono::milliseconds(failover ? 4999 : 8999);
+
             for (const int leader : {-1, 1}) {
                 cluster.heartbeat_from(1);
                 QCOMPARE(cluster.partition("t", 0).leader.value, leader);
@@ -263,9 +283,11 @@ private slots:
             cluster.put_topic(allowed, {partition_state({1, 2, 3}, 3, {3})});
             cluster.put_config(ConfigResourceType::topic, allowed, "unclean.leader.election.enable", allowed);
         }
+
         cluster.kill_broker(2);
         cluster.heartbeat_from(3, true);
         cluster.heartbeat_from(1);
+
         QCOMPARE(cluster.partition("true", 0).leader.value, 1);
         QCOMPARE(cluster.partition("false", 0).leader.value, -1);
     }
@@ -275,11 +297,13 @@ private slots:
         offline.leader_epoch = LeaderEpoch(5);
         const TopicId topic = cluster.put_topic("t", {offline});
         cluster.heartbeat_from(1);
+
         wire::BrokerHeartbeatRequest request;
         request.broker_id = 2;
         request.broker_epoch = cluster.image().broker(BrokerId(2))->epoch;
         request.leaderless_logs.resize(2);
         request.leaderless_logs[0].topic_id = topic;
+
         for (const int epoch : {4, 5}) {
             request.leaderless_logs[0].current_leader_epoch = epoch;
             cluster.commit(cluster.core.heartbeat(request, cluster.now));

@@ -36,6 +36,7 @@ private slots:
                  api.key > 1 && capture::supports_error_injection(api.key) && version <= api.versions.max;
                  ++version) {
                 bool has_error = false; // A random request with no items has nowhere to put the error.
+
                 for (int turn = 0; turn < 20; ++turn) {
                     api::Exchange exchange = sampled(api.key, version, rng);
                     const auto response = capture::make_error_response(
@@ -48,9 +49,11 @@ private slots:
                                      ->body,
                                  version, *wire::make_response(api.key)),
                              name.data());
+
                     capture::fill_summary(exchange, id_as_name);
                     has_error = has_error || exchange.error == kafka::ErrorCode::not_coordinator;
                 }
+
                 QVERIFY2(has_error, name.data());
             }
         }
@@ -65,6 +68,7 @@ private slots:
                 exchange.request.bytes.resize(rng.below(exchange.request.bytes.size() + 1));
                 exchange.response = exchange.request;
                 capture::fill_summary(exchange, id_as_name);
+
                 boost::json::error_code error;
                 boost::json::parse(capture::json_line(exchange), error);
                 QVERIFY2(!error, name.data());

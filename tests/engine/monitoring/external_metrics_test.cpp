@@ -33,6 +33,7 @@ api::RowStore polled_rows() {
     api::RowStore rows;
     rows.cluster.external.emplace();
     mark_polled(rows, polled_at_ms);
+
     for (const std::int32_t id : {0, 1, 2}) {
         rows.brokers[{id}] = {.id = id,
                               .state = id < 2 ? api::NodeState::online : api::NodeState::offline,
@@ -40,6 +41,7 @@ api::RowStore polled_rows() {
     }
     rows.controllers[{9}] = {.id = 9, .active = true};
     rows.topics[{"orders"}] = {.name = "orders", .records = 300, .records_in_rate = 14};
+
     const auto add = [&](std::int32_t partition, std::int32_t leader, std::vector<std::int32_t> isr) {
         rows.partitions[{"orders", partition}] = {.key = {"orders", partition},
                                                   .leader = leader,
@@ -51,6 +53,7 @@ api::RowStore polled_rows() {
     add(0, 0, {0, 1});
     add(1, 1, {1});
     add(2, -1, {});
+
     rows.groups[{"billing"}] = {
         "billing", "Stable", 1, {{"orders", 0, 90}, {"orders", 1, 70}, {"orders", 2, 0}}};
     return rows;
@@ -69,12 +72,14 @@ private slots:
                                  "unwanted 4\nnan NaN\ninf +Inf\nhuge 1e999\nnovalue\ntrailing 1x\n"
                                  "open{a=\"x} 1\nunquoted{a=x} 1\nnocomma{a=\"x\" b=\"y\"} 1\n{a=\"x\"} 1\n"
                                  "<html>\nlast{} 5";
+
         std::string seen;
         const auto wanted = [](std::string_view name) { return name != "unwanted"; };
         metrics::parse_prometheus(text, wanted, [&](const metrics::PrometheusSample& it) {
             seen += fmt::format("{}[{}]={} ", it.name, it.label("a"), it.value);
         });
         QCOMPARE(seen, "plain[]=1 spaced[x,}]=25 escaped[q\"\\\n]=-3 last[]=5 ");
+
         for (std::size_t size = 0; size < text.size(); ++size)
             VERIFY_EMPTY(metrics::read_scraped_page(std::string_view(text).substr(0, size)));
     }
@@ -91,9 +96,11 @@ private slots:
                     "kafka_server_BrokerTopicMetrics_OneMinuteRate{{name=\"BytesOutPerSec\"}} {1}\n",
                     series, all, orders);
             };
+
             const auto points = points_between(page(100, 50), page(600, 150));
             QCOMPARE(point_value(points, {"BytesOutPerSec", 1}), 50);
             QCOMPARE(point_value(points, {"BytesOutPerSec", 1, "orders"}), 10);
+
             VERIFY_EMPTY(points_between("", page(600, 150)));
             VERIFY_EMPTY(points_between(page(600, 150), page(5, 5))); // The broker has restarted.
         }
@@ -105,9 +112,11 @@ private slots:
                 "{0}Count{1} {2}\n{0}Mean{1} 2\n{0}99thPercentile{1} 9\n{0}999thPercentile{1} 99\n",
                 "kafka_network_RequestMetrics_", R"({name="TotalTimeMs",request="Produce",})", count);
         };
+
         QCOMPARE(point_value(points_between(msk(1), msk(2)), {"ProduceTotalTimeMsMean", 1}), 2);
         QCOMPARE(point_value(points_between(msk(1), msk(2)), {"ProduceTotalTimeMsP99", 1}), 9);
         VERIFY_EMPTY(points_between(msk(2), msk(2)));
+
         const auto strimzi = [](int count) {
             return fmt::format("{0}totaltimems_count{{request=\"Produce\"}} {1}\n"
                                "{0}totaltimems{{request=\"Produce\",quantile=\"0.50\"}} 3\n"
@@ -118,6 +127,7 @@ private slots:
                                "kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent 0.75\n",
                                "kafka_network_requestmetrics_", count);
         };
+
         const auto points = points_between(strimzi(0), strimzi(20));
         QCOMPARE(point_value(points, {"ProduceTotalTimeMsP50", 1}), 3);
         QCOMPARE(point_value(points, {"ProduceTotalTimeMsP99", 1}), 8);
@@ -133,6 +143,7 @@ private slots:
                                "node_filesystem_avail_bytes{{mountpoint=\"/kafka/datalogs\"}} 250\n",
                                "node_cpu_seconds_total", user, idle, user + idle);
         };
+
         const auto points = points_between(page(0, 0), page(4, 6));
         QCOMPARE(point_value(points, {"CpuUser", 1}), 20);
         QCOMPARE(point_value(points, {"CpuIdle", 1}), 80);
@@ -150,6 +161,7 @@ private slots:
                 "redpanda_cpu_busy_seconds_total{{shard=\"1\"}} 0\n",
                 "redpanda_kafka_request_bytes_total{redpanda_namespace=", n);
         };
+
         const auto points = points_between(page(0), page(5));
         QCOMPARE(point_value(points, {"BytesInPerSec", 1}), 1);
         QCOMPARE(point_value(points, {"CpuIdle", 1}), 75);
@@ -158,16 +170,19 @@ private slots:
     void rows_give_counts_and_lag_for_the_brokers_that_are_up() {
         api::RowStore rows = polled_rows();
         rows.groups[{"orphan"}] = {"orphan", "Stable", 1, {{"orders", 0, 90}}};
+
         const auto points =
             metrics::ExternalMetrics().tick(rows, {*rows.cluster.external, {"orphan"}}, {}, polled_at_ms);
         QCOMPARE(point_value(points, {"SumOffsetLag", 0, "orders", "orphan"}), absent);
         QCOMPARE(point_value(points, {"ActiveControllerCount"}), 1);
         QCOMPARE(point_value(points, {"OfflinePartitionsCount"}), 1);
+
         QCOMPARE(point_value(points, {"UnderReplicatedPartitions", metrics::broker_dimension(0)}), 1);
         QCOMPARE(point_value(points, {"UnderMinIsrPartitionCount", metrics::broker_dimension(0)}), 0);
         QCOMPARE(point_value(points, {"UnderMinIsrPartitionCount", 1}), 1);
         QCOMPARE(point_value(points, {"LeaderCount", 2}), absent);
         QCOMPARE(point_value(points, {"KafkaDataLogsDiskUsed", 1}), absent);
+
         QCOMPARE(point_value(points, {"SumOffsetLag", 0, "orders", "billing"}),
                  140); // Includes the offline one.
         QCOMPARE(point_value(points, {"MaxOffsetLag", 0, "orders", "billing"}), 100);
@@ -178,6 +193,7 @@ private slots:
         rows.controllers.clear();
         rows.cluster.external->uses_zookeeper = true;
         rows.cluster.external->data.erase(api::DataKind::quorum);
+
         for (const std::int32_t controller : {-1, 0}) {
             const auto points = metrics::ExternalMetrics().tick(
                 rows, {*rows.cluster.external, {}, controller}, {}, polled_at_ms);
@@ -189,6 +205,7 @@ private slots:
         api::RowStore rows = polled_rows();
         rows.cluster.external->data[api::DataKind::quorum] = {
             api::Availability::failing, {}, polled_at_ms - 60'000, 1000};
+
         for (const bool was_active : {true, false}) {
             rows.controllers[{9}].active = was_active;
             const auto points =
@@ -200,10 +217,12 @@ private slots:
     void a_rate_needs_two_polls_and_a_scraped_one_replaces_it() {
         api::RowStore rows = polled_rows();
         metrics::ExternalMetrics source;
+
         QCOMPARE(point_value(source.tick(rows, {*rows.cluster.external}, {}, polled_at_ms),
                              {"MessagesInPerSec", 1}),
                  absent);
         QVERIFY(!source.is_complete());
+
         mark_polled(rows, polled_at_ms + 1000);
         rows.groups[{"billing"}].offsets[1].offset += 20;
         const auto points = source.tick(rows, {*rows.cluster.external}, {}, polled_at_ms + 1000);
@@ -211,6 +230,7 @@ private slots:
         QCOMPARE(point_value(points, {"MessagesInPerSec", 1}), 7);
         QCOMPARE(point_value(points, {"MessagesInPerSec", 0, "orders"}), 14);
         QCOMPARE(point_value(points, {"EstimatedMaxTimeLag", 0, "orders", "billing"}), 6);
+
         const auto scraped =
             source.tick(rows, {*rows.cluster.external}, {{{"MessagesInPerSec", 1}, 8}}, polled_at_ms + 1000);
         QCOMPARE(std::ranges::count(scraped, api::Series{"MessagesInPerSec", 1}, &api::Point::series), 1);
@@ -222,13 +242,16 @@ private slots:
         api::RowStore rows = polled_rows();
         VERIFY_EMPTY(
             metrics::ExternalMetrics().tick(rows, {*rows.cluster.external}, {}, polled_at_ms + 10'000));
+
         api::ExternalRow& external = *rows.cluster.external;
         external.data[api::DataKind::groups] = {api::Availability::not_authorized,
                                                 "GROUP_AUTHORIZATION_FAILED", 0, 0};
         external.data[api::DataKind::prometheus].availability = api::Availability::unsupported;
+
         const auto points = metrics::ExternalMetrics().tick(rows, {*rows.cluster.external}, {}, polled_at_ms);
         QCOMPARE(point_value(points, {"GlobalTopicCount"}), 1);
         QCOMPARE(point_value(points, {"SumOffsetLag", 0, "orders", "billing"}), absent);
+
         VERIFY_ENDS_WITH(metrics::explain_missing({"SumOffsetLag"}, external).value().message,
                          "AUTHORIZATION_FAILED");
         QCOMPARE(metrics::explain_missing({"CpuIdle"}, external).value().cause, needs_prometheus);
@@ -238,6 +261,7 @@ private slots:
 
     void a_large_cluster_stays_below_the_series_limit() {
         api::RowStore rows = polled_rows();
+
         for (int n = 0; n < 1000; ++n) {
             const std::string name = fmt::format("topic-{}", n);
             rows.topics[{name}] = {.name = name, .records = 1};
@@ -248,10 +272,12 @@ private slots:
                 rows.groups[{name}].offsets.push_back({name, partition, 0});
             }
         }
+
         metrics::ExternalMetrics source;
         (void)source.tick(rows, {*rows.cluster.external}, {}, polled_at_ms);
         mark_polled(rows, polled_at_ms + 1000);
         const auto points = source.tick(rows, {*rows.cluster.external}, {}, polled_at_ms + 1000);
+
         QCOMPARE_LT(points.size(), 7000);
         QCOMPARE(point_value(points, {"SumOffsetLag", 0, "topic-1", "topic-1"}), 10);
         QCOMPARE(point_value(points, {"OffsetLag", 0, "topic-999", "topic-999", 9}), 999);

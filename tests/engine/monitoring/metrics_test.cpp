@@ -53,6 +53,7 @@ private slots:
             }
             return history.evidence.idle_s;
         };
+
         QCOMPARE(idle_after("billing", 5, 70), 70);
         QCOMPARE(idle_after("billing", 120, 130), 0);
         QCOMPARE(idle_after("connect-s3", 5, 70), 0);
@@ -83,6 +84,7 @@ private slots:
         std::vector<std::int64_t> all;
         for (int i = 0; i < 100'000; ++i)
             halves[i % 2].add(all.emplace_back(rng.next() >> (14 + rng.below(50))));
+
         halves[0].add(halves[1]);
         std::ranges::sort(all);
         for (std::size_t rank = 1; rank <= all.size(); rank += 271) {
@@ -97,10 +99,12 @@ private slots:
                      metrics::catalogue(),
                      [](const auto& metric) { return metric.level != api::MetricLevel::riparium; }),
                  104);
+
         metrics::Sample sample = partition_leader_sample(5, 100);
         sample.remote_threads.emplace();
         for (const char* kind : {"Produce", "FetchConsumer", "FetchFollower"})
             for (auto& part : sample.requests[kind].parts) part.add(1000);
+
         metrics::MetricsAggregator aggregator;
         aggregator.take(sample);
         aggregator.tick(committed_to(5), {});
@@ -111,6 +115,7 @@ private slots:
     void the_jmx_page_has_the_series_that_public_alert_rules_read() {
         metrics::MetricsAggregator aggregator;
         aggregator.take(partition_leader_sample(50, 100));
+
         metrics::Sample follower{.broker = 2};
         follower.replicas.emplace_back(api::PartitionKey{"orders", 0}, metrics::ReplicaSample{.log_end = 8});
         follower.counters[metrics::Counter::syncs] = 4;
@@ -118,10 +123,12 @@ private slots:
         follower.counters[metrics::Counter::unclean_elections] = 1;
         follower.counters[metrics::Counter::failed_isr_updates] = 3;
         aggregator.take(follower);
+
         const api::BrokerRow row{.id = 2, .state = api::NodeState::online};
         aggregator.tick(
             {.controller_is_active = true, .brokers = {{.id = 1}, row, {.id = 3}}, .reassigning = {{2, 5}}},
             {});
+
         const std::string page = metrics::jmx_exposition(aggregator, row, true);
         for (const std::string line :
              {R"(server_ReplicaFetcherManager_Value{name="MaxLag",clientId="Replica"} 42)",
@@ -137,6 +144,7 @@ private slots:
 
     void tiered_storage_metrics_follow_the_leader_and_count_each_byte_once() {
         metrics::MetricsAggregator aggregator;
+
         const auto report = [&](std::optional<metrics::RemoteLogSample> remote) {
             metrics::Sample sample = partition_leader_sample(0, 0);
             sample.remote_threads.emplace();
@@ -145,10 +153,13 @@ private slots:
             aggregator.take(sample);
             aggregator.tick(committed_to(0), {});
         };
+
         report(metrics::RemoteLogSample{.size = 900, .copy_bytes = 900});
         QCOMPARE(value_of(aggregator, "RemoteLogSizeBytes"), 900);
+
         report(std::nullopt);
         QCOMPARE(value_of(aggregator, "RemoteLogSizeBytes"), 0);
+
         report(metrics::RemoteLogSample{.size = 2000, .copy_lag_segments = 3, .copy_bytes = 1000});
         const api::Series copied{"RemoteCopyBytesPerSec", 1, "orders"};
         const auto point = std::ranges::find(aggregator.points(), copied, &api::Point::series);
@@ -156,6 +167,7 @@ private slots:
         QCOMPARE(point->value, 100);
         QCOMPARE(metrics::find_metric(copied.metric)->min_monitoring_level(true),
                  api::MetricLevel::per_topic_per_broker);
+
         const std::string page = metrics::jmx_exposition(aggregator, {.id = 1}, true);
         for (const std::string line : {R"(Count{name="RemoteCopyBytesPerSec",topic="orders"} 1000)",
                                        R"(Value{name="RemoteCopyLagSegments"} 3)"}) {
@@ -170,8 +182,10 @@ private slots:
         aggregator.take(partition_leader_sample(0, 700));
         aggregator.tick(committed_to(0), {});
         QCOMPARE(value_of(aggregator, "UnderReplicatedPartitions"), 1);
+
         aggregator.tick(committed_to(0), {});
         QCOMPARE(value_of(aggregator, "BytesInPerSec"), -1);
+
         metrics::Sample again = partition_leader_sample(0, 30);
         again.first = true;
         aggregator.take(again);
@@ -195,9 +209,11 @@ private slots:
         metrics::MetricsAggregator aggregator;
         metrics::Sample resigned = partition_leader_sample(1000, 0);
         resigned.replicas[0].second->leads = false;
+
         aggregator.take(resigned);
         aggregator.tick(committed_to(300), {});
         QCOMPARE(value_of(aggregator, "SumOffsetLag"), 700);
+
         aggregator.take(
             partition_leader_sample(400, 0)); // A new leader whose followers have not fetched yet.
         aggregator.tick(committed_to(300), {});
@@ -220,11 +236,13 @@ private slots:
         const auto second = [&](double one, double two) {
             return evaluator.take({{{"CpuUser", 1}, one}, {{"CpuUser", 2}, two}}, 1);
         };
+
         QVERIFY(!second(90, 0));
         QVERIFY(!second(60, 90));
         QCOMPARE(evaluator.status().state, api::AlarmState::ok);
         QVERIFY(second(99, 70));
         QCOMPARE(evaluator.status().series.broker, 2);
+
         const std::vector<api::Point> up{{{"ActiveBrokerCount"}, 1}};
         QVERIFY(!evaluator.take(up, 2));
         QVERIFY(!evaluator.take(up, 3));
@@ -281,14 +299,18 @@ private slots:
         const auto second = [&](double one, double two) {
             evaluator.take({{{"CpuUser", 1}, one}, {{"CpuUser", 2}, two}}, 1);
         };
+
         second(100, 1);
         QCOMPARE(evaluator.status().latest.value().value, 100); // Before the first period has ended.
+
         second(0, 5);
         QCOMPARE(evaluator.status().value.value(), 50);
         QCOMPARE(evaluator.status().latest.value().value, 5);
         QCOMPARE(evaluator.status().latest.value().series.broker, 2);
+
         evaluator.take({}, 2);
         QVERIFY(evaluator.status().latest);
+
         for (int gap = 0; gap < 2; ++gap) evaluator.take({}, 2);
         QVERIFY(!evaluator.status().latest);
     }
@@ -313,8 +335,10 @@ private slots:
             registry.tick({{{"SumOffsetLag", 0, "t", "g"}, 5000}, {{"EstimatedMaxTimeLag", 0, "t", "g"}, 60}},
                           {.brokers = {{}, {}, {}}}, 0);
         }
+
         QCOMPARE(registry.clients()[0].findings.size(), 6U);
         QCOMPARE(registry.clients()[1].findings.size(), 0U);
+
         for (int second = 0; second < 300; ++second) registry.tick({}, {}, 0);
         VERIFY_EMPTY(registry.clients());
     }
@@ -322,6 +346,7 @@ private slots:
     void a_consumer_is_degraded_while_its_lag_grows_and_recovers() {
         metrics::ClientRegistry registry;
         std::int64_t offset = 0, lag = 0;
+
         const auto run = [&](int seconds, std::int64_t growth) {
             for (int second = 0; second < seconds; ++second) {
                 if (second % 5 == 0) offset += 50;
@@ -333,6 +358,7 @@ private slots:
             }
             return registry.clients().at(0).health.cause;
         };
+
         QCOMPARE(run(30, 100), api::ClientCause::lag_growing);
         QCOMPARE(run(15, -10), api::ClientCause::none);
     }
@@ -345,6 +371,7 @@ private slots:
                                              .principal = "User:" + std::to_string(n)});
         }
         registry.tick({}, {}, 1000);
+
         const std::vector<api::Client> clients = registry.clients();
         QCOMPARE(clients.size(), metrics::ClientRegistry::max_denied_clients);
         QCOMPARE(clients[0].health.state, api::ClientState::failing);
@@ -355,9 +382,11 @@ private slots:
         const api::MonitoringSettings settings{
             true, "/logs", {{"net", base::log::Level::debug}}, metrics::recommended_alarms()};
         QCOMPARE(*metrics::parse_settings(metrics::print_settings(settings)), settings);
+
         const metrics::Dashboard board{
             "a \"board\"", {{"In", {"BytesInPerSec", api::Dimension::topic, 2}, api::Statistic::maximum}}};
         QCOMPARE(*metrics::parse_dashboard(metrics::print_dashboard(board)), board);
+
         for (const auto& [text, place] :
              {std::pair("{\n\"name\": \"a\",\n}", "line 3:"),
               {R"({"name":"a","charts":[{"metric":"CpuUser"},{"metric":"Cpu"}]})", "charts[1].metric:"},

@@ -36,6 +36,7 @@ private slots:
                                           {{"BytesInPerSec", 2, "orders"}, 100}});
             if (second % 35 == 0) QVERIFY(store.flush());
         }
+
         QCOMPARE(values_in(store, midnight + 61, 3, 1), std::vector<double>({158, 159, 160, 161}));
         QCOMPARE(values_in(store, midnight + 119, 19, 10, api::Statistic::maximum),
                  std::vector<double>({209, 219}));
@@ -48,10 +49,13 @@ private slots:
         monitoring::Database database({});
         monitoring::SeriesStore store(database, {});
         store.add(midnight, {{{"BytesInPerSec", 1, "orders"}, 1}, {{"BytesInPerSec", 1, "_schemas"}, 9}});
+
         api::ReadSeries request{{"BytesInPerSec", api::Dimension::topic}, midnight};
         QCOMPARE(store.read(request, midnight).timeseries.size(), 2U);
+
         request.omit_internal = true;
         QCOMPARE(store.read(request, midnight).timeseries.size(), 1U);
+
         request.what.topic = "_schemas";
         QCOMPARE(store.read(request, midnight).timeseries.size(), 1U);
     }
@@ -64,9 +68,11 @@ private slots:
             if (second < 20) points.push_back({{"BytesInPerSec", 2}, 60});
             store.add(midnight + second, points);
         }
+
         using enum api::Statistic;
         for (const auto statistic : {average, minimum, maximum})
             QCOMPARE(values_in(store, midnight + 59, 59, 60, statistic).at(0), 100);
+
         constexpr int two_days = 2 * 86'400;
         QCOMPARE(values_in(store, midnight + two_days, two_days, 60).at(0), 100);
     }
@@ -79,6 +85,7 @@ private slots:
                 store.add(midnight + second, {{{"BytesInPerSec", 1}, 1.0 * second}});
             QVERIFY(store.flush());
         }
+
         monitoring::SeriesStore store(database, {});
         QCOMPARE(values_in(store, midnight + 6, 6, 1), std::vector<double>({0, 1, 2, -1, 4, 5, 6}));
     }
@@ -92,6 +99,7 @@ private slots:
                          1U);
                 QVERIFY(store.flush());
             }
+
             const auto rows = [&](std::int64_t step) {
                 return database.number("SELECT count(*) FROM points WHERE step = ?", {step});
             };
@@ -106,9 +114,11 @@ private slots:
         monitoring::LogStore store(database, 5);
         for (int i = 1; i <= 8; ++i)
             QVERIFY(store.add({{i, base::log::Level::info, "net", "broker-1", "Line " + std::to_string(i)}}));
+
         const auto first = store.read({.text = "line", .after = 0, .limit = 2});
         QCOMPARE(first.events.at(0).line.text, "Line 4");
         QCOMPARE(store.read({.after = first.last}).events.size(), 3U);
+
         QCOMPARE(store.read({.limit = 1}).events.at(0).line.text, "Line 8");
         VERIFY_EMPTY(store.read({.level = base::log::Level::warn}).events);
         VERIFY_EMPTY(store.read({.node = "broker-2"}).events);
@@ -119,10 +129,12 @@ private slots:
         monitoring::LogStore store(database);
         QVERIFY(store.add({{0, base::log::Level::info, "net", "broker-1", "a"},
                            {0, base::log::Level::info, "authorizer", "broker-2", "b"}}));
+
         const QTemporaryDir folder;
         const std::filesystem::path path = folder.path().toStdString();
         QVERIFY(store.deliver(api::LogKind::broker, path, "arn:aws:kafka:eu-west-1:0:cluster/c/id-1"));
         QVERIFY(store.deliver(api::LogKind::authorizer, path, "arn:aws:kafka:..:0:cluster/../../x"));
+
         std::set<std::string> files;
         for (const auto& entry : std::filesystem::recursive_directory_iterator(path)) {
             if (entry.is_regular_file())
@@ -140,6 +152,7 @@ private slots:
         platform::PosixDisk real;
         storage::FaultDisk disk(real);
         disk.set(path.parent_path(), {.full = true});
+
         const base::SystemClock clock;
         std::atomic<std::size_t> warnings = 0;
         monitoring::Monitor monitor({disk,
@@ -149,17 +162,21 @@ private slots:
                                      [](auto) {},
                                      [&](const api::MonitoringRow& row) { warnings = row.warnings.size(); }},
                                     path);
+
         monitor.begin({path});
         QTRY_COMPARE(warnings.load(), 1U);
+
         std::atomic<std::size_t> timeseries = 0;
         monitor.submit(api::ReadSeries{{"ActiveControllerCount", {}}}, [&](api::ResponseBody response) {
             timeseries = response.get<api::SeriesResponse>().timeseries.size();
         });
         QTRY_COMPARE(timeseries.load(), 1U);
+
         const auto rows = [&] {
             return monitoring::Database(path / monitoring::store_name).number("SELECT count(*) FROM points");
         };
         QCOMPARE(rows(), 0);
+
         disk.heal(path.parent_path());
         QTRY_COMPARE(warnings.load(), 0U);
         QCOMPARE_GE(rows(), 3);

@@ -16,11 +16,13 @@ private slots:
     void rates_are_summed_over_brokers_and_averaged_over_the_window() {
         metrics::TrafficHistory history;
         for (int second = 0; second < 100; ++second) history.tick();
+
         for (int second = 0; second < 30; ++second) {
             for (int broker = 0; broker < 2; ++broker) history.take(produced_by("shop"));
             history.tick();
         }
         QCOMPARE(history.describe(60).traffic.at(0).records_rate, 20.0);
+
         for (int second = 0; second < 45; ++second) history.tick();
         QCOMPARE(history.describe(60).traffic.at(0).bytes_rate, 500.0);
         VERIFY_EMPTY(history.describe(15).traffic);
@@ -39,6 +41,7 @@ private slots:
         history.take(produced_by("shop", {0, 0, 3, kafka::ErrorCode::message_too_large}));
         history.tick();
         QVERIFY(history.describe(60).traffic.at(0).failing);
+
         history.take(produced_by("shop"));
         const api::TopicTraffic traffic = history.describe(60).traffic.at(0);
         QVERIFY(!traffic.failing);
@@ -50,6 +53,7 @@ private slots:
         history.take(produced_by("steady"));
         history.tick();
         for (int i = 0; i < 6000; ++i) history.take(produced_by(std::to_string(i) + std::string(1000, 'x')));
+
         const api::TrafficResponse response = history.describe(60);
         QVERIFY(response.truncated);
         QCOMPARE_LE(response.traffic.size(), metrics::TrafficHistory::max_flows);

@@ -80,6 +80,7 @@ private slots:
     void a_request_converts_to_a_layout_and_back() {
         const msk::ClusterInfo info = described(usual_request());
         api::ClusterLayout layout = msk::layout_of(info);
+
         QCOMPARE(layout.azs.size(), 3);
         QCOMPARE(layout.broker_count(), 6);
         QCOMPARE(layout.azs[2].brokers[1].storage_bytes, 42LL << 30);
@@ -87,6 +88,7 @@ private slots:
         QVERIFY(layout.listeners.scram);
         QVERIFY(!layout.listeners.tls);
         QVERIFY(!layout.listeners.plaintext);
+
         layout.listeners.plaintext = layout.listeners.tls = true;
         msk::Provisioned provisioned = *info.provisioned;
         msk::update_from_layout(provisioned, layout);
@@ -124,6 +126,7 @@ private slots:
     void the_api_and_the_security_page_allow_the_same_listeners() {
         const msk::ClusterInfo info = described(usual_request());
         api::ClusterLayout layout = msk::layout_of(info);
+
         int allowed = 0;
         for (int bits = 0; bits < 128 * 3; ++bits) {
             const auto bit = [&](int index) { return (bits >> index & 1) != 0; };
@@ -137,6 +140,7 @@ private slots:
             // The API has no way to ask for client certificates without the TLS listener.
             if (!layout.listeners.tls && layout.listeners.certificate != api::ClientCertificate::none)
                 continue;
+
             msk::Provisioned provisioned = *info.provisioned;
             msk::update_from_layout(provisioned, layout);
             const bool page_allows = api::violated_listener_rules(layout.listeners, bit(6)).empty();
@@ -144,6 +148,7 @@ private slots:
                      qPrintable(QString::number(bits)));
             allowed += page_allows && layout.listeners.plaintext && layout.listeners.scram;
         }
+
         QCOMPARE_GT(allowed, 0);
     }
 
@@ -159,17 +164,21 @@ private slots:
                                      {{"t", 5, 2, {{"retention.ms", "9"}}}},
                                      {},
                                      {acl}};
+
         for (const msk::Tool tool : {msk::Tool::cloudformation, msk::Tool::terraform}) {
             const std::string text = msk::export_text(tool, model);
             const auto imported = msk::import_text(text);
             QVERIFY2(imported && imported->warnings.empty() && imported->topics.size() == 1, text.c_str());
+
             const msk::ExportModel::Topic& topic = imported->topics[0];
             QCOMPARE(topic.name, "t");
             QCOMPARE(topic.partitions, 5);
             QCOMPARE(topic.replication_factor, 2);
             QCOMPARE(topic.configs, model.topics[0].configs);
+
             QCOMPARE(imported->acls, model.acls);
             QCOMPARE(imported->settings, model.settings);
+
             const msk::ClusterInfo again = described(imported->request);
             QCOMPARE(msk::layout_of(again), msk::layout_of(info));
             for (const char* path : {"tags.team", "provisioned.enhancedMonitoring",
@@ -179,6 +188,7 @@ private slots:
                              base::text_at(base::to_json(info), path),
                          path);
             }
+
             // A truncated template either imports or fails with a message.
             for (std::size_t length = 0; length < text.size(); length += 7) {
                 if (const auto part = msk::import_text(text.substr(0, length)); !part)
@@ -212,9 +222,11 @@ private slots:
         for (const std::string_view text : {terraform_with_two_configs, cloudformation_with_two_configs}) {
             const auto imported = msk::import_text(text);
             QVERIFY(imported);
+
             QCOMPARE(imported->settings, (msk::Properties{{"num.partitions", "7"}}));
             QCOMPARE(base::text_at(imported->request, "clusterName"), "dev-shop");
             QCOMPARE(base::text_at(imported->request, "tags.t"), "a${b}");
+
             // One note is the default broker count.
             VERIFY_EMPTY(imported->topics);
             QCOMPARE(imported->warnings.size(), 2);
@@ -226,6 +238,7 @@ private slots:
             "resource \"aws_msk_cluster\" \"x\" {\n broker_node_group_info {\n ebs_volume_size = 55\n }\n"
             " dynamic \"client_authentication\" {\n for_each = [1]\n }\n}\n");
         QVERIFY(imported);
+
         QCOMPARE(imported->warnings.size(), 2);
         VERIFY_ENDS_WITH(imported->warnings[0], "apply: dynamic.client_authentication (line 5).");
         VERIFY_STARTS_WITH(imported->warnings[1], "Line 1: Three brokers");
@@ -236,9 +249,11 @@ private slots:
     void assumptions_and_errors_name_their_lines_data() {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("expected");
+
         const QByteArray yaml =
             "Resources:\n Cluster:\n  Type: AWS::MSK::Cluster\n  Properties:\n   NumberOfBrokerNodes: 2\n";
         const QByteArray hcl = "/*\n*/\nresource \"aws_msk_cluster\" \"c\" {\n number_of_broker_nodes = 2\n";
+
         QTest::newRow("YAML value") << yaml + "   KafkaVersion: !Ref V\n"
                                     << "Line 6: Cluster: KafkaVersion =";
         QTest::newRow("security groups") << yaml + "   BrokerNodeGroupInfo:\n    SecurityGroups: [sg-1]\n"
@@ -251,6 +266,7 @@ private slots:
             << QByteArray("{\"ClusterInfo\": {\n\"NumberOfBrokerNodes\": 2,\n\"EncryptionInfo\": {\n"
                           "\"EncryptionAtRest\": {\"DataVolumeKMSKeyId\": \"k\"}}}}")
             << "Line 4: The KMS key";
+
         QTest::newRow("HCL value") << hcl + " tags = {\n a = <<E\nx\nE\n b = var.b\n }\n}\n"
                                    << "Line 9: c: b =";
         QTest::newRow("HCL topic")
@@ -323,6 +339,7 @@ private slots:
                                .record_bytes = 100,
                                .retention_s = 86'400};
         const auto options = msk::compare_monthly_costs(usage, msk::default_rates());
+
         const double records = 2500 * 3600 * 730.0;
         QCOMPARE(*msk::total_of(options[3].lines), 730 * 0.04 + records / (1 << 20) * 0.08);
         QCOMPARE(*msk::total_of(options[4].lines), 3 * 730 * 0.015 + records / 1e6 * 0.014);
@@ -351,8 +368,10 @@ private slots:
                                                      .remote_size = 100 * gib,
                                                      .local_retention_ms = 100'000};
         rows.partitions[{"t", 0}].remote = api::RemoteLogState{50, 99, topic.remote_size};
+
         std::string busy_topic = "t";
         double busy_share = 1;
+
         const auto report = [&](double written, double retrieved) {
             std::vector<api::SeriesResponse> series(msk::traffic_queries(0, 1).size(), {0, 1});
             series.front().timeseries.push_back({{}, {written}});
@@ -361,18 +380,24 @@ private slots:
             series.back().timeseries.push_back({{.topic = busy_topic}, {written * busy_share}});
             return msk::cost_report(*msk::usage_of({}, rows, {}), msk::default_rates(), series, 0);
         };
+
         const auto saving = [&](double written, double retrieved) {
             return report(written, retrieved).at("tieredStorage").at("saving").as_double();
         };
+
         QCOMPARE(saving(0, 0), 50 * 3 * 0.10 - 100 * 0.06);
         QCOMPARE(saving(gib, 0), 900 * 3 * 0.10 - 1000 * 0.06);
         QCOMPARE(saving(0, 0) - saving(0, gib), 730 * 3600 * 0.0015);
+
         topic.local_retention_bytes = 10 * gib;
         QCOMPARE(saving(gib, 0), 990 * 3 * 0.10 - 1000 * 0.06);
+
         busy_topic = "untiered";
         QCOMPARE(saving(gib, 0), saving(0, 0));
+
         busy_share = 0.5;
         QCOMPARE(saving(gib, 0), 490 * 3 * 0.10 - 500 * 0.06);
+
         const double tiered_total = report(0, 0).at("provisioned").at("total").as_double();
         topic.remote_storage = false;
         QCOMPARE(report(0, 0).at("provisioned").at("total").as_double(), tiered_total - 100 * 0.06);

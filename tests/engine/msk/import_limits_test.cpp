@@ -22,11 +22,14 @@ private slots:
     void a_template_costs_bounded_time_and_memory_data() {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("error"); // Empty if the import succeeds.
+
         const auto row = [](const char* name, const std::string& text, const char* error) {
             QTest::newRow(name) << QByteArray::fromStdString(text) << error;
         };
+
         const std::string large(400'000, 'x');
         const std::string cluster = "resource \"aws_msk_cluster\" \"main\" {\n";
+
         row("aliases of a long scalar",
             "a: &a " + large + "\nb: &b [" + repeated_text("*a,", 300) + "]\nc: [" +
                 repeated_text("*b,", 300) + "]",
@@ -41,6 +44,7 @@ private slots:
         row("a stray comma", "[a],", "a value is expected");
         row("deep nesting", std::string(99'000, '['), "Line 1");
         row("too large", std::string(2 << 20, ' '), "larger than 1 MiB");
+
         row("members without separators", cluster + repeated_text("a={}", 200'000) + "\n}", "Line 2");
         row("a long label", cluster + large + " = [" + repeated_text("var.x,", 90'000) + "]\n}", "Line 2");
         row("many unknown variables", cluster + "a = [" + repeated_text("x,", 400'000) + "]\n}", "");
@@ -51,6 +55,7 @@ private slots:
     void a_template_costs_bounded_time_and_memory() {
         QFETCH(QByteArray, text);
         QFETCH(QString, error);
+
         QString got;
         QCOMPARE(test_support::parser_violation([&] {
                      if (const auto imported = msk::import_text(text.toStdString()); !imported)

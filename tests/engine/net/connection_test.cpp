@@ -32,9 +32,11 @@ private slots:
             for (const std::size_t i : {3u, 1u, 4u, 0u, 2u})
                 waiting[i].respond(buffers_of(std::to_string(i)));
         });
+
         RawClient client(server.endpoint());
         for (int i = 0; i < 5; ++i) QVERIFY(client.send(frame("request") + frame("-")));
         for (int i = 0; i < 5; ++i) QCOMPARE(client.receive_frame(), std::to_string(i));
+
         server.loop().run([&] { waiting.clear(); });
     }
 
@@ -52,11 +54,13 @@ private slots:
     void large_frames_are_delivered_intact() {
         Server server(Server::echo);
         RawClient client(server.endpoint());
+
         base::Rng rng(1);
         for (const std::size_t size :
              {70'000u, 1'000'000u, 1'000'000u, 4'095u, 65'532u, 65'536u, 9'000'000u, 1u}) {
             std::string body(size, '\0');
             for (char& c : body) c = static_cast<char>(rng.next());
+
             const auto sending =
                 std::async(std::launch::async, [&] { return client.send(frame(body) + frame("x")); });
             QCOMPARE(client.receive_frame(), body);
@@ -67,11 +71,13 @@ private slots:
     void file_slices_are_sent_in_order_with_memory_buffers() {
         QTemporaryFile file;
         QVERIFY(file.open());
+
         base::Rng rng(7);
         QByteArray content(3'000'000, '\0');
         for (char& c : content) c = static_cast<char>(rng.next());
         QCOMPARE(file.write(content), qint64{content.size()});
         QVERIFY(file.flush());
+
         Server server([&](net::Exchange exchange, const base::Buffer&) {
             base::Buffers response = buffers_of("head");
             const auto slice = [&](std::uint64_t at) { return base::FileSlice{nullptr, file.handle(), at}; };
@@ -80,6 +86,7 @@ private slots:
             response.push_back(base::Buffer::copy_of(base::as_bytes("tail")));
             exchange.respond(std::move(response));
         });
+
         RawClient client(server.endpoint());
         const std::string expected =
             "head" + content.mid(1000, 2'500'000).toStdString() + content.mid(5, 10).toStdString() + "tail";
@@ -94,9 +101,11 @@ private slots:
         QTemporaryFile file;
         QVERIFY(file.open());
         QVERIFY(file.resize(1000));
+
         Server server([&](net::Exchange exchange, const base::Buffer&) {
             exchange.respond({base::Buffer::in_file({nullptr, file.handle(), 500}, 1000)});
         });
+
         RawClient client(server.endpoint());
         QVERIFY(client.send(frame("request")));
         QCOMPARE(client.receive(4 + 500).size(), std::size_t{504});
@@ -106,12 +115,14 @@ private slots:
     void frames_of_random_sizes_round_trip() {
         Server server(Server::echo);
         RawClient client(server.endpoint());
+
         base::Rng rng(42);
         std::string sent;
         for (int i = 0; i < 400; ++i) {
             const std::size_t size = rng.below(std::uint64_t{1} << rng.below(18));
             sent += frame(std::string(size, static_cast<char>('a' + i % 26)));
         }
+
         const auto sending = std::async(std::launch::async, [&] { return client.send(sent); });
         QCOMPARE(client.receive(sent.size()), sent);
     }
@@ -133,6 +144,7 @@ private slots:
             kept.push_back(body);
             exchange.respond({});
         });
+
         RawClient client(server.endpoint());
         for (int round = 0; round < 50; ++round) {
             std::string sent;
@@ -141,6 +153,7 @@ private slots:
             QVERIFY(client.send(sent));
             QCOMPARE(client.receive(50 * 4).size(), std::size_t{200});
         }
+
         server.loop().run([&] {
             QCOMPARE(kept.size(), std::size_t{2500});
             for (std::size_t i = 0; i < kept.size(); ++i) {
@@ -155,10 +168,12 @@ private slots:
         std::vector<net::Exchange> waiting;
         Server server(
             [&](net::Exchange exchange, const base::Buffer&) { waiting.push_back(std::move(exchange)); });
+
         RawClient client(server.endpoint());
         QVERIFY(client.send(frame("one") + frame("two") + "\0\0"));
         client.shutdown_write_side();
         for (bool both = false; !both;) server.loop().run([&] { both = waiting.size() == 2; });
+
         server.loop().run([&] {
             waiting[1].respond(buffers_of("2"));
             waiting[0].respond(buffers_of("1"));
@@ -166,6 +181,7 @@ private slots:
         QCOMPARE(client.receive_frame(), std::string("1"));
         QCOMPARE(client.receive_frame(), std::string("2"));
         QVERIFY(client.ended());
+
         server.loop().run([&] { waiting.clear(); });
     }
 
@@ -179,12 +195,14 @@ private slots:
     void exchanges_may_outlive_their_connection_their_listener_and_their_loop() {
         std::vector<net::Exchange> waiting;
         std::shared_ptr<net::Connection> connection;
+
         {
             Server server(
                 [&](net::Exchange exchange, const base::Buffer&) { waiting.push_back(std::move(exchange)); });
             RawClient client(server.endpoint());
             QVERIFY(client.send(frame("1") + frame("2") + frame("3")));
             for (bool all = false; !all;) server.loop().run([&] { all = waiting.size() == 3; });
+
             server.loop().run([&] {
                 connection = waiting[0].shared_connection();
                 server.listener().close();
@@ -193,6 +211,7 @@ private slots:
             });
             QVERIFY(client.ended());
         }
+
         waiting[1].respond(buffers_of("later"));
         waiting.clear();
         connection->close("again");
@@ -205,13 +224,16 @@ private slots:
             exchange.respond({body});
             if (body.size() == 4) connection->close("requested");
         });
+
         RawClient graceful(server.endpoint());
         QVERIFY(graceful.send(frame("last")));
         QCOMPARE(graceful.receive_frame(), std::string("last"));
         QVERIFY(graceful.ended());
+
         RawClient crashed(server.endpoint());
         QVERIFY(crashed.send(frame("hello")));
         QCOMPARE(crashed.receive_frame(), std::string("hello"));
+
         server.loop().run([&] { server.listener().close(net::CloseKind::reset); });
         char byte = 0;
         QVERIFY(crashed.readable(10'000));
@@ -225,15 +247,18 @@ private slots:
             ++frames;
             exchange.respond({body});
         });
+
         RawClient client(server.endpoint());
         QVERIFY(client.send(frame("before")));
         QCOMPARE(client.receive_frame(), std::string("before"));
+
         server.loop().run([&] { server.listener().pause(); });
         QVERIFY(client.send(frame("during")));
         RawClient other(server.endpoint());
         QVERIFY(other.send(frame("other")));
         QVERIFY(!client.readable(50));
         server.loop().run([&] { QCOMPARE(frames, 1); });
+
         server.loop().run([&] { server.listener().resume(); });
         QCOMPARE(client.receive_frame(), std::string("during"));
         QCOMPARE(other.receive_frame(), std::string("other"));
@@ -244,6 +269,7 @@ private slots:
             exchange.connection().mute_for(30ms);
             exchange.respond({body});
         });
+
         RawClient client(server.endpoint());
         const auto start = std::chrono::steady_clock::now();
         QVERIFY(client.send(frame("1") + frame("2") + frame("3")));
@@ -255,27 +281,34 @@ private slots:
         std::vector<net::Exchange> waiting;
         Server server(
             [&](net::Exchange exchange, const base::Buffer&) { waiting.push_back(std::move(exchange)); });
+
         const auto dispatched = [&] {
             std::size_t count = 0;
             server.loop().run([&] { count = waiting.size(); });
             return count;
         };
+
         RawClient client(server.endpoint());
         QVERIFY(client.send(frame("1") + frame("2") + frame("exclusive") + frame("4") + frame("5")));
         QTRY_COMPARE(dispatched(), std::size_t{2});
+
         server.loop().run([&] { waiting[0].respond(buffers_of("1")); });
         QCOMPARE(client.receive_frame(), std::string("1"));
         QCOMPARE(dispatched(), std::size_t{2});
+
         server.loop().run([&] { waiting[1].no_response(); });
         QTRY_COMPARE(dispatched(), std::size_t{3});
+
         server.loop().run([&] { waiting[2].respond(buffers_of("3")); });
         QTRY_COMPARE(dispatched(), std::size_t{5});
+
         server.loop().run([&] { waiting.clear(); });
     }
 
     void responses_that_wait_for_an_earlier_one_count_as_unsent() {
         net::ListenerConfig config;
         config.max_unsent_bytes = 1000;
+
         net::Exchange first;
         std::atomic<int> dispatched = 0;
         Server server(
@@ -286,9 +319,11 @@ private slots:
                     exchange.respond(buffers_of(std::string(2000, 'x')));
             },
             config);
+
         RawClient client(server.endpoint());
         QVERIFY(client.send(frame("1") + frame("2") + frame("3")));
         QTRY_COMPARE_GE(dispatched, 2);
+
         int seen = 0;
         server.loop().run([&] {
             seen = dispatched;
@@ -311,11 +346,13 @@ private slots:
                     exchange.respond({body});
             },
             config);
+
         RawClient client(server.endpoint());
         std::string sent;
         for (int i = 0; i < 100; ++i) sent += frame("request");
         QVERIFY(client.send(sent));
         for (bool all = false; !all;) server.loop().run([&] { all = waiting.size() >= 8; });
+
         server.loop().run([&] {
             QCOMPARE(waiting.size(), std::size_t{8});
             hold = false;

@@ -22,6 +22,7 @@ struct IsolatedAzFixture {
             Server free(Server::echo, config); // Only used to find a free port.
             config.endpoint = free.endpoint();
         }
+
         links.place(config.endpoint, az);
         config.links = &links;
         server = std::make_unique<Server>(Server::echo, config);
@@ -75,10 +76,12 @@ private slots:
         RawClient client(rig.server->endpoint());
         QVERIFY(client.send(frame("before")));
         QCOMPARE(client.receive_frame(), std::string("before"));
+
         rig.links.cut_az(az, true);
         rig.server->loop().run([] {}); // Let the loop apply the cut.
         QVERIFY(client.send(frame("during")));
         QVERIFY(!client.readable(100));
+
         rig.links.cut_az(az, false);
         QCOMPARE(client.receive_frame(), std::string("during"));
         QCOMPARE(rig.server->closed, 0);
@@ -88,10 +91,13 @@ private slots:
         IsolatedAzFixture rig("127.29.1.1");
         rig.links.cut_az(az, true);
         rig.server->loop().run([] {});
+
         const Attempt outside(rig.server->endpoint(), "");
         QVERIFY(!outside.succeeds(200));
+
         const Attempt node(rig.server->endpoint(), "127.29.1.2");
         QVERIFY(node.succeeds(10'000));
+
         rig.links.cut_az(az, false);
         QVERIFY(outside.succeeds(10'000)); // The kernel retransmits the SYN.
     }
@@ -101,12 +107,15 @@ private slots:
         rig.links.cut_az(az, true);
         const net::Endpoint endpoint = rig.server->endpoint();
         rig.server.reset();
+
         net::ListenerConfig config;
         config.endpoint = endpoint;
         config.links = &rig.links;
         rig.server = std::make_unique<Server>(Server::echo, config);
+
         const Attempt outside(endpoint, "");
         QVERIFY(!outside.succeeds(200));
+
         rig.links.heal();
         QVERIFY(outside.succeeds(10'000));
     }

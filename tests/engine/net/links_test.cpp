@@ -49,15 +49,18 @@ private slots:
     void a_cut_az_is_cut_from_all_others_and_from_clients_but_not_from_itself() {
         Links links;
         links.set(1, 2, with_latency(5ms));
+
         links.cut_az(2, true);
         QVERIFY(links.cut(1, 2));
         QVERIFY(links.cut(2, 3));
         QVERIFY(links.cut(net::outside, 2));
         QVERIFY(!links.cut(2, 2));
         QVERIFY(!links.cut(1, 3));
+
         links.cut_az(2, false);
         QVERIFY(!links.cut(1, 2));
         QCOMPARE(links.state(1, 2).latency, base::Duration(5ms)); // The link keeps its own settings.
+
         links.heal();
         QVERIFY(!links.faulty());
     }
@@ -84,12 +87,14 @@ private slots:
         LinkState state;
         state.loss = 0.1;
         links.set(1, 2, state);
+
         int delayed = 0;
         for (int i = 0; i < 2000; ++i) {
             const base::Duration delay = links.arrival(1, 2, 100, start) - start;
             if (delay != 0ms) QCOMPARE_GE(delay, 200ms);
             if (delay > 0ms) ++delayed;
         }
+
         QCOMPARE_GT(delayed, 140);
         QCOMPARE_LT(delayed, 260);
     }
@@ -124,9 +129,11 @@ private slots:
         Links links;
         int notifications = 0;
         auto watch = links.watch([&] { ++notifications; });
+
         links.set(1, 2, cut_link());
         links.heal();
         QCOMPARE(notifications, 2);
+
         watch.reset();
         links.cut_az(1, true);
         QCOMPARE(notifications, 2);

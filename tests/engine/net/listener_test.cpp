@@ -90,14 +90,17 @@ private slots:
         net::ListenerConfig config;
         config.max_frame = 1000;
         Server server(Server::echo, config);
+
         for (const std::int32_t length : {-1, -2147483647 - 1, 1001, 2147483647}) {
             RawClient client(server.endpoint());
             std::string bytes(4, '\0');
             base::store_be(reinterpret_cast<base::Byte*>(bytes.data()), length);
+
             QVERIFY(client.send(frame("first") + bytes));
             QCOMPARE(client.receive_frame(), std::string("first"));
             QVERIFY(client.ended());
         }
+
         RawClient client(server.endpoint());
         QVERIFY(client.send(frame(std::string(1000, 'x'))));
         QCOMPARE(client.receive_frame().size(), std::size_t{1000});
@@ -106,6 +109,7 @@ private slots:
     void a_declared_frame_size_is_not_allocated_in_advance() {
         Server server(Server::echo);
         const long before = resident_kb();
+
         std::vector<std::unique_ptr<RawClient>> clients;
         for (int i = 0; i < 100; ++i) {
             clients.push_back(std::make_unique<RawClient>(server.endpoint()));
@@ -113,6 +117,7 @@ private slots:
         }
         for (std::uint64_t all = 0; all < 100 * 1004;) all = server.counters().bytes_in;
         QCOMPARE_LT(resident_kb() - before, 20'000 * overhead);
+
         clients.clear();
         for (std::size_t open = 1; open != 0;) open = server.counters().connections;
     }
@@ -120,6 +125,7 @@ private slots:
     void random_bytes_do_not_affect_other_clients() {
         LogLines log;
         Server server(Server::echo);
+
         base::Rng rng(2026);
         for (int i = 0; i < 300; ++i) {
             RawClient client(server.endpoint());
@@ -128,6 +134,7 @@ private slots:
             client.send(bytes);
             if (rng.chance(1, 2)) client.shutdown_write_side();
         }
+
         verify_echo(server.endpoint());
         QCOMPARE_LE(log.above_debug(), 30); // The rate limit is 10 lines in 10 s.
     }
@@ -138,6 +145,7 @@ private slots:
             ++frames;
             exchange.respond({body});
         });
+
         const std::string whole = frame("a request of some length");
         for (std::size_t size = 0; size < whole.size(); ++size) {
             RawClient client(server.endpoint());
@@ -145,6 +153,7 @@ private slots:
             client.shutdown_write_side();
             QVERIFY(client.ended());
         }
+
         server.loop().run([&] { QCOMPARE(frames, 0); });
     }
 
@@ -154,6 +163,7 @@ private slots:
         limit.rlim_cur = limit.rlim_max;
         setrlimit(RLIMIT_NOFILE, &limit);
         if (limit.rlim_cur < 4200) QSKIP("the limit of open files is too low here");
+
         Server server(Server::echo);
         const long before = resident_kb();
         std::vector<std::unique_ptr<RawClient>> clients;
@@ -161,11 +171,13 @@ private slots:
             clients.push_back(std::make_unique<RawClient>(server.endpoint()));
             QVERIFY(clients.back()->connected());
         }
+
         QVERIFY(clients[1999]->send(frame("x")));
         QCOMPARE(clients[1999]->receive_frame(), std::string("x"));
         QCOMPARE(server.counters().connections, std::size_t{2000});
         QCOMPARE_LT(resident_kb() - before, 30'000 * overhead);
         verify_echo(server.endpoint());
+
         clients.clear();
         for (std::size_t open = 1; open != 0;) open = server.counters().connections;
         server.loop().run([&] { QCOMPARE(server.opened, server.closed); });
@@ -188,9 +200,11 @@ private slots:
         Server server(
             [&](net::Exchange exchange, const base::Buffer&) { waiting.push_back(std::move(exchange)); },
             config);
+
         RawClient client(server.endpoint());
         QVERIFY(client.send(frame("long poll")));
         QVERIFY(!client.readable(120));
+
         server.loop().run([&] { waiting[0].respond(buffers_of("at last")); });
         QCOMPARE(client.receive_frame(), std::string("at last"));
         server.loop().run([&] { waiting.clear(); });
@@ -203,15 +217,18 @@ private slots:
         const base::Buffer large = base::Buffer::copy_of(base::as_bytes(std::string(1 << 20, 'x')));
         Server server([&](net::Exchange exchange, const base::Buffer&) { exchange.respond({large}); },
                       config);
+
         RawClient slow(server.endpoint());
         std::string requests;
         for (int i = 0; i < 64; ++i) requests += frame("more");
         QVERIFY(slow.send(requests));
         for (int i = 0; i < 64; ++i) QCOMPARE(slow.receive_frame().size(), large.size());
+
         RawClient never(server.endpoint());
         QVERIFY(never.send(requests));
         for (int closed = 0; closed == 0;) server.loop().run([&] { closed = server.closed; });
         QCOMPARE_LT(server.counters().bytes_out, 64u * large.size() * 2);
+
         verify_large_echo(server.endpoint());
     }
 
@@ -219,12 +236,15 @@ private slots:
         net::ListenerConfig config;
         config.max_connections = 2;
         Server server(Server::echo, config);
+
         RawClient first(server.endpoint()), second(server.endpoint());
         QVERIFY(second.send(frame("2")));
         QCOMPARE(second.receive_frame(), std::string("2"));
+
         RawClient third(server.endpoint());
         QVERIFY(third.ended());
         QCOMPARE(server.counters().refused, std::uint64_t{1});
+
         first.close();
         for (std::size_t open = 2; open != 1;) open = server.counters().connections;
         verify_echo(server.endpoint());
@@ -234,11 +254,13 @@ private slots:
         Server server(Server::echo);
         net::ListenerConfig config;
         config.endpoint = server.endpoint();
+
         const auto second = net::Listener::open(server.loop(), config, server);
         QVERIFY(second.has_error());
         VERIFY_CONTAINS(second.error().detail, server.endpoint().text());
         VERIFY_CONTAINS(second.error().detail, "another program listens there");
         QVERIFY(!net::can_bind(server.endpoint()));
+
         config.endpoint = {"192.0.2.1", 9092};
         QVERIFY(net::Listener::open(server.loop(), config, server).has_error());
         QVERIFY(!net::can_bind(config.endpoint));

@@ -95,6 +95,7 @@ private slots:
         Participant first(rig.clock);
         Participant second(rig.clock, [] { return base::Duration(1ms); });
         second.check_in_busy();
+
         for (int i = 0; i < 3; ++i) {
             rig.real->advance(30s);
             first.check_in(base::Instant::max());
@@ -107,6 +108,7 @@ private slots:
         std::promise<bool> received_in_time;
         std::future<bool> outcome = received_in_time.get_future();
         bool received = false;
+
         loop.post([&] {
             timeout.set_after(200ms, [&] { received_in_time.set_value(received); });
             for (int i = 0; i < 20; ++i) {
@@ -118,6 +120,7 @@ private slots:
             }
             loop.post([&] { received = true; });
         });
+
         loop.start();
         const bool in_time = outcome.get();
         loop.stop();

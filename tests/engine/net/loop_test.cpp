@@ -16,6 +16,7 @@ private slots:
     void a_turn_ends_with_writes_then_publishing_then_flushing() {
         net::Loop loop("loop-0");
         std::string order;
+
         loop.post([&] {
             loop.at_turn_end(TurnEnd::flush, [&] { order += 'f'; });
             loop.at_turn_end(TurnEnd::publish, [&] { order += 'p'; });
@@ -25,6 +26,7 @@ private slots:
             });
             order += 'h';
         });
+
         loop.start();
         loop.run([] {});
         loop.stop();
@@ -41,6 +43,7 @@ private slots:
                 loop.at_turn_end(TurnEnd::write, [&] { order += 'w'; });
             });
         });
+
         loop.start();
         loop.stop();
         QCOMPARE(order, std::string("fwF"));
@@ -57,6 +60,7 @@ private slots:
                 scheduled = true;
             });
         }
+
         loop.start();
         loop.stop();
         QCOMPARE(handlers, 100);
@@ -70,6 +74,7 @@ private slots:
         std::function<void()> again = [&] {
             if (!stop) loop.post(again);
         };
+
         loop.post([&] {
             loop.at_turn_end(TurnEnd::flush, [&] {
                 stop = true;
@@ -77,6 +82,7 @@ private slots:
             });
             again();
         });
+
         loop.start();
         QCOMPARE(flushed.get_future().wait_for(10s), std::future_status::ready);
         loop.stop();
@@ -85,11 +91,13 @@ private slots:
     void the_loop_thread_is_named_after_the_loop() {
         net::Loop loop("loop-7");
         loop.start();
+
         char name[16] = {};
         loop.run([&] { pthread_getname_np(pthread_self(), name, sizeof name); });
         QCOMPARE(std::string(name), std::string("loop-7"));
         QVERIFY(!loop.on_loop());
         QVERIFY(!loop.is_safe_to_access());
+
         loop.stop();
         QVERIFY(loop.is_safe_to_access());
     }
@@ -99,6 +107,7 @@ private slots:
         net::Timer first(loop), second(loop), third(loop);
         std::string order;
         std::promise<void> done;
+
         const auto now = std::chrono::steady_clock::now();
         second.set(now + 2ms, [&] { order += '2'; });
         third.set(now + 3ms, [&] { order += '3'; });
@@ -110,6 +119,7 @@ private slots:
                 done.set_value();
             });
         });
+
         loop.start();
         QCOMPARE(done.get_future().wait_for(10s), std::future_status::ready);
         loop.stop();
@@ -125,8 +135,10 @@ private slots:
             if (++fired == 5) return done.set_value();
             timer.set({}, tick);
         };
+
         timer.set({}, tick);
         QCOMPARE(fired, 0);
+
         loop.start();
         QCOMPARE(done.get_future().wait_for(10s), std::future_status::ready);
         loop.stop();
@@ -138,6 +150,7 @@ private slots:
         net::Timer patient(loop), other(loop);
         std::string order;
         std::promise<void> done;
+
         const auto now = std::chrono::steady_clock::now();
         patient.set(
             now + 1ms,
@@ -147,6 +160,7 @@ private slots:
             },
             1h);
         other.set(now + 20ms, [&] { order += "other "; });
+
         loop.start();
         QCOMPARE(done.get_future().wait_for(10s), std::future_status::ready);
         loop.stop();
@@ -159,6 +173,7 @@ private slots:
         std::promise<base::Instant> fired_at;
         const base::Instant at = std::chrono::steady_clock::now() + 5ms;
         patient.set(at, [&] { fired_at.set_value(std::chrono::steady_clock::now()); }, 15ms);
+
         loop.start();
         auto when = fired_at.get_future();
         QCOMPARE(when.wait_for(10s), std::future_status::ready);
@@ -169,9 +184,11 @@ private slots:
         net::Loop loop("loop-0");
         net::Timer cancelled(loop), timer(loop);
         std::promise<long> woken;
+
         loop.post([&] {
             cancelled.set_after(20ms, [] {});
             cancelled.cancel();
+
             rusage before{};
             getrusage(RUSAGE_THREAD, &before);
             timer.set_after(80ms, [&woken, before] {
@@ -180,6 +197,7 @@ private slots:
                 woken.set_value(after.ru_nvcsw - before.ru_nvcsw);
             });
         });
+
         loop.start();
         const long sleeps = woken.get_future().get();
         loop.stop();
@@ -191,6 +209,7 @@ private slots:
         net::Timer timer(loop);
         std::promise<bool> late_enough;
         loop.start();
+
         loop.run([&] {
             const base::Instant due = loop.turn_time() + 20ms;
             timer.set(due, [&loop, &late_enough, due] { late_enough.set_value(loop.turn_time() >= due); });
@@ -203,6 +222,7 @@ private slots:
         loop.start();
         base::Instant first, again;
         std::promise<base::Instant> next;
+
         loop.run([&] {
             first = loop.turn_time();
             while (std::chrono::steady_clock::now() <= first) {
@@ -212,6 +232,7 @@ private slots:
             // not.
             loop.at_turn_end(TurnEnd::flush, [&] { loop.post([&] { next.set_value(loop.turn_time()); }); });
         });
+
         QCOMPARE_GT(next.get_future().get(), first);
         QCOMPARE(again, first);
     }
@@ -221,6 +242,7 @@ private slots:
         net::Timer timer(loop);
         std::promise<long> woken;
         loop.start();
+
         loop.run([&] {
             rusage before{};
             getrusage(RUSAGE_THREAD, &before);
@@ -230,6 +252,7 @@ private slots:
                 woken.set_value(after.ru_nvcsw - before.ru_nvcsw);
             });
         });
+
         QCOMPARE_LE(woken.get_future().get(), 2);
     }
 };

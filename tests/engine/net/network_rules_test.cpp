@@ -26,6 +26,7 @@ private slots:
         NetworkRules rules;
         QVERIFY(rules.set(
             {{{"127.10.0.0/15", 9092, 9094}, {"2001:db8::/33", 0, 65535}, {"10.0.0.5", 9096, 9096}}}));
+
         for (const auto& [address, port, admitted] : {std::tuple{"127.10.0.1", 9092, true},
                                                       {"127.11.255.255", 9094, true},
                                                       {"127.12.0.0", 9092, false},
@@ -38,6 +39,7 @@ private slots:
                                                       {"::ffff:10.0.0.5", 9096, true},
                                                       {"nonsense", 9096, false}})
             QVERIFY2(rules.admit(address, static_cast<std::uint16_t>(port)) == admitted, address);
+
         QCOMPARE(rules.counts()[0].admitted, std::uint64_t{2});
         QCOMPARE(rules.counts()[2].admitted, std::uint64_t{2});
     }
@@ -63,6 +65,7 @@ private slots:
     void an_invalid_rule_is_rejected_and_changes_nothing() {
         NetworkRules rules;
         QVERIFY(rules.set({{NetworkRule("127.0.0.0/8", 0, 65535)}}));
+
         for (const char* text :
              {"", "127.0.0/8", "127.0.0.0/33", "127.0.0.0/", "::1/129", "127.0.0.0/8:9096-9092",
               "127.0.0.0/8:70000", "127.0.0.0/8:x", "localhost", "127.0.0.0/-1"}) {
@@ -71,6 +74,7 @@ private slots:
             QVERIFY2(!set, text);
             VERIFY_CONTAINS(set.error().detail, "127.10.0.0/16:9092-9096");
         }
+
         QVERIFY(rules.admit("127.0.0.1", 9092));
     }
 
@@ -80,9 +84,11 @@ private slots:
         QVERIFY(config.rules->set({{NetworkRule("192.0.2.0/24", 0, 65535)}}));
         const auto rules = config.rules;
         Server server(Server::echo, config);
+
         RawClient denied(server.endpoint());
         QVERIFY(denied.ended());
         QCOMPARE(server.counters().refused, std::uint64_t{1});
+
         QVERIFY(rules->set({{NetworkRule("127.0.0.1", server.endpoint().port, server.endpoint().port)}}));
         RawClient allowed(server.endpoint());
         QVERIFY(allowed.send(frame("hello")));
@@ -94,15 +100,18 @@ private slots:
             .groups = {"sg-msk"},
             .rules = {{"sg-app", 9098, 9098}, {"10.0.1.0/24", 9094, 9096}, {"192.0.2.7/32", 9194, 9194}},
             .subnets = {{"subnet-1", "10.0.1.0/24"}, {"subnet-2", "10.0.2.0/24"}}};
+
         const auto allows = [&](const char* address, const net::Placement& client, std::uint16_t port) {
             return policy.missing_rule(address, client, port).empty();
         };
+
         QVERIFY(allows("127.0.0.1", {"subnet-2", {"sg-other", "sg-app"}}, 9098));
         QVERIFY(!allows("127.0.0.1", {"subnet-2", {"sg-app"}}, 9096));
         QVERIFY(allows("127.0.0.1", {"subnet-1", {}}, 9096));
         QVERIFY(!allows("127.0.0.1", {"subnet-1", {}}, 9098));
         QVERIFY(allows("192.0.2.7", {}, 9194));
         QVERIFY(!allows("192.0.2.8", {}, 9194));
+
         QCOMPARE(policy.missing_rule("127.0.0.1", {"subnet-2", {"sg-other"}}, 9098),
                  std::string("no inbound rule of sg-msk allows TCP port 9098 from 10.0.2.254 in subnet-2 or "
                              "from sg-other"));
@@ -113,6 +122,7 @@ private slots:
         net::ListenerConfig config;
         config.caps = std::make_shared<net::ConnectionCaps>(100, 2);
         Server server(Server::echo, config);
+
         auto first = std::make_unique<RawClient>(server.endpoint());
         RawClient second(server.endpoint());
         const std::array<const RawClient*, 2> both{first.get(), &second};
@@ -120,8 +130,10 @@ private slots:
             QVERIFY(client->send(frame("in")));
             QCOMPARE(client->receive_frame(), std::string("in"));
         }
+
         RawClient third(server.endpoint());
         QVERIFY(third.ended());
+
         first.reset();
         for (std::size_t open = 2; open != 1;) open = server.counters().connections;
         RawClient fourth(server.endpoint());

@@ -81,6 +81,7 @@ private slots:
         config.protocol = base::SecurityProtocol::ssl;
         config.tls = net::TlsContext::server(ca.node(), net::ClientCertificate::none).value();
         net_test::Server server(report_identity, config);
+
         net_test::TlsClient client(server.endpoint(), net::TlsContext::client(ca.anonymous_client()).value(),
                                    as_node());
         QVERIFY(client.do_handshake());

@@ -65,6 +65,7 @@ public:
             if (n <= 0) break;
             got += static_cast<std::size_t>(n);
         }
+
         bytes.resize(got);
         return bytes;
     }

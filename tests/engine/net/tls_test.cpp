@@ -28,11 +28,13 @@ public:
                           net::ListenerConfig config = {})
         : on_frame_(std::move(on_frame)) {
         loop_.start();
+
         config.name = "SSL";
         config.endpoint = {"127.0.0.1", 0};
         if (config.protocol == base::SecurityProtocol::plaintext)
             config.protocol = base::SecurityProtocol::ssl;
         config.tls = context;
+
         listener_ = net::Listener::open(loop_, std::move(config), *this).value();
     }
     ~SecureServer() override {
@@ -60,6 +62,7 @@ public:
         });
         if (rejected.get_future().wait_for(20s) != std::future_status::ready)
             qFatal("no connection was rejected");
+
         net::Refusal first;
         loop_.run([&] { first = refusals_.front(); });
         return first;
@@ -117,10 +120,12 @@ private slots:
         SecureServer server(server_);
         TlsClient client(server.endpoint(), client_);
         QVERIFY(client.do_handshake());
+
         for (const std::size_t size :
              {0UL, 1UL, 2047UL, 2048UL, 16379UL, 16380UL, 16384UL, 70'000UL, 3'000'000UL}) {
             std::string body(size, '\0');
             for (std::size_t i = 0; i < size; ++i) body[i] = static_cast<char>(i * 31 >> 3);
+
             // Write from another thread, so that full socket buffers cannot deadlock the test.
             std::thread writer = write_in_background(client, frame(body));
             const std::string response = client.receive_frame();
@@ -133,10 +138,12 @@ private slots:
         SecureServer server(server_);
         TlsClient client(server.endpoint(), client_);
         QVERIFY(client.do_handshake());
+
         constexpr int count = 3000;
         std::string all;
         for (int i = 0; i < count; ++i)
             all += frame(std::to_string(i) + std::string(static_cast<std::size_t>(i % 900), 'x'));
+
         std::thread writer = write_in_background(client, all);
         for (int i = 0; i < count; ++i) {
             const std::string response = client.receive_frame();
@@ -148,19 +155,23 @@ private slots:
     void file_slices_are_encrypted_too() {
         std::string content(200'000, '\0');
         for (std::size_t i = 0; i < content.size(); ++i) content[i] = static_cast<char>(i % 251);
+
         QTemporaryDir folder;
         const std::string path = folder.filePath(QStringLiteral("segment")).toStdString();
         std::ofstream(path, std::ios::binary) << content;
         const int fd = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+
         const auto from_file = [fd](net::Exchange exchange, const base::Buffer& request) {
             base::Buffers response{request};
             response.push_back(base::Buffer::in_file({nullptr, fd, 1000}, 150'000));
             response.push_back(request);
             exchange.respond(std::move(response));
         };
+
         SecureServer server(server_, from_file);
         TlsClient client(server.endpoint(), client_);
         QVERIFY(client.do_handshake());
+
         QVERIFY(client.send(frame("head")));
         QCOMPARE(client.receive_frame(), "head" + content.substr(1000, 150'000) + "head");
         ::close(fd);
@@ -170,11 +181,13 @@ private slots:
         const Context optional_certificates =
             TlsContext::server(files_, ClientCertificate::requested, test_support::by_subject).value();
         SecureServer server(optional_certificates, reply_with_principal);
+
         TlsClient with_certificate(server.endpoint(),
                                    TlsContext::client(ca_.client("CN=app,O=Acme")).value());
         QVERIFY(with_certificate.do_handshake());
         QVERIFY(with_certificate.send(frame("who am I?")));
         QCOMPARE(with_certificate.receive_frame(), std::string("User:CN=app,O=Acme"));
+
         TlsClient anonymous(server.endpoint(), client_);
         QVERIFY(anonymous.do_handshake());
         QVERIFY(anonymous.send(frame("who am I?")));
@@ -192,17 +205,20 @@ private slots:
     void a_rejected_client_certificate_is_reported_with_the_reason() {
         QFETCH(int, who);
         QFETCH(int, problem);
+
         TestAuthority other_ca("CN=Another Authority");
         const net::TlsFiles revoked = ca_.client("CN=gone");
         net::TlsFiles files[] = {ca_.anonymous_client(), other_ca.client("CN=app"),
                                  ca_.expired_client("CN=late"), revoked};
         // The client trusts the server, but not the reverse.
         files[1].authorities = ca_.anonymous_client().authorities;
+
         ca_.revoke({revoked});
         net::TlsFiles strict = files_;
         strict.revocations = ca_.revocations();
         SecureServer server(
             TlsContext::server(strict, ClientCertificate::required, test_support::by_subject).value());
+
         verify_rejected(server.endpoint(), files[who]);
         const net::Refusal refusal = server.refusal();
         QCOMPARE(refusal.kind, net::RefusalKind::tls);
@@ -215,11 +231,13 @@ private slots:
         TestAuthority account("CN=Account");
         net::TlsFiles client = account.client("CN=gone"), server_files = files_;
         client.authorities = files_.authorities;
+
         ca_.revoke({client});
         server_files.authorities = account.anonymous_client().authorities;
         server_files.revocations = ca_.revocations();
         SecureServer server(
             TlsContext::server(server_files, ClientCertificate::required, test_support::by_subject).value());
+
         verify_rejected(server.endpoint(), client);
         QCOMPARE(server.refusal().tls, TlsProblem::revoked);
     }
@@ -240,6 +258,7 @@ private slots:
         TlsClient client(elsewhere.endpoint(), client_);
         QVERIFY(!client.do_handshake());
         QCOMPARE(client.session().problem(), TlsProblem::wrong_name);
+
         TestAuthority other_ca("CN=Another Authority");
         SecureServer untrusted_server(TlsContext::server(other_ca.node(), ClientCertificate::none).value());
         TlsClient verifying_client(untrusted_server.endpoint(), client_);
@@ -279,9 +298,11 @@ private slots:
 
     void truncated_or_corrupt_handshakes_do_not_affect_other_clients() {
         SecureServer server(server_);
+
         TlsClient model(server.endpoint(), client_);
         model.session().do_handshake();
         const std::string hello = unsent_of(model);
+
         base::Rng rng(2026);
         for (int i = 0; i < 400; ++i) {
             RawClient client(server.endpoint());
@@ -291,6 +312,7 @@ private slots:
             client.send(bytes);
             if (rng.chance(1, 2)) client.shutdown_write_side();
         }
+
         verify_echo(server.endpoint());
     }
 
@@ -298,9 +320,11 @@ private slots:
         net::ListenerConfig config;
         config.login_timeout = 600ms; // Enough for a handshake on a busy machine.
         SecureServer server(server_, Server::echo, config);
+
         RawClient silent(server.endpoint());
         QVERIFY(silent.ended());
         QCOMPARE(server.refusal().kind, net::RefusalKind::too_slow);
+
         TlsClient quick(server.endpoint(), client_);
         QVERIFY(quick.do_handshake());
         QVERIFY(quick.send(frame("x")));
@@ -311,15 +335,18 @@ private slots:
     void request_size_is_limited_before_authentication() {
         net::ListenerConfig config;
         config.protocol = base::SecurityProtocol::sasl_ssl;
+
         const auto login = [](net::Exchange exchange, const base::Buffer& body) {
             if (body.size() == 5) exchange.connection().caller.principal.name = "alice";
             exchange.respond(buffers_of(std::to_string(body.size())));
         };
         SecureServer server(server_, login, config);
+
         TlsClient unauthenticated(server.endpoint(), client_);
         QVERIFY(unauthenticated.do_handshake());
         unauthenticated.send(std::string("\x00\x08\x00\x01", 4)); // 512 KB and one byte
         QVERIFY(unauthenticated.ended());
+
         TlsClient authenticated(server.endpoint(), client_);
         QVERIFY(authenticated.do_handshake());
         QVERIFY(authenticated.send(frame("login")));
@@ -333,12 +360,15 @@ private slots:
         SecureServer server(server_, [&](net::Exchange exchange, const base::Buffer&) {
             waiting.push_back(std::move(exchange));
         });
+
         TlsClient client(server.endpoint(), client_);
         QVERIFY(client.do_handshake());
         QVERIFY(client.send(frame("long poll")));
+
         client.session().finish();
         QVERIFY(client.push());
         for (std::size_t received = 0; received == 0;) server.loop().run([&] { received = waiting.size(); });
+
         server.loop().run([&] { waiting[0].respond(buffers_of("at last")); });
         QCOMPARE(client.receive_frame(), std::string("at last"));
         QVERIFY(client.ended());

@@ -15,8 +15,10 @@ private slots:
             base::Caller alice;
             alice.principal.name = "alice";
             alice.host = host;
+
             wire::EnvelopeRequest envelope;
             encode_caller(alice, envelope);
+
             const auto known = decode_caller(envelope);
             QVERIFY2(known, host);
             QCOMPARE(known->principal.text(), "User:alice");
@@ -29,8 +31,10 @@ private slots:
             base::Caller caller;
             caller.host = "127.0.0.1";
             caller.node = own;
+
             wire::EnvelopeRequest envelope;
             encode_caller(caller, envelope);
+
             const auto known = decode_caller(envelope);
             QVERIFY(known);
             QCOMPARE(known->node, own);
@@ -41,12 +45,16 @@ private slots:
     void an_envelope_without_a_valid_principal_or_address_is_rejected() {
         wire::EnvelopeRequest envelope;
         QVERIFY(!decode_caller(envelope));
+
         encode_caller({}, envelope); // No address yet.
         QVERIFY(!decode_caller(envelope));
+
         envelope.client_host_address = {127, 0, 0, 1};
         QVERIFY(decode_caller(envelope));
+
         envelope.request_principal->resize(3);
         QVERIFY(!decode_caller(envelope));
+
         envelope.request_principal->clear();
         QVERIFY(!decode_caller(envelope));
     }

@@ -47,18 +47,22 @@ private slots:
         net::Loop loop("loop-refusals");
         auto refusals = std::make_unique<node::Refusals>(loop, observer, base::BrokerId(3));
         loop.start();
+
         loop.run([&] {
             for (int i = 0; i < 5; ++i) refusals->publish(expired("127.0.0.1"));
             refusals->publish(expired("127.0.0.2"));
         });
+
         const auto immediate = observer.all();
         QCOMPARE(immediate.size(), std::size_t{2});
         QCOMPARE(immediate[0].cause, api::RefusalCause::certificate_expired);
         QCOMPARE(immediate[0].listener, api::ListenerKind::scram);
         QCOMPARE(immediate[0].broker, 3);
         QCOMPARE(immediate[1].host, std::string("127.0.0.2"));
+
         QTRY_COMPARE_WITH_TIMEOUT(observer.all().size(), std::size_t{3}, 20'000);
         QCOMPARE(observer.all()[2].times, 4);
+
         loop.run([&] { refusals.reset(); });
     }
 
@@ -67,10 +71,12 @@ private slots:
         net::Loop loop("loop-refusals");
         auto refusals = std::make_unique<node::Refusals>(loop, observer, base::BrokerId(1));
         loop.start();
+
         loop.run([&] {
             for (int i = 0; i < 5000; ++i) refusals->publish(expired(std::to_string(i).c_str()));
         });
         QCOMPARE_LT(observer.all().size(), 500);
+
         loop.run([&] { refusals.reset(); });
     }
 };

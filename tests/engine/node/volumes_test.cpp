@@ -12,14 +12,18 @@ private slots:
         const std::array isr{leader, follower};
         node::Volumes volumes;
         volumes.set_size(follower, 100);
+
         QVERIFY(!volumes.set_used(leader, 100));
         QVERIFY(volumes.set_used(follower, 100));
         QVERIFY(!volumes.first_full(isr));
+
         volumes.set_enforced(true);
         QCOMPARE(volumes.first_full(isr), follower);
         QVERIFY(!volumes.first_full(std::array{leader}));
+
         volumes.set_size(follower, 101);
         QVERIFY(!volumes.first_full(isr));
+
         QVERIFY(volumes.set_used(follower, 101));
         QVERIFY(!volumes.set_used(follower, 100));
         QVERIFY(!volumes.first_full(isr));

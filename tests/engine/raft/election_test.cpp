@@ -9,6 +9,7 @@ class ElectionTest : public QObject {
 private slots:
     void an_invalid_vote_request_changes_nothing() {
         VoterFixture voter(Role::unattached);
+
         QCOMPARE(voter.request_vote(2, 4, end_at(10, 3)).error, ErrorCode::fenced_leader_epoch);
         QCOMPARE(voter.request_vote(2, 6, end_at(10, 4), false, 3).error, ErrorCode::invalid_voter_key);
         for (const int candidate : {1, 9}) {
@@ -18,6 +19,7 @@ private slots:
         for (const EndOffset log : {end_at(-1, 4), end_at(10, -1), end_at(10, 6)})
             QCOMPARE(voter.request_vote(2, 6, log).error, ErrorCode::invalid_request);
         QCOMPARE(voter.core.epoch().value, 5);
+
         QVERIFY(voter.request_vote(2, 6, end_at(10, 4), false, -1).granted); // Vote v0 names no voter.
     }
     void a_candidates_log_is_compared_by_epoch_and_then_by_offset() {
@@ -35,17 +37,21 @@ private slots:
     void a_voter_votes_once_per_epoch_and_only_without_a_leader() {
         for (const Role role : {Role::follower, Role::candidate, Role::leader, Role::resigned})
             QVERIFY(!VoterFixture(role).request_vote(3, 5, end_at(99, 4)).granted);
+
         VoterFixture timed_out(Role::follower);
         timed_out.time_in_role();
         QVERIFY(!timed_out.request_vote(3, 5, end_at(99, 4)).granted);
+
         for (const Role role : {Role::unattached, Role::prospective}) {
             VoterFixture voter(role);
             QVERIFY(voter.request_vote(2, 5, end_at(10, 4)).granted);
             QVERIFY(voter.reported(Event::voted));
             QCOMPARE(voter.core.role(), Role::unattached);
+
             QVERIFY(!voter.request_vote(3, 5, end_at(10, 4)).granted);
             QVERIFY(voter.request_vote(2, 5, end_at(10, 4)).granted);
             VERIFY_EMPTY(voter.ready.events);
+
             voter.core.request(voter.now, 2,
                                BeginQuorumEpochRequest{BrokerId(1), BrokerId(3), LeaderEpoch(5)});
             QCOMPARE(voter.take().persist.value().voted.value, 2);
@@ -54,13 +60,16 @@ private slots:
     }
     void a_pre_vote_is_rejected_while_the_leader_is_alive() {
         QVERIFY(!VoterFixture(Role::leader).request_vote(3, 5, end_at(11, 5), true).granted);
+
         VoterFixture voter(Role::follower);
         const auto grants = [&] { return voter.request_vote(3, 5, end_at(10, 4), true).granted; };
         QVERIFY(grants());
+
         voter.leader_responds({});
         for (int i = 0; i < 2; ++i) voter.fail(2, Failure::timed_out);
         voter.fail(2);
         QVERIFY(!grants());
+
         voter.wake();
         voter.fail(2);
         QVERIFY(grants());
@@ -99,13 +108,16 @@ private slots:
                     BeginQuorumEpochRequest{BrokerId(to), BrokerId(leader), LeaderEpoch(epoch)})
                 .error;
         };
+
         QCOMPARE(announce(3, 4), ErrorCode::fenced_leader_epoch);
         QCOMPARE(announce(3, 6, 2), ErrorCode::invalid_voter_key);
         QCOMPARE(announce(9, 6), ErrorCode::inconsistent_voter_set);
         QCOMPARE(announce(1, 6), ErrorCode::invalid_request);
         QCOMPARE(announce(3, 5), ErrorCode::invalid_request);
+
         QCOMPARE(announce(2, 5), ErrorCode::none);
         QVERIFY(!voter.ready.leadership);
+
         QCOMPARE(announce(3, 6, -1), ErrorCode::none);
         QCOMPARE(voter.core.leader().value, 3);
     }
@@ -118,6 +130,7 @@ private slots:
             const Duration delay = voter.core.role() == Role::follower ? voter.time_in_role() : 0s;
             return earliest <= delay && delay <= latest;
         };
+
         QVERIFY(check(2, 5, {BrokerId(1)}, 0s, 0s));
         QVERIFY(check(2, 5, {BrokerId(3), BrokerId(1)}, 500ms, 500ms));
         QVERIFY(check(2, 5, {}, 1s, 2s));
@@ -144,10 +157,12 @@ private slots:
             voter.request_vote(3, 5, end_at(10, 4), true);
             voter.request_vote(3, 5, end_at(9, 4));
             QCOMPARE(voter.core.role(), role);
+
             voter.request_vote(3, 5, end_at(9, 4), true);
             QCOMPARE(voter.core.role(), Role::prospective);
             QCOMPARE(voter.ready.leadership.has_value(), role != Role::prospective);
             QCOMPARE_GT(voter.ready.wake_at, voter.now);
+
             VoterFixture without_grace(role);
             without_grace.request_vote(3, 5, end_at(9, 4), true);
             QCOMPARE(without_grace.core.role(), role);
@@ -183,8 +198,10 @@ private slots:
             VoterFixture voter(before);
             voter.core.hand_over(voter.now, false);
             QCOMPARE(voter.core.role(), before == Role::leader ? after : before);
+
             for (const bool leaving : {true, false}) voter.core.hand_over(voter.now, leaving);
             QCOMPARE(voter.core.role(), after);
+
             voter.advance(2500ms);
             QCOMPARE(voter.core.role(), after);
             QCOMPARE(voter.core.handing_over(), before == Role::leader);
@@ -198,9 +215,11 @@ private slots:
             QCOMPARE(voter.reported(Event::lost_majority), late == 20ms);
             QCOMPARE(voter.reported(Event::suspended), late > 1s);
             if (late > 1s) QCOMPARE(voter.time_in_role(), Duration(3s));
+
             voter.tick_at(voter.now + 400ms);
             QCOMPARE(voter.core.role(), Role::resigned);
         }
+
         for (const Role role : {Role::unattached, Role::follower}) {
             VoterFixture voter(role);
             voter.tick_at(voter.now + 1h);
@@ -220,13 +239,16 @@ private slots:
     void a_hand_over_prefers_the_longest_log_and_ends_when_all_voters_know() {
         VoterFixture leader(Role::leader);
         leader.fetch(3, end_at(11, 5));
+
         leader.core.hand_over(leader.now, false);
         QCOMPARE(std::get<EndQuorumEpochRequest>(leader.take().requests.at(0).request).successors,
                  (std::vector{BrokerId(3), BrokerId(2)}));
+
         for (const int from : {2, 3}) leader.respond(from, EndQuorumEpochResponse{});
         leader.advance(20ms);
         QVERIFY(!leader.core.handing_over());
         VERIFY_EMPTY(leader.ready.requests);
+
         leader.time_in_role();
         leader.time_in_role();
         for (int round = 0; round < 2; ++round) leader.vote_from(2, true);

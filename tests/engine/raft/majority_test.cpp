@@ -16,6 +16,7 @@ std::string draw_voter_logs(const std::vector<std::int64_t>& ends) {
     for (const std::int64_t end : ends) offsets.emplace_back(end);
     const std::int64_t at = raft::committed(offsets).value;
     const std::int64_t widest = *std::ranges::max_element(ends);
+
     std::string out;
     for (std::size_t i = 0; i < ends.size(); ++i) {
         std::string bar(static_cast<std::size_t>(std::max<std::int64_t>(widest, 0)), ' ');
@@ -23,6 +24,7 @@ std::string draw_voter_logs(const std::vector<std::int64_t>& ends) {
         if (at >= 0) bar.insert(static_cast<std::size_t>(at), "|");
         out += fmt::format("{} {:>2} {}\n", i + 1, ends[i] < 0 ? "?" : std::to_string(ends[i]), bar);
     }
+
     return out + fmt::format("committed {}\n", at);
 }
 
@@ -35,6 +37,7 @@ std::string vote_outcome_table(std::size_t voters) {
         }
         out += '\n';
     }
+
     return out;
 }
 
@@ -100,6 +103,7 @@ private slots:
             std::vector<Offset> ends(voters, Offset(-1));
             for (;;) {
                 QCOMPARE(raft::committed(ends).value, brute_force_majority_offset(ends));
+
                 std::size_t digit = 0; // Enumerate all combinations of -1 to 4.
                 while (digit < voters && ends[digit].value == 4) ends[digit++] = Offset(-1);
                 if (digit == voters) break;

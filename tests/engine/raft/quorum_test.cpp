@@ -46,6 +46,7 @@ class QuorumTest : public QObject {
 private slots:
     void a_single_voter_elects_itself_immediately_and_commits_durable_records() {
         Quorum core(lone_voter(), {}, base::Rng(1), start);
+
         QVERIFY(core.has_ready());
         raft::Ready ready = core.take_ready();
         QVERIFY(ready.persist);
@@ -56,10 +57,12 @@ private slots:
         QVERIFY(ready.must_sync);
         QCOMPARE(core.role(), Role::leader);
         QVERIFY(!ready.high_watermark);
+
         core.stored(start, Offset(1), ready.log_version);
         ready = core.take_ready();
         QCOMPARE(ready.high_watermark->value, 1);
         QVERIFY(!core.has_ready());
+
         core.appended(start, Offset(5));
         core.stored(start, Offset(4), ready.log_version);
         QCOMPARE(core.take_ready().high_watermark->value, 4);
@@ -76,6 +79,7 @@ private slots:
     void a_follower_ignores_fetch_responses_from_other_leaders_or_epochs() {
         Quorum core = follower();
         Instant now = start;
+
         const auto log_end_after = [&](const raft::FetchResponse& response) {
             const raft::Ready ready = core.take_ready();
             core.response(now, ready.requests.at(0).id, response);
@@ -83,6 +87,7 @@ private slots:
             core.tick(now);
             return core.log().end().value;
         };
+
         QCOMPARE(log_end_after(fetched(102, 4)), 0);
         QCOMPARE(log_end_after(fetched(103, 5)), 0);
         QCOMPARE(log_end_after(fetched(102, 5)), 1);
@@ -92,10 +97,12 @@ private slots:
         settings.self = BrokerId(101);
         settings.voters = {BrokerId(101), BrokerId(102), BrokerId(103)};
         settings.restart_grace = std::chrono::seconds(20);
+
         raft::Recovered recovered;
         recovered.state.epoch = LeaderEpoch(5);
         Quorum core(settings, recovered, base::Rng(1), start);
         Instant now = start;
+
         // Voter 102 has lost its folder and grants everything. Voter 103 has the complete log.
         const auto run_until = [&](Instant end, bool complete_voter_runs) {
             for (; now < end && core.role() != Role::leader; now += std::chrono::milliseconds(10)) {
@@ -110,9 +117,11 @@ private slots:
                 }
             }
         };
+
         run_until(start + std::chrono::seconds(10), true);
         run_until(start + std::chrono::seconds(19), false);
         QCOMPARE(core.epoch(), LeaderEpoch(5));
+
         run_until(start + std::chrono::seconds(30), false);
         QCOMPARE(core.role(), Role::leader);
     }
@@ -120,12 +129,14 @@ private slots:
         Quorum core = follower();
         (void)core.take_ready();
         core.hand_over(start, true);
+
         raft::VoteRequest newer;
         newer.voter = BrokerId(101);
         newer.candidate = BrokerId(103);
         newer.epoch = LeaderEpoch(6);
         core.request(start, 1, newer); // An epoch without a known leader.
         QCOMPARE(core.role(), Role::unattached);
+
         for (int second = 1; second < 60; ++second) core.tick(start + std::chrono::seconds(second));
         QCOMPARE(core.role(), Role::unattached);
         VERIFY_EMPTY(core.take_ready().requests);
@@ -136,12 +147,15 @@ private slots:
         settings.voters = {BrokerId(101), BrokerId(102)};
         raft::Recovered recovered;
         recovered.state = {LeaderEpoch(5), BrokerId(101), BrokerId(101)};
+
         Quorum core(settings, recovered, base::Rng(1), start);
         QCOMPARE(core.role(), Role::resigned);
         const auto requests = core.take_ready().requests;
         QCOMPARE(requests.size(), std::size_t{1});
+
         core.failed(start, requests[0].id, raft::Failure::gone);
         VERIFY_EMPTY(core.take_ready().requests);
+
         core.tick(start + settings.retry_backoff);
         QCOMPARE(core.take_ready().requests.size(), std::size_t{1});
     }

@@ -37,6 +37,7 @@ private slots:
         records::set_base_offset(batch.writable(), 1'000'000'007);
         records::set_leader_epoch(batch.writable(), 42);
         QVERIFY(records::crc_matches(batch.bytes()));
+
         const auto header = records::parse_header(batch.bytes());
         QCOMPARE(header->base_offset, 1'000'000'007);
         QCOMPARE(header->partition_leader_epoch, 42);
@@ -50,11 +51,13 @@ private slots:
         records::set_max_timestamp(batch.writable(), 99, true);
         QVERIFY(records::crc_matches(batch.bytes()));
         QVERIFY(records::parse_header(batch.bytes())->log_append_time());
+
         auto reader = BatchReader::open(batch);
         RecordView record;
         QVERIFY(reader->next(record));
         QCOMPARE(record.timestamp, 99);
         QCOMPARE(record.produced_timestamp, samples::now);
+
         records::set_max_timestamp(batch.writable(), samples::now + 2, false);
         QVERIFY(std::ranges::equal(batch.bytes(), samples::batch(3).bytes()));
     }
@@ -75,6 +78,7 @@ private slots:
             const base::Buffer plain = samples::random_batch(rng, {}, 300);
             base::Rng again(11);
             const base::Buffer packed = samples::random_batch(again, samples::with(codec), 300);
+
             auto a = BatchReader::open(plain);
             auto b = BatchReader::open(packed);
             QVERIFY(a);
@@ -94,6 +98,7 @@ private slots:
                 QVERIFY(!walk.error());
                 QCOMPARE(walk.position(), std::size_t{0});
             }
+
             QCOMPARE(readable(batch), 5);
         }
     }
@@ -113,16 +118,19 @@ private slots:
         const base::Buffer one = samples::batch(1);
         const base::Buffer two = samples::batch(2, samples::with(Codec::zstd));
         const base::Buffer run = joined_batches({one, two, samples::batch(3)});
+
         BatchWalker walk(run.bytes().first(run.size() - 1));
         auto at = walk.next();
         QVERIFY(at);
         QCOMPARE(at->position, 0);
         QCOMPARE(at->header.record_count, 1);
+
         at = walk.next();
         QVERIFY(at);
         QCOMPARE(at->position, one.size());
         QCOMPARE(at->header.record_count, 2);
         QVERIFY(records::crc_matches(at->bytes));
+
         QVERIFY(!walk.next());
         QVERIFY(!walk.error());
         QCOMPARE(walk.position(), one.size() + two.size());
@@ -157,10 +165,12 @@ private slots:
         records::BatchBuilder builder({.base_offset = 100});
         for (const std::int64_t t : {50, 20, 70, 60, 70}) builder.add(t, std::nullopt, std::nullopt);
         const base::Buffer batch = std::move(builder).build();
+
         QCOMPARE((*records::first_at_or_after(batch, 0))->offset, 100);
         QCOMPARE((*records::first_at_or_after(batch, 51))->offset, 102);
         QCOMPARE((*records::first_at_or_after(batch, 51, 103))->timestamp, 60);
         QVERIFY(!records::first_at_or_after(batch, 71)->has_value());
+
         QCOMPARE((*records::latest_record(batch))->offset, 102);
         QVERIFY(records::first_at_or_after(batch.slice(0, batch.size() - 1), 0).has_error());
     }
@@ -170,6 +180,7 @@ private slots:
         records::BatchBuilder builder;
         builder.add(1, std::nullopt, base::Bytes{}, headers);
         builder.add(1, base::Bytes{}, std::nullopt);
+
         auto reader = BatchReader::open(std::move(builder).build());
         RecordView record;
         QVERIFY(reader->next(record));
@@ -178,6 +189,7 @@ private slots:
         VERIFY_EMPTY(*record.value);
         QVERIFY(record.headers[0].value);
         QVERIFY(!record.headers[1].value);
+
         QVERIFY(reader->next(record));
         QVERIFY(record.key);
         QVERIFY(!record.value);
@@ -190,6 +202,7 @@ private slots:
         records::BatchBuilder builder;
         for (const std::int64_t t : {highest, lowest, std::int64_t{-1}})
             builder.add(t, std::nullopt, std::nullopt);
+
         auto reader = BatchReader::open(std::move(builder).build());
         RecordView record;
         for (const std::int64_t t : {highest, lowest, std::int64_t{-1}}) {

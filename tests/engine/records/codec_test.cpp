@@ -37,11 +37,13 @@ private slots:
         std::vector<base::Byte> frame{0x28, 0xb5, 0x2f, 0xfd, 0x00, 0x88};
         for (int i = 0; i < 24; ++i)
             frame.insert(frame.end(), {base::Byte(i < 23 ? 0x02 : 0x03), 0x00, 0x10, 'x'});
+
         constexpr std::size_t size = 3 << 20;
         const auto plain = records::decompress(Codec::zstd, frame, size);
         QVERIFY(plain);
         QCOMPARE(base::as_text(plain->bytes()), std::string(size, 'x'));
         QCOMPARE(error_of(records::decompress(Codec::zstd, frame, size - 1)), ErrorCode::message_too_large);
+
         frame.pop_back();
         QCOMPARE(error_of(records::decompress(Codec::zstd, frame)), ErrorCode::invalid_record);
     }
@@ -89,10 +91,12 @@ private slots:
 
     void data_truncated_at_any_byte_is_rejected() {
         const auto plain = text(600);
+
         for (const Codec codec : {Codec::gzip, Codec::snappy, Codec::lz4, Codec::zstd}) {
             const auto whole = compressed_bytes_of(codec, plain);
             for (std::size_t n = 0; n < whole.size(); ++n) {
                 const auto cut = records::decompress(codec, Bytes(whole).first(n));
+
                 // A xerial stream may end between blocks: here only after its header.
                 const bool legal = cut.has_value() && cut->empty() && codec == Codec::snappy && n == 16;
                 QVERIFY2(legal || error_of(cut) == ErrorCode::invalid_record,
@@ -104,6 +108,7 @@ private slots:
     void a_decompression_bomb_stops_at_the_limit() {
         constexpr std::size_t limit = std::size_t{1} << 20U;
         const std::vector<base::Byte> zeros(64 * limit);
+
         for (const Codec codec : {Codec::gzip, Codec::snappy, Codec::lz4, Codec::zstd}) {
             const auto bomb = compressed_bytes_of(codec, zeros);
             QCOMPARE(error_of(records::decompress(codec, bomb, limit)), ErrorCode::message_too_large);
@@ -133,6 +138,7 @@ private slots:
     void damaged_data_never_crashes() {
         base::Rng rng(3);
         const auto plain = text(3000);
+
         for (const Codec codec : {Codec::gzip, Codec::snappy, Codec::lz4, Codec::zstd}) {
             const auto whole = compressed_bytes_of(codec, plain);
             for (int i = 0; i < 3000; ++i) {
@@ -140,6 +146,7 @@ private slots:
                 for (std::uint64_t n = rng.below(4) + 1; n > 0; --n) {
                     damaged[rng.below(damaged.size())] = static_cast<base::Byte>(rng.below(256));
                 }
+
                 const auto result = records::decompress(codec, damaged, 1 << 20U);
                 if (result) QCOMPARE_LE(result->size(), 1U << 20U);
             }

@@ -24,12 +24,14 @@ private slots:
         for (const bool committed : {true, false}) {
             const base::Buffer batch = records::build_marker({committed, 9}, 4321, 5, samples::now);
             QVERIFY(records::crc_matches(batch.bytes()));
+
             auto reader = BatchReader::open(batch);
             QVERIFY(reader->header().control());
             QVERIFY(reader->header().transactional());
             QCOMPARE(reader->header().producer_id, 4321);
             QCOMPARE(reader->header().producer_epoch, 5);
             QCOMPARE(reader->header().base_sequence, -1);
+
             const auto marker = records::parse_marker(only_record(*reader));
             QVERIFY(marker);
             QCOMPARE(marker->committed, committed);
@@ -41,16 +43,19 @@ private slots:
         wire::LeaderChangeMessage change;
         change.leader_id = 101;
         for (const std::int32_t id : {101, 102}) change.voters.emplace_back().voter_id = id;
+
         records::BatchOptions options;
         options.base_offset = 50;
         options.partition_leader_epoch = 3;
         const auto batch =
             records::build_control(ControlType::leader_change, change, 0, samples::now, options);
+
         auto reader = BatchReader::open(batch);
         QVERIFY(reader->header().control());
         QVERIFY(!reader->header().transactional());
         QCOMPARE(reader->header().base_offset, 50);
         QCOMPARE(reader->header().partition_leader_epoch, 3);
+
         wire::LeaderChangeMessage parsed;
         QVERIFY(records::parse_control(only_record(*reader), ControlType::leader_change, parsed));
         QCOMPARE(parsed.leader_id, 101);
@@ -78,10 +83,13 @@ private slots:
         RecordView record = only_record(*marker);
         wire::SnapshotFooterRecord footer;
         QVERIFY(!records::parse_control(record, ControlType::snapshot_footer, footer));
+
         record.value = record.value->first(5);
         QVERIFY(!records::parse_marker(record));
+
         record.key = record.key->first(3);
         QVERIFY(!records::parse_control_key(record));
+
         record.key.reset();
         QVERIFY(!records::parse_control_key(record));
     }

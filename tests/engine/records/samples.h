@@ -49,13 +49,16 @@ inline base::Buffer random_batch(base::Rng& rng, records::BatchOptions options, 
         const auto value = random_bytes(rng, rng.below(10) == 0 ? rng.below(3000) : rng.below(100));
         std::vector<records::HeaderView> headers(rng.below(3), {"trace", Bytes(key)});
         if (!headers.empty() && rng.below(3) == 0) headers.front().value.reset();
+
         const auto timestamp = now + static_cast<std::int64_t>(rng.below(10'000)) - 5'000;
         std::optional<Bytes> key_or_null;
         if (rng.below(4) != 0) key_or_null = key;
         std::optional<Bytes> value_or_null;
         if (rng.below(8) != 0) value_or_null = value;
+
         builder.add(timestamp, key_or_null, value_or_null, headers);
     }
+
     return std::move(builder).build();
 }
 

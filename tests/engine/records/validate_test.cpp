@@ -73,10 +73,12 @@ base::Buffer with_gap(Codec codec) {
 base::Buffer of_one_record(const std::vector<base::Byte>& record) {
     std::vector<base::Byte> bytes(records::header_size);
     bytes.insert(bytes.end(), record.begin(), record.end());
+
     records::BatchHeader header;
     header.batch_length = static_cast<std::int32_t>(bytes.size() - records::length_prefix);
     header.base_timestamp = header.max_timestamp = samples::now;
     header.record_count = 1;
+
     records::write_header(bytes, header);
     records::write_crc(bytes);
     return base::Buffer::of(std::move(bytes));
@@ -107,6 +109,7 @@ private slots:
         for (const Codec codec : samples::codecs) {
             const base::Buffer batch = samples::batch(5, samples::with(codec));
             const base::Buffer before = base::Buffer::copy_of(batch.bytes());
+
             const ValidBatch valid = accepted(batch, rules_of());
             QCOMPARE(valid.batch.data(), batch.data());
             QVERIFY(std::ranges::equal(valid.batch.bytes(), before.bytes()));
@@ -124,10 +127,12 @@ private slots:
         QCOMPARE(r.code, ErrorCode::invalid_record);
         QVERIFY(r.reached_log);
         VERIFY_EMPTY(r.record_errors);
+
         r = refused(joined(two, two.bytes()), rules_of());
         QCOMPARE(r.code, ErrorCode::invalid_record);
         QVERIFY(!r.reached_log);
         VERIFY_EMPTY(r.record_errors);
+
         r = refused(with(samples::batch(2), 0, std::int64_t{7}), rules_of());
         QCOMPARE(r.code, ErrorCode::invalid_record);
         QVERIFY(r.reached_log);
@@ -140,6 +145,7 @@ private slots:
         QCOMPARE(r.code, ErrorCode::message_too_large);
         QVERIFY(!r.reached_log);
         VERIFY_EMPTY(r.record_errors);
+
         r = refused(at_times({4102444800000}), rules_of());
         QCOMPARE(r.code, ErrorCode::invalid_timestamp);
         QVERIFY(r.reached_log);
@@ -149,6 +155,7 @@ private slots:
     void log_append_time_ignores_the_producers_time_as_kafka_does() {
         ProduceRules rules = rules_of();
         rules.log_append_time = true;
+
         const ValidBatch valid = accepted(at_times({1000, 1001}), rules);
         QCOMPARE(valid.log_append_time, samples::now);
         QCOMPARE(valid.max_timestamp, samples::now);
@@ -161,19 +168,23 @@ private slots:
     void a_request_without_exactly_one_whole_batch_of_magic_2_is_refused() {
         QCOMPARE(code({}), ErrorCode::invalid_record);
         QCOMPARE(validate_produced(wire::Records{}, rules_of()).index(), std::size_t{1});
+
         const base::Buffer batch = samples::batch(2);
         for (std::size_t n = 0; n < batch.size(); ++n)
             QCOMPARE(code(batch.slice(0, n)), ErrorCode::invalid_record);
+
         for (const base::Byte magic : {base::Byte{0}, base::Byte{1}}) {
             base::Buffer old = samples::batch(2);
             old.writable()[16] = magic;
             QCOMPARE(code(old), ErrorCode::invalid_record);
         }
+
         base::Buffer future = samples::batch(2);
         future.writable()[16] = 3;
         QCOMPARE(code(future), ErrorCode::corrupt_message);
         QCOMPARE(code(joined(batch, base::Buffer::of(std::vector<base::Byte>(30)).bytes())),
                  ErrorCode::corrupt_message);
+
         base::Buffer short_length = samples::batch(2);
         base::store_be(short_length.writable().data() + 8, std::int32_t{20});
         QCOMPARE(code(short_length), ErrorCode::corrupt_message);
@@ -233,6 +244,7 @@ private slots:
         QCOMPARE(code(with(samples::batch(3), 23, std::int32_t{7})), ErrorCode::invalid_record);
         QCOMPARE(code(with(samples::batch(3), 23, std::int32_t{-1})), ErrorCode::invalid_record);
         QCOMPARE(code(with(samples::batch(3), 23, std::int32_t{2147483647})), ErrorCode::invalid_record);
+
         records::BatchOptions producer;
         producer.producer_id = 5;
         producer.producer_epoch = 0;
@@ -261,6 +273,7 @@ private slots:
         // length, attributes, timestamp delta, offset delta, key length -1, value length 1, value, header
         // count
         QCOMPARE(code(of_one_record({0x0e, 0, 0, 0, 1, 2, 'v', 0})), ErrorCode::none);
+
         const std::vector<std::vector<base::Byte>> malformed{
             {},
             {0x00},
@@ -295,6 +308,7 @@ private slots:
             records::BatchBuilder builder(samples::with(codec));
             const std::vector<base::Byte> zeros(8 << 20U);
             builder.add(samples::now, base::as_bytes("k"), zeros);
+
             ProduceRules rules = rules_of();
             rules.compacted = true;
             rules.decompressed_limit = 1 << 20U;
@@ -306,6 +320,7 @@ private slots:
         for (const Codec codec : samples::codecs) {
             ProduceRules rules = rules_of();
             QCOMPARE(code(keyless(codec), rules), ErrorCode::none);
+
             rules.compacted = true;
             const Refusal r = refused(keyless(codec), rules);
             QCOMPARE(r.code, ErrorCode::invalid_record);
@@ -328,15 +343,18 @@ private slots:
         ProduceRules rules = rules_of();
         rules.timestamp_before_max_ms = 100;
         rules.timestamp_after_max_ms = 10;
+
         for (const Codec codec : samples::codecs) {
             const auto options = samples::with(codec);
             QCOMPARE(code(at_times({samples::now - 100, samples::now + 10, -1}, options), rules),
                      ErrorCode::none);
+
             Refusal r = refused(at_times({samples::now, samples::now - 101}, options), rules);
             QCOMPARE(r.code, ErrorCode::invalid_timestamp);
             QCOMPARE(r.record_errors.at(0).index, 1);
             QCOMPARE(code(at_times({samples::now + 11}, options), rules), ErrorCode::invalid_timestamp);
         }
+
         rules.log_append_time = true;
         QCOMPARE(code(at_times({1}), rules), ErrorCode::none);
     }
@@ -353,6 +371,7 @@ private slots:
         ProduceRules rules = rules_of();
         rules.log_append_time = true;
         QCOMPARE(code(at_times({samples::now}, options), rules), ErrorCode::invalid_timestamp);
+
         // On a CreateTime topic, Kafka keeps the batch's timestamp and clears the LogAppendTime flag.
         rules.log_append_time = false;
         const ValidBatch valid = accepted(at_times({samples::now}, options), rules);
@@ -363,6 +382,7 @@ private slots:
     void a_wrong_or_missing_max_timestamp_is_taken_from_the_records() {
         for (const Codec codec : samples::codecs) {
             const base::Buffer batch = at_times({7, 9, 9, 8}, samples::with(codec));
+
             for (const std::int64_t claimed : {-1, 5, 7, 1000}) {
                 const ValidBatch valid =
                     accepted(with(base::Buffer::copy_of(batch.bytes()), 35, claimed), rules_of());
@@ -380,16 +400,19 @@ private slots:
         options.producer_epoch = 3;
         options.base_sequence = 12;
         options.transactional = true;
+
         for (const Codec from : samples::codecs) {
             for (const Codec to : samples::codecs) {
                 options.codec = from;
                 const base::Buffer batch = samples::batch(20, options);
                 ProduceRules rules = rules_of();
                 rules.compression = to;
+
                 const ValidBatch valid = accepted(batch, rules);
                 QCOMPARE(valid.header.codec(), to);
                 QVERIFY(records::crc_matches(valid.batch.bytes()));
                 QCOMPARE(valid.batch.data() == batch.data(), from == to);
+
                 QCOMPARE(valid.header.producer_id, 77);
                 QCOMPARE(valid.header.producer_epoch, 3);
                 QCOMPARE(valid.header.base_sequence, 12);
@@ -404,8 +427,10 @@ private slots:
         ProduceRules rules = rules_of(samples::now + 1000);
         rules.compression = Codec::zstd;
         rules.log_append_time = true;
+
         const ValidBatch valid = accepted(samples::batch(3), rules);
         QVERIFY(records::crc_matches(valid.batch.bytes()));
+
         auto reader = BatchReader::open(valid.batch);
         RecordView record;
         QVERIFY(reader->next(record));
@@ -427,16 +452,19 @@ private slots:
     void two_hundred_thousand_randomly_damaged_batches_are_handled_safely() {
         base::Rng rng(20261121);
         qInfo("seed 20261121");
+
         int good = 0;
         for (int i = 0; i < 200'000; ++i) {
             auto options = samples::with(samples::codecs[i % 10 == 0 ? rng.below(5) : 0]);
             base::Buffer batch = samples::random_batch(rng, options, static_cast<int>(rng.below(4)) + 1);
             damage(rng, batch);
+
             ProduceRules rules = rules_of();
             rules.compacted = rng.chance(1, 4);
             rules.log_append_time = rng.chance(1, 4);
             rules.timestamp_before_max_ms = rng.chance(1, 2) ? 4000 : rules.timestamp_before_max_ms;
             if (rng.chance(1, 20)) rules.compression = samples::codecs[rng.below(5)];
+
             const auto validated = validate_produced(batch, rules);
             if (const auto* valid = std::get_if<ValidBatch>(&validated)) {
                 ++good;
@@ -444,6 +472,7 @@ private slots:
                 QCOMPARE(valid->header.total_size(), valid->batch.size());
             }
         }
+
         QCOMPARE_GT(good, 10'000);
     }
 
@@ -451,10 +480,12 @@ private:
     /// Sometimes overwrites a few bytes or truncates the batch, and usually recomputes the CRC afterwards.
     static void damage(base::Rng& rng, base::Buffer& batch) {
         if (rng.chance(1, 4)) return;
+
         for (std::uint64_t n = rng.below(3); n > 0; --n) {
             batch.writable()[rng.below(batch.size())] = static_cast<base::Byte>(rng.below(256));
         }
         if (rng.chance(1, 8)) batch = batch.slice(0, rng.below(batch.size() + 1));
+
         if (batch.size() > records::header_size && rng.chance(7, 8)) {
             if (rng.chance(1, 2)) batch.writable()[16] = 2;
             records::write_crc(batch.writable());

@@ -31,12 +31,14 @@ QJsonObject to_json(const RecordView& record, const BatchHeader& header) {
         headers.append(QJsonArray{QString::fromUtf8(h.key.data(), static_cast<qsizetype>(h.key.size())),
                                   base64(h.value)});
     }
+
     QJsonObject json{{"offset", static_cast<qint64>(record.offset)},
                      {"timestamp", static_cast<qint64>(record.timestamp)},
                      {"sequence", record.sequence},
                      {"key", base64(record.key)},
                      {"value", base64(record.value)},
                      {"headers", headers}};
+
     if (header.control()) {
         json["controlType"] = QString::fromStdString(std::string(name(*records::parse_control_key(record))));
     }
@@ -71,6 +73,7 @@ records::BatchOptions options_of(const BatchHeader& h) {
     options.producer_id = h.producer_id;
     options.producer_epoch = h.producer_epoch;
     options.base_sequence = h.base_sequence;
+
     if (h.log_append_time()) options.log_append_time = h.max_timestamp;
     if (h.record_count == 0) {
         options.base_timestamp = h.base_timestamp;
@@ -117,10 +120,12 @@ private:
             QVERIFY2(std::ranges::equal(ours.bytes(), kafkas.bytes()), what.c_str());
             return;
         }
+
         auto a = BatchReader::open(ours);
         auto b = BatchReader::open(kafkas);
         QVERIFY2(a && b, what.c_str());
         QVERIFY2(std::ranges::equal(a->payload().bytes(), b->payload().bytes()), what.c_str());
+
         // Compressors may produce different bytes, so the length and the CRC are ignored.
         std::vector<base::Byte> left(ours.data(), ours.data() + records::header_size);
         std::vector<base::Byte> right(kafkas.data(), kafkas.data() + records::header_size);

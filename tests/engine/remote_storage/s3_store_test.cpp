@@ -34,6 +34,7 @@ struct ScriptedS3 {
             if (!script.empty()) return respond(script[std::min(received.size(), script.size()) - 1]);
             stop.request_stop();
         });
+
         http::ServerOptions options;
         options.max_body_bytes = 8 << 20;
         server.emplace(std::move(router), options);
@@ -65,12 +66,14 @@ private slots:
             const auto address = s3::bucket_address(bucket, {{}, endpoint, "eu-west-1", profile});
             return address ? address->endpoint.url + address->path : "invalid";
         };
+
         QCOMPARE(url("logs", "", ""), "https://logs.s3.eu-west-1.amazonaws.com");
         QCOMPARE(url("my.logs", "", ""), "https://s3.eu-west-1.amazonaws.com/my.logs");
         QCOMPARE(url("logs", "http://minio:9000/", ""), "http://minio:9000/logs");
         QCOMPARE(url("logs", "http://minio:9000", "hosted"), "http://logs.minio:9000");
         QCOMPARE(url("evil.example#", "", ""), "invalid");
         QCOMPARE(url("logs", "http://user:secret@minio", ""), "invalid");
+
         qputenv("AWS_ENDPOINT_URL_S3", "http://other");
         QCOMPARE(url("logs", "", ""), "http://other/logs");
         QVERIFY(!s3::open_store({"s3://logs/../other", {}, {}, {}}, "id"));
@@ -99,6 +102,7 @@ private slots:
         const auto read = [](const char* body, const char* range) {
             return get(*ScriptedS3{reply(206, body, {{"content-range", range}})}.store, "a", 2, 3);
         };
+
         QCOMPARE(read("cde", "bytes 2-4/9").value(), "cde");
         QCOMPARE(read("cd", "bytes 2-3/4").value(), "cd");
         QVERIFY(!read("cd", "bytes 2-3/9"));
@@ -106,6 +110,7 @@ private slots:
         QVERIFY(!read("abc", "bytes 0-2/9"));
         QVERIFY(!read("cdef", "bytes 2-5/9"));
         QVERIFY(!read("cde", ""));
+
         QCOMPARE(get(*ScriptedS3{reply(200, "abcdef", stored_.headers)}.store, "a", 2, 3).value(), "cde");
     }
     void a_web_page_is_not_taken_for_success() {

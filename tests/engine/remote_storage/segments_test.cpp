@@ -28,13 +28,16 @@ struct Segment {
             records::BatchBuilder builder(options);
             for (const std::int64_t at : {offset, offset + 1})
                 builder.add(timestamp_of(at), std::nullopt, value);
+
             const base::Buffer batch = std::move(builder).build();
             batch_size = batch.size();
             log.insert(log.end(), batch.data(), batch.data() + batch_size);
         }
+
         metadata.partition.topic = "orders";
         metadata.start_offset = Offset(100);
         metadata.end_offset = Offset(199);
+
         source.path = "local.log";
         source.producer_snapshot = {1, 2, 3};
     }
@@ -59,9 +62,11 @@ struct Segment {
                 return named && std::equal(got.begin(), got.end(), log.begin()) ? read.error().code
                                                                                 : ErrorCode::invalid_record;
             }
+
             got.insert(got.end(), read->data.data(), read->data.data() + read->data.size());
             at = read->next_offset;
         }
+
         return got == log ? ErrorCode::none : ErrorCode::invalid_record;
     }
 
@@ -82,6 +87,7 @@ private slots:
             const ObjectName name{"my.topic-1", 12, id, Offset(34), id, part};
             QCOMPARE(parse_object_key(object_key(name)), name);
         }
+
         const std::string key = object_key(ObjectName{"../x", 0, id, Offset(34), id});
         QCOMPARE(key, ".._x-0-" + id.text() + "/00000000000000000034-" + id.text() + ".log");
         for (std::size_t size = 0; size < key.size(); ++size) QVERIFY(!parse_object_key(key.substr(0, size)));
@@ -93,12 +99,14 @@ private slots:
         Segment s;
         QVERIFY(s.copy());
         QCOMPARE(s.read_all(), ErrorCode::none);
+
         for (std::size_t batch = 0; batch < 50; ++batch) {
             const Offset last(101 + 2 * static_cast<std::int64_t>(batch));
             const auto read = s.reader.read(s.metadata, last, 1, {}).value();
             QCOMPARE(read.position, batch * s.batch_size);
             QCOMPARE(read.data.size(), s.batch_size);
             QCOMPARE(read.next_offset, last + 1);
+
             const auto next = s.reader.read_at(s.metadata, read.position + 1, 1, {}).value();
             QCOMPARE(next.position, read.position + s.batch_size);
             QCOMPARE(next.data.empty(), batch == 49);
@@ -117,17 +125,20 @@ private slots:
         Segment s;
         QVERIFY(s.copy());
         const std::string key = object_key(s.metadata);
+
         for (std::size_t at = 0; at < records::header_size + 10; ++at) {
             Object flipped = s.log;
             flipped[20 * s.batch_size + at] ^= 1U;
             s.replace(key, flipped);
             QCOMPARE(s.read_all(), ErrorCode::corrupt_message);
         }
+
         const Object truncated(s.log.data(), s.log.data() + 49 * s.batch_size);
         for (const Object& object : {Segment('b').log, truncated, Object()}) {
             s.replace(key, object);
             QCOMPARE(s.read_all(), ErrorCode::corrupt_message);
         }
+
         QVERIFY(delete_segment(*s.store, s.metadata, {}));
         VERIFY_EMPTY(s.store->list("", {}).value());
         QCOMPARE(s.read_all(), ErrorCode::resource_not_found);
@@ -141,6 +152,7 @@ private slots:
                 QCOMPARE(s.copy().error().code, ErrorCode::corrupt_message);
             }
         }
+
         Segment s;
         s.log.resize(49 * s.batch_size);
         VERIFY_CONTAINS(s.copy().error().detail, "local.log");
@@ -158,6 +170,7 @@ private slots:
     void an_index_must_match_the_metadata() {
         Segment s;
         QVERIFY(s.copy());
+
         const auto fetch = [&] {
             return fetch_index(*s.store, s.metadata, SegmentPart::producer_snapshot, {});
         };
@@ -166,10 +179,13 @@ private slots:
             s.replace(object_key(s.metadata, SegmentPart::producer_snapshot), object);
             QCOMPARE(fetch().error().code, ErrorCode::corrupt_message);
         }
+
         s.metadata.end_offset += 1;
         QCOMPARE(s.reader.read(s.metadata, Offset(200), 1, {}).error().code, ErrorCode::corrupt_message);
+
         std::fill(s.metadata.custom_metadata->begin() + 1, s.metadata.custom_metadata->end(), 0xff);
         QCOMPARE(fetch().error().code, ErrorCode::corrupt_message);
+
         s.metadata.custom_metadata.reset();
         QCOMPARE(fetch().error().code, ErrorCode::corrupt_message);
     }
@@ -177,9 +193,11 @@ private slots:
     void the_index_cache_is_bounded() {
         Segment s;
         QVERIFY(s.copy());
+
         const auto first = s.metadata;
         s.metadata.id.bytes[0] = 1;
         QVERIFY(s.copy());
+
         SegmentReader small(s.store, 1);
         for (SegmentReader* reader : {&s.reader, &small}) {
             s.store->reads = 0;
@@ -191,14 +209,17 @@ private slots:
 
     void aborts_are_collected_until_the_range_is_stable() {
         Segment s;
+
         storage::TransactionIndex index;
         index.add({base::ProducerId(1), Offset(60), Offset(110), Offset(40)});
         index.add({base::ProducerId(2), Offset(40), Offset(150), Offset(151)});
         s.source.transaction_index = index.encode(Offset(100), Offset(200));
         QVERIFY(s.copy());
+
         std::vector<storage::AbortedTransaction> found;
         QVERIFY(!s.reader.collect_aborted(s.metadata, Offset(0), Offset(50), Offset(150), found, {}).value());
         VERIFY_EMPTY(found);
+
         QVERIFY(s.reader.collect_aborted(s.metadata, Offset(0), Offset(50), Offset(200), found, {}).value());
         QCOMPARE(found, std::vector{index.entries()[1]});
     }
@@ -206,6 +227,7 @@ private slots:
     void searches_by_time_agree_with_a_linear_scan() {
         Segment s;
         QVERIFY(s.copy());
+
         for (std::int64_t from = 100; from < 200; from += 7) {
             for (std::int64_t upto = from + 1; upto <= 200; upto += 11) {
                 const std::int64_t time = 1005 + upto % 19;
@@ -213,6 +235,7 @@ private slots:
                 for (std::int64_t at = from; at < upto; ++at) {
                     if (first < 0 && timestamp_of(at) >= time) first = at;
                 }
+
                 const auto found =
                     s.reader.find_by_timestamp(s.metadata, time, Offset(from), Offset(upto), {});
                 QCOMPARE(found.value().value_or(storage::TimestampOffset()).offset.value, first);

@@ -36,6 +36,7 @@ private slots:
     void init() {
         QFETCH_GLOBAL(QByteArray, stack);
         const std::filesystem::path root = folder_.emplace().path().toStdString();
+
         is_s3_ = stack.endsWith("s3");
         if (is_s3_) {
             store_ = s3::open_store({qgetenv("RIPARIUM_TEST_S3").toStdString(), {}, {}, {}}, root.filename())
@@ -45,6 +46,7 @@ private slots:
         } else {
             store_ = std::make_shared<FolderStore>(root);
         }
+
         if (stack.startsWith("encrypted")) {
             store_ =
                 std::make_shared<FaultStore>(std::make_shared<EncryptingStore>(store_, keys_.data_keys()));
@@ -55,6 +57,7 @@ private slots:
         for (const std::size_t size : std::vector<std::size_t>{large_size(), 0, 1, 4016, 4017, 8080}) {
             const std::string text = counting_text(size);
             put(*store_, "t-0/a.log", text).value();
+
             QCOMPARE(listing(*store_), "t-0/a.log:" + std::to_string(size) + ' ');
             QCOMPARE(get(*store_, "t-0/a.log", 0, size + 1).value(), text);
             for (const std::size_t at :
@@ -85,6 +88,7 @@ private slots:
         put(*store_, "a", "old").value();
         for (const bool cancels : {false, true}) {
             std::stop_source stop;
+
             const auto source = [&](std::span<base::Byte> into, std::uint64_t at) -> base::Result<> {
                 std::memset(into.data(), 'n', into.size());
                 if (at + into.size() < large_size() / 2) return {};
@@ -92,6 +96,7 @@ private slots:
                 if (cancels) return {};
                 return base::Error(ErrorCode::kafka_storage_error, "bad source");
             };
+
             QVERIFY(fails(store_->put("a", {large_size(), source}, stop.get_token()),
                           cancels ? "cancelled" : "bad source"));
             QCOMPARE(get(*store_, "a").value(), "old");
@@ -123,6 +128,7 @@ private slots:
             }
             return true;
         };
+
         std::vector<std::future<bool>> results;
         for (const char* key : {"t/a", "t/b", "t/c"})
             results.push_back(std::async(std::launch::async, work, key));

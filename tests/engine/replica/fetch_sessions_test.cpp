@@ -49,10 +49,12 @@ struct Server {
 
     wire::FetchResponse fetch(const wire::FetchRequest& request, std::int16_t version = by_id) {
         FetchContext context = sessions.begin(request, version, now, unknown);
+
         std::vector<FetchRead> reads;
         std::size_t used = 0;
         for (auto* item : sessions.due(context, unknown)) {
             ++partitions_read;
+
             FetchRead read{.item = item};
             const Data& partition_data = data[item->key.partition];
             read.data.error_code = static_cast<std::int16_t>(partition_data.error);
@@ -60,6 +62,7 @@ struct Server {
             read.data.log_start_offset = partition_data.log_start;
             read.data.diverging_epoch.epoch = partition_data.diverging_epoch;
             read.data.preferred_read_replica = partition_data.read_replica;
+
             if (partition_data.bytes > 0 && used >= max_response_bytes) {
                 read.passed_over = true;
             } else if (partition_data.bytes > 0) {
@@ -69,6 +72,7 @@ struct Server {
             }
             reads.push_back(std::move(read));
         }
+
         return sessions.reply(context, std::move(reads));
     }
 };
@@ -78,14 +82,17 @@ wire::FetchRequest request(std::int32_t session, std::int32_t epoch, std::vector
     wire::FetchRequest result;
     result.session_id = session;
     result.session_epoch = epoch;
+
     if (!partitions.empty()) {
         result.topics.emplace_back().topic_id = topic;
         for (const std::int32_t p : partitions) result.topics[0].partitions.emplace_back().partition = p;
     }
+
     if (!forgotten.empty()) {
         result.forgotten_topics_data.emplace_back().topic_id = topic;
         result.forgotten_topics_data[0].partitions = std::move(forgotten);
     }
+
     return result;
 }
 
@@ -109,6 +116,7 @@ private slots:
         QCOMPARE_GT(full.session_id, 0);
         QCOMPARE(partitions_in(full), (List{1, 2, 3}));
         QCOMPARE(partitions_in(server.fetch(request(full.session_id, 1, {}))), List{});
+
         server.data[2].high_watermark = 5;
         server.sessions.mark(tp(2), PartitionChange::committed);
         QCOMPARE(partitions_in(server.fetch(request(full.session_id, 2, {}))), List{2});
@@ -119,9 +127,11 @@ private slots:
         List all;
         for (std::int32_t p = 0; p < 10'000; ++p) all.push_back(p);
         const auto full = server.fetch(request(0, 0, all));
+
         server.partitions_read = 0;
         for (std::int32_t epoch = 1; epoch <= 10; ++epoch) server.fetch(request(full.session_id, epoch, {}));
         QCOMPARE(server.partitions_read, std::size_t{0});
+
         server.sessions.mark(tp(77), PartitionChange::committed);
         server.fetch(request(full.session_id, 11, {}));
         QCOMPARE(server.partitions_read, std::size_t{1});
@@ -140,6 +150,7 @@ private slots:
         const auto code = [&](const wire::FetchRequest& r, std::int16_t version = by_id) {
             return static_cast<ErrorCode>(server.fetch(r, version).error_code);
         };
+
         QCOMPARE(code(request(id + 1, 1, {})), ErrorCode::fetch_session_id_not_found);
         QCOMPARE(code(request(id, 2, {})), ErrorCode::invalid_fetch_session_epoch);
         QCOMPARE(code(request(id, 1, {}), 12), ErrorCode::fetch_session_topic_id_error);
@@ -164,10 +175,12 @@ private slots:
     void a_partition_error_is_repeated_and_its_recovery_is_reported_once() {
         Server server;
         const std::int32_t id = server.fetch(request(0, 0, {1})).session_id;
+
         server.data[1].error = ErrorCode::not_leader_or_follower;
         server.sessions.mark(tp(1), PartitionChange::changed);
         QCOMPARE(partitions_in(server.fetch(request(id, 1, {}))), List{1});
         QCOMPARE(partitions_in(server.fetch(request(id, 2, {}))), List{1});
+
         server.data[1].error = ErrorCode::none;
         QCOMPARE(partitions_in(server.fetch(request(id, 3, {}))), List{1});
         QCOMPARE(partitions_in(server.fetch(request(id, 4, {}))), List{});
@@ -177,6 +190,7 @@ private slots:
         for (const std::int32_t p : {1, 2, 3}) server.data[p].bytes = 10;
         server.max_response_bytes = 10;
         const auto full = server.fetch(request(0, 0, {1, 2, 3}));
+
         const auto served = [&](const wire::FetchResponse& response) {
             List list;
             for (const auto& topic_response : response.responses) {
@@ -185,6 +199,7 @@ private slots:
             }
             return list;
         };
+
         QCOMPARE(served(full), List{1});
         QCOMPARE(served(server.fetch(request(full.session_id, 1, {}))), List{2});
         QCOMPARE(served(server.fetch(request(full.session_id, 2, {}))), List{3});
@@ -204,6 +219,7 @@ private slots:
         Server server(FetchSessions::Options{.max_sessions = 1, .keep = std::chrono::minutes(2)});
         const std::int32_t first = server.fetch(request(0, 0, {1})).session_id;
         QCOMPARE(server.fetch(request(0, 0, {1, 2})).session_id, 0);
+
         server.now += std::chrono::minutes(3);
         const std::int32_t second = server.fetch(request(0, 0, {1, 2})).session_id;
         QCOMPARE_GT(second, 0);
@@ -224,6 +240,7 @@ private slots:
         Server server(FetchSessions::Options{.max_sessions = 1, .keep = std::chrono::minutes(2)});
         const std::int32_t id = server.fetch(request(0, 0, {1})).session_id;
         FetchContext waiting = server.sessions.begin(request(id, 1, {}), by_id, server.now, unknown);
+
         server.now += std::chrono::minutes(3);
         server.fetch(request(0, 0, {2}));
         VERIFY_EMPTY(server.sessions.due(waiting, unknown));
@@ -235,22 +252,27 @@ private slots:
         Server server;
         base::TopicId now_known{};
         const auto resolve = [&](const std::string&) { return now_known; };
+
         wire::FetchRequest by_name;
         by_name.session_epoch = 0;
         by_name.topics.emplace_back().topic = "orders";
         by_name.topics[0].partitions.emplace_back().partition = 1;
+
         FetchContext context = server.sessions.begin(by_name, 12, session_start, resolve);
         auto due = server.sessions.due(context, resolve);
         FetchRead read{.item = due.at(0)};
         read.data.error_code = static_cast<std::int16_t>(ErrorCode::unknown_topic_or_partition);
         server.sessions.reply(context, {read});
+
         now_known = topic;
         by_name.session_id = context.session;
         by_name.session_epoch = 1;
         by_name.topics.clear();
+
         context = server.sessions.begin(by_name, 12, session_start, resolve);
         due = server.sessions.due(context, resolve);
         QCOMPARE(due.at(0)->key, tp(1));
+
         server.sessions.reply(context, {FetchRead{.item = due.at(0)}});
         QCOMPARE(server.sessions.mark(tp(1), PartitionChange::committed), List{context.session});
     }
@@ -258,17 +280,21 @@ private slots:
         Server server;
         FetchPlan plan;
         for (std::int32_t p = 0; p < 100; ++p) plan.set(tp(p), {}, 1000);
+
         auto sent_state = plan.next();
         QCOMPARE(sent_state.topics.at(0).partitions.size(), std::size_t{100});
         QVERIFY(plan.handle_response(server.fetch(sent_state)));
+
         plan.set(tp(7), FetchState{.offset = Offset(5)}, 1000);
         plan.set(tp(8), FetchState{}, 1000); // Unchanged.
         plan.remove(tp(9));
+
         sent_state = plan.next();
         QCOMPARE(sent_state.topics.size(), std::size_t{1});
         QCOMPARE(sent_state.topics[0].partitions.size(), std::size_t{1});
         QCOMPARE(sent_state.topics[0].partitions[0].fetch_offset, 5);
         QCOMPARE(sent_state.forgotten_topics_data.at(0).partitions, List{9});
+
         QVERIFY(plan.handle_response(server.fetch(sent_state)));
         QCOMPARE(server.sessions.partitions(), std::size_t{99});
         QCOMPARE(plan.sent_state(tp(7))->offset.value, 5);
@@ -280,18 +306,22 @@ private slots:
         FetchPlan plan;
         plan.set(tp(1), {}, 1000);
         QVERIFY(plan.handle_response(server.fetch(plan.next())));
+
         plan.set(tp(1), FetchState{.offset = Offset(5)}, 1000);
         const auto first = plan.next();
         QVERIFY(!plan.has_changes());
+
         plan.set(tp(2), FetchState{.offset = Offset(9)}, 1000);
         plan.set(tp(1), FetchState{.offset = Offset(6)}, 1000);
         QVERIFY(plan.has_changes());
         const auto second = plan.next();
         QCOMPARE(second.session_epoch, first.session_epoch + 1);
+
         QVERIFY(plan.handle_response(server.fetch(first)));
         // The first response must not be matched with the state of the second request.
         QCOMPARE(plan.sent_state(tp(1)), nullptr);
         QCOMPARE(plan.sent_state(tp(2)), nullptr);
+
         QVERIFY(plan.handle_response(server.fetch(second)));
         QCOMPARE(plan.sent_state(tp(1))->offset.value, 6);
         QCOMPARE(plan.sent_state(tp(2))->offset.value, 9);
@@ -303,13 +333,16 @@ private slots:
         plan.set(tp(1), {}, 1000);
         plan.set(tp(2), {}, 1000);
         QVERIFY(plan.handle_response(server.fetch(plan.next())));
+
         const std::int32_t lost = plan.session_id();
         server.fetch(request(lost, -1, {})); // The server closes the session.
         QVERIFY(!plan.handle_response(server.fetch(plan.next())));
+
         const auto again = plan.next();
         QCOMPARE(again.session_epoch, 0);
         QCOMPARE(again.topics.at(0).partitions.size(), std::size_t{2});
         QVERIFY(plan.handle_response(server.fetch(again)));
+
         plan.next();
         plan.failed(); // The connection broke. The next fetch closes the old session.
         const auto after = plan.next();
@@ -323,8 +356,10 @@ private slots:
         FetchPlan plan;
         plan.set(tp(1), {}, 1000);
         QVERIFY(plan.handle_response(server.fetch(plan.next())));
+
         plan.remove(tp(1));
         plan.set(tp(1), {}, 1000);
+
         const auto sent_state = plan.next();
         VERIFY_EMPTY(sent_state.forgotten_topics_data);
         QCOMPARE(sent_state.topics.at(0).partitions.size(), std::size_t{1});
@@ -335,6 +370,7 @@ private slots:
         FetchPlan plan;
         plan.set(tp(1), {}, 1000);
         QVERIFY(plan.handle_response(server.fetch(plan.next())));
+
         plan.set(tp(2), {}, 1000);
         plan.remove(tp(2));
         const auto sent_state = plan.next();
@@ -345,6 +381,7 @@ private slots:
         Server server(FetchSessions::Options{.max_sessions = 0});
         FetchPlan plan;
         plan.set(tp(1), {}, 1000);
+
         for (int i = 0; i < 3; ++i) {
             const auto sent_state = plan.next();
             QCOMPARE(sent_state.session_epoch, 0);
@@ -358,11 +395,13 @@ private slots:
         server.data[0] = {.high_watermark = -1, .log_start = -1};
         const auto full = server.fetch(request(0, 0, all));
         QCOMPARE(partitions_in(full), all);
+
         server.data[1].log_start = 1;
         server.data[2].diverging_epoch = 0;
         server.data[3].read_replica = 0;
         server.data[4].error = ErrorCode::not_leader_or_follower;
         server.data[5].bytes = 1;
+
         QCOMPARE(partitions_in(server.fetch(request(full.session_id, 1, all))), (List{1, 2, 3, 4, 5}));
         QCOMPARE(partitions_in(server.fetch(request(full.session_id, 2, {2}, {99}))), (List{2, 3, 4, 5}));
     }
@@ -371,18 +410,22 @@ private slots:
             for (std::size_t victim = 0; victim < 3; ++victim) {
                 Server server({.max_sessions = 3});
                 QCOMPARE(server.fetch(request(0, 0, {})).session_id, 0);
+
                 List ids;
                 for (std::size_t i = 0; i < 3; ++i) {
                     ids.push_back(
                         server.fetch(request(0, 0, i == victim ? List{1, 2} : List{1, 2, 3})).session_id);
                 }
+
                 server.now += FetchSessions::Options().keep;
                 QCOMPARE(server.fetch(request(0, 0, {1, 2})).session_id, 0);
                 for (const std::int32_t id : ids)
                     if (!stale || id != ids[victim]) server.fetch(request(id, 1, {}));
+
                 server.now += base::Duration(1);
                 QCOMPARE(server.fetch(request(0, 0, {7})).session_id != 0, stale);
                 QCOMPARE(server.fetch(request(0, 0, {7, 8})).session_id != 0, !stale);
+
                 ids.erase(ids.begin() + static_cast<int>(victim));
                 QCOMPARE(server.sessions.mark(tp(1), PartitionChange::changed), ids);
             }
@@ -404,11 +447,14 @@ private slots:
         const std::vector<TopicPartitionId> keys{tp(0), {base::Uuid::random(server.rng), 0}};
         for (const auto& key : keys) plan.set(key, {}, 1);
         QVERIFY(!plan.sent_state(tp(0)));
+
         auto fetch = plan.next();
         const auto response = server.fetch(fetch, 13);
         QCOMPARE(std::ssize(response.responses), 2);
+
         for (auto& one : fetch.topics) one.topic = one.topic_id.text();
         QCOMPARE(std::ssize(server.fetch(fetch, 12).responses), 2);
+
         plan.handle_response(response);
         for (const auto& key : keys) plan.remove(key);
         QCOMPARE(std::ssize(plan.next().forgotten_topics_data), 2);
@@ -416,10 +462,12 @@ private slots:
     void each_fetch_has_the_next_epoch_and_lists_a_partition_once() {
         Server server;
         FetchPlan plan;
+
         for (int epoch = 0; epoch < 3; ++epoch) {
             plan.set(tp(0), {Offset(epoch)}, 1);
             plan.remove(tp(0));
             plan.set(tp(0), {}, 1);
+
             const auto fetch = plan.next();
             QCOMPARE(fetch.session_epoch, epoch);
             QCOMPARE(std::ssize(fetch.topics.at(0).partitions), 1);
@@ -438,6 +486,7 @@ private slots:
         FetchPlan plan;
         plan.set(tp(0), {}, 1);
         plan.handle_response(server.fetch(plan.next()));
+
         plan.remove(tp(0));
         plan.set(tp(0), {}, 1);
         plan.remove(tp(0));

@@ -105,6 +105,7 @@ private slots:
         const ListLog log = log_of({1});
         Follower follower(BrokerId(2), LeaderEpoch(5));
         QCOMPARE_LE(follower.fetch_at(), follower_start);
+
         base::Duration last{};
         for (int i = 0; i < 10; ++i) {
             step(log, {.code = ErrorCode::not_leader_or_follower}, follower);
@@ -113,6 +114,7 @@ private slots:
             last = pause;
         }
         QCOMPARE(last, base::Duration(std::chrono::seconds(1)));
+
         follower.succeeded();
         QCOMPARE_LE(follower.fetch_at(), follower_start);
     }
@@ -130,9 +132,11 @@ private slots:
                 .id = BrokerId(id), .leader = id == 1, .in_sync = in_sync, .log_end = Offset(log_end)};
         };
         const std::vector rows{row(1, 10), row(2, 8), row(3, 9), row(4, 10, false)};
+
         const auto choose = [&](std::string_view rack, std::int64_t from) {
             return replica::preferred_read_replica(rack, Offset(from), racks, rows);
         };
+
         QCOMPARE(choose("b", 5), std::optional(BrokerId(3)));
         QCOMPARE(choose("b", 10), std::nullopt); // No replica in that rack has the offset yet.
         QCOMPARE(choose("a", 5), std::optional(BrokerId(1)));
@@ -145,6 +149,7 @@ private slots:
             int log_start, high_watermark;
             Do what;
         };
+
         for (const Case& one :
              {Case{3, 3, Do::nothing}, {-1, 2, Do::nothing}, {0, -1, Do::nothing}, {0, 0, Do::start_over}}) {
             Follower follower(BrokerId(2), LeaderEpoch(5));
@@ -164,12 +169,14 @@ private slots:
                                                   {BrokerId(4), false, true},
                                                   {BrokerId(1), true, true, Offset(9)}};
         std::vector<replica::ReplicaRack> racks{{BrokerId(2), "a"}, {BrokerId(3), "a"}, {BrokerId(4), "a"}};
+
         for (int offset = 0; offset <= 10; ++offset) {
             QCOMPARE(replica::preferred_read_replica("a", Offset(offset), racks, rows)
                          .value_or(base::no_broker)
                          .value,
                      offset >= 4 && offset <= 9 ? 2 : -1);
         }
+
         racks.push_back({BrokerId(1), "a"});
         QCOMPARE(replica::preferred_read_replica("a", Offset(5), racks, rows), BrokerId(1));
         QVERIFY(!replica::preferred_read_replica("", Offset(5), {{BrokerId(2), ""}}, rows));

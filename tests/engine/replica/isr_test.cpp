@@ -46,19 +46,23 @@ private slots:
     void a_replica_joins_only_with_every_record_that_may_be_committed() {
         IsrFixture one({1, 2});
         QVERIFY(!one.fetch(3, 9));
+
         one.leader.written(Offset(12), one.now);
         one.leader.update(partition_state({1, 2}, 4), one.now);
         QVERIFY(!one.fetch(3, 11)); // The new epoch starts at 12.
+
         one.leader.written(Offset(14), one.now);
         one.fetch(2, 13);
         QVERIFY(!one.fetch(3, 12));
         QVERIFY(!one.fetch(3, 13, 6));
+
         one.leader.update(partition_state({1, 2}, 4, 6), one.now);
         QVERIFY(one.fetch(3, 13, -1));
     }
     void stale_metadata_and_responses_do_not_change_the_isr() {
         IsrFixture one({1, 2});
         const auto id = one.fetch(3, 10).value().id;
+
         for (const auto& stale : {partition_state({1}, 2, 9), partition_state({1}, 3, 4)}) {
             one.leader.update(stale, one.now);
             one.leader.proposal_accepted(id, stale, one.now);
@@ -66,8 +70,10 @@ private slots:
         one.leader.update(partition_state({1}), one.now);
         one.leader.proposal_accepted(id + 1, partition_state({1}, 3, 6), one.now);
         one.leader.proposal_failed(id + 1, ErrorCode::ineligible_replica, one.now);
+
         QCOMPARE(one.leader.assignment(), partition_state({1, 2}));
         QVERIFY(one.leader.still_wanted(id));
+
         one.leader.proposal_accepted(id, partition_state({1, 2}), one.now);
         QVERIFY(!one.leader.still_wanted(id));
     }
@@ -78,12 +84,16 @@ private slots:
             one.fetch(2, offset);
             return one.leader.high_watermark().value;
         };
+
         QVERIFY(one.fetch(2, 10));
         QCOMPARE(commit(11), 11);
+
         one.fetch(3, 11, 6); // A previous incarnation does not count.
         QCOMPARE(commit(12), 12);
+
         QVERIFY(!one.fetch(3, 12)); // Only one proposal is in flight.
         QCOMPARE(commit(13), 12);
+
         one.now += 31s;
         QCOMPARE(commit(14), 14);
     }
@@ -92,12 +102,15 @@ private slots:
         const Instant limit = one.now + 30s;
         one.fetch(2, 10);
         one.leader.update(partition_state({1, 2, 3}, 3, 6), one.now + 10s);
+
         QCOMPARE(one.leader.next_isr_check(), limit + base::Duration(1));
         QVERIFY(!one.leader.check_isr(limit).propose);
+
         const auto shrink = one.leader.check_isr(limit + 1ms).propose.value();
         QCOMPARE(shrink.moved, std::vector{BrokerId(3)});
         QVERIFY(!one.leader.check_isr(limit + 1s).propose);
         QCOMPARE(one.leader.next_isr_check(), Instant::max());
+
         one.leader.proposal_accepted(shrink.id, partition_state({1, 2}, 3, 7), limit + 1s);
         QCOMPARE(one.leader.next_isr_check(), Instant::max());
     }
@@ -105,15 +118,19 @@ private slots:
         IsrFixture one({1, 2});
         QCOMPARE(one.row(1).lag, 0);
         QVERIFY(!one.row(3).lag);
+
         for (const int offset : {7, 8}) one.fetch(3, offset);
         QCOMPARE(one.row(3).lag, 2);
         QVERIFY(!one.row(3).out_of_sync_for);
+
         one.leader.written(Offset(12), one.now += 1s);
         one.fetch(3, 10);
         QCOMPARE(one.row(3).out_of_sync_for, 1s);
+
         one.fetch(2, 12);
         one.leader.written(Offset(12), one.now += 5s);
         QCOMPARE(one.row(2).out_of_sync_for, 0s);
+
         one.fetch(2, 11); // It has lost an unsynced record.
         QCOMPARE(one.row(2).out_of_sync_for, 5s);
     }

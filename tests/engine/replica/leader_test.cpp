@@ -75,6 +75,7 @@ private slots:
         leader.set_min_insync_replicas(2, start);
         leader.wait(7, Offset(5), start);
         QCOMPARE(leader.next_deadline(), start);
+
         const auto answered = leader.expire(later).completed;
         QCOMPARE(answered.size(), std::size_t{1});
         QCOMPARE(answered[0].code, ErrorCode::request_timed_out);

@@ -20,12 +20,14 @@ base::Buffer source_batch(const Offsets& offsets, records::BatchOptions options 
     records::BatchBuilder builder(options);
     base::Rng rng(1);
     const records::HeaderView header{"name", std::nullopt};
+
     for (const std::int64_t offset : offsets) {
         std::vector<base::Byte> value(value_size);
         for (base::Byte& byte : value) byte = static_cast<base::Byte>(rng.below(256));
         builder.add_at(static_cast<std::int32_t>(offset - offsets.front()), offset,
                        base::as_bytes(std::to_string(offset)), base::Bytes(value), {&header, 1});
     }
+
     return std::move(builder).build();
 }
 
@@ -92,6 +94,7 @@ TopicConfigs described(const Configs& overrides, const Configs& defaults = {}) {
             config.source = values == &overrides ? 1 : 5;
         }
     }
+
     return configs;
 }
 
@@ -106,8 +109,10 @@ private slots:
         options.level = 9;
         const base::Buffer original = source_batch({40, 41}, options, 50'000);
         Checkpoint checkpoint = checkpoint_at({{40, (std::int64_t{1} << 31) + 7, -1}});
+
         const auto output = *convert(fetched({original}), checkpoint);
         QCOMPARE(output.size(), std::size_t{1});
+
         const base::Bytes bytes = output[0].bytes.bytes();
         QVERIFY(std::ranges::equal(bytes.subspan(records::header_size),
                                    original.bytes().subspan(records::header_size)));
@@ -126,11 +131,13 @@ private slots:
         aborted.producer_id = 8;
         aborted.first_offset = 5;
         Checkpoint checkpoint = checkpoint_at({{1, 0, -1}});
+
         const auto output = *convert(data, checkpoint);
         QCOMPARE(output.size(), std::size_t{1});
         QCOMPARE(timestamps_of(output), (Offsets{1, 4, 7, 10}));
         QCOMPARE(records::parse_header(output[0].bytes.bytes())->last_offset_delta, 3);
         QCOMPARE(checkpoint.syncs.translate(5), 2);
+
         const Position& end = checkpoint.positions.back();
         QCOMPARE_NE(end.batch_crc, 0);
         QCOMPARE(end, (Position{11, 4, -1, end.batch_crc}));
@@ -154,6 +161,7 @@ private slots:
     void damaged_batches_are_rejected_or_give_valid_checkpoints() {
         base::Rng rng(11);
         int rejected = 0;
+
         for (int round = 0; round < 5000; ++round) {
             records::BatchOptions options;
             options.codec = static_cast<records::Codec>(round % 5);
@@ -161,16 +169,19 @@ private slots:
             for (int i = 0; i < 2; ++i)
                 batch.writable()[rng.below(batch.size())] = static_cast<base::Byte>(rng.below(256));
             records::write_crc(batch.writable());
+
             Checkpoint checkpoint = checkpoint_at({Position()});
             if (convert(fetched({source_batch({0}), batch, source_batch({6})}), checkpoint))
                 QVERIFY(decode_checkpoint(encode(checkpoint)));
             else
                 ++rejected;
         }
+
         QCOMPARE_GT(rejected, 1000);
     }
     void the_checksum_covers_every_part_of_a_record() {
         const auto text = [](const char* it) { return std::optional(base::as_bytes(it)); };
+
         std::vector<records::RecordView> variants(8);
         variants[1].timestamp = 1;
         variants[2].key = text("");
@@ -179,6 +190,7 @@ private slots:
         variants[5].headers = {{"a", std::nullopt}};
         variants[6].headers = {{"a", text("")}};
         variants[7].headers = {{"b", text("")}};
+
         std::set<std::uint32_t> checksums;
         for (const records::RecordView& record : variants) checksums.insert(record_checksum(record));
         QCOMPARE(checksums.size(), variants.size());
@@ -187,11 +199,13 @@ private slots:
         Checkpoint checkpoint = checkpoint_at({{3, 2, 1}, {9, 4, 2}});
         checkpoint.target_id.bytes[3] = 9;
         checkpoint.syncs.record_copied({1, 0, 2});
+
         const auto bytes = encode(checkpoint);
         const Checkpoint decoded = *decode_checkpoint(bytes);
         QCOMPARE(decoded.positions, checkpoint.positions);
         QCOMPARE(decoded.syncs.runs(), checkpoint.syncs.runs());
         QCOMPARE(decoded.target_id, checkpoint.target_id);
+
         for (std::size_t size = 0; size < bytes.size(); ++size)
             QVERIFY(!decode_checkpoint(base::Bytes(bytes).first(size)));
     }
@@ -199,9 +213,11 @@ private slots:
         Checkpoint earlier = checkpoint_at({{0, 0, -1}, {15, 10, 3}, {30, 20, 3}});
         earlier.syncs.record_copied({5, 0, 10});
         earlier.syncs.record_copied({20, 10, 10});
+
         ResumeSearch search(checkpoint_at({{0, 10, -1}}, 5), 0);
         search.observe(earlier);
         search.observe(checkpoint_at({{0, 0, -1}, {17, 12, 3}}, 2)); // Its batch lost the race.
+
         QCOMPARE(search.outcome(), Outcome::resumed);
         QCOMPARE(search.result().positions, (std::vector<Position>{{15, 10, 3}}));
         QCOMPARE(search.result().syncs.runs().size(), std::size_t{1});
@@ -217,10 +233,13 @@ private slots:
         search.observe(checkpoint_at({{0, 0, -1}, {15, 10, 3, 111}}));
         search.observe(checkpoint_at({{0, 0, -1}, {40, 10, 3, 222}}, 2));
         QVERIFY(search.is_ambiguous());
+
         QVERIFY(search.resolve(111));
         QCOMPARE(search.result().acknowledged().source, 15);
+
         QVERIFY(search.resolve(222));
         QCOMPARE(search.result().acknowledged().source, 40);
+
         QVERIFY(!search.resolve(333));
         QCOMPARE(search.result().acknowledged().source, 15);
     }
@@ -229,11 +248,13 @@ private slots:
         Checkpoint other_source = saved, recreated = saved, deleted_target = saved;
         other_source.source_cluster = "west";
         recreated.source_id.bytes[0] = deleted_target.target_id.bytes[0] = 1;
+
         QCOMPARE(outcome_at(0, 0, {}), Outcome::fresh);
         QCOMPARE(outcome_at(7, 7, {}), Outcome::fresh);
         QCOMPARE(outcome_at(0, 7, {}), Outcome::foreign_records);
         QCOMPARE(outcome_at(0, 11, {saved}), Outcome::foreign_records);
         QCOMPARE(outcome_at(11, 11, {saved}), Outcome::foreign_records);
+
         QCOMPARE(outcome_at(0, 10, {other_source}), Outcome::other_source);
         QCOMPARE(outcome_at(0, 10, {saved, other_source}), Outcome::other_source);
         QCOMPARE(outcome_at(0, 10, {other_source, saved}), Outcome::resumed);
@@ -264,6 +285,7 @@ private slots:
                                            {"max.message.bytes", "8"},
                                            {"cleanup.policy", "delete"},
                                            {"min.insync.replicas", "2"}});
+
         QCOMPARE(required_configs(source, target, 1), (Configs{{"retention.ms", "-1"},
                                                                {"max.message.bytes", "9"},
                                                                {"cleanup.policy", "compact"},

@@ -40,8 +40,10 @@ public:
         record.key = base::as_bytes(key_bytes);
         record.value = base::as_bytes(value_bytes);
         record.headers = std::move(header_views);
+
         const MaskedRecord masked = masker.mask(record).value();
         if (!masked.refusal.empty()) return false;
+
         key = base::as_text(*masked.record.key);
         value = base::as_text(*masked.record.value);
         headers.clear();
@@ -87,6 +89,7 @@ private Q_SLOTS:
                                  "'}}, 'address': [null, {'city': '" + secret + "'}], 'user.email': '" +
                                  secret + "', 'outbox': '{\\'email\\':\\'" + secret + "\\'}'}");
         };
+
         QVERIFY(f.mask(record("ann")));
         QCOMPARE(f.value, record(Pseudonyms("secret").of_text("ann")));
         QCOMPARE(f.masker.unmatched(), std::set<std::string>{"typo"});
@@ -101,6 +104,7 @@ private Q_SLOTS:
         QCOMPARE_NE(text, "7");
         QCOMPARE(f.value, "{\"id\":" + text + '}');
         QCOMPARE(f.headers, (std::vector<std::string>{text, "t"}));
+
         QVERIFY(f.mask("{}", "\0\0\0\0\0\0\0\7"s));
         QCOMPARE(std::to_string(base::load_be<std::int64_t>(base::as_bytes(f.key).data())), text);
     }
@@ -113,6 +117,7 @@ private Q_SLOTS:
             QVERIFY(seen.insert(masked).second);
             QVERIFY(std::in_range<std::int32_t>(masked));
         }
+
         QCOMPARE_GT(pseudonyms.of_integer(INT64_MAX), INT32_MAX);
         QCOMPARE_LT(pseudonyms.of_integer(INT64_MIN), INT32_MIN);
         QCOMPARE_NE(Pseudonyms("other").of_integer(1), pseudonyms.of_integer(1));
@@ -131,6 +136,7 @@ private Q_SLOTS:
             "{'name':'pay','type':{'type':'bytes','logicalType':'decimal','precision':6,'scale':2}},"
             "{'name':'pin','type':{'type':'fixed','name':'F','size':4}},"
             "{'name':'blood','type':{'type':'enum','name':'E','symbols':['A','B']}}]}]}]}");
+
         for (const std::string blood : {"A", "B"}) {
             QVERIFY(
                 f.mask(f.frame("{'kept':'lamp','person':{'names':['Ann'],'born':'1984-05-06','pay':1234.56,"
@@ -151,9 +157,11 @@ private Q_SLOTS:
             "'age':{'type':'integer','minimum':0,'maximum':120},'tier':{'enum':['gold','silver']}}}");
         QVERIFY(f.mask(f.frame("{'zip':'AB-12345','age':119,'tier':'gold'}")));
         QVERIFY(!has_text(f.decoded(), "12345"));
+
         const std::string first = f.decoded();
         QVERIFY(f.mask(f.frame("{'zip':'AB-12345','age':119,'tier':'silver'}")));
         QCOMPARE(f.decoded(), first);
+
         // In a key, that would let compaction merge the two records.
         QVERIFY(!f.mask("{}", f.frame("{'zip':'AB-12345','age':119,'tier':'gold'}")));
     }
@@ -163,10 +171,12 @@ private Q_SLOTS:
                       "syntax = 'proto3'; message M { map<int32, P> people = 1; "
                       "message P { string full_name = 1; bytes photo = 2; int32 n = 3; } }");
         const std::string record = f.frame("{'people':{'5':{'full_name':'Ann','photo':'Qm9i','n':3}}}");
+
         QVERIFY(f.mask(record));
         QVERIFY(!has_text(f.value, "Ann"));
         QVERIFY(!has_text(f.value, "Bob"));
         QVERIFY(has_text(f.decoded(), "'n':3"));
+
         QVERIFY(!f.mask(record + "\x4a\x03"
                                  "Ann"));
     }
@@ -177,9 +187,11 @@ private Q_SLOTS:
             const std::string json = double_quoted("{'name':'" + name + "'}");
             return f.frame("{'data':'" + base::to_base64(base::as_bytes(json)) + "'}");
         };
+
         const std::string pseudonym = Pseudonyms("secret").of_text("Ann");
         QVERIFY(f.mask(in_bytes("Ann")));
         QCOMPARE(f.value, in_bytes(pseudonym));
+
         QVERIFY(f.mask(double_quoted("{'outbox':'\\'{\\\\\\'name\\\\\\':\\\\\\'Ann\\\\\\'}\\''}")));
         QVERIFY(has_text(f.value, pseudonym));
         QVERIFY(!has_text(f.value, "Ann"));
@@ -201,6 +213,7 @@ private Q_SLOTS:
                       "{'type':'record','name':'R','fields':[{'name':'n','type':'string'}]}");
         const std::string record = f.frame("{'n':'lamp'}");
         QVERIFY(f.mask(record));
+
         for (const std::string& value :
              {"name=Ann"s, R"({"name":"Ann")"s, record + "Ann", record.substr(0, 7), "\0\0\0\0\2\6Ann"s,
               "\xff\xfe"
@@ -208,10 +221,12 @@ private Q_SLOTS:
             QVERIFY(!f.mask(value));
         QVERIFY(!f.mask("{}", "\6Ann\2"));
         QVERIFY(!f.mask("{}", "", {{"h", base::as_bytes(std::string_view("{\"name\":"))}}));
+
         QVERIFY(!f.mask(double_quoted("{'outbox':'{\\'Name\\':\\'Ann\\',\\'score\\':NaN}'}")));
         QVERIFY(f.mask(R"({"line":"[INFO] started"})"));
         QVERIFY(!f.mask("{}", "\0\0\0\0\2\0244155550123"s));
         QVERIFY(f.mask(R"({"name":"Ann"})", "order-1"));
+
         QVERIFY(MaskFixture({"@value"}).mask("name=Ann"));
     }
 
@@ -228,6 +243,7 @@ private Q_SLOTS:
                           renamed = double_quoted("{'id':'ann@shop.vn'}"),
                           envelope =
                               double_quoted("{'schema':{'type':'string','optional':false},'payload':'Ann'}");
+
         for (const std::string& key : {renamed, envelope, "Struct{email=ann@shop.vn}"s}) {
             records::RecordView record;
             record.key = base::as_bytes(key);
@@ -235,6 +251,7 @@ private Q_SLOTS:
             QVERIFY(!MaskFixture({"name", "email"}).masker.mask(record));
             QVERIFY(MaskFixture({"name", "email", "@key"}).mask(value, key));
         }
+
         QVERIFY(!MaskFixture({"email"}).mask(value, "", {{"user", base::as_bytes(renamed)}}));
         QVERIFY(MaskFixture({"name"}).mask(double_quoted("{'name':'Bob','email':'ann@shop.vn'}"), renamed,
                                            {{"user", base::as_bytes(renamed)}}));
@@ -298,6 +315,7 @@ private Q_SLOTS:
               "{'m':'a@b.vn','x':{'data':[-1,97,64,98,46,118,110]}}",
               "{'m':[97,64,98,46,118,110],'x':'a@b.vn'}"})
             QVERIFY2(!f.mask(double_quoted(leak)), leak);
+
         QVERIFY(f.mask(
             double_quoted("{'m':['Ann <ann@shop.vn>',12345.5,'@@'],'x':['bob@shop.vn',12345,[1,2,3]]}")));
     }
@@ -406,6 +424,7 @@ private Q_SLOTS:
             {"['int','long','string']", "{'long':5}"},
             {"{'type':'map','values':{'type':'enum','name':'E','symbols':['A','B']}}",
              "{'first':'B','a@b.vn':'A'}"}};
+
         for (const auto& [type, value] : avro_fields) {
             MaskFixture f(
                 {}, SchemaType::avro,
@@ -422,6 +441,7 @@ private Q_SLOTS:
             {"bytes", "'AP8='"},
             {"google.protobuf.Timestamp", "'2026-05-06T07:08:09Z'"},
             {"map<string, google.protobuf.Timestamp>", "{'paid':'2026-05-06T07:08:09Z'}"}};
+
         for (const auto& [type, value] : protobuf_fields) {
             MaskFixture f(
                 {}, SchemaType::protobuf,

@@ -36,6 +36,7 @@ private slots:
         replication::OffsetSyncs syncs;
         std::map<std::int64_t, std::int64_t> exact;
         std::int64_t source = 0, target = 0;
+
         for (int page = 0; page < 500; ++page) {
             const std::int64_t first = target += std::int64_t(rng.below(3));
             std::vector<std::int64_t> offsets;
@@ -43,6 +44,7 @@ private slots:
                 exact[offsets.emplace_back(source += 1 + std::int64_t(rng.below(2)))] = target++;
             syncs.record_copied(offsets, first);
         }
+
         QCOMPARE_LE(syncs.runs().size(), 64);
         for (std::int64_t offset = 0; offset <= source; ++offset)
             QCOMPARE_LE(syncs.translate(offset), exact.lower_bound(offset)->second);
@@ -53,10 +55,12 @@ private slots:
         replication::OffsetSyncs syncs;
         std::map<std::int64_t, std::int64_t> exact;
         std::int64_t source = 0;
+
         for (std::int64_t target = 0; target < 2000; ++target) {
             exact[source += 1 + std::int64_t(rng.below(3))] = target;
             syncs.record_copied({source, target, 1});
         }
+
         for (std::int64_t offset = 0; offset <= source; ++offset) {
             const auto below = *syncs.floor(offset), above = *syncs.ceiling({offset, 0});
             QCOMPARE_LE(below.source, offset);
@@ -64,6 +68,7 @@ private slots:
             QCOMPARE(below.target, exact.lower_bound(below.source)->second);
             QCOMPARE(above.target, exact.at(above.source));
         }
+
         QVERIFY(!syncs.ceiling({0, 2000}));
     }
 };

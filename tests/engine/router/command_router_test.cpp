@@ -57,6 +57,7 @@ private slots:
                 if (command.name == "internal") return f.responder.fail(id, base::ErrorCategory::refused, "");
                 next(id, std::move(command));
             });
+
         QCOMPARE(f.submit(api::DeleteTopic{"internal"}), ErrorCode::policy_violation);
         QCOMPARE(f.submit(api::DeleteTopic{"orders"}), ErrorCode::none);
         QCOMPARE(f.deleted, std::vector<std::string>{"orders"});

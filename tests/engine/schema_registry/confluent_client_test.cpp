@@ -89,6 +89,7 @@ private slots:
         router::CommandRouter commands(responder);
         schema_registry::SchemaService service(loop, responder);
         service.register_commands(commands);
+
         std::latch entered(1), stopped(1);
         service.connect(std::make_shared<schema_registry::ConfluentClient>(
             http::ClientRequest(), [&](const auto&, schema_registry::Stop stop) {
@@ -97,10 +98,12 @@ private slots:
                 stopped.wait();
                 return base::Error();
             }));
+
         commands.dispatch(1, api::ListSubjects{});
         commands.dispatch(2, api::ListSubjects{});
         entered.wait();
         service.disconnect();
+
         loop.start();
         loop.run([&] { commands.dispatch(3, api::ListSubjects{}); });
         loop.stop();

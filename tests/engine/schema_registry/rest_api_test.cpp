@@ -19,10 +19,12 @@ public:
             make_router([&](Operation operation, const http::Request& request, const http::Responder&) {
                 reply = execute(operation, request, state_, registrar_);
             });
+
         http::Request request{.method = method, .target = target, .body = base::json_text(body)};
         const auto match = router.match(method, request.path());
         request.path_parameters = match.path_parameters;
         (*match.handler)(request, {});
+
         for (const LogRecord& record : reply.records) append(encode(record));
         last = base::parse_object(reply.response.body).value_or(JsonObject());
         return reply.response.status == 200 ? QString::fromStdString(reply.response.body)
@@ -78,6 +80,7 @@ private Q_SLOTS:
         QCOMPARE(registry.text("guid"), "095d71cf-1255-6b9d-5e33-0ad575b3df5d");
         QCOMPARE(registry.add("a", {{"schema", R"("string")"}}), 1);
         QCOMPARE(registry.add("shop%2Fb", {{"schema", R"("string")"}}), 1);
+
         QCOMPARE(registry.send("GET", "/schemas/ids/1/subjects"), R"(["a","shop/b"])");
         QCOMPARE(registry.send("GET", "/subjects/a/versions/"), "[1]");
         QCOMPARE(registry.send("GET", "/subjects?offset=1&limit=5"), R"(["shop/b"])");
@@ -100,12 +103,14 @@ private Q_SLOTS:
         registry.add("money", avro(int_field, "Money"));
         const char* references = R"({"references":[{"name":"Money","subject":"money","version":1}]})";
         QCOMPARE(registry.add("orders", with(avro(R"({"name":"total","type":"Money"})"), references)), 2);
+
         const auto with_money_of = [](const char* field) {
             return avro(fmt::format(
                 R"({{"name":"total","type":{{"type":"record","name":"Money","fields":[{}]}}}})", field));
         };
         QCOMPARE(registry.send("POST", "/subjects/orders", with_money_of(long_field)), "40403");
         QCOMPARE(registry.add("orders", with_money_of(int_field)), 2);
+
         registry.send("GET", "/schemas/ids/2?format=resolved&subject=orders");
         VERIFY_CONTAINS(registry.text("schema"), int_field);
         QCOMPARE(registry.text("subject"), "orders");
@@ -119,20 +124,24 @@ private Q_SLOTS:
         MemoryRegistry registry;
         QCOMPARE(registry.add("s", {{"schema", "{\n  \"type\": nope}"}}), 42201);
         VERIFY_CONTAINS(registry.text("message"), "line 2, column ");
+
         registry.add("s", avro(""));
         QCOMPARE(registry.add("s", avro(int_field)), 40901);
         VERIFY_CONTAINS(registry.text("message"), "version 1 at Order.a");
         QCOMPARE(registry.send("POST", "/subjects/s", avro("", "Ordre")), "40403");
         VERIFY_CONTAINS(registry.text("message"), "Ordre");
+
         QCOMPARE(registry.send("GET", "/subjects/t/versions/1"), "40401");
         QCOMPARE(registry.send("GET", "/subjects/s/versions/2"), "40402");
         QCOMPARE(registry.send("POST", "/compatibility/subjects/t/versions/3", avro("")), "40402");
         QCOMPARE(registry.send("GET", "/subjects/s/versions/0"), "42202");
+
         QCOMPARE(registry.send("PUT", "/config", {{"compatibility", "SOME"}}), "42203");
         QCOMPARE(registry.add("%FF", avro("")), 42208);
         QCOMPARE(registry.add("t", with(avro(""), R"({"ruleSet":{"domainRules":[{}]}})")), 42205);
         QCOMPARE(registry.add("t", with(avro(""), R"({"metadata":{"properties":{"owner":"a"}}})")), 42205);
         QCOMPARE(registry.send("PUT", "/config/t", {{"alias", "s"}}), "42205");
+
         registry.overdue = true;
         QCOMPARE(registry.add("t", avro("")), 50002);
     }
@@ -152,20 +161,24 @@ private Q_SLOTS:
         registry.add("s", avro(int_field));
         registry.add("s", avro(long_field));
         registry.send("PUT", "/config/s", {{"compatibility", "FULL"}});
+
         QCOMPARE(registry.send("DELETE", "/subjects/s/versions/2?permanent=true"), "40407");
         QCOMPARE(registry.send("DELETE", "/subjects/s/versions/latest"), "2");
         QCOMPARE(registry.send("DELETE", "/subjects/s/versions/2"), "40406");
         QCOMPARE(registry.send("DELETE", "/subjects/s?permanent=true"), "40405");
         QCOMPARE(registry.send("DELETE", "/subjects/s"), "[1]");
+
         registry.restart();
         QCOMPARE(registry.send("DELETE", "/subjects/s"), "40404");
         QCOMPARE(registry.send("GET", "/subjects"), "[]");
         VERIFY_CONTAINS(registry.send("GET", "/schemas/ids/2/schema"), "long");
+
         QCOMPARE(registry.send("DELETE", "/subjects/s?permanent=true"), "[1,2]");
         registry.append(encode(NoopRecord()));
         registry.restart();
         QCOMPARE(registry.send("GET", "/schemas/ids/2"), "40403");
         QCOMPARE(registry.send("GET", "/config/s"), "40408");
+
         QCOMPARE(registry.add("s", avro("")), 3);
         registry.restart();
         QCOMPARE(registry.send("GET", "/subjects/s/versions"), "[1]");
@@ -176,10 +189,12 @@ private Q_SLOTS:
         const JsonObject order = with(avro(R"({"name":"m","type":"Money"})"),
                                       R"({"references":[{"name":"Money","subject":"money","version":-1}]})");
         QCOMPARE(registry.add("order", order), 42201);
+
         registry.add("money", avro(int_field, "Money"));
         QCOMPARE(registry.add("order", order), 2);
         QCOMPARE(registry.send("GET", "/subjects/money/versions/1/referencedby"), "[2]");
         QCOMPARE(registry.send("DELETE", "/subjects/money"), "42206");
+
         registry.send("DELETE", "/subjects/order");
         QCOMPARE(registry.send("DELETE", "/subjects/money"), "[1]");
         QCOMPARE(registry.send("DELETE", "/subjects/money?permanent=true"), "42206");
@@ -191,14 +206,17 @@ private Q_SLOTS:
         const JsonObject imported = with(avro(int_field), R"({"id":70,"version":5})");
         QCOMPARE(registry.add("s", imported), 42205);
         QCOMPARE(registry.send("PUT", "/mode", {{"mode", "IMPORT"}}), "42205");
+
         registry.send("PUT", "/mode?force=true", {{"mode", "IMPORT"}});
         QCOMPARE(registry.add("s", imported), 70);
         QCOMPARE(registry.add("s", imported), 70);
         QCOMPARE(registry.add("t", with(avro(""), R"({"id":70})")), 42205);
         QCOMPARE(registry.add("s", with(avro(""), R"({"id":71,"version":5})")), 42205);
+
         registry.send("PUT", "/mode/s", {{"mode", "READWRITE"}});
         QCOMPARE(registry.add("s", avro("")), 71);
         QCOMPARE(registry.send("GET", "/subjects/s/versions"), "[1,5,6]");
+
         registry.send("PUT", "/mode", {{"mode", "READONLY_OVERRIDE"}});
         QCOMPARE(registry.send("DELETE", "/subjects/s"), "42205");
         QCOMPARE(registry.add("s", avro("")), 71);
@@ -212,9 +230,11 @@ private Q_SLOTS:
                                    R"({"references":[{"name":"Part","subject":"part","version":1}]})"));
         for (const std::string subject : {"s", "whole", "part"})
             registry.send("DELETE", "/subjects/" + subject);
+
         registry.send("PUT", "/mode", {{"mode", "IMPORT"}});
         QCOMPARE(registry.add("s", with(avro(""), R"({"id":70,"version":1})")), 70);
         QCOMPARE(registry.add("part", with(avro(int_field), R"({"id":71,"version":1})")), 42205);
+
         registry.restart();
         QCOMPARE(registry.send("GET", "/schemas/ids/1/schema"), R"("int")");
         QCOMPARE(registry.send("GET", "/subjects"), R"(["s"])");
@@ -227,12 +247,15 @@ private Q_SLOTS:
         };
         const JsonObject sent = proto("repeated TEntry t = 1; message TEntry { option map_entry = true; "
                                       "string key = 1; bool value = 2; }");
+
         MemoryRegistry registry;
         QCOMPARE(registry.add("s", proto("map<string, bool> t = 1;")), 1);
         registry.send("POST", "/subjects/s", sent);
         QCOMPARE(base::number_at(registry.last, "id"), 1);
+
         registry.send("PUT", "/mode", {{"mode", "READONLY"}});
         QCOMPARE(registry.add("s", sent), 1);
+
         registry.send("PUT", "/mode", {{"mode", "READWRITE"}});
         QCOMPARE(registry.add("s", sent), 2);
         VERIFY_CONTAINS(registry.text("schema"), u"message TEntry");
@@ -263,10 +286,12 @@ private:
         const auto primitive = [](const char* name) {
             return JsonObject{{"schema", fmt::format("\"{}\"", name)}};
         };
+
         MemoryRegistry registry;
         registry.send("PUT", "/config", {{"compatibility", "NONE"}});
         for (const char* type : {first_version, "long"}) registry.add("s", primitive(type));
         registry.send("PUT", "/config/s", {{"compatibility", level}});
+
         QString verdicts;
         for (const char* type : {"int", "long", "float", "double"}) {
             verdicts +=

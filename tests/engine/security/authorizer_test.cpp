@@ -35,6 +35,7 @@ public:
         acl.name = topic;
         acl.pattern = pattern;
         acl.host = host;
+
         const base::Uuid id = base::Uuid::random(rng_);
         put(id, acl);
         return id;
@@ -64,15 +65,18 @@ bool decided_by_scan(const std::vector<Acl>& acls, bool open, const base::Caller
         const bool covers = acl.pattern == PatternType::prefixed ? topic.starts_with(acl.name)
                                                                  : acl.name == topic || acl.name == "*";
         if (!covers) continue;
+
         any = true;
         if (acl.principal != caller.principal.text() && acl.principal != "User:*") continue;
         if (acl.host != "*" && acl.host != caller.host) continue;
+
         const bool same = acl.operation == operation || acl.operation == Op::all;
         if (acl.permission == AclPermission::deny && same) return false;
         const bool describes =
             operation == Op::describe && (acl.operation == Op::read || acl.operation == Op::write);
         if (acl.permission == AclPermission::allow && (same || describes)) allowed = true;
     }
+
     return allowed || (!any && open);
 }
 
@@ -97,6 +101,7 @@ private slots:
         QVERIFY(!acls.allows("eve", Op::write, "orders"));
         QVERIFY(!acls.allows("bob", Op::read, "orders"));
         QVERIFY(acls.allows("eve", Op::write, "payments"));
+
         acls.remove(id);
         QVERIFY(acls.open());
         QVERIFY(acls.allows("eve", Op::write, "orders"));
@@ -106,6 +111,7 @@ private slots:
         Acls acls;
         acls.allow("bob", Op::all, "orders");
         acls.allow("*", Op::all, "*");
+
         const std::pair<const char*, PatternType> places[] = {
             {"orders", PatternType::literal}, {"ord", PatternType::prefixed}, {"*", PatternType::literal}};
         for (const auto& [name, pattern] : places) {
@@ -118,6 +124,7 @@ private slots:
             QVERIFY(acls.allows("bob", Op::read, "orders"));
             acls.remove(id);
         }
+
         QVERIFY(acls.allows("bob", Op::write, "orders"));
         acls.deny("*", Op::write, "orders");
         QVERIFY(!acls.allows("bob", Op::write, "orders"));
@@ -139,12 +146,15 @@ private slots:
             Acls acls(false);
             acls.allow("bob", operation, "orders");
             QVERIFY(acls.allows("bob", Op::describe, "orders"));
+
             acls.deny("bob", Op::read, "orders");
             QVERIFY(acls.allows("bob", Op::describe, "orders"));
         }
+
         Acls acls(false);
         acls.allow("bob", Op::create, "orders");
         QVERIFY(!acls.allows("bob", Op::describe, "orders"));
+
         acls.allow("bob", Op::alter_configs, "orders");
         QVERIFY(acls.allows("bob", Op::describe_configs, "orders"));
         QVERIFY(!acls.allows("bob", Op::describe, "orders"));
@@ -182,19 +192,24 @@ private slots:
         const auto allows_some_topic = [](const Acls& acls) {
             return acls.allows_any_resource(caller_named("bob"), Op::write, ResourceType::topic);
         };
+
         Acls acls(false);
         QVERIFY(!allows_some_topic(acls));
         acls.allow("bob", Op::read, "orders");
         QVERIFY(!allows_some_topic(acls));
+
         acls.allow("bob", Op::write, "orders");
         QVERIFY(allows_some_topic(acls));
+
         const auto other = acls.deny("bob", Op::write, "orders-old");
         QVERIFY(allows_some_topic(acls));
         acls.remove(other);
+
         const auto same = acls.deny("bob", Op::write, "orders");
         QVERIFY(!allows_some_topic(acls));
         acls.allow("*", Op::all, "orders", PatternType::prefixed);
         QVERIFY(allows_some_topic(acls)); // For example "orders-new".
+
         acls.remove(same);
         acls.deny("bob", Op::write, "ord", PatternType::prefixed);
         QVERIFY(!allows_some_topic(acls));
@@ -213,13 +228,16 @@ private slots:
         const auto seed = std::random_device()();
         std::printf("seed %u\n", seed);
         base::Rng rng(seed);
+
         const auto one_of = [&rng](const auto& list) { return list[rng.below(std::size(list))]; };
         const char* const names[] = {"*", "a", "ab", "abc", "b", "ba"};
         const char* const users[] = {"*", "bob", "eve"};
         const char* const hosts[] = {"*", "10.0.0.1", "10.0.0.2"};
         const Op operations[] = {Op::all, Op::read, Op::write, Op::describe};
+
         Acls authorizer(false);
         std::vector<std::pair<base::Uuid, Acl>> kept;
+
         for (int step = 0; step < 3000; ++step) {
             if (!kept.empty() && rng.below(2) == 0) {
                 const std::size_t at = rng.below(kept.size());
@@ -236,11 +254,13 @@ private slots:
                 kept.emplace_back(base::Uuid::random(rng), acl);
                 authorizer.put(kept.back().first, acl);
             }
+
             std::vector<Acl> all;
             for (const auto& [id, acl] : kept) all.push_back(acl);
             const base::Caller caller = caller_named(users[1 + rng.below(2)], hosts[1 + rng.below(2)]);
             const Op operation = operations[1 + rng.below(3)];
             const std::string topic = names[1 + rng.below(5)];
+
             QCOMPARE(authorizer.decide(caller, operation, ResourceType::topic, topic).allowed,
                      decided_by_scan(all, false, caller, operation, topic));
         }
@@ -251,14 +271,17 @@ private slots:
         const auto may = [&](const char* user, Op operation, const char* host = "10.0.0.1") {
             return acls.allows_any_resource(caller_named(user, host), operation, ResourceType::topic);
         };
+
         acls.allow("alice", Op::write, "orders", PatternType::prefixed, "10.0.0.1");
         acls.allow("bob", Op::all, "audit");
         acls.deny("*", Op::write, "orders");
+
         QVERIFY(may("alice", Op::write));
         QVERIFY(may("bob", Op::write));
         QVERIFY(may("admin", Op::write));
         QVERIFY(!may("alice", Op::read));
         QVERIFY(!may("alice", Op::write, "10.0.0.2"));
+
         acls.deny("alice", Op::all, "*");
         QVERIFY(!may("alice", Op::write));
         VERIFY_EMPTY(parse_super_users("; ;"));

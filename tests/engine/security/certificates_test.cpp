@@ -32,8 +32,10 @@ int verify_result(const std::string& certificates, const std::string& ca_pem,
     const auto chain = read_certificates(certificates), trusted = read_certificates(ca_pem);
     const Store store(X509_STORE_new());
     for (const Certificate& each : trusted) X509_STORE_add_cert(store.get(), each.get());
+
     const Check check(X509_STORE_CTX_new());
     X509_STORE_CTX_init(check.get(), store.get(), chain.at(0).get(), nullptr);
+
     X509_VERIFY_PARAM* parameters = X509_STORE_CTX_get0_param(check.get());
     X509_VERIFY_PARAM_set_time(parameters, options.at / 1000);
     X509_VERIFY_PARAM_set_purpose(parameters, options.purpose);
@@ -45,6 +47,7 @@ int verify_result(const std::string& certificates, const std::string& ca_pem,
         X509_STORE_add_crl(store.get(), list.get());
         X509_VERIFY_PARAM_set_flags(parameters, X509_V_FLAG_CRL_CHECK);
     }
+
     X509_verify_cert(check.get());
     return X509_STORE_CTX_get_error(check.get());
 }
@@ -81,6 +84,7 @@ private slots:
         QCOMPARE(
             verify_result(issued->certificates, test_ca().certificates, {.purpose = X509_PURPOSE_SSL_SERVER}),
             X509_V_ERR_INVALID_PURPOSE);
+
         const auto info = describe(issued->certificates);
         QVERIFY(info);
         QCOMPARE(info->subject, "CN=app,O=Acme");
@@ -93,6 +97,7 @@ private slots:
     void a_node_certificate_is_valid_for_its_names_only() {
         const auto issued = issue(test_ca(), node());
         QVERIFY(issued);
+
         const auto verify_name = [&](const char* host, const char* address) {
             return verify_result(issued->certificates, test_ca().certificates,
                                  {.host = host, .address = address, .purpose = X509_PURPOSE_SSL_SERVER});
@@ -103,6 +108,7 @@ private slots:
         QCOMPARE(verify_name(nullptr, "::1"), X509_V_OK);
         QCOMPARE(verify_name("other", nullptr), X509_V_ERR_HOSTNAME_MISMATCH);
         QCOMPARE(verify_name(nullptr, "127.10.1.2"), X509_V_ERR_IP_ADDRESS_MISMATCH);
+
         const auto info = describe(issued->certificates);
         QVERIFY(info);
         QVERIFY(info->node);
@@ -117,6 +123,7 @@ private slots:
                  X509_V_ERR_CERT_HAS_EXPIRED);
         QCOMPARE(verify_result(issued->certificates, test_ca().certificates, {.at = now - day}),
                  X509_V_ERR_CERT_NOT_YET_VALID);
+
         const auto other = create_ca("CN=Riparium", validity_period(now, 3650));
         QVERIFY(other);
         QCOMPARE_NE(verify_result(issued->certificates, other->certificates), X509_V_OK);
@@ -136,9 +143,11 @@ private slots:
     void a_renewed_certificate_keeps_key_and_names() {
         const auto issued = issue(test_ca(), node());
         QVERIFY(issued);
+
         const auto next = renewed(test_ca(), issued->certificates, validity_period(now + 300 * day, 365));
         QVERIFY(next);
         QVERIFY(check_identity({*next, issued->key}, now + 600 * day));
+
         const auto before = describe(issued->certificates), after = describe(*next);
         QCOMPARE(after->names, before->names);
         QVERIFY(after->node);
@@ -152,14 +161,17 @@ private slots:
         const auto gone = issue(test_ca(), client("CN=gone")), stays = issue(test_ca(), client("CN=stays"));
         QVERIFY(gone);
         QVERIFY(stays);
+
         const std::vector<std::string> serials{describe(gone->certificates)->serial};
         const auto list = revocation_list(test_ca(), serials, now);
         QVERIFY(list);
         QCOMPARE(*revoked_serials(*list), serials);
+
         QCOMPARE(verify_result(gone->certificates, test_ca().certificates, {.revocations = *list}),
                  X509_V_ERR_CERT_REVOKED);
         QCOMPARE(verify_result(stays->certificates, test_ca().certificates, {.revocations = *list}),
                  X509_V_OK);
+
         QVERIFY(!revocation_list(test_ca(), std::vector<std::string>{"no serial"}, now));
         VERIFY_EMPTY(*revoked_serials(*revocation_list(test_ca(), {}, now)));
     }
@@ -169,6 +181,7 @@ private slots:
         QVERIFY(issued);
         QVERIFY(other);
         QVERIFY(check_identity(*issued, now));
+
         const auto error_of = [](const Identity& identity, base::TimestampMs at) {
             const auto checked = check_identity(identity, at);
             return QString::fromStdString(checked ? std::string() : checked.error().detail);
@@ -201,17 +214,21 @@ private slots:
     void a_key_store_round_trips() {
         const auto issued = issue(test_ca(), client("CN=app"));
         QVERIFY(issued);
+
         const auto bytes = key_store(*issued, "app", "secret");
         QVERIFY(bytes);
+
         const unsigned char* at = bytes->data();
         const Owned<PKCS12, PKCS12_free> store(d2i_PKCS12(nullptr, &at, static_cast<long>(bytes->size())));
         QVERIFY(store);
         QCOMPARE(PKCS12_verify_mac(store.get(), "other", -1), 0);
+
         EVP_PKEY* key = nullptr;
         X509* certificate = nullptr;
         QCOMPARE(PKCS12_parse(store.get(), "secret", &key, &certificate, nullptr), 1);
         const Key owned_key(key);
         const Certificate owned(certificate);
+
         QCOMPARE(write_key(*key), issued->key);
         QCOMPARE(write_certificate(*certificate), issued->certificates);
     }

@@ -75,6 +75,7 @@ private slots:
             QVERIFY(read);
             QCOMPARE(read->user, std::string("joe"));
             QCOMPARE(read->expires, in_time + 1000);
+
             const auto late = validate_jwt(token, issued_with(keys), too_late);
             QVERIFY(!late);
             QCOMPARE(late.error().code, kafka::ErrorCode::delegation_token_expired);
@@ -112,10 +113,12 @@ private slots:
         TokenRules rules;
         rules.audiences = {"kafka", "other"};
         rules.issuer = "me";
+
         const auto is_valid = [&](const std::string& more) {
             const std::string claims = R"({"sub":"dev","exp":1300819380)" + more + "}";
             return validate_jwt(unsigned_token(claims), rules, in_time).has_value();
         };
+
         QVERIFY(is_valid(R"(,"aud":"kafka","iss":"me")"));
         QVERIFY(is_valid(R"(,"aud":["x","other"],"iss":"me")"));
         QVERIFY(!is_valid(R"(,"iss":"me")"));
@@ -154,9 +157,11 @@ private slots:
                 pss_modulus, id, use);
             return check_jwks(keys) && validate_jwt(pss_token, issued_with(keys), in_time);
         };
+
         QVERIFY(is_valid("a", "sig"));
         QVERIFY(!is_valid("b", "sig"));
         QVERIFY(!is_valid("a", "enc"));
+
         const auto named = std::string(ec_keys).insert(10, R"("kid":"b",)");
         QVERIFY(validate_jwt(ec_token, issued_with(named), in_time)); // This token names no key.
     }
@@ -174,6 +179,7 @@ private slots:
                           claims = R"({"sub":"dev","iss":"joe","exp":1300819380})";
         auto padded = base::from_base64(ec_token.substr(body.size())).value();
         padded.insert(padded.begin() + 32, 0);
+
         for (const std::string& token :
              {body + "!", body + base::to_base64(padded), unsigned_token(claims) + "AAAA",
               unsigned_token(claims, R"({"alg":"ES256"})"), unsigned_token(claims, "[]")}) {

@@ -31,9 +31,11 @@ private slots:
         auto sealed = seal(key, base::as_bytes("orders"), "a");
         QCOMPARE(unsealed(key, sealed, "a"), "orders");
         QCOMPARE(unsealed(key, seal(key, {}, "a"), "a"), "");
+
         QCOMPARE(unsealed(other, sealed, "a"), "(refused)");
         QCOMPARE(unsealed(key, sealed, "b"), "(refused)");
         QCOMPARE_NE(seal(key, base::as_bytes("orders"), "a"), sealed); // Every call uses a new nonce.
+
         for (std::size_t i = 0; i < sealed.size(); ++i) {
             sealed[i] ^= 1U;
             QCOMPARE(unsealed(key, sealed, "a"), "(refused)");
@@ -58,6 +60,7 @@ private slots:
         QCOMPARE(ring.rotate(keyring_now + keyring_day), 2U);
         QVERIFY(ring.disable(1));
         const std::string text = ring.text();
+
         const auto parsed = Keyring::parse(text, master);
         QVERIFY(parsed);
         QCOMPARE(parsed->current(), 2U);
@@ -65,6 +68,7 @@ private slots:
         QCOMPARE(parsed->keys()[0].state, KeyState::disabled);
         QVERIFY(parsed->keys()[1].current);
         QCOMPARE(parsed->keys()[1].created_ms, keyring_now + keyring_day);
+
         const auto before = ring.key(2), after = parsed->key(2);
         QVERIFY(before);
         QVERIFY(after);
@@ -75,14 +79,17 @@ private slots:
     void a_wrong_master_key_and_a_damaged_keyring_give_different_errors() {
         const SecretKey master = SecretKey::random();
         const std::string text = Keyring(master, keyring_now).text();
+
         const auto other = Keyring::parse(text, SecretKey::random());
         QVERIFY(!other);
         VERIFY_CONTAINS(keyring_error_text(other.error()), "does not match the keyring");
+
         for (std::size_t cut = 0; cut + 2 < text.size(); cut += 7) {
             const auto damaged = Keyring::parse(text.substr(0, cut), master);
             QVERIFY(!damaged);
             VERIFY_CONTAINS(keyring_error_text(damaged.error()), "corrupt");
         }
+
         std::string changed = text;
         changed[text.find("\"key\":\"") + 40] ^= 1; // another hexadecimal digit
         QVERIFY(!Keyring::parse(changed, master));
@@ -101,13 +108,16 @@ private slots:
     void a_disabled_key_is_unusable_until_it_is_enabled() {
         Keyring ring(SecretKey::random(), keyring_now);
         QVERIFY(!ring.disable(1)); // The current key cannot be disabled.
+
         ring.rotate(keyring_now);
         QVERIFY(ring.disable(1));
         const auto refused = ring.key(1);
         QVERIFY(!refused);
         VERIFY_CONTAINS(keyring_error_text(refused.error()), "enable it");
+
         QVERIFY(ring.enable(1));
         QVERIFY(ring.key(1));
+
         QVERIFY(!ring.enable(7));
         QVERIFY(!ring.disable(7));
         QVERIFY(!ring.key(7));
@@ -117,13 +127,16 @@ private slots:
         Keyring ring(SecretKey::random(), keyring_now);
         ring.rotate(keyring_now);
         ring.rotate(keyring_now);
+
         QVERIFY(!ring.schedule_deletion(1, keyring_now, 6));
         QVERIFY(!ring.schedule_deletion(1, keyring_now, 31));
         QVERIFY(!ring.schedule_deletion(3, keyring_now, 7));
+
         QVERIFY(ring.schedule_deletion(1, keyring_now, 7));
         QVERIFY(ring.schedule_deletion(2, keyring_now, 7));
         QVERIFY(!ring.key(1));
         QVERIFY(ring.enable(2)); // Cancels the deletion.
+
         QCOMPARE(ring.delete_due(keyring_now + 7 * keyring_day - 1), 0U);
         QCOMPARE(ring.delete_due(keyring_now + 7 * keyring_day), 1U);
         QVERIFY(!ring.enable(1));

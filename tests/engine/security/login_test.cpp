@@ -51,11 +51,13 @@ private slots:
         QCOMPARE(listener.turn(handshake), Turn::begin);
         for (const std::int16_t key : {produce, metadata, authenticate, std::int16_t{-1}})
             QCOMPARE(listener.turn(key), Turn::refuse);
+
         QCOMPARE(listener.begin(), ErrorCode::none);
         for (const std::int16_t key : {produce, metadata, handshake, api_versions})
             QCOMPARE(listener.turn(key), Turn::refuse);
         QCOMPARE(listener.turn(authenticate), Turn::step);
         QVERIFY(!listener.authenticator.login());
+
         const auto done = listener.send_plain("alice", "secret");
         QVERIFY(done.done);
         QVERIFY(!done.refusal);
@@ -73,6 +75,7 @@ private slots:
         QCOMPARE(refused.refusal->client_message,
                  std::string("Authentication failed during authentication due to invalid "
                              "credentials with SASL mechanism SCRAM-SHA-256"));
+
         for (const std::int16_t key : {produce, handshake, api_versions, authenticate})
             QCOMPARE(listener.turn(key), Turn::refuse);
         QVERIFY(listener.send_plain("alice", "secret").refusal);
@@ -101,14 +104,17 @@ private slots:
         listener.rules.max_session = std::chrono::minutes(1);
         listener.begin();
         QCOMPARE(listener.send_plain("alice", "secret").session_ms, 60'000);
+
         listener.now += std::chrono::seconds(59);
         QCOMPARE(listener.turn(handshake), Turn::begin);
         listener.log_in();
         listener.now += std::chrono::seconds(59);
         QCOMPARE(listener.turn(produce), Turn::serve);
+
         listener.now += std::chrono::seconds(2);
         QCOMPARE(listener.turn(produce), Turn::refuse);
         QCOMPARE(listener.turn(handshake), Turn::begin); // An expired session may still re-authenticate.
+
         listener.begin();
         const auto other = listener.send_plain("bob", "secret");
         QVERIFY(other.refusal);
@@ -139,19 +145,25 @@ private slots:
         FailedLogins failed;
         base::Instant now{1h};
         const auto wait = [&](const char* user) { return failed.wait("10.0.0.1", user, 100ms, now); };
+
         QCOMPARE(wait("alice").count(), base::Duration(100ms).count());
         QCOMPARE(wait("alice").count(), base::Duration(200ms).count());
         QCOMPARE(wait("bob").count(), base::Duration(100ms).count());
+
         for (int i = 0; i < 100; ++i) wait("alice");
         QCOMPARE(wait("alice").count(), FailedLogins::longest.count());
+
         failed.forget("10.0.0.1", "alice");
         QCOMPARE(wait("alice").count(), base::Duration(100ms).count());
+
         wait("alice");
         now += FailedLogins::remembered + 1s;
         QCOMPARE(wait("alice").count(), base::Duration(100ms).count());
+
         for (int i = 0; i < 5000; ++i) wait(std::to_string(i).c_str());
         // Many invented user names from one address share one maximum delay.
         QCOMPARE(wait("one more").count(), FailedLogins::longest.count());
+
         QCOMPARE(failed.wait("10.0.0.2", "alice", 10s, now).count(), base::Duration(10s).count());
         QCOMPARE(failed.wait("10.0.0.2", "carol", 0ms, now).count(), 0);
     }

@@ -34,6 +34,7 @@ private slots:
                                        "RULE:^CN=(.*?),OU=(.*?),O=(.*?),L=(.*?),ST=(.*?),C=(.*?)$/$1@$2/L,"
                                        "RULE:^.*[Cc][Nn]=([a-zA-Z0-9.]*).*$/$1/U,"
                                        "DEFAULT";
+
         QCOMPARE(mapped_principal_name(rules, "CN=kafka.node,OU=ServiceUsers,O=Unknown,C=Unknown"),
                  "kafka.node");
         QCOMPARE(

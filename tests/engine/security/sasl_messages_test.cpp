@@ -25,11 +25,13 @@ std::optional<LoginProblem> problem_after(std::string_view mechanism,
     accounts.put("dev", ScramMechanism::sha256, scram_credential(ScramMechanism::sha256, "pw", {1}, 1));
     const TokenRules rules;
     const auto server = sasl_server(mechanism, accounts, rules, "S");
+
     SaslResponse response;
     for (std::string message : messages) {
         std::ranges::replace(message, '|', mechanism == oauthbearer ? '\1' : '\0');
         response = server->respond(base::as_bytes(message), time);
     }
+
     return response.refusal ? std::optional(response.refusal->problem) : std::nullopt;
 }
 
@@ -61,11 +63,13 @@ private slots:
         test_support::Accounts accounts;
         const LoginRules rules;
         const base::Instant expiry{std::chrono::seconds(50)};
+
         for (const bool valid : {true, false}) {
             SaslAuthenticator session(accounts, rules);
             session.use(
                 [&](const std::string& name) { return sasl_server(name, accounts, rules.tokens, ""); });
             QCOMPARE(session.begin("OAUTHBEARER", 1, "", {}), kafka::ErrorCode::none);
+
             const auto client = sasl_client({"OAUTHBEARER", "", valid ? dev_token : "x"}, "");
             const auto step = session.step(client->begin(), {{}, 10000});
             QCOMPARE(step.done, valid);
@@ -80,6 +84,7 @@ private slots:
         for (const char* first : {"y,,n=dev,r=C", "n,n=dev,r=C", "n,a=,n=dev,r=C", "n,,n:dev,r=C",
                                   "n,,n=d|v,r=C", "n,,n=dev,r=\x7f"})
             QVERIFY2(problem_after(scram, {first}) == LoginProblem::malformed, first);
+
         const std::string proof = ",p=" + base::to_base64(std::vector<base::Byte>(32)), head = "c=biws,r=CS";
         QCOMPARE(problem_after(scram, {"n,a=dev,n=dev,r=~", "c=biws,r=~S" + proof}),
                  LoginProblem::wrong_password);

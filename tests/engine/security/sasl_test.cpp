@@ -43,11 +43,13 @@ SaslResponse log_in(test_support::Accounts& accounts, const Credentials& credent
     const TokenRules rules;
     const auto server = sasl_server(credentials.mechanism, accounts, rules, "server");
     const auto client = sasl_client(credentials, "client");
+
     std::optional<std::vector<base::Byte>> message = client->begin();
     SaslResponse response;
     while (message) {
         response = server->respond(*message, now_ms);
         if (response.refusal) return response;
+
         auto next = client->respond(response.reply);
         if (!next) {
             if (failure) *failure = next.error();
@@ -55,6 +57,7 @@ SaslResponse log_in(test_support::Accounts& accounts, const Credentials& credent
         }
         message = std::move(*next);
     }
+
     return response;
 }
 
@@ -77,6 +80,7 @@ private slots:
         QCOMPARE(text_of_message(challenge.reply), "r=" + both_nonces + ",s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096");
         QVERIFY(!challenge.login);
         QVERIFY(!challenge.refusal);
+
         const auto last =
             example.send("c=biws,r=" + both_nonces + ",p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=");
         QCOMPARE(text_of_message(last.reply), std::string("v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4="));
@@ -90,6 +94,7 @@ private slots:
     void scram_sha_512_matches_a_reference_exchange() {
         Rfc7677Fixture example(ScramMechanism::sha512);
         example.send(first_message);
+
         const auto last =
             example.send("c=biws,r=" + both_nonces +
                          ",p=gMGXRcevScNtxZ6/8lQYpGtnsNAc3mGcmNomv+xnoOMw+3R2xNJdMNnzMlTN8PPC6wdp6dybE"
@@ -108,6 +113,7 @@ private slots:
                      scram_credential(ScramMechanism::sha256, "simple", *salt, 4096));
         const TokenRules rules;
         const auto server = sasl_server("SCRAM-SHA-256", accounts, rules, "UodzMF2VwPe6+qzhK1wqvluo");
+
         const std::string own = "~^`{ZDgwDXwHI9bA2/zL[h6RfRkfO;QL";
         server->respond(base::as_bytes("n,,n=bob,r=" + own), now_ms);
         const std::string proof = "c=biws,r=" + own + own +
@@ -118,12 +124,14 @@ private slots:
     void the_client_matches_the_example_of_rfc_7677() {
         const auto client = sasl_client(with("SCRAM-SHA-256", "user", "pencil"), std::string(client_nonce));
         QCOMPARE(text_of_message(client->begin()), first_message);
+
         const std::string challenge = "r=" + both_nonces + ",s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096";
         const auto proof = client->respond(base::as_bytes(challenge));
         QVERIFY(proof);
         QVERIFY(*proof);
         QCOMPARE(text_of_message(**proof),
                  "c=biws,r=" + both_nonces + ",p=dHzbZapWIk4jUhN+Ute9ytag9zjfMHgsqmmiz7AndVQ=");
+
         const auto end = client->respond(base::as_bytes("v=6rriTRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4="));
         QVERIFY(end);
         QVERIFY(!*end);
@@ -134,10 +142,12 @@ private slots:
         for (const auto& name : {"alice", "Nguyễn, Văn=A"}) {
             accounts.add(name, "s3cret");
             accounts.add(name, "s3cret", ScramMechanism::sha512);
+
             for (const auto& mechanism : {"SCRAM-SHA-256", "SCRAM-SHA-512", "PLAIN"}) {
                 const auto accepted = log_in(accounts, with(mechanism, name, "s3cret"));
                 QVERIFY2(accepted.login, mechanism);
                 QCOMPARE(accepted.login->principal.name, std::string(name));
+
                 const auto rejected = log_in(accounts, with(mechanism, name, "s3cre"));
                 QVERIFY2(rejected.refusal && !rejected.login, mechanism);
                 QCOMPARE(rejected.refusal->problem, LoginProblem::wrong_password);
@@ -152,9 +162,11 @@ private slots:
             const auto server = sasl_server("SCRAM-SHA-256", example.accounts, example.rules, "x");
             return text_of_message(server->respond(base::as_bytes("n,,n=" + name + ",r=y"), now_ms).reply);
         };
+
         VERIFY_STARTS_WITH(challenge_for("eve"), "r=yx,s=");
         QCOMPARE(challenge_for("eve"), challenge_for("eve")); // Stable, like a stored salt.
         QCOMPARE_NE(challenge_for("eve"), challenge_for("mallory"));
+
         const auto refused = log_in(example.accounts, with("SCRAM-SHA-256", "eve", ""));
         QVERIFY(refused.refusal);
         QCOMPARE(refused.refusal->problem, LoginProblem::unknown_user);
@@ -165,14 +177,17 @@ private slots:
         test_support::Accounts accounts;
         accounts.add_token("id", "hmac", "alice", now_ms + 1000);
         accounts.add_token("old", "hmac", "alice", now_ms);
+
         Credentials token = with("SCRAM-SHA-256", "id", "hmac");
         QVERIFY(log_in(accounts, token).refusal); // A token id is not a user name.
+
         token.delegation_token = true;
         const auto accepted = log_in(accounts, token);
         QVERIFY(accepted.login);
         QVERIFY(accepted.login->by_token);
         QCOMPARE(accepted.login->principal.name, std::string("alice"));
         QCOMPARE(accepted.login->until.value_or(0), now_ms + 1000);
+
         token.user = "old";
         const auto late = log_in(accounts, token);
         QVERIFY(late.refusal);
@@ -184,11 +199,13 @@ private slots:
         const auto scram = example.send("n,a=root,n=user,r=x");
         QVERIFY(scram.refusal);
         QCOMPARE(scram.refusal->problem, LoginProblem::authzid_mismatch);
+
         const auto plain_server = sasl_server("PLAIN", example.accounts, example.rules, "");
         const auto refused =
             plain_server->respond(base::as_bytes(std::string_view("root\0user\0pencil", 16)), now_ms);
         QVERIFY(refused.refusal);
         QCOMPARE(refused.refusal->problem, LoginProblem::authzid_mismatch);
+
         const auto as_itself = sasl_server("PLAIN", example.accounts, example.rules, "");
         QVERIFY(as_itself->respond(base::as_bytes(std::string_view("user\0user\0pencil", 16)), now_ms).login);
     }
@@ -199,6 +216,7 @@ private slots:
               "y,,n=user,r=x", "p=tls-unique,,n=user,r=x", "n,,m=new,n=user,r=x", "n,,n=us=er,r=x",
               "n,,n=us=2Der,r=x", "n,a=,n=user,r=x", "n,,n=user,r=with space", "GET / HTTP/1.1"}) {
             Rfc7677Fixture example(ScramMechanism::sha256);
+
             const auto response = example.send(text);
             QVERIFY2(response.refusal && !response.login, text);
             QCOMPARE(response.refusal->problem, LoginProblem::malformed);
@@ -217,6 +235,7 @@ private slots:
             const auto response = example.send(text);
             QVERIFY2(response.refusal && !response.login, text.c_str());
         }
+
         Rfc7677Fixture replayed(ScramMechanism::sha256);
         replayed.server = sasl_server("SCRAM-SHA-256", replayed.accounts, replayed.rules, "another");
         replayed.send(first_message);
@@ -229,12 +248,14 @@ private slots:
             client->begin();
             return client;
         };
+
         for (const std::string& text :
              {std::string(), std::string("r=else,s=AAAA,i=4096"),
               "r=" + std::string(client_nonce) + ",s=AAAA,i=4096", "r=" + both_nonces + ",s=AAAA,i=1",
               "r=" + both_nonces + ",s=AAAA,i=2147483647", "r=" + both_nonces + ",s=AAAA,i=99999999999999",
               "r=" + both_nonces + ",s=,i=4096"})
             QVERIFY2(!begun()->respond(base::as_bytes(text)), text.c_str());
+
         const auto client = begun();
         QVERIFY(client->respond(base::as_bytes("r=" + both_nonces + ",s=W22ZaJ0SNY7soEsUEjb6gQ==,i=4096")));
         const auto end = client->respond(base::as_bytes("v=AAAATRBi23WpRR/wtup+mMhUZUn/dB5nLTJRsjl95G4="));

@@ -95,6 +95,7 @@ private Q_SLOTS:
         samples::write(folder, "money.avsc", json(money_));
         samples::write(folder, "broken.avsc", "{");
         samples::write(folder, "a_old.avsc", record("shop.A", ""));
+
         const auto decoder = serde::Decoder::from_spec(
             "avro:" + samples::write(folder, "a.avsc", record("shop.A", field("b", "'B'"))));
         QVERIFY(decoder);
@@ -105,11 +106,13 @@ private Q_SLOTS:
             return parse(record("Order", field("item", "['null'," + record("Item", fields) + "]")));
         };
         const auto without = order(""), with = order(field("price", "['null','int']"));
+
         VERIFY_EMPTY(without->check_reads(*with, serde::Direction::backward));
         const auto added = with->check_reads(*without, serde::Direction::backward).at(0);
         QCOMPARE(added.rule + " " + added.path,
                  std::string("READER_FIELD_MISSING_DEFAULT_VALUE Order.item.price"));
         verify_contains(added.remedy, "Give it a default");
+
         verify_contains(with->check_reads(*without, serde::Direction::forward).at(0).remedy,
                         "Keep the field");
     }
@@ -125,6 +128,7 @@ private Q_SLOTS:
         verify_both_ways(logical("long", "local-timestamp-millis"), "02", "'1970-01-01T00:00:00.001'");
         verify_both_ways(logical("long", "timestamp-nanos"), "ffffffffffffffffff01",
                          "'1677-09-21T00:12:43.145224192Z'");
+
         verify_both_ways("{'type':'fixed','name':'U','size':16,'logicalType':'uuid'}",
                          "123e4567e89b42d3a456426614174000", "'123e4567-e89b-42d3-a456-426614174000'");
         verify_both_ways(record("A", field("a", money_) + "," + field("b", "{'type':'Money'}")), "04e2ffff",
@@ -163,12 +167,14 @@ private Q_SLOTS:
         const auto schema =
             parse(record("T", field("userEmail", "'string'") + "," + field("a", "['T'," + money_ + "]") +
                                   "," + field("b", "['T','null']")));
+
         base::Rng rng(1);
         for (int i = 0; i < 20; ++i) {
             const std::string sample = schema->sample(rng, 0).value();
             verify_contains(sample, "@example.");
             QVERIFY(schema->encode(sample, 0));
         }
+
         QVERIFY(!parse(record("A", field("a", "'A'")))->sample(rng, 0));
         QVERIFY(!parse(doubling(60, ""))->sample(rng, 0));
         QVERIFY(!parse("{'type':'fixed','name':'F','size':2000000000}")->sample(rng, 0));
@@ -190,13 +196,16 @@ private Q_SLOTS:
     void hostile_schemas_take_bounded_time_and_stack() {
         verify_contains(parse_error(record("A", field("a", "'A','default':{}"))), "too deeply nested");
         verify_contains(parse_error(doubling(60, ",'default':{}")), "too large");
+
         const auto doubled = parse(doubling(60, ""));
         VERIFY_EMPTY(doubled->check_reads(*doubled, serde::Direction::backward));
+
         std::string chain, namesakes;
         for (int i = 0; i < 1500; ++i) {
             chain += record(fmt::format("T{}", i), field("a", fmt::format("'T{}'", i + 1))) + ",";
             namesakes += record(fmt::format("n{}.T", i), field(fmt::format("f{}", i), "'int'")) + ",";
         }
+
         verify_contains(parse_error("[" + chain + record("T1500", "") + "]"), "nested deeper than the limit");
         const auto wide = parse("[" + namesakes + "'null']");
         QCOMPARE(wide->check_reads(*wide, serde::Direction::backward).at(0).rule,

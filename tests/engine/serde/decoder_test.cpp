@@ -43,6 +43,7 @@ private slots:
         QCOMPARE(read_as(Format::int32_le, bytes("01000000")), std::string("1"));
         QCOMPARE(read_as(Format::int64, bytes("0020000000000001")), std::string("9007199254740993"));
         QCOMPARE(read_as(Format::int64_le, bytes("feffffffffffffff")), std::string("-2"));
+
         QCOMPARE(read_as(Format::float32, bytes("40490fdb")), std::string("3.1415927"));
         QCOMPARE(read_as(Format::float32_le, bytes("0000803f")), std::string("1"));
         QCOMPARE(read_as(Format::float64, bytes("3fb999999999999a")), std::string("0.1"));
@@ -58,6 +59,7 @@ private slots:
         // The example from the MessagePack home page: {"compact": true, "schema": 0}
         const std::string home = bytes("82a7636f6d70616374c3a6736368656d6100");
         QCOMPARE(read_as(Format::message_pack, home), std::string("{\"compact\":true,\"schema\":0}"));
+
         QCOMPARE(read_as(Format::message_pack, bytes("95"
                                                      "c0"
                                                      "e0"
@@ -69,6 +71,7 @@ private slots:
                  std::string("{\"7\":\"x\",\"false\":[]}"));
         QCOMPARE(read_as(Format::message_pack, bytes("d6ff5f5e1000")),
                  std::string("\"2020-09-13T12:26:40Z\""));
+
         QCOMPARE(read_as(Format::message_pack, home + 'x'), std::string("no msgpack"));
         QCOMPARE(read_as(Format::message_pack, bytes("c1")), std::string("no msgpack"));
     }
@@ -76,14 +79,17 @@ private slots:
         const auto found = [](const std::string& text) {
             return Decoder().decode(base::as_bytes(text)).format;
         };
+
         QCOMPARE(found("customer-42"), Format::text);
         QCOMPARE(found("{\"a\":1}\n"), Format::text);
         QCOMPARE(found(""), Format::text);
+
         QCOMPARE(found(bytes("00000007")), Format::int32);
         QCOMPARE(found(bytes("0000018d3f2a1b00")), Format::int64); // a time in milliseconds
         QCOMPARE(found(bytes("fffffffffffffffe")), Format::int64);
         QCOMPARE(found(bytes("2a00000000000000")), Format::int64_le);
         QCOMPARE(found(bytes("40091eb851eb851f")), Format::float64);
+
         QCOMPARE(found(bytes("550e8400e29b41d4a716446655440000")), Format::uuid);
         QCOMPARE(found(bytes("82a7636f6d70616374c3a6736368656d6100")), Format::message_pack);
         QCOMPARE(found(bytes("ffd8ffe000104a464946")), Format::hex);
@@ -115,11 +121,13 @@ private slots:
         const std::string expected =
             "{\"id\":\"A-1\",\"total\":12.50,\"placed\":\"2026-11-21T10:42:18.930Z\",\"state\":\"SHIPPED\","
             "\"note\":null,\"items\":[{\"sku\":\"R-1\",\"count\":2}],\"tags\":{\"eu\":true},\"parent\":null}";
+
         QCOMPARE(decoder(spec).decode(base::as_bytes(order)).text, expected);
         const Decoded framed = decoder(spec).decode(base::as_bytes(bytes("0000000009") + order));
         QCOMPARE(framed.text, expected);
         QCOMPARE(std::get<std::int32_t>(framed.frame.value().id), 9);
         QVERIFY(framed.tree());
+
         const Decoded broken = decoder(spec).decode(base::as_bytes(order.substr(0, 9)));
         QCOMPARE(broken.format, Format::hex);
         QCOMPARE(broken.tried.at(0).format, Format::avro);
@@ -129,10 +137,12 @@ private slots:
         const auto spec = [&](const char* format, const char* name, const std::string& text) {
             return format + samples::write(folder, name, text);
         };
+
         VERIFY_CONTAINS(error_of("avro"), "needs a schema");
         VERIFY_CONTAINS(error_of("json:file"), "takes no schema");
         VERIFY_CONTAINS(error_of("yaml"), "Unknown format yaml");
         VERIFY_CONTAINS(error_of("avro:/nowhere.avsc"), "/nowhere.avsc: it cannot be read");
+
         VERIFY_CONTAINS(error_of(spec("avro:", "a.avsc", "{")), "invalid JSON");
         VERIFY_CONTAINS(error_of(spec("avro:", "b.avsc", "{\"type\":\"array\",\"items\":\"Order\"}")),
                         "unknown type Order");
@@ -147,10 +157,12 @@ private slots:
         const Decoded decoded = Decoder().decode(base::as_bytes(text), 100);
         QCOMPARE(decoded.text.size(), std::size_t{100});
         QVERIFY(decoded.cut);
+
         const std::string list = bytes("dd000fffff") + std::string(0xfffff, '\x01');
         const Decoded items = Decoder(Format::message_pack).decode(base::as_bytes(list), 100);
         QVERIFY(items.cut);
         QCOMPARE_LT(items.text.size(), 110);
+
         const std::string accents = "x\xc3\xa9\xc3\xa9";
         QCOMPARE(Decoder().decode(base::as_bytes(accents), 2).text, std::string("x"));
     }

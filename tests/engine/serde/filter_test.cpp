@@ -35,6 +35,7 @@ class FilterTest : public QObject {
 private slots:
     void a_filter_matches_the_expected_records_data() {
         QTest::addColumn<bool>("expected");
+
         for (const char* text : {"$.status == \"shipped\" && $.total > 10",
                                  "$.status=='shipped'&&$.total>10",
                                  " $.total<=12.50 ",
@@ -59,6 +60,7 @@ private slots:
                                  "offset >= 1204",
                                  "! ( $.total > 20 ) && $.status = 'shipped'"})
             QTest::newRow(text) << true;
+
         for (const char* text :
              {"$.status == 'open'", "$.total > 12.5", "$.id == 9007199254740992", "$.missing", "$.paid",
               "$.note", "$.missing > 0", "$.items[2].qty > 0", "$.items[*].qty > 7", "headers.absent ~ 'eu'",
@@ -94,9 +96,11 @@ private slots:
     void a_parse_error_has_a_reason_and_a_position_data() {
         QTest::addColumn<int>("why");
         QTest::addColumn<qsizetype>("at");
+
         const auto row = [](const char* text, FilterProblem::Why why, qsizetype at) {
             QTest::newRow(text) << static_cast<int>(why) << at;
         };
+
         using Why = FilterProblem::Why;
         row("$.total >", Why::value_missing, 9);
         row("$.total > && $.a", Why::value_missing, 10);

@@ -52,6 +52,7 @@ private slots:
     void written_frames_are_read_back() {
         const serde::SchemaPtr schema = parse_schema(proto).value();
         const auto payload = schema->encode("{\"n\":5}", 2).value();
+
         for (const serde::FrameInfo& info : {serde::FrameInfo{Framing::confluent, 7},
                                              {Framing::confluent_header, base::Uuid()},
                                              {Framing::glue, base::Uuid()},

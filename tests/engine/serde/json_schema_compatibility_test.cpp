@@ -145,10 +145,12 @@ private slots:
                                                      {"array", "maxContains", "MAX_CONTAINS"},
                                                      {"object", "minProperties", "MIN_PROPERTIES"},
                                                      {"object", "maxProperties", "MAX_PROPERTIES"}};
+
         for (const auto& [type, keyword, rule] : bounds) {
             const std::string none = fmt::format("'type':'{}'", type);
             const std::string low = fmt::format("{},'{}':9", none, keyword), high = low + "0";
             const bool upper = rule.find("MAX") != std::string::npos;
+
             expect(low, none, rule + "_ADDED");
             expect(none, low, "");
             expect(low, high, upper ? rule + "_DECREASED" : "");
@@ -158,10 +160,12 @@ private slots:
     void the_message_explains_an_open_object_for_each_direction() {
         const auto without = schema("'items':{'type':'object'}");
         const auto with = schema("'items':{'properties':{'note':{'type':'string'}}}");
+
         const auto message = [](const serde::Schema& proposed, const serde::Schema& earlier) {
             return QString::fromStdString(
                 check_compatibility(serde::CompatibilityLevel::full, proposed, earlier, 3).at(0));
         };
+
         VERIFY_CONTAINS(message(*with, *without), "version 3 at #/items/properties/note");
         VERIFY_CONTAINS(message(*with, *without), "The old schema is open");
         VERIFY_CONTAINS(message(*without, *with), "The new schema is open");
@@ -188,6 +192,7 @@ private slots:
             }
             return text + fmt::format("'{}':{{'type':'{}'}}}}", length, type);
         };
+
         expect(chain(80, "number"), chain(80, "integer"), "");
         expect(chain(80, "integer"), chain(80, "number"), "TYPE_NARROWED");
         expect(chain(700, "number"), chain(700, "integer"), "SCHEMA_TOO_COMPLEX");

@@ -83,6 +83,7 @@ private slots:
                                     .value();
             QVERIFY2(schema->encode(json(one.valid), 0), one.keywords);
             expect_error(schema->encode(json(one.invalid), 0), one.error);
+
             for (int i = 0; i < 20; ++i) {
                 const auto sample = schema->sample(rng, 0);
                 QVERIFY2(sample && schema->encode(*sample, 0), one.keywords);
@@ -93,11 +94,13 @@ private slots:
         expect_error(parse("{\n 'type': 'text'}"), "line 2, column 10: $.type: unknown type");
         expect_error(parse("{'a':}"), "line 1, column 6: invalid JSON");
         expect_error(parse("{'a':'\xff'}"), "not UTF-8");
+
         expect_error(parse("{'properties':{'a':'string'}}"), "$.properties.a: expected a schema");
         expect_error(parse("{'required':'a'}"), "expected array");
         expect_error(parse("{'minLength':-1}"), "not negative");
         expect_error(parse("{'multipleOf':0}"), "positive");
         expect_error(parse("{'pattern':'(a'}"), "invalid regular expression");
+
         expect_error(parse("{'$ref':'#/definitions/a'}"), "no such definition");
         expect_error(parse("{'$ref':'file:///etc/passwd'}"), "add a reference");
         expect_error(parse("{'$ref':'a'}", {{"a", "[]"}}), "in the reference \"a\": line 1");
@@ -109,6 +112,7 @@ private slots:
                    {"https://example.com/v1/money.json", json("{'a':{'minimum':0}}")},
                    {"sku", json("{'const':7}")}})
                 .value();
+
         QVERIFY(schema->encode("[[1,7]]", 0));
         expect_error(schema->encode("[[-1,7]]", 0), "$[0][0]");
         expect_error(schema->encode("[[1,8]]", 0), "$[0][1]");
@@ -134,15 +138,18 @@ private slots:
     void hostile_schemas_end_with_an_error() {
         expect_error(parse("{'$ref':'#'}"), "cyclic");
         expect_error(parse("{'allOf':[{'$ref':'#'}]}").value()->encode("1", 0), "cyclic");
+
         std::string deep, doubling = "{'$ref':'#/$defs/0','$defs':{'60':{}";
         for (int i = 0; i < 200; ++i) deep += "{'not':";
         expect_error(parse(deep + "{}" + std::string(200, '}')), "levels deep");
+
         for (int i = 0; i < 60; ++i) {
             doubling += fmt::format(",'{0}':{{'allOf':[{{'$ref':'#/$defs/{1}'}},{{'$ref':'#/$defs/{1}'}}]}}",
                                     i, i + 1);
         }
         doubling += "}}";
         expect_error(parse(doubling).value()->encode("1", 0), "too complex");
+
         base::Rng rng(1);
         for (const char* text :
              {doubling.c_str(), "false", "{'minLength':1e30}", "{'pattern':'((a{999}){999}){999}'}"})

@@ -48,6 +48,7 @@ private slots:
     }
     void invalid_json_is_rejected_with_a_specific_reason() {
         using Why = Problem::Why;
+
         QCOMPARE(problem(""), Why::empty);
         QCOMPARE(problem("{\"a\":"), Why::truncated);
         QCOMPARE(problem("[1,]"), Why::unexpected);
@@ -77,9 +78,11 @@ private slots:
             const auto path = JsonPath::parse(JsonPath::path_of(tree, node));
             QVERIFY2(path && path->find(tree) == node, JsonPath::path_of(tree, node).c_str());
         }
+
         QCOMPARE(JsonPath::path_of(tree, 3), std::string("$.items[0].sku"));
         QCOMPARE(tree.raw(*JsonPath::parse("items[1][\"first name\"]")->find(tree)), std::string_view("2"));
         QVERIFY(!JsonPath::parse("$.items[2]")->find(tree));
+
         for (const char* text : {"", "$.", "$.items[", "$.items[x]", "$.items[0", "a b"})
             QVERIFY(!JsonPath::parse(text));
     }

@@ -81,10 +81,12 @@ private slots:
         for (const std::string& schema : {"package " + name + ';' + repeated_text("message M {}", 50'000),
                                           "message M {" + repeated_text("M a=1;", 2'500'000) + '}'})
             VERIFY_CONTAINS(schema_error("protobuf", "a.proto", schema), too_large);
+
         // One file with one message of 4,194,304 empty fields.
         const std::string descriptors =
             "\x0a\x85\x80\x80\x04\x22\x80\x80\x80\x04" + repeated_text({"\x12\x00", 2}, 1 << 22);
         VERIFY_CONTAINS(schema_error("protobuf", "a.desc", descriptors), too_large);
+
         const std::string avro = avro_schema_in_namespace(name);
         VERIFY_CONTAINS(schema_error("avro", "a.avsc", avro), "namespace");
     }

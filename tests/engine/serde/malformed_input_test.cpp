@@ -18,6 +18,7 @@ void mutate(std::string& text, base::Rng& rng) {
     if (text.empty()) text = "x";
     const std::size_t at = rng.below(text.size());
     constexpr char special_bytes[] = {'\x00', '\x01', '\x7f', '\x80', '\xff', '{', '"', '[', '(', '\\'};
+
     switch (rng.below(4)) {
     case 0:
         text[at] = static_cast<char>(rng.next());
@@ -41,6 +42,7 @@ void for_each_mutation(const std::vector<std::string>& samples, Use use) {
                                    : base::Rng::from_system().next();
     qInfo("RIPARIUM_SEED=%llu", static_cast<unsigned long long>(seed));
     base::Rng rng(seed);
+
     for (int round = 0; round < 2000; ++round) {
         std::string text = samples[rng.below(samples.size())];
         for (int step = 0; step < 8; ++step) {
@@ -60,6 +62,7 @@ private slots:
         samples::write(folder, "money.proto", samples::proto_money);
         QString proto = QString::fromStdString(samples::proto_order);
         proto.replace(QStringLiteral("shop/money"), QStringLiteral("money"));
+
         std::vector<Decoder> decoders;
         for (int i = 0; i < static_cast<int>(Format::avro); ++i)
             decoders.emplace_back(static_cast<Format>(i));
@@ -67,10 +70,12 @@ private slots:
             *Decoder::from_spec("avro:" + samples::write(folder, "a.avsc", samples::avro_order)));
         decoders.push_back(
             *Decoder::from_spec("protobuf:" + samples::write(folder, "a.proto", proto.toStdString())));
+
         const std::vector<std::string> payloads = {
             samples::avro_bytes(), samples::bytes("0000000007") + samples::avro_bytes(),
             samples::bytes("0a03412d31120308e209180122070a03522d3110022a060a02657510013203010204"),
             samples::bytes("82a7636f6d70616374c3a6736368656d6100"), "{\"a\":[1,{\"b\":\"\\u00e9\"}]}"};
+
         for_each_mutation(payloads, [&](const std::string& text) {
             for (const Decoder& decoder : decoders) {
                 const serde::Decoded decoded = decoder.decode(base::as_bytes(text), 10'000);
@@ -92,6 +97,7 @@ private slots:
     void mutated_filters_and_records_parse_safely() {
         serde::FilterInput record;
         record.value = base::as_bytes("{\"a\":[1,2],\"b\":\"x\"}");
+
         for_each_mutation({"$.a[*] > 1 && ($.b == \"x\" || !key) && headers.a ~ 'b'"},
                           [&](const std::string& text) {
                               const auto filter = serde::Filter::parse(text);
@@ -106,14 +112,17 @@ private slots:
         const auto avro = [&](const char* schema) {
             return *Decoder::from_spec("avro:" + samples::write(folder, "a.avsc", schema));
         };
+
         // An array of 2^62 nulls takes no bytes at all.
         const Decoder nulls = avro(R"({"type":"array","items":"null"})");
         const std::string many = samples::bytes("feffffffffffffffff01");
         QVERIFY(nulls.decode(base::as_bytes(many), 1'000'000).cut);
+
         // A record type that contains itself twice.
         const Decoder self = avro(
             R"({"type":"record","name":"A","fields":[{"name":"a","type":"A"},{"name":"b","type":"A"}]})");
         QCOMPARE(self.decode(base::as_bytes("xxxxxxx")).format, Format::hex);
+
         const std::string deep(1'000'000, '\x91');
         QCOMPARE(Decoder(Format::message_pack).decode(base::as_bytes(deep)).format, Format::hex);
     }

@@ -79,6 +79,7 @@ private slots:
         for (const std::string& syntax : {proto3, std::string(), std::string("edition = '2023';")}) {
             const Parsed shorthand = parse(syntax + "message M { map<string, bool> t = 1; message N {} }");
             VERIFY_NOT_CONTAINS(shorthand->canonical_text(false), "TEntry");
+
             const std::string text = parse(shorthand->serialized())->canonical_text(false);
             VERIFY_CONTAINS(text, "message N");
             QCOMPARE_LT(text.find("message TEntry"), text.find("message N"));
@@ -104,6 +105,7 @@ private slots:
         VERIFY_STARTS_WITH(error_of(proto3 + "message M {\n map<string, Nope> a = 1; }"),
                            u"line 2, column 2");
         VERIFY_STARTS_WITH(error_of(proto3 + "\nenum E { A = 1; }"), u"line 2, column 6");
+
         VERIFY_STARTS_WITH(error_of("\nimport 'a';"), u"line 2, column 1: the import \"a\" was not found");
         VERIFY_CONTAINS(error_of("import 'a';", {{"a", "\n\nmessage {"}}), u"in a: line 3, column 9");
         VERIFY_CONTAINS(error_of("import 'a';", {{"a", "import 'b';"}, {"b", "import 'a';"}}), u"cyclic");
@@ -126,6 +128,7 @@ private slots:
     }
     void message_indexes_survive_printing() {
         const Parsed first = parse(proto3 + "message M { map<string, M> a = 1; message N {} } message A {}");
+
         for (const Parsed& schema : {first, parse(first->canonical_text(true)), parse(first->serialized())}) {
             QCOMPARE(schema->message_names(), (std::vector<std::string>{"M", "M.N", "A"}));
             QCOMPARE(schema->path_of(1), (std::vector{0, 1}));
@@ -133,6 +136,7 @@ private slots:
             QCOMPARE(schema->message_at_path(std::vector{0, 0}), 1U); // Java may not.
             QVERIFY(!schema->message_at_path(std::vector{2}));
             QVERIFY(!schema->message_at_path(std::vector{-1}));
+
             QCOMPARE(schema->glue_index_of(1), 3U);
             QCOMPARE(schema->message_at_glue_index(0), 2U);
         }
@@ -165,6 +169,7 @@ private slots:
             check_record(proto3 + "import '" + file + ".proto'; message M { " + type + " v = 1; }", hex,
                          json);
         };
+
         check("google/type/decimal", "google.type.Decimal", "0a030a0131", "{'v':{'value':'1'}}");
         check("confluent/meta", "confluent.Meta", "", "{}");
         check("confluent/type/decimal", "confluent.type.Decimal", "0a030a0101",
@@ -179,6 +184,7 @@ private slots:
     }
     void the_encoder_names_the_invalid_field() {
         const Parsed schema = parse(samples::proto_order, {{"shop/money.proto", samples::proto_money}});
+
         for (const auto& [json, path] : Files{{"{'items':[{},{'count':2147483648}]}", "$.items[1].count"},
                                               {"{'idd':'x'}", "$.idd"},
                                               {"{'id':1}", "$.id"},
@@ -215,6 +221,7 @@ private slots:
         const auto check = [&](const char* old, const char* changed, const char* rule) {
             check_body(proto3, old, changed, rule, rule);
         };
+
         check("M a=1;", "M renamed=1; map<string, M> added=2;", "");
         check("A a=1;", "B a=1;", "FIELD_NAMED_TYPE_CHANGED");
         check("A a=1;", "bytes a=1;", "FIELD_KIND_CHANGED");
@@ -223,6 +230,7 @@ private slots:
         check("map<string, A> a=1;", "map<string, B> a=1;", "FIELD_NAMED_TYPE_CHANGED");
         check("optional int32 a=1;", "repeated int32 a=1;", "FIELD_NUMERIC_LABEL_CHANGED");
         check("int32 a=1; optional string b=2;", "repeated int32 a=1; repeated string b=2;", "");
+
         check_body("", "", "required A a=1;", "REQUIRED_FIELD_ADDED", "REQUIRED_FIELD_REMOVED");
         check_body("", "required A a=1;", "", "REQUIRED_FIELD_REMOVED", "REQUIRED_FIELD_ADDED");
     }
@@ -231,6 +239,7 @@ private slots:
             check_body(proto3, old, changed, rule, "");
             check_body(proto3, changed, old, "", rule);
         };
+
         const char* both = "oneof o { A a=1; A b=2; }";
         check("", both, "");
         check("A a=1;", "oneof o { A a=1; }", "");

@@ -68,6 +68,7 @@ private slots:
                      "{\"id\":\"A-1\",\"total\":{\"cents\":1250},\"state\":\"SHIPPED\","
                      "\"items\":[{\"sku\":\"R-1\",\"count\":2}],\"tags\":{\"eu\":true},\"deltas\":[-1,1,2],"
                      "\"placed\":\"2020-09-13T12:26:40Z\",\"token\":\"/wA=\",\"gift\":false,\"98\":\"x\"}"));
+
         QCOMPARE(
             Decoder::from_spec(spec(folder))->decode({}).text,
             std::string(
@@ -77,6 +78,7 @@ private slots:
         const QTemporaryDir folder;
         const Decoder decoder = *Decoder::from_spec(spec(folder));
         QCOMPARE(decoder.messages(), (std::vector<std::string>{"shop.Order", "shop.Refund"}));
+
         const auto read = [&](const char* hex) { return decoder.decode(base::as_bytes(bytes(hex))).text; };
         QCOMPARE(read("0000000005"
                       "0202"
@@ -106,6 +108,7 @@ private slots:
         const auto member = [](const char* name, std::uint8_t number, std::uint8_t label, std::uint8_t type) {
             return field(1, std::string(name)) + field(3, number) + field(4, label) + field(5, type);
         };
+
         const std::string entry = field(1, std::string("TagsEntry")) + field(2, member("key", 1, 1, 9)) +
                                   field(2, member("value", 2, 1, 8)) + field(7, field(7, std::uint8_t{1}));
         const std::string message =
@@ -115,6 +118,7 @@ private slots:
             field(3, entry);
         const std::string file = field(1, field(2, std::string("shop")) + field(4, message) +
                                               field(5, state) + field(12, std::string("proto3")));
+
         const QTemporaryDir folder;
         const auto decoder = Decoder::from_spec("protobuf:" + samples::write(folder, "order.desc", file));
         QVERIFY(decoder);
@@ -124,6 +128,7 @@ private slots:
                                                    "2a050a01651001")))
                      .text,
                  std::string("{\"id\":\"x\",\"state\":\"SHIPPED\",\"tags\":{\"e\":true}}"));
+
         QVERIFY(ProtobufSchema::from_descriptors(base::as_bytes("no descriptor")).has_error());
     }
     void proto2_files_and_groups_are_supported() {
@@ -137,6 +142,7 @@ private slots:
                                       {});
         QVERIFY2(schema, schema ? "" : schema.error().message.c_str());
         QCOMPARE((*schema)->message_names(), (std::vector<std::string>{"A", "A.Part"}));
+
         const QTemporaryDir folder;
         const std::string file = samples::write(
             folder, "a.proto",

@@ -19,6 +19,7 @@ std::string payload_as_text(const Payload& payload) {
 std::string read(const std::string& text, RecordFile::Kind kind, std::string_view key = {}) {
     const QTemporaryDir folder;
     RecordFile file(samples::write(folder, "records", text), kind, key);
+
     std::string all;
     for (;;) {
         auto next = file.next();
@@ -74,12 +75,14 @@ private slots:
             R"("headers":[{"key":"a","value":"b"},{"key":"c","valueBase64":"AA=="},)"
             R"({"key":"d","value":null}]})");
         QVERIFY(record);
+
         QCOMPARE(record->partition.value_or(-1), 3);
         QCOMPARE(record->timestamp_ms.value_or(-1), std::int64_t{1'700'000'000'007});
         QCOMPARE(*record->key, std::vector<base::Byte>{0xff});
         QVERIFY(!record->value);
         QCOMPARE(record->headers.size(), std::size_t{3});
         QCOMPARE(*record->headers[1].second, std::vector<base::Byte>{0});
+
         QCOMPARE(read("partition,offset,timestamp,time_utc,key,key_encoding,value,value_encoding,headers\r\n"
                       "3,7,1,x,,null,/w==,base64,\"[{\"\"key\"\":\"\"a\"\",\"\"value\"\":\"\"b\"\"}]\"\r\n",
                       RecordFile::Kind::csv),

@@ -62,6 +62,7 @@ struct ShareCoordinatorFixture {
                 core->stored(now, entry.id, log_code);
             }
             if (ready.delete_marked) log.erase(log.begin(), log.begin() + static_cast<std::ptrdiff_t>(mark));
+
             for (const auto& entry : ready.responses) answers[entry.token] = entry.result;
             if (ready.append.empty()) return;
         }
@@ -88,6 +89,7 @@ struct ShareCoordinatorFixture {
         change.start_offset = start;
         change.delivery_complete_count = 0;
         change.state_batches = std::move(batches);
+
         core->write(now, ++token, key, change);
         return code();
     }
@@ -115,9 +117,11 @@ private slots:
         QCOMPARE(world.initialize(1), ErrorCode::none);
         QCOMPARE(world.read(0), ErrorCode::none);
         QCOMPARE(world.last().start_offset, std::int64_t{-1});
+
         QCOMPARE(world.write(0, 10, {range(10, 14, acknowledged, 1), range(15, 19, available, 1)}),
                  ErrorCode::none);
         QCOMPARE(world.write(0, 15, {range(17, 17, archived, 2)}), ErrorCode::none);
+
         world.restart();
         QCOMPARE(world.read(1), ErrorCode::none);
         QCOMPARE(world.last().start_offset, std::int64_t{15});
@@ -149,8 +153,10 @@ private slots:
         ShareCoordinatorFixture world;
         world.settings.changes_per_snapshot = 3;
         world.restart();
+
         QCOMPARE(world.initialize(1), ErrorCode::none);
         for (int i = 0; i < 8; ++i) QCOMPARE(world.write(0, i, {}), ErrorCode::none);
+
         std::string kinds;
         for (const auto& record : world.log) {
             const auto parsed = parse_state_record(base::Bytes(record.key), base::Bytes(*record.value));
@@ -172,12 +178,15 @@ private slots:
     void requests_that_time_out_fail_with_a_retriable_error() {
         ShareCoordinatorFixture world;
         QCOMPARE(world.initialize(1), ErrorCode::none);
+
         world.core->remove(world.now, 77, world.key);
         world.core->remove(world.now, 78, world.key); // Queued behind the first.
         (void)world.core->take_ready();               // The append never completes.
+
         world.now.instant += seconds(5);
         QCOMPARE_LE(world.core->next_deadline(), world.now.instant);
         world.core->tick(world.now);
+
         const auto ready = world.core->take_ready();
         QCOMPARE(ready.responses.size(), std::size_t{2});
         QCOMPARE(ready.responses[0].result.error_code,
@@ -190,10 +199,12 @@ private slots:
         for (int i = 1; i <= 1100; ++i)
             QCOMPARE(world.write(0, i, {range(i, i, available, 1)}), ErrorCode::none);
         QCOMPARE_GT(world.log.size(), 1000);
+
         world.now.instant += std::chrono::minutes(5);
         world.core->tick(world.now);
         world.settle();
         QCOMPARE(world.log.size(), std::size_t{1});
+
         world.restart();
         QCOMPARE(world.read(0), ErrorCode::none);
         QCOMPARE(world.last().start_offset, std::int64_t{1100});

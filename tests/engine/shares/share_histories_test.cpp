@@ -29,6 +29,7 @@ public:
     void step() {
         const std::uint64_t roll = rng_.below(100);
         const std::string member(1, static_cast<char>('a' + rng_.below(4)));
+
         if (roll < 15)
             world_.produce({static_cast<int>(1 + rng_.below(5))}, rng_.chance(9, 10));
         else if (roll < 45)
@@ -45,6 +46,7 @@ public:
             delete_records();
         else if (roll < 99)
             move();
+
         world_.shared.check_invariants();
     }
 
@@ -59,14 +61,17 @@ public:
                 store(0);
                 store(0);
             }
+
             store(0);
             store(0);
+
             quiet = before == delivered_.size() + settled_.size() && world_.shared.in_flight() == 0
                         ? quiet + 1
                         : 0;
             if (++rounds_ > 2000)
                 return fail("the records are never all acknowledged: " + world_.shared.describe());
         }
+
         for (const auto& batch : world_.log) {
             for (Offset at = std::max(batch.first, log_start_); at <= batch.last; at += 1) {
                 if (batch.deliver && !settled_.contains(at) && !possibly_settled_.contains(at) &&
@@ -115,6 +120,7 @@ private:
                     fail(fmt::format("record {} was delivered too often", at.value));
                 if (at < log_start_ || !is_record(at))
                     fail(fmt::format("offset {} is not a deliverable record", at.value));
+
                 acquisitions_[at] = {member, world_.now + world_.settings.lock};
                 ++delivered_[at];
             }
@@ -130,14 +136,17 @@ private:
     void acknowledge(const std::string& member, AcknowledgeType type) {
         const std::vector<Offset> held = held_by(member);
         if (held.empty()) return;
+
         const std::size_t first = rng_.below(held.size());
         std::size_t last = first;
         while (last + 1 < held.size() && held[last + 1] == held[last] + 1 && rng_.chance(3, 4)) ++last;
+
         const auto outcome = world_.acknowledge(member, held[first].value, held[last].value, type);
         if (outcome.code != ErrorCode::none) {
             return fail(fmt::format("{} could not acknowledge its record {}: {}", member, held[first].value,
                                     outcome.why));
         }
+
         const std::vector<Offset> records(held.begin() + static_cast<std::ptrdiff_t>(first),
                                           held.begin() + static_cast<std::ptrdiff_t>(last) + 1);
         for (const Offset at : records) {
@@ -156,6 +165,7 @@ private:
             pending_write_ = world_.shared.take_write();
             return;
         }
+
         const bool written = fault != 1;
         const bool answered = fault != 1 && fault != 2;
         if (written) world_.coordinator.write(*pending_write_);
@@ -169,12 +179,14 @@ private:
             if (pending.write != write) continue;
             for (const Offset at : pending.records) {
                 if (pending.is_final && written) (answered ? settled_ : possibly_settled_).insert(at);
+
                 const auto hold = acquisitions_.find(at);
                 if (hold == acquisitions_.end()) continue;
                 hold->second.write = 0;
                 if (answered || hold->second.until <= world_.now) acquisitions_.erase(hold);
             }
         }
+
         std::erase_if(pending_,
                       [&](const PendingAcknowledgement& pending) { return pending.write == write; });
     }
@@ -206,9 +218,11 @@ private:
                     possibly_settled_.insert(pending.records.begin(), pending.records.end());
             }
         }
+
         pending_write_.reset();
         pending_.clear();
         acquisitions_.clear();
+
         world_.move();
         world_.shared.log_start_moved(log_start_);
         ++leader_changes_;
@@ -236,6 +250,7 @@ private slots:
     void each_record_is_delivered_until_it_is_acknowledged_and_never_after() {
         const bool chosen = qEnvironmentVariableIsSet("RIPARIUM_SEED");
         const std::uint64_t first = chosen ? qEnvironmentVariable("RIPARIUM_SEED").toULongLong() : 1;
+
         std::size_t settled = 0;
         int moves = 0;
         for (std::uint64_t seed = first; seed < first + (chosen ? 1 : 400); ++seed) {
@@ -244,9 +259,11 @@ private slots:
             if (history.failure().empty()) history.heal();
             QVERIFY2(history.failure().empty(),
                      fmt::format("RIPARIUM_SEED={}: {}", seed, history.failure()).c_str());
+
             settled += history.settled();
             moves += history.moves();
         }
+
         QCOMPARE_GT(settled, 0);
         if (!chosen) QCOMPARE_GT(moves, 400);
     }

@@ -61,19 +61,23 @@ private slots:
         settings.max_in_flight = 4;
         SharePartitionFixture world(settings);
         world.produce({2, 2, 2});
+
         QCOMPARE(text_of(world.fetch("a", 2)), "0-1");
         QCOMPARE(text_of(world.fetch("a", 2)), "2-3");
         QVERIFY(!world.shared.can_acquire());
         QCOMPARE(text_of(world.fetch("b")), "");
+
         // The second batch is acknowledged, but the first keeps the start offset from advancing.
         QCOMPARE_NE(world.acknowledge("a", 2, 3, accept).write, 0);
         world.store();
         QVERIFY(!world.shared.can_acquire());
+
         // Released records can be acquired even at the limit.
         QCOMPARE_NE(world.acknowledge("a", 0, 1, release).write, 0);
         world.store();
         QVERIFY(world.shared.can_acquire());
         QCOMPARE(text_of(world.fetch("b")), "0-1 (2)");
+
         QCOMPARE_NE(world.acknowledge("b", 0, 1, accept).write, 0);
         world.store();
         QCOMPARE(text_of(world.fetch("b")), "4-5");
@@ -106,8 +110,10 @@ private slots:
         SharePartitionFixture world;
         world.produce({2});
         (void)world.fetch("a");
+
         const auto outcome = world.acknowledge("a", 0, 0, accept);
         QCOMPARE(outcome.code, ErrorCode::none);
+
         const auto write = world.shared.take_write();
         QVERIFY(write);
         QCOMPARE(write->id, outcome.write);
@@ -115,6 +121,7 @@ private slots:
         VERIFY_EMPTY(write->batches);        // The new start offset is enough.
         QVERIFY(!world.shared.take_write()); // One write at a time.
         QCOMPARE(world.shared.start(), base::Offset(0));
+
         world.shared.stored(ErrorCode::none, world.now);
         QCOMPARE(world.shared.describe(), "1..2: 1 acquired by a (1)");
     }
@@ -123,10 +130,12 @@ private slots:
         SharePartitionFixture world;
         world.produce({2});
         (void)world.fetch("a");
+
         (void)world.acknowledge("a", 0, 1, accept);
         (void)world.shared.take_write();
         world.shared.stored(ErrorCode::coordinator_not_available, world.now);
         QCOMPARE(world.shared.describe(), "0..2: 0-1 acquired by a (1)");
+
         (void)world.acknowledge("a", 0, 1, accept);
         (void)world.shared.take_write();
         world.advance(seconds(31)); // The lock expires while the write is pending.
@@ -139,6 +148,7 @@ private slots:
         SharePartitionFixture world;
         world.produce({4});
         (void)world.fetch("a");
+
         (void)world.acknowledge("a", 1, 2, accept);
         const auto write = world.shared.take_write();
         QCOMPARE(write->start, base::Offset(0));
@@ -160,10 +170,12 @@ private slots:
         SharePartitionFixture world;
         world.produce({4});
         (void)world.fetch("a");
+
         (void)world.acknowledge("a", 0, 1, release);
         QCOMPARE(text_of(world.fetch("b")), ""); // Not until the release is persisted.
         world.store();
         QCOMPARE(text_of(world.fetch("b")), "0-1 (2)");
+
         (void)world.acknowledge("a", 2, 3, reject);
         world.store();
         QCOMPARE(text_of(world.fetch("b")), "");
@@ -174,10 +186,12 @@ private slots:
         world.produce({2});
         (void)world.fetch("a");
         QCOMPARE(world.shared.next_deadline(), world.now + seconds(30));
+
         world.advance(seconds(29));
         QCOMPARE(text_of(world.fetch("b")), "");
         world.advance(seconds(1));
         QCOMPARE(text_of(world.fetch("b")), "0-1 (2)");
+
         QCOMPARE(world.acknowledge("a", 0, 1, accept).code, ErrorCode::invalid_record_state);
         QCOMPARE(world.acknowledge("b", 0, 1, accept).code, ErrorCode::none);
     }
@@ -186,12 +200,15 @@ private slots:
         SharePartitionFixture world;
         world.produce({2});
         (void)world.fetch("a");
+
         world.advance(seconds(20));
         const auto outcome = world.acknowledge("a", 0, 0, renew);
         QCOMPARE(outcome.code, ErrorCode::none);
         QCOMPARE(outcome.write, 0u); // A renewal is not persisted.
+
         world.advance(seconds(20));
         QCOMPARE(text_of(world.fetch("b")), "1 (2)");
+
         world.settings.renews = false;
         world.shared.configure(world.settings);
         QCOMPARE(world.acknowledge("a", 0, 0, renew).code, ErrorCode::invalid_record_state);
@@ -215,6 +232,7 @@ private slots:
                      (std::vector<shares::Acquired>{{base::Offset(0), base::Offset(0), delivery}}));
             world.shared.release("a");
         }
+
         VERIFY_EMPTY(world.fetch("a"));
         QCOMPARE(world.shared.start().value, 1);
     }
@@ -224,12 +242,14 @@ private slots:
         world.produce({2, 2, 2});
         (void)world.fetch("a", 1);
         (void)world.fetch("b", 1);
+
         const std::string before = world.shared.describe();
         QCOMPARE(world.acknowledge("a", 0, 3, accept).code,
                  ErrorCode::invalid_record_state);                                       // All or nothing.
         QCOMPARE(world.acknowledge("a", 0, 5, accept).code, ErrorCode::invalid_request); // 4-5 not acquired.
         QCOMPARE(world.acknowledge("c", 1, 1, accept).code, ErrorCode::invalid_record_state);
         QCOMPARE(world.shared.describe(), before);
+
         QCOMPARE(world.acknowledge("a", 0, 1, accept).code, ErrorCode::none);
         QCOMPARE(world.acknowledge("a", 0, 1, accept).code,
                  ErrorCode::invalid_record_state); // Write pending.
@@ -243,6 +263,7 @@ private slots:
         const auto good = [](std::vector<Acknowledgement> all, AcknowledgeType newest = renew) {
             return shares::well_formed(all, newest);
         };
+
         QVERIFY(good({}));
         QVERIFY(good({{Offset(0), Offset(3), {1}}, {Offset(4), Offset(5), {1, 2}}}));
         QVERIFY(!good({{Offset(4), Offset(3), {1}}}));
@@ -261,10 +282,12 @@ private slots:
     void a_record_is_archived_at_the_delivery_limit() {
         SharePartitionFixture world(with_deliveries(2));
         world.produce({1, 1});
+
         (void)world.fetch("a", 1);
         (void)world.acknowledge("a", 0, 0, release);
         world.store();
         QCOMPARE(text_of(world.fetch("a", 1)), "0 (2)");
+
         world.advance(seconds(30));
         QCOMPARE(text_of(world.fetch("a", 1)), "1");
         QCOMPARE(world.shared.start(), base::Offset(1));
@@ -273,14 +296,17 @@ private slots:
     void repeatedly_failing_records_are_delivered_in_smaller_batches_and_finally_alone() {
         SharePartitionFixture world;
         world.produce({8, 2});
+
         std::vector<std::string> got;
         for (int i = 0; i < 4; ++i) {
             got.push_back(text_of(world.fetch("a", 8)));
             world.advance(seconds(30));
         }
         QCOMPARE(got, (std::vector<std::string>{"0-7", "0-7 (2)", "0-7 (3)", "0-3 (4)"}));
+
         QCOMPARE(text_of(world.fetch("a")), "0 (5)");
         QCOMPARE(text_of(world.fetch("a")), "1 (5)");
+
         QCOMPARE(world.acknowledge("a", 1, 1, accept).code, ErrorCode::none);
         world.store();
         world.advance(seconds(30)); // Record 0 reaches the delivery limit.
@@ -297,6 +323,7 @@ private slots:
         (void)world.acknowledge("a", 2, 3, accept);
         (void)world.acknowledge("a", 4, 5, release);
         world.store();
+
         world.move();
         QCOMPARE(text_of(world.fetch("b")), "0-1, 4-5 (2), 6-7");
         QCOMPARE(world.acknowledge("a", 0, 1, accept).code, ErrorCode::invalid_record_state);
@@ -326,6 +353,7 @@ private slots:
     void invalid_persisted_state_is_rejected() {
         using shares::RecordState;
         const auto good = [](shares::Stored stored) { return shares::SharePartition::acceptable(stored); };
+
         QVERIFY(good({Offset(5), {{Offset(5), Offset(7), RecordState::archived, 1}}}));
         QVERIFY(!good({Offset(-1), {}}));
         QVERIFY(!good({Offset(5), {{Offset(4), Offset(7), RecordState::archived, 1}}}));
@@ -344,10 +372,12 @@ private slots:
         world.produce({4, 4});
         (void)world.fetch("a");
         (void)world.acknowledge("a", 0, 3, accept);
+
         world.shared.log_start_moved(base::Offset(2));
         QCOMPARE(world.shared.start(), base::Offset(2));
         world.store();
         QCOMPARE(world.shared.start(), base::Offset(4));
+
         world.shared.log_start_moved(base::Offset(20));
         QCOMPARE(world.shared.describe(), "20..20");
         QCOMPARE(world.acknowledge("a", 4, 7, accept).code, ErrorCode::none); // Below the start offset.

@@ -62,6 +62,7 @@ private slots:
         QCOMPARE(sessions.fetch(a, 0, 1, changes_of({0})), ErrorCode::none);
         QCOMPARE(sessions.fetch(a, 1, 1, changes_of({})), ErrorCode::none);
         QCOMPARE(sessions.fetch(a, 1, 1, changes_of({})), ErrorCode::invalid_share_session_epoch);
+
         QCOMPARE(sessions.acknowledge(a, 2), ErrorCode::none);
         QCOMPARE(sessions.fetch(a, 3, 1, changes_of({})), ErrorCode::none);
         QCOMPARE(sessions.acknowledge(a, 0), ErrorCode::invalid_share_session_epoch);

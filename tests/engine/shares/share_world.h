@@ -30,6 +30,7 @@ public:
         change.leader_epoch = leader_epoch_;
         change.start_offset = write.start.value;
         change.delivery_complete_count = static_cast<std::int32_t>(write.final_records);
+
         for (const auto& batch : write.batches) {
             auto& row = change.state_batches.emplace_back();
             row.first_offset = batch.first.value;
@@ -37,6 +38,7 @@ public:
             row.delivery_state = static_cast<std::int8_t>(batch.state);
             row.delivery_count = batch.deliveries;
         }
+
         core_->write(now_, ++token_, key_, change);
         (void)settle();
     }
@@ -44,6 +46,7 @@ public:
         replay();
         core_->read(now_, ++token_, key_, ++leader_epoch_);
         const shares::Coordinator::Result result = settle();
+
         shares::Stored stored{Offset(result.start_offset), {}};
         for (const auto& batch : result.state_batches) {
             stored.batches.push_back({Offset(batch.first_offset), Offset(batch.last_offset),
@@ -63,11 +66,13 @@ private:
             RIPARIUM_ASSERT(core_->replay(base::Bytes(record.key), value),
                             "the coordinator must be able to replay its own records");
         }
+
         core_->loaded(now_);
     }
     shares::Coordinator::Result settle() {
         shares::Coordinator::Result last;
         last.error_code = -1;
+
         for (auto ready = core_->take_ready(); !ready.append.empty() || !ready.responses.empty();
              ready = core_->take_ready()) {
             for (const auto& entry : ready.append) {
@@ -77,6 +82,7 @@ private:
             for (const auto& entry : ready.responses)
                 if (entry.token == token_) last = entry.result;
         }
+
         RIPARIUM_ASSERT(last.error_code == 0, "the share coordinator must accept the request");
         return last;
     }

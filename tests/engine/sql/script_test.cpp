@@ -22,6 +22,7 @@ sql::ServerState shop_state() {
                               .columns = {{"N"}, {"note"}},
                               .statement = "CREATE STREAM web WITH (KAFKA_TOPIC='web');"}};
     state.catalog.queries = {{"INSERTQUERY_2", "INSERT INTO big SELECT 1 FROM web;"}};
+
     return state;
 }
 
@@ -133,6 +134,7 @@ private slots:
                                 "\xEF\xBB\xBF",
                                 "set ",
                                 "create stream "};
+
         std::mt19937 random(1);
         for (int round = 0; round < 1000; ++round) {
             std::string text;
@@ -141,6 +143,7 @@ private slots:
                 QCOMPARE(api::sql_offset_at(text, part.start), part.offset);
                 QCOMPARE_LE(api::split_sql(part.text).size(), 1);
             }
+
             QCOMPARE_LE(api::complete_sql(text, 3, {}).offset, 3);
             const auto declared = declarations_of(text);
             QVERIFY(declared || declared.error().detail.starts_with("a.sql:"));
@@ -171,10 +174,12 @@ private slots:
         auto state = shop_state();
         const std::string replace = "CREATE OR REPLACE STREAM big AS SELECT 2 FROM web;";
         const std::string insert = "INSERT INTO big SELECT 2 FROM web;";
+
         const QByteArray steps = planned(state, replace + '\n' + insert);
         VERIFY_STARTS_WITH(steps, '~' + replace + "!a.sql:2:1: ");
         VERIFY_ENDS_WITH(steps, "TERMINATE INSERTQUERY_2;");
         QCOMPARE(planned(state, insert + shop_script).toStdString(), '+' + insert);
+
         state.catalog.rewrites_statements = true;
         QCOMPARE(planned(state, replace + insert), "");
     }
@@ -184,16 +189,21 @@ private slots:
         auto state = shop_state();
         const std::string one = "INSERT INTO web VALUES (1);", two = "INSERT INTO web VALUES (2);";
         state.log.record_counts["web"] = 9;
+
         const auto skip = sql::plan_scripts(state, declarations_of(shop_script + one).value(), false).at(0);
         VERIFY_EMPTY(skip.command.statement);
         QCOMPARE(skip.change.fields.at(1).after, "INSERT INTO WEB VALUES (1)");
+
         api::ApplyLogEntry& entry = state.log.entries["web"][skip.log_entries.at(0).key] =
             skip.log_entries[0];
         QCOMPARE(planned(state, shop_script + two + one + one).toStdString(), '+' + two + '+' + one);
+
         entry.state = State::started;
         VERIFY_CONTAINS(planned(state, shop_script + one), "Another apply");
+
         entry.state = State::abandoned;
         QCOMPARE(planned(state, shop_script + one), "~");
+
         entry.records = 9;
         QCOMPARE(planned(state, shop_script + one).toStdString(), '+' + one);
     }

@@ -120,12 +120,14 @@ private slots:
         session.loop.run([&] { session.service.connect({}); });
         const auto overdue = session.send(api::ExecuteSql{"SHOW TABLES;"});
         session.tick(120);
+
         const auto read = session.send(api::ExecuteSql{"SHOW STREAMS;"});
         const auto write = session.send(api::ExecuteSql{"DROP STREAM s;"});
         session.loop.run([&] {
             session.service.cancel_changes();
             session.service.connect({{session.server.url("")}});
         });
+
         VERIFY_HOLDS(read->get(), api::SqlResultResponse);
         VERIFY_HOLDS(write->get(), api::Failed);
         VERIFY_HOLDS(overdue->get(), api::Failed);
@@ -136,6 +138,7 @@ private slots:
         SqlSession session;
         const auto variables = session.execute({"DEFINE x = 'long_name'"}).variables;
         const auto properties = session.execute({"SET 'a' = 'b';"}).properties;
+
         session.script(400, "{'message':'line 1:18: No.','correctedStatement':'Yes;'}");
         const api::SqlError error =
             session.execute({"SELECT ${X} FORM -- c", properties, variables}).error.value();
@@ -144,6 +147,7 @@ private slots:
         QCOMPARE(error.column, 13);
         QCOMPARE(error.message, "No.");
         QCOMPARE(error.corrected_statement, "Yes;");
+
         QCOMPARE(session.execute({"SET 'refused' = 'b';", properties}).properties, properties);
         VERIFY_EMPTY(session.execute({"UNSET 'a';", properties}).properties);
     }
@@ -156,13 +160,16 @@ private slots:
             "[{'sourceDescriptions':[{'name':'S','topic':'t','readQueries':[{'id':'Q'}],'fields':"
             "[{'name':'A','type':'KEY','schema':{'type':'ARRAY','memberSchema':{'type':'STRING'}}}]}]},{}," +
                 queries);
+
         const auto catalog = session.send(api::DescribeSqlCatalog{})->get().get<api::SqlCatalogResponse>();
         QCOMPARE(catalog.sources.at(0).columns.at(0), (api::SqlColumn{"A", "ARRAY<STRING>", true}));
         QCOMPARE(catalog.queries.at(0).group, "_confluent-ksql-x_query_Q");
         QCOMPARE(catalog.queries.at(0).source_topics.at(0), "t");
         QCOMPARE(session.failure(api::DiagnoseSqlQuery{"Q"}).code, kafka::ErrorCode::unsupported_version);
+
         session.script(200, '[' + queries);
         QTRY_COMPARE_WITH_TIMEOUT(session.tick(15).failing_queries.size(), 1U, 30'000);
+
         session.script(401, "");
         QTRY_COMPARE_WITH_TIMEOUT(session.tick(15).state, api::SqlRow::State::failed, 30'000);
     }
@@ -175,8 +182,10 @@ private slots:
         const auto created = session.execute(create);
         QCOMPARE(created.message, "Created connector C");
         VERIFY_EMPTY(created.rows);
+
         session.script(400, "{'message':'hunter2 is too short'}");
         QCOMPARE(session.execute(create).error->message, "******** is too short");
+
         session.script(200,
                        "[{'connectorClass':'Jdbc','topics':['a'],'status':{'name':'C','connector':{'state':"
                        "'RUNNING'},'tasks':[{'id':0,'state':'FAILED','trace':'at x://u:hunter2@h'}]}}]");
@@ -213,6 +222,7 @@ private slots:
         QCOMPARE(decoder.header().value().columns,
                  (std::vector<api::SqlColumn>{{"ID", "STRING", true},
                                               {"s", "STRUCT<`KEY` DECIMAL(30, 2), `B` INTEGER>"}}));
+
         const api::SqlRowsResponse first = decoder.take(1), last = decoder.take(1);
         QCOMPARE(first.rows.at(0).values.at(1), "123456789012345678901.10");
         QVERIFY(!first.finished);
@@ -228,10 +238,12 @@ private slots:
                 "", double_quoted(",{'row':{'columns':[1,'" + std::string(100'000, 'x') + "']}}"));
             const std::uint64_t cursor = session.execute({"SELECT * FROM s EMIT CHANGES;"}).cursor;
             for (int i = 0; i < 25; ++i) QCOMPARE(session.fetch(cursor, 1).rows.size(), 1U);
+
             session.script(200, "[]");
             for (int i = 0; i < 50; ++i) QVERIFY(!session.execute({"SHOW STREAMS;"}).error);
             QCOMPARE_LT(session.fetch(cursor).rows.size(), 20);
             QVERIFY(!stream.expired());
+
             abandons ? void(session.tick(60)) : void(session.send(api::CloseSqlCursor{cursor}));
             QTRY_VERIFY_WITH_TIMEOUT(stream.expired(), 30'000);
             QCOMPARE(session.failure(api::FetchSqlRows{cursor}).code, kafka::ErrorCode::resource_not_found);
@@ -247,11 +259,13 @@ private slots:
             QVERIFY(session.execute(select).error);
             QCOMPARE(session.failure(api::DescribeSqlCatalog{}).code, kafka::ErrorCode::unknown_server_error);
         }
+
         for (const char* rest :
              {"", ",{'row':{'columns':[1]}}]", ",{'row':{'columns':[1,}}]", ",{'header':{'a':1}}]"}) {
             session.script(200, query_header + rest);
             QVERIFY2(session.fetch(session.execute(select).cursor).error, rest);
         }
+
         session.script_endless(",{'row':'", std::string(1 << 20, 'x'));
         VERIFY_STARTS_WITH(session.fetch(session.execute(select).cursor).error.value().message,
                            "A row is larger");

@@ -27,9 +27,11 @@ private slots:
                                        {"sasl.password", password},
                                        {"metric.reporters", "Evil"}})
                               ->config->properties;
+
         auto jaas = contexts::parse_jaas(properties["sasl.jaas.config"]);
         VERIFY_ENDS_WITH(jaas->login_module, ".PlainLoginModule");
         QCOMPARE(jaas->options["password"], password);
+
         VERIFY_NOT_CONTAINS(properties, "metric.reporters");
         QCOMPARE(properties["bootstrap.servers"], "broker:9092");
         QCOMPARE(properties["ksql.service.id"], "riparium_corpann_");
@@ -42,6 +44,7 @@ private slots:
                  {{"sasl.mechanism", "AWS_MSK_IAM"}, {"aws.profile", "dev"}, {"aws.role.arn", "role"}})
                  ->config;
         qunsetenv("AWS_ACCESS_KEY_ID");
+
         VERIFY_NOT_CONTAINS(config.environment, "AWS_ACCESS_KEY_ID");
         QCOMPARE(config.environment["AWS_PROFILE"], "dev");
         VERIFY_ENDS_WITH(config.properties["sasl.jaas.config"], "\"false\" awsRoleArn=\"role\";");

@@ -27,6 +27,7 @@ struct History {
                 if (rng.chance(4, 5)) record.value = "value " + std::to_string(rng.next());
                 record.timestamp = rig.clock.wall_ms();
             }
+
             records::BatchOptions options{.codec = static_cast<records::Codec>(rng.below(5))};
             if (rng.chance(1, 3)) {
                 options.producer_id = static_cast<std::int64_t>(rng.below(3));
@@ -34,10 +35,12 @@ struct History {
                 options.base_sequence = sequences[options.producer_id];
                 sequences[options.producer_id] += static_cast<std::int32_t>(records.size());
             }
+
             const auto end = log->log_end_offset().value;
             if (!append(*log, batch_with(records, options))) return;
             for (std::size_t r = 0; r < records.size(); ++r)
                 written[end + static_cast<std::int64_t>(r)] = records[r];
+
             rig.clock.set_wall(rig.clock.wall_ms() + static_cast<std::int64_t>(rng.below(500)));
         }
     }
@@ -56,9 +59,11 @@ struct History {
                 return fmt::format("offset {} is not what was written", offset);
         }
         if (table(seen) != table(written)) return "the latest values differ";
+
         const std::int64_t end = written.empty() ? 0 : written.rbegin()->first + 1;
         if (log->log_end_offset().value != end)
             return fmt::format("the log ends at {} instead of {}", log->log_end_offset().value, end);
+
         for (const auto& [producer, next] : sequences) {
             const ProducerEntry* entry = log->producers().find(base::ProducerId(producer));
             if (next > 0 && (!entry || entry->empty() || entry->last().last_sequence != next - 1))
@@ -85,10 +90,12 @@ private slots:
             for (int turn = 0; turn < 12; ++turn) {
                 history.write(static_cast<int>(history.rng.below(60)));
                 QVERIFY2(history.compact(), qPrintable(QString("seed %1").arg(seed)));
+
                 if (history.rng.chance(1, 3)) {
                     history.log.reset(); // kill -9
                     history.log = history.rig.open({.cleaned_to = Offset(0)});
                 }
+
                 const std::string fault = history.fault();
                 QVERIFY2(fault.empty(),
                          qPrintable(QString("seed %1 turn %2: ").arg(seed).arg(turn) + fault.c_str()));
@@ -106,13 +113,16 @@ private slots:
                     history.write(20);
                     QVERIFY(history.compact());
                     history.write(15);
+
                     const auto flushed = history.log->flush_job();
                     QVERIFY(flushed.run());
+
                     history.rig.disk.fail_operation(n, "dead", true);
                     const bool survived = history.compact();
                     history.log.reset();
                     history.rig.disk.heal();
                     if (power) history.rig.disk.power_cut(&history.rng);
+
                     history.log = history.rig.open();
                     QVERIFY2(history.log, qPrintable(where));
                     std::string fault = history.fault();
@@ -121,9 +131,11 @@ private slots:
                         QVERIFY2(name.extension() != ".swap" && name.extension() != ".cleaned",
                                  qPrintable(where));
                     }
+
                     QVERIFY2(history.compact(), qPrintable(where));
                     fault = history.fault();
                     QVERIFY2(fault.empty(), qPrintable(where + "afterwards: " + fault.c_str()));
+
                     if (survived) break;
                 }
             }

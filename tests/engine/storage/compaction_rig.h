@@ -47,6 +47,7 @@ inline std::map<std::int64_t, Record> contents(Log& log) {
         }
         if (!reader || reader->error()) return {};
     }
+
     return all;
 }
 
@@ -77,16 +78,20 @@ struct CompactionFixture : LogFixture {
         auto plan = log.compaction_plan(log.log_end_offset());
         if (!plan) return plan.error();
         if (!*plan) return CompactionStats();
+
         log.begin_compaction(**plan);
         Compaction compaction(disk, std::move(**plan), clock.wall_ms(), options);
+
         while (!compaction.done()) {
             auto cleaned = compaction.step(step);
             if (!cleaned) return cleaned.error();
             if (!*cleaned) continue;
+
             const auto work = log.swap_in(**cleaned);
             if (!work) return work.error();
             (*work)();
         }
+
         log.end_compaction(compaction.cleaned_to());
         return compaction.stats();
     }

@@ -72,11 +72,13 @@ private slots:
         rig.config.delete_retention_ms = 0;
         rig.write({batch_with({{"a", {}}})});
         QCOMPARE(rig.compacted(), "0:1h 1:1");
+
         rig.write({});
         CompactionPlan plan = rig.plan().value();
         plan.isr_incomplete = true;
         QVERIFY(rig.log->swap_in(rig.clean(plan)));
         QCOMPARE(rig.layout(), "0:1h 1:1 2:1");
+
         QCOMPARE(rig.compacted(), "1:1 2:1");
     }
     void a_rewritten_batch_keeps_its_timestamps_and_their_type() {
@@ -85,10 +87,12 @@ private slots:
                    batch_with({{"b", "v"}, {"b", "v"}}, {.log_append_time = 30}),
                    batch_with({{"c", "v", 40}}), batch_of(1, "no key", 50)});
         QCOMPARE(rig.compacted(), "0:1 2:1 4:1 5:0 6:1");
+
         const auto all = headers(*rig.log);
         QVERIFY(!all[0].log_append_time());
         QCOMPARE(all[0].base_timestamp, 10);
         QVERIFY(all[1].log_append_time());
+
         QVERIFY(rig.disk.remove(rig.segment(0, ".index")));
         for (const auto& log : {std::move(rig.log), rig.open_clean()})
             QCOMPARE(log->max_timestamp(Offset(6))->value().timestamp, 40);
@@ -114,6 +118,7 @@ private slots:
     void each_round_with_a_full_offset_map_continues_where_the_last_one_ended() {
         KeyedLog rig;
         rig.write_keys("aabbac");
+
         for (const int cleaned_to : {2, 4, 5, 6}) {
             const auto stats = rig.compact(*rig.log, {.map_bytes = 48}); // Room for one key.
             if (cleaned_to <= 2) QCOMPARE(stats.value().records_before, 2);
@@ -121,6 +126,7 @@ private slots:
             QVERIFY(rig.disk.exists(rig.segment(cleaned_to)));
         }
         QCOMPARE(rig.layout(), "3:1 4:1 5:1 6:1");
+
         rig.write({});
         QCOMPARE(rig.compact(*rig.log)->bytes_read, 5U * 70); // Only the dirty batch is read twice.
     }
@@ -139,6 +145,7 @@ private slots:
         rig.write_keys("abcd");
         QVERIFY(rig.compact(*rig.log));
         QCOMPARE(offsets_of_files(rig.disk, ".log"), "0 2 4");
+
         KeyedLog sparse;
         QVERIFY(replicate(*sparse.log, INT32_MAX - 2));
         sparse.write_keys("ab");
@@ -149,12 +156,14 @@ private slots:
         KeyedLog rig;
         rig.config.segment_bytes = 4 << 20;
         rig.write({batch_with({{"a", std::string(1U << 20U, 'v')}}), batch_with({{"b", "v"}})});
+
         const CleanedSegment cleaned = rig.clean(rig.plan().value());
         rig.disk.put(rig.segment(0, ".txnindex"), {});
         QVERIFY(rig.log->swap_in(cleaned));
         QVERIFY(!rig.disk.exists(rig.segment(0, ".txnindex")));
         QVERIFY(rig.disk.sync_folder(rig.folder));
         QCOMPARE(rig.layout(), "0:1 1:1 2:1");
+
         rig.log.reset();
         rig.disk.power_cut();
         QCOMPARE(rig.disk.content(rig.segment(0)).size(), cleaned.size);
@@ -169,12 +178,15 @@ private slots:
                 base::Buffer bad = batch_with({{"a", "v", 1}}, {.max_timestamp = 2});
                 bad.writable()[at] = value;
                 records::write_crc(bad.writable());
+
                 rig.write({bad, batch_with({{"b", "v"}})});
                 rig.log->end_compaction(Offset(cleaned_to));
+
                 Compaction compaction(rig.disk, rig.plan().value(), 0, {});
                 QVERIFY(!compaction.step(1000));
                 QCOMPARE(compaction.stats().bytes_read, cleaned_to == 0 ? 70U : 140U);
                 compaction.discard();
+
                 QVERIFY(!rig.log->find_by_timestamp(2, Offset(1)));
                 QVERIFY(!rig.log->max_timestamp(Offset(1)));
             }
@@ -188,11 +200,13 @@ private slots:
     void a_failed_compaction_removes_its_output_and_a_failed_swap_fails_the_log() {
         KeyedLog rig;
         rig.write_keys("a");
+
         LoggedLines warnings;
         rig.disk.fail_operation(7); // The sync of the output.
         QVERIFY(!Compaction(rig.disk, rig.plan().value(), 0, {}).step(1000));
         VERIFY_NOT_CONTAINS(file_names(rig.disk), "cleaned");
         QCOMPARE(warnings.count, 0);
+
         const CleanedSegment cleaned = rig.clean(rig.plan().value());
         rig.disk.fail_operation(6); // The second rename.
         QVERIFY(!rig.log->swap_in(cleaned));
@@ -207,14 +221,17 @@ private slots:
                 rig.disk.fail_operation(committed ? 8 : 7); // The seventh operation renames the .log file.
                 QVERIFY(!rig.log->swap_in(cleaned));
             };
+
             const auto files = [](KeyedLog& rig) { return file_names(rig.disk); };
             const auto recover = [](KeyedLog& rig) {
                 return status_of(rig.try_open({.recovery_point = Offset(3)}));
             };
             QCOMPARE((FailureSweep<KeyedLog>{interrupt, recover, files, true}.run()), "");
+
             KeyedLog rig;
             interrupt(rig);
             rig.log = rig.open({.recovery_point = Offset(3)});
+
             QCOMPARE(rig.disk.content(rig.segment(0, ".timeindex")).back(), committed ? 1 : 0);
             QCOMPARE(rig.layout(), committed ? "1:1 2:1" : "0:1 1:1 2:1");
             QCOMPARE(offsets_of_files(rig.disk, ".log"), committed ? "0 2" : "0 1 2");
@@ -227,19 +244,24 @@ private slots:
         rig.write_keys("ab");
         CompactionPlan plan = rig.plan().value();
         const auto upload = rig.log->tiering().upload_job(Offset(0)).value();
+
         rig.log->begin_compaction(plan);
         QVERIFY(!rig.plan());
         QVERIFY(rig.log->swap_in(rig.clean(plan)));
         QVERIFY(!upload());
+
         rig.log->set_config({.retention_bytes = 0});
         QCOMPARE(rig.log->apply_retention(Offset(3))->segments, 0U);
+
         rig.log->set_config({.compact = true, .remote_storage = true, .local_retention_bytes = 1});
         rig.log->tiering().set_deletable_below(Offset(2));
         QVERIFY(!rig.log->tiering().begin_local_retention(Offset(3)).value());
+
         rig.log->end_compaction({});
         QVERIFY(!rig.plan());
         rig.log->set_config({});
         QVERIFY(!rig.plan());
+
         TieredLog tiered;
         for (int offset = 4; offset < 9; ++offset) QVERIFY(append(*tiered.log, TieredLog::batch_at(offset)));
         QVERIFY(tiered.offload(2));
@@ -253,14 +275,17 @@ private slots:
             {batch_with({{"a", "v", -1}}), batch_with({{"a", "v", 0}}), batch_with({{"a", "v", 1000}})});
         QVERIFY(rig.log->close());
         rig.log = rig.open_clean();
+
         rig.disk.fail_operation(1, "injected", true);
         QVERIFY(!rig.log->compaction_plan(Offset(4)));
         rig.disk.heal();
+
         for (const int now : {1099, 1100, 1101}) {
             rig.clock.set_wall(now);
             QCOMPARE(rig.plan()->sources.size(), now < 1100 ? 2U : 3U);
             QCOMPARE(rig.plan()->overdue, now > 1100);
         }
+
         const auto operations = rig.disk.operations();
         QVERIFY(rig.plan());
         QCOMPARE(rig.disk.operations(), operations);

@@ -22,6 +22,7 @@ private slots:
         while (map.put(base::as_bytes(std::to_string(taken)), Offset(taken))) ++taken;
         QCOMPARE_GT(taken, 3000); // 24 bytes per key, and a fifth stays free.
         QCOMPARE_LE(map.bytes(), 100'000);
+
         QVERIFY(map.put(base::as_bytes("5"), Offset(taken))); // An existing key needs no space.
         for (int i = 0; i < taken; ++i)
             QCOMPARE(map.find(base::as_bytes(std::to_string(i)))->value, i == 5 ? taken : i);
@@ -32,12 +33,15 @@ private slots:
         auto log = log_with_records(60, 7);
         const auto before = contents(*log);
         const auto bytes = log->size();
+
         const auto stats = fixture_->compact(*log);
         QVERIFY(stats);
+
         const auto after = contents(*log);
         QCOMPARE(table(after), table(before));
         QCOMPARE_LT(after.size(), 20);
         for (const auto& [offset, record] : after) QCOMPARE(record, before.at(offset));
+
         QCOMPARE(log->log_end_offset(), Offset(60));
         QCOMPARE(log->log_start_offset(), Offset(0));
         QCOMPARE(stats->bytes_before - stats->bytes_after, bytes - log->size());
@@ -77,6 +81,7 @@ private slots:
         auto log = log_with_records(60, 7);
         QVERIFY(fixture_->compact(*log));
         const auto all = contents(*log);
+
         fixture_->config.compact = false;
         for (const bool clean : {false, true}) {
             log.reset();
@@ -91,8 +96,10 @@ private slots:
         auto log = log_with_records(200, 3);
         const auto before = log->segment_count();
         QCOMPARE_GT(before, 10);
+
         QVERIFY(fixture_->compact(*log));
         QVERIFY(fixture_->compact(*log));
+
         fixture_->config.segment_bytes = 100'000;
         log->set_config(fixture_->config);
         for (int i = 0; i < 3; ++i) roll_segment(*log);
@@ -103,11 +110,14 @@ private slots:
     void the_active_segment_and_uncommitted_records_are_not_compacted() {
         auto log = log_with_records(60, 1);
         const auto before = contents(*log);
+
         const auto plan = log->compaction_plan(Offset(20));
         QCOMPARE_LE((*plan)->sources.back().end, Offset(20));
+
         const auto all = log->compaction_plan(Offset(60));
         const Offset end = (*all)->sources.back().end;
         QCOMPARE_LT(end, Offset(60));
+
         QVERIFY(fixture_->compact(*log));
         const auto after = contents(*log);
         for (std::int64_t offset = end.value; offset < 60; ++offset) VERIFY_CONTAINS(after, offset);
@@ -156,18 +166,22 @@ private slots:
         auto log = log_with_records(200, 200);
         QVERIFY(fixture_->compact(*log));
         for (int i = 0; i < 30; ++i) put(*log, {{"k", std::string(20, 'x'), Record().timestamp + 5000}});
+
         auto plan = log->compaction_plan(log->log_end_offset());
         QCOMPARE_GT((*plan)->dirty_ratio(), 0.05);
         QCOMPARE_LT((*plan)->dirty_ratio(), 0.3);
         QVERIFY(!(*plan)->should_compact());
+
         fixture_->config.min_cleanable_dirty_ratio = 0.05;
         log->set_config(fixture_->config);
         QVERIFY((*log->compaction_plan(log->log_end_offset()))->should_compact());
+
         fixture_->config.min_cleanable_dirty_ratio = 1;
         fixture_->config.max_compaction_lag_ms = 60'000;
         log->set_config(fixture_->config);
         fixture_->clock.set_wall(Record().timestamp + 60'000);
         QVERIFY(!(*log->compaction_plan(log->log_end_offset()))->should_compact());
+
         fixture_->clock.set_wall(Record().timestamp + 5000 + 60'001);
         QVERIFY((*log->compaction_plan(log->log_end_offset()))->should_compact());
     }
@@ -186,6 +200,7 @@ private slots:
     void keys_that_do_not_fit_in_the_offset_map_are_left_for_the_next_round() {
         auto log = log_with_records(300, 100);
         const auto before = table(contents(*log));
+
         const Compaction::Options little{.map_bytes = 24 * 40, .secret = 1};
         int rounds = 0;
         for (Offset cleaned(-1); log->cleaned_to() > cleaned; ++rounds) {
@@ -193,6 +208,7 @@ private slots:
             QVERIFY(fixture_->compact(*log, little));
             QCOMPARE(table(contents(*log)), before);
         }
+
         QCOMPARE_GT(rounds, 5);
         QCOMPARE_LT(contents(*log).size(), 130);
     }
@@ -205,6 +221,7 @@ private slots:
             for (int i = 0; i < 40; ++i)
                 put(*log, {{"a", std::to_string(i)}, {"b" + std::to_string(i), "once"}}, {.codec = codec});
             const auto before = table(contents(*log));
+
             QVERIFY(fixture_->compact(*log));
             QCOMPARE(table(contents(*log)), before);
             for (const auto& header : headers(*log)) {
@@ -221,15 +238,18 @@ private slots:
         }
         for (int i = 0; i < 30; ++i) put(*log, {{"a", std::string(30, 'x')}});
         QVERIFY(fixture_->compact(*log));
+
         const auto kept = headers(*log);
         const auto last = std::ranges::find(kept, 5, &records::BatchHeader::producer_id);
         QCOMPARE_NE(last, kept.end());
         QCOMPARE(last->base_offset, 4);
         QCOMPARE(last->record_count, 0);
+
         for (const auto& name : fixture_->disk.files())
             if (name.extension() == ".snapshot") QVERIFY(fixture_->disk.remove(name));
         log.reset();
         log = fixture_->open();
+
         const auto retried =
             batch_with({{"a", "4"}}, {.producer_id = 5, .producer_epoch = 2, .base_sequence = 4});
         const auto verdict = log->check_producer(*records::parse_header(retried.bytes()));
@@ -239,17 +259,20 @@ private slots:
     void aborted_records_are_removed_immediately_and_their_markers_later() {
         fixture_->config.delete_retention_ms = day;
         auto log = fixture_->open();
+
         const records::BatchOptions first{
             .transactional = true, .producer_id = 8, .producer_epoch = 0, .base_sequence = 0};
         put(*log, {{"a", "committed"}});
         put(*log, {{"a", "aborted"}}, first);
         QVERIFY(append(*log, records::build_marker({.committed = false}, 8, 0, Record().timestamp)));
+
         records::BatchOptions second = first;
         second.base_sequence = 1;
         put(*log, {{"b", "committed"}}, second);
         QVERIFY(append(*log, records::build_marker({.committed = true}, 8, 0, Record().timestamp)));
         roll_segment(*log);
         QCOMPARE(log->aborted().entries().size(), std::size_t{1});
+
         QVERIFY(fixture_->compact(*log));
         auto seen = table(contents(*log));
         QCOMPARE(seen["a"], "committed");
@@ -258,9 +281,11 @@ private slots:
         VERIFY_EMPTY(log->aborted().entries()); // No aborted record remains.
         QVERIFY(has_marker(*log, 2));
         QVERIFY(has_marker(*log, 4));
+
         roll_segment(*log);
         QVERIFY(fixture_->compact(*log)); // This pass finds the first transaction empty.
         QVERIFY(has_marker(*log, 2));
+
         fixture_->clock.set_wall(fixture_->clock.wall_ms() + day);
         roll_segment(*log);
         QVERIFY(fixture_->compact(*log));
@@ -273,12 +298,15 @@ private slots:
         auto plan = log->compaction_plan(Offset(60));
         log->begin_compaction(**plan);
         Compaction compaction(fixture_->disk, std::move(**plan), 0, {});
+
         std::optional<CleanedSegment> cleaned;
         while (!cleaned) cleaned = *compaction.step(1000);
+
         QVERIFY(log->truncate_to(Offset(5)));
         QVERIFY(!log->swap_in(*cleaned).has_value());
         compaction.discard();
         log->end_compaction({});
+
         QCOMPARE(contents(*log).size(), std::size_t{5});
         for (const auto& name : fixture_->disk.files()) QCOMPARE_NE(name.extension(), ".cleaned");
         QCOMPARE_LE(log->cleaned_to(), Offset(5));
@@ -300,6 +328,7 @@ private slots:
         fixture_->config.retention_ms = 20'000;
         auto log = log_with_records(60, 7);
         QVERIFY(fixture_->compact(*log));
+
         fixture_->clock.set_wall(Record().timestamp + 50'000);
         const auto result = log->apply_retention(Offset(60));
         QCOMPARE_GT(result->segments, 0);
@@ -313,6 +342,7 @@ private slots:
         put(*log, {{"b", "1", 4000}});
         put(*log, {{"a", "2", 3000}});
         roll_segment(*log);
+
         QVERIFY(fixture_->compact(*log));
         QCOMPARE(headers(*log).front().record_count, 0);
         QCOMPARE(log->max_timestamp(Offset(3))->value().offset, Offset(1));
@@ -347,8 +377,10 @@ private slots:
         for (const char* key : {"a", "b", "b", "b"}) put(*log, {{key, "value"}});
         roll_segment(*log);
         QVERIFY(fixture_->compact(*log));
+
         QVERIFY(log->truncate_to(Offset(2)));
         roll_segment(*log);
+
         log.reset();
         for (int restarts = 0; restarts < 2; ++restarts)
             QCOMPARE(fixture_->open()->log_end_offset(), Offset(4));

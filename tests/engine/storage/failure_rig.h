@@ -107,15 +107,18 @@ struct FailureSweep {
         for (std::uint64_t n = 0, operations = 0; n <= operations; ++n) {
             Rig rig;
             prepare(rig);
+
             const std::uint64_t before = rig.disk.operations();
             LoggedLines warnings;
             if (n > 0) rig.disk.fail_operation(n, "injected");
             const Result<> result = action(rig);
             rig.disk.heal();
+
             const auto violation = [n](const QString& what) {
                 return QString("operation %1: %2").arg(n).arg(what);
             };
             if (!result && !fails_with(result, "injected")) return violation(result.error().detail.c_str());
+
             if (n == 0) {
                 operations = rig.disk.operations() - before;
                 if (operations == 0 || warnings.count > 0)

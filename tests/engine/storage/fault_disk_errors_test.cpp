@@ -34,6 +34,7 @@ private slots:
         const auto use = [](LayeredDisk& rig) {
             MeteredDisk disk(rig.outer);
             const Bytes text = base::as_bytes(std::string_view("x"));
+
             Result<> result = probe_free_space(disk, "/node", 10);
             if (result) result = replace_file(disk, rig.old, text, true);
             if (result) result = status_of(read_file(disk, rig.old));
@@ -42,6 +43,7 @@ private slots:
             if (result) result = write_new_file(disk, "/node/new", text);
             return result ? rig.outer.power_loss("/node") : result;
         };
+
         QCOMPARE((FailureSweep<LayeredDisk>{[](LayeredDisk&) {}, use}.run()), "");
     }
     void a_free_space_probe_writes_only_if_there_is_room() {
@@ -61,14 +63,17 @@ private slots:
                 rig.outer.set(folder, fault);
                 const DiskFault due = folder == "/node" ? fault : DiskFault();
                 QCOMPARE(rig.outer.fault("/node"), due);
+
                 const auto file = rig.open();
                 file->preallocate(0, 100);
                 QCOMPARE(rig.disk.reserved(rig.old) == 0, due.full);
                 QCOMPARE(rig.outer.space("/node")->free == 0, due.full);
+
                 QVERIFY(rig.write(*file, 2));
                 QVERIFY(file->truncate(3));
                 QVERIFY(rig.outer.make_folder("/node"));
                 VERIFY_FAILS_WITH(rig.outer.open("/node/none", OpenMode::read), "no such file");
+
                 for (const Result<>& grown :
                      {rig.write(*file, 3), file->truncate(9), rig.outer.make_folder("/node/a")})
                     QCOMPARE(!grown, due.full);
@@ -86,9 +91,11 @@ private slots:
             {"", "1234"},     {"4!s", "1234"}, {"<2", "12"},   {">", "1234"},     {"!<4", "1234"},
             {"t0", ""},       {"o4", "1234"},  {"a4", "1234"}, {"4a6", "1234ab"}, {"40s6", "ab34ab"},
             {"!4s4", "1234"}, {"r", ""},       {"4t", ""}};
+
         for (const auto& [steps, left] : histories) {
             LayeredDisk rig;
             auto file = rig.open();
+
             for (const char step : steps) {
                 if (step >= '0' && step <= '9')
                     (void)rig.write(*file, static_cast<std::uint64_t>(step - '0'));
@@ -99,6 +106,7 @@ private slots:
                 if (step == 'r') QVERIFY(replace_file(rig.outer, rig.old, base::as_bytes(steps), false));
                 if (step == '!') rig.disk.fail_operation(1);
             }
+
             file.reset();
             QVERIFY2(rig.after_power_loss() == left, steps.data());
         }

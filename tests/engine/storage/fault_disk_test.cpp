@@ -77,6 +77,7 @@ private slots:
             QVERIFY(file->fdatasync());
             QVERIFY(FaultDiskFixture::write(*file, " and lost", 6));
         }
+
         QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(text_of(rig.disk, rig.node / "log"), std::string("synced"));
     }
@@ -89,8 +90,10 @@ private slots:
             QVERIFY(FaultDiskFixture::write(*file, "x", 0));
             QVERIFY(file->fdatasync());
         }
+
         QVERIFY(rig.disk.sync_folder(rig.node));
         QVERIFY(rig.disk.sync_folder(rig.node / "orders-1"));
+
         QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(rig.names(rig.node), (Names{"orders-0", "orders-0.x", "orders-1"}));
         QCOMPARE(rig.names(rig.node / "orders-0"), Names());
@@ -107,14 +110,17 @@ private slots:
     void closing_and_reopening_a_file_does_not_make_it_durable() {
         FaultDiskFixture rig;
         rig.put(rig.node / "log", "one");
+
         {
             const auto file = rig.open(rig.node / "log");
             QVERIFY(FaultDiskFixture::write(*file, " two", 3));
         }
+
         {
             const auto file = rig.open(rig.node / "log");
             QCOMPARE(file->size().value(), std::uint64_t{7});
         }
+
         QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(text_of(rig.disk, rig.node / "log"), std::string("one"));
     }
@@ -133,10 +139,12 @@ private slots:
     void creations_and_renames_since_the_last_folder_sync_are_undone() {
         FaultDiskFixture rig;
         rig.put(rig.node / "before", "x");
+
         (void)rig.open(rig.node / "made");
         QVERIFY(rig.disk.make_folder(rig.node / "t-0" / "deeper"));
         (void)rig.open(rig.node / "t-0" / "log");
         QVERIFY(rig.disk.rename(rig.node / "before", rig.node / "after"));
+
         QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(rig.names(rig.node), Names{"before"});
         QCOMPARE(text_of(rig.disk, rig.node / "before"), std::string("x"));
@@ -156,8 +164,10 @@ private slots:
         QVERIFY(rig.disk.make_folder(rig.node / "t-0"));
         rig.put(rig.node / "t-0" / "log", "x");
         rig.settle();
+
         QVERIFY(rig.disk.rename(rig.node / "t-0", rig.node / "t-0.moved"));
         (void)rig.open(rig.node / "t-0.moved" / "new");
+
         QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(rig.names(rig.node), Names{"t-0"});
         QCOMPARE(rig.names(rig.node / "t-0"), Names{"log"});
@@ -179,6 +189,7 @@ private slots:
         QVERIFY(replace_file(rig.disk, rig.node / "a", base::as_bytes("two"), true));
         QVERIFY(replace_file(rig.disk, rig.node / "b", base::as_bytes("one"), true));
         QVERIFY(replace_file(rig.disk, rig.node / "b", base::as_bytes("two"), false));
+
         QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(text_of(rig.disk, rig.node / "a"), std::string("two"));
         QCOMPARE(text_of(rig.disk, rig.node / "b"), std::string(""));
@@ -200,12 +211,15 @@ private slots:
         base::ManualClock clock;
         LogConfig config;
         config.segment_bytes = 200;
+
         const auto open = [&] {
             return Log::open(rig.disk, clock, rig.node / "t-0", {"t", base::PartitionIndex(0)}, config, {});
         };
+
         auto log = open();
         for (int i = 0; i < 3; ++i) QVERIFY(test::append(**log, test::batch_of(9, "value", 1000)));
         log->reset();
+
         rig.disk.set(rig.node, {.full = true});
         log = open();
         QVERIFY(log);
@@ -218,8 +232,10 @@ private slots:
         LogConfig config;
         config.retention_bytes = 0;
         config.segment_bytes = 170;
+
         auto log = Log::open(rig.disk, clock, rig.node / "t-0", {"t", base::PartitionIndex(0)}, config, {});
         for (int i = 0; i < 4; ++i) QVERIFY(test::append(**log, test::TieredLog::batch_at(i)));
+
         rig.disk.set(rig.node, {.full = true});
         QVERIFY((*log)->apply_retention(Offset(4)));
         QCOMPARE((*log)->log_start_offset(), Offset(2));
@@ -233,10 +249,13 @@ private slots:
         const auto open = [&] {
             return Log::open(rig.disk, clock, rig.node / "t-0", {"t", base::PartitionIndex(0)}, config, {});
         };
+
         auto log = open();
         QVERIFY(test::append(**log, test::batch_of(3, "x", 1000)));
+
         rig.disk.set(rig.node, {.full = true});
         for (int pass = 0; pass < 2; ++pass) QVERIFY(!(*log)->apply_retention(Offset(3)));
+
         rig.disk.set(rig.node, {});
         QCOMPARE((*log)->apply_retention(Offset(3))->segments, std::size_t{1});
         log->reset();
@@ -251,12 +270,15 @@ private slots:
         const auto open = [&] {
             return Log::open(rig.disk, clock, rig.node / "t-0", {"t", base::PartitionIndex(0)}, config, {});
         };
+
         auto log = open();
         for (int i = 0; i < 5; ++i) QVERIFY(test::append(**log, test::TieredLog::batch_at(i)));
         log->reset();
+
         QVERIFY(
             rig.disk.open(rig.node / "t-0" / offset_file_name(Offset(2), ".txnindex"), OpenMode::truncate));
         rig.disk.set(rig.node, {.full = true});
+
         log = open();
         QVERIFY(log);
         QCOMPARE((*log)->aborted().entries().size(), std::size_t{1});
@@ -266,19 +288,23 @@ private slots:
         FaultDiskFixture rig;
         rig.put(rig.node / "log", "there");
         const auto file = rig.open(rig.node / "log");
+
         DiskFault full;
         full.full = true;
         rig.disk.set(rig.node, full);
+
         const auto refused = FaultDiskFixture::write(*file, "more", 5);
         QVERIFY(!refused.has_value());
         VERIFY_CONTAINS(refused.error().detail, "No space left");
         QVERIFY(FaultDiskFixture::write(*file, "THERE", 0)); // Overwriting needs no space.
+
         QVERIFY(!rig.open(rig.node / "new"));
         QVERIFY(!rig.disk.make_folder(rig.node / "t-0").has_value());
         QCOMPARE(rig.disk.space(rig.node)->free, std::uint64_t{0});
         QCOMPARE_GT(rig.disk.space(rig.root)->free, 0);
         QVERIFY(rig.disk.remove(rig.node / "nothing"));
         QCOMPARE(text_of(rig.disk, rig.node / "log"), std::string("THERE"));
+
         rig.disk.heal(rig.node);
         QVERIFY(FaultDiskFixture::write(*file, "more", 5));
         QCOMPARE(text_of(rig.disk, rig.node / "log"), std::string("THEREmore"));
@@ -289,14 +315,17 @@ private slots:
         {
             const auto file = rig.open(rig.node / "log");
             QVERIFY(rig.disk.sync_folder(rig.node));
+
             DiskFault fault;
             fault.sync_fails = true;
             rig.disk.set(rig.node, fault);
+
             QVERIFY(FaultDiskFixture::write(*file, "lost", 0));
             QVERIFY(!file->fdatasync().has_value());
             QVERIFY(!rig.disk.sync_folder(rig.node).has_value());
             QVERIFY(!rig.disk.sync_all(rig.node).has_value());
         }
+
         QVERIFY(rig.disk.power_loss(rig.node));
         QCOMPARE(text_of(rig.disk, rig.node / "log"), std::string(""));
     }
@@ -311,9 +340,11 @@ private slots:
         DiskFault slow;
         slow.latency = 100ms;
         rig.disk.set(rig.node, slow);
+
         QCOMPARE(rig.disk.injected_latency(rig.node), base::Duration(100ms));
         QCOMPARE(rig.disk.injected_latency(rig.root / "broker-2"), base::Duration{});
         QCOMPARE(rig.disk.fault(rig.node), slow);
+
         rig.disk.heal(rig.node);
         QCOMPARE(rig.disk.injected_latency(rig.node), base::Duration{});
     }
@@ -324,6 +355,7 @@ private slots:
         const TopicPartition name{"orders", base::PartitionIndex(0)};
         auto rng = base::Rng(1);
         const NodeIdentity identity{"MkU3OEVBNTcwNTJENDM2Qk", base::BrokerId(1)};
+
         Offset flushed_to;
         Offset written_to;
         {
@@ -331,21 +363,27 @@ private slots:
             QVERIFY(dir);
             auto log = (*dir)->open_log(name, base::Uuid::random(rng), {});
             QVERIFY(log);
+
             const std::string value(1000, 'v');
             for (int i = 0; i < 10; ++i) QVERIFY(test::append(**log, test::batch_of(3, value, 1000 + i)));
+
             const FlushJob job = (*log)->flush_job();
             QVERIFY(job.run());
             (*log)->flushed(job.mark);
             flushed_to = (*log)->log_end_offset();
+
             for (int i = 0; i < 10; ++i) QVERIFY(test::append(**log, test::batch_of(3, value, 2000 + i)));
             written_to = (*log)->log_end_offset();
         } // Killed without a clean close.
+
         QCOMPARE_GT(written_to, flushed_to);
         QVERIFY(rig.disk.power_loss(rig.node));
+
         auto dir = storage::LogDir::open(rig.disk, clock, rng, rig.node, identity);
         QVERIFY(dir);
         QVERIFY(!(*dir)->was_clean());
         QCOMPARE((*dir)->found().size(), std::size_t{1});
+
         auto log = (*dir)->open_log(name, *(*dir)->found()[0].topic_id, {});
         QVERIFY(log);
         QCOMPARE((*log)->log_end_offset(), flushed_to);

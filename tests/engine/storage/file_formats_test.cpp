@@ -22,6 +22,7 @@ private slots:
     void malformed_text_checkpoints_are_rejected() {
         QVERIFY(decode_offsets("0\n1\n\nt  0 0\n"));
         QVERIFY(decode_offsets("0\n0\n"));
+
         for (const char* bad : {"", "0\n", "1\n0\n", "0\nx\n", "0\n1\n", "0\n0\nt 0 0\n"})
             QVERIFY2(!decode_offsets(bad) && !EpochCache::decode(bad), bad);
         for (const std::string bad : {"t 0", "t 0 0 0", "t x 0", "t 0 x", "t -1 0", "t 0 -1"})
@@ -56,6 +57,7 @@ private slots:
         }
         for (const std::size_t length : {0U, 249U, 250U})
             QCOMPARE(TopicPartition::parse(std::string(length, 't') + "-0").has_value(), length == 249);
+
         QVERIFY(!TopicPartition::parse("t-1x"));
         QVERIFY(!TopicPartition::parse("t-2147483648"));
         for (const char* bad : {"0000000000000000000x.log", "-0000000000000000001.log",
@@ -76,11 +78,13 @@ private slots:
         LogFixture rig;
         QVERIFY(append(*rig.open(), batch_of(1, "x", 0)));
         const auto file = *rig.disk.open(rig.segment(0), OpenMode::read_write);
+
         QCOMPARE(BatchScanner(file, 0, 68, BatchScanner::Read::headers).next().value(),
                  BatchScanner::Step::torn);
         QVERIFY(file->truncate(68));
         QCOMPARE(BatchScanner(file, 0, 69, BatchScanner::Read::batches).next().value(),
                  BatchScanner::Step::torn);
+
         rig.disk.fail_operation(2);
         QVERIFY(!BatchScanner(file, 0, 69, BatchScanner::Read::batches).next());
     }
@@ -89,14 +93,17 @@ private slots:
         written.add({base::ProducerId(7), Offset(0), Offset(3), Offset(2)});
         written.add({base::ProducerId(8), Offset(2), Offset(5), Offset(6)});
         const auto file = written.encode(Offset(0), Offset(6));
+
         QVERIFY(!loaded.load(Bytes(file).first(67)));
         // The second entry's version, its first offset twice, and its last offset.
         for (const auto& [at, value] : {std::pair(34U, -1), {44U, -1}, {48U, 6}, {56U, 3}})
             QVERIFY(!loaded.load(patched(file, at, value)));
+
         QVERIFY(loaded.load(file));
         QVERIFY(!loaded.load(file));
         QCOMPARE(loaded.entries(), written.entries());
         QCOMPARE(loaded.overlapping(Offset(0), Offset(2)).size(), 1U);
+
         TransactionIndex nested;
         nested.add({base::ProducerId(7), Offset(2), Offset(3), Offset(0)});
         VERIFY_EMPTY(nested.overlapping(Offset(0), Offset(2)));
@@ -105,16 +112,19 @@ private slots:
     void index_entries_must_increase_and_lie_inside_the_segment() {
         SegmentIndex index;
         for (int i = 0; i < 4; ++i) index.add(i, 100U * static_cast<unsigned>(i), 100, std::min(i, 2), 0);
+
         QCOMPARE(index.last_before(200, 3), 200U);
         QCOMPARE(index.last_before(199, 3), 100U);
         QCOMPARE(index.last_before(200, 2), 100U);
         QVERIFY(!index.last_before(99, 3));
         QCOMPARE(index.relative_offset_of_largest(), 2);
+
         const auto offsets = index.encode_offsets(), times = index.encode_times();
         QVERIFY(SegmentIndex::decode(offsets, times, 301));
         QVERIFY(!SegmentIndex::decode(offsets, times, 300));
         QVERIFY(!SegmentIndex::decode(Bytes(offsets).first(23), times, 400));
         QVERIFY(!SegmentIndex::decode(offsets, Bytes(times).first(23), 400));
+
         for (const auto& bad : {patched(offsets, 8, 1), patched(offsets, 12, 100)})
             QVERIFY(!SegmentIndex::decode(bad, times, 400));
         for (const auto& bad : {patched(times, 16, 1), patched(times, 20, 0)})
@@ -136,6 +146,7 @@ private slots:
         const auto decoded = [&](std::size_t at, auto value) {
             return ProducerState::decode_snapshot(with_crc(patched(file, at, value), 2), 0);
         };
+
         for (const int count : {-1, 0, 1, 2}) QCOMPARE(decoded(6, count).has_value(), count == 1);
         // A producer without a last sequence or a last offset has only a marker.
         for (const std::size_t at : {20U, 24U})

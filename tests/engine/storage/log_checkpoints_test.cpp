@@ -19,19 +19,24 @@ private slots:
     void the_epoch_checkpoint_follows_every_change_of_the_epochs() {
         TieredLog rig(false);
         Log& log = *rig.fill(4).log;
+
         log.begin_epoch(LeaderEpoch(2));
         QVERIFY(append(log, TieredLog::batch_at(4), 2));
         QCOMPARE(saved_epochs(rig), "0 0,1 3,2 4");
+
         log.begin_epoch(LeaderEpoch(3));
         QVERIFY(log.truncate_to(Offset(9)));
         QCOMPARE(log.latest_epoch().value, 2);
         QCOMPARE(log.log_end_offset().value, 5);
+
         rig.disk.fail_operation(4); // After the checkpoint is replaced.
         QVERIFY(!append(log, TieredLog::batch_at(5), 4));
         QVERIFY(append(log, TieredLog::batch_at(5), 2));
         QCOMPARE(saved_epochs(rig), "0 0,1 3,2 4");
+
         QVERIFY(log.truncate_to(Offset(4)));
         QCOMPARE(saved_epochs(rig), "0 0,1 3");
+
         log.set_log_start_offset(Offset(3));
         QVERIFY(log.close());
         QCOMPARE(saved_epochs(rig), "1 3");
@@ -48,16 +53,20 @@ private slots:
     void a_folder_job_prepares_everything_for_the_first_write() {
         TieredLog rig;
         Log& log = *rig.log;
+
         const Error full(kafka::ErrorCode::kafka_storage_error, "full");
         log.on_folder_created(full);
         VERIFY_FAILS_WITH(append(log, batch_of(1, "x", 1)), "full");
+
         QVERIFY(log.wants_folder());
         QVERIFY(log.folder_job()());
         QCOMPARE(rig.disk.files().size(), 1);
+
         stage(log, batch_of(1, "x", 1), 3);
         log.on_folder_created(log.folder_job(LeaderEpoch(4))());
         QVERIFY(log.flush_job().run());
         QCOMPARE(operations_of(rig.disk, [&] { QVERIFY(log.write_staged()); }), 1);
+
         rig.disk.power_cut();
         QCOMPARE(saved_epochs(rig), "3 0");
     }
@@ -67,8 +76,10 @@ private slots:
         QVERIFY(replicate(*log, 1));
         log->flushed(log->flush_mark());
         QVERIFY(!log->flush_job().run);
+
         rig.disk.fail_operation(1);
         QVERIFY(!replicate(*log, 2));
+
         QCOMPARE(operations_of(rig.disk,
                                [&] {
                                    log->begin_epoch(LeaderEpoch(0));
@@ -84,8 +95,10 @@ private slots:
             TieredLog rig(false);
             QVERIFY(rig.fill(5).log->truncate_to(Offset(end)));
             QVERIFY(rig.log->close());
+
             const auto writes = rig.disk.writes();
             LoggedLines lines(base::log::Level::info);
+
             const auto log = rig.open_clean();
             QVERIFY(!log->recovery().scanned);
             QVERIFY(!log->flush_job().run);
@@ -93,6 +106,7 @@ private slots:
             QCOMPARE(rig.disk.writes(), writes);
             QCOMPARE(lines.count, 0);
         }
+
         TieredLog unwritten;
         QVERIFY(unwritten.log->truncate_fully_and_start_at(Offset(5)));
         QVERIFY(unwritten.log->close());
@@ -102,11 +116,14 @@ private slots:
         for (const bool clean : {false, true}) {
             TieredLog rig;
             rig.fill(5);
+
             rig.log = rig.open({.clean = clean}); // The active segment has no index, so it is scanned.
             QVERIFY(rig.log->recovery().scanned);
             QCOMPARE(rig.log->recovery_point(), Offset(0));
+
             QVERIFY(rig.log->flush_job().run());
             QCOMPARE(offsets_of_files(rig.disk, ".index"), "0 2");
+
             rig.crash(true);
             QCOMPARE(rig.log->log_end_offset(), Offset(5));
         }
@@ -116,6 +133,7 @@ private slots:
             std::size_t at;
             int value, recovery_point, end;
         };
+
         // The CRCs of offsets 4 and 5, then the base offset and the leader epoch of offset 5.
         for (const Damage& one : {Damage{17, 0, 4, 4},
                                   {17, 0, 5, 6},
@@ -125,6 +143,7 @@ private slots:
                                   {81, 0, 5, 5}}) {
             TieredLog rig;
             patch_file(rig.fill(6).disk, rig.segment(4), one.at, one.value);
+
             const auto writes = rig.disk.writes();
             LoggedLines lines(base::log::Level::info);
             QCOMPARE(rig.open({.recovery_point = Offset(one.recovery_point)})->log_end_offset().value,
@@ -139,6 +158,7 @@ private slots:
         bytes.push_back(0);
         rig.disk.put(rig.segment(2), bytes);
         rig.disk.put(rig.segment(0, ".index.tmp"), {});
+
         QCOMPARE(rig.open({.recovery_point = Offset(2)})->log_end_offset().value, 4);
         QCOMPARE(offsets_of_files(rig.disk, ".index"), "0");
         VERIFY_NOT_CONTAINS(file_names(rig.disk), ".tmp");
@@ -159,10 +179,12 @@ private slots:
             const auto cache = std::make_shared<TailCache>();
             rig.log = rig.open({.cache = cache});
             const auto upload = rig.fill().log->tiering().upload_job(Offset(2)).value();
+
             QVERIFY(rig.log->truncate_to(Offset(end)));
             VERIFY_FAILS_WITH(upload(), "truncated");
             QCOMPARE(cache->bytes(), 0);
             VERIFY_NOT_CONTAINS(file_names(rig.disk), ".deleted");
+
             QCOMPARE(offsets_of_files(rig.disk, ".log"), end > 0 ? "0 2" : "0");
             QCOMPARE(offsets_of_files(rig.disk, ".txnindex"), "");
             QCOMPARE(state_of(*rig.log), state_of(*TieredLog().fill(end).log));
@@ -186,9 +208,11 @@ private slots:
                            batch_of(1, "x", 1, {.producer_id = 7, .producer_epoch = 0, .base_sequence = i})));
         }
         QVERIFY(log->close());
+
         ProducerState last_only;
         last_only.record(*records::parse_header(batches(*log, Offset(2)).at(0)), 0);
         rig.disk.put(rig.segment(3, ".snapshot"), last_only.encode_snapshot());
+
         const auto reopened = rig.open({.clean = true});
         QVERIFY(!reopened->recovery().scanned);
         QCOMPARE(state_of(*reopened), state_of(*log));
@@ -220,11 +244,14 @@ private slots:
             TieredLog rig(false);
             rig.fill(2).disk.fail_operation(n);
             if (append(*rig.log, TieredLog::batch_at(2))) continue;
+
             const FlushJob job = rig.log->flush_job();
             QVERIFY(job.run());
             rig.log->flushed(job.mark);
+
             QVERIFY(append(*rig.log, TieredLog::batch_at(2)));
             QVERIFY(rig.log->flush_job().run());
+
             rig.crash(true);
             QCOMPARE(rig.log->log_end_offset().value, 3);
         }
@@ -234,12 +261,15 @@ private slots:
             QVERIFY(rig.fill(5).log->close());
             for (const int offset : {2, 4, 5}) QVERIFY(rig.disk.remove(rig.segment(offset, ".snapshot")));
         };
+
         const auto start = [](TieredLog& rig) {
             auto log = rig.try_open({.clean = true});
             if (log) rig.log = std::move(*log);
             return status_of(log);
         };
+
         QCOMPARE((FailureSweep<TieredLog>{prepare, start, &TieredLog::described}.run()), "");
+
         TieredLog rig;
         prepare(rig);
         QVERIFY(rig.disk.remove(rig.folder / "leader-epoch-checkpoint"));

@@ -52,11 +52,14 @@ private slots:
             QVERIFY(rig.start());
             QVERIFY(rig.dir->close({}));
         };
+
         const auto clean_after_power_loss = [](OpenLogDir& rig) {
             rig.disk.power_cut();
             return QString(rig.start() && !rig.dir->was_clean() ? "unclean" : "clean");
         };
+
         QCOMPARE((DirSweep{stopped, &OpenLogDir::start, clean_after_power_loss}.run()), "");
+
         OpenLogDir rig;
         stopped(rig);
         QVERIFY(rig.start());
@@ -68,10 +71,12 @@ private slots:
                 rig.populate(count);
                 for (const auto& log : std::span(rig.logs).subspan(1)) QVERIFY(log->close_unsynced());
             };
+
             const auto durable_files = [](OpenLogDir& rig) {
                 rig.disk.power_cut();
                 return file_names(rig.disk);
             };
+
             QCOMPARE((DirSweep{prepare, [](OpenLogDir& rig) { return rig.stop(); }, durable_files}.run()),
                      "");
         }
@@ -83,8 +88,10 @@ private slots:
             QVERIFY(rig.logs[1]->close());
             QVERIFY(rig.disk.sync_all("/"));
             rig.logs[0]->flushed(rig.logs[0]->flush_mark());
+
             QVERIFY(rig.disk.make_folder("/other"));
             QVERIFY(write_new_file(rig.disk, "/other/file", {}));
+
             QVERIFY(rig.stop());
             rig.disk.power_cut();
             QCOMPARE(rig.disk.exists("/other/file"), changed > 4);
@@ -98,9 +105,11 @@ private slots:
             QVERIFY(rig.stop(0));
             QVERIFY(rig.start());
             QVERIFY(rig.stop(-1));
+
             if (lost == "segment") rig.disk.put(rig.segment(0), {});
             if (lost == "folder") QVERIFY(remove_tree(rig.disk, rig.folder));
             if (lost == "epoch") put_text(rig.disk, "/data/.kafka_cleanshutdown", R"({"version":12345})");
+
             QVERIFY(rig.start());
             for (const FoundPartition& found : rig.dir->found()) {
                 rig.disk.fail_operation(1);
@@ -113,12 +122,14 @@ private slots:
     void the_cleaner_checkpoint_is_written_only_when_it_changes() {
         OpenLogDir rig;
         QVERIFY(rig.start());
+
         for (const auto& [cleaned_to, files] : {std::pair(0, 3U), {5, 4U}, {5, 3U}, {0, 4U}}) {
             const CheckpointRow row{rig.name(), Offset(9), Offset(9), Offset(0), Offset(cleaned_to)};
             const auto before = rig.disk.writes();
             QVERIFY(rig.dir->checkpoint_job({&row, 1})());
             QCOMPARE(rig.disk.writes() - before, files);
         }
+
         VERIFY_EMPTY(read_offsets(rig.disk, "/data/log-start-offset-checkpoint").value());
     }
     void an_offline_directory_never_shuts_down_cleanly() {
@@ -135,13 +146,16 @@ private slots:
         put_text(rig.disk, "/data/meta.properties", "version=1\ncluster.id=cluster\nnode.id=1");
         rig.disk.put("/data/not-a-folder-0", {});
         QVERIFY(append(*rig.open(), batch_of(2, "x", 1000)));
+
         QVERIFY(rig.start());
         QVERIFY(!rig.dir->directory_id().is_zero());
         QVERIFY(!rig.dir->pending_deletions_job());
+
         rig.disk.fail_operation(2);
         QVERIFY(!rig.dir->open_log(rig.name(), rig.id, {}));
         for (const auto id : {rig.id, base::TopicId()})
             QCOMPARE(rig.dir->open_log(rig.name(), id, {}).value()->log_end_offset().value, 2);
+
         QVERIFY(rig.start());
         QCOMPARE(rig.dir->found().at(0).topic_id, rig.id);
     }
@@ -164,10 +178,12 @@ private slots:
             return Result<>();
         };
         QCOMPARE((DirSweep{[](OpenLogDir& rig) { rig.populate(); }, remove_now}.run()), "");
+
         const auto interrupted = [](OpenLogDir& rig) {
             rig.disk.put("/data/orders-0.1-delete/file", {});
             QVERIFY(rig.start());
         };
+
         const auto resume = [](OpenLogDir& rig) {
             rig.dir->pending_deletions_job()();
             return Result<>();

@@ -43,12 +43,14 @@ private slots:
     void a_folder_of_another_cluster_or_node_is_rejected_and_left_unchanged() {
         (void)open();
         const auto before = disk_.content("/data/broker-1/meta.properties");
+
         const auto other = LogDir::open(disk_, clock_, rng_, "/data/broker-1",
                                         {"xxxxxxxxxxxxxxxxxxxxxx", base::BrokerId(1)});
         VERIFY_CONTAINS(other.error().detail, "belongs to cluster 5L6g3nShT-eMCtK--X86sw");
         const auto node = LogDir::open(disk_, clock_, rng_, "/data/broker-1", {cluster, base::BrokerId(2)});
         VERIFY_CONTAINS(node.error().detail, "belongs to node 1, not to node 2");
         QCOMPARE(disk_.content("/data/broker-1/meta.properties"), before);
+
         disk_.put("/data/broker-1/meta.properties", {'x'});
         VERIFY_CONTAINS(open().error().detail, "cannot be parsed");
     }
@@ -67,18 +69,22 @@ private slots:
     void replace_file_is_atomic_and_reports_every_failure() {
         const std::vector<base::Byte> before{'o', 'l', 'd'};
         const std::vector<base::Byte> after{'n', 'e', 'w', '!'};
+
         int failures = 0;
         for (std::uint64_t failing = 1;; ++failing) {
             disk_.put("/data/checkpoint", before);
             disk_.fail_operation(failing);
             const bool replaced = replace_file(disk_, "/data/checkpoint", after, true).has_value();
             disk_.heal();
+
             const auto content = disk_.content("/data/checkpoint");
             if (replaced) QCOMPARE(content, after);
             if (content != before) QCOMPARE(content, after);
+
             if (replaced) break;
             ++failures;
         }
+
         QCOMPARE_GT(failures, 3); // open, write, sync, rename
     }
 
@@ -89,12 +95,14 @@ private slots:
             {{"events.v2", base::PartitionIndex(11)}, Offset(5), Offset(6), Offset(4)},
         };
         QVERIFY(dir->checkpoint_job(rows)());
+
         const path folder = "/data/broker-1";
         QCOMPARE(text(disk_, folder / "recovery-point-offset-checkpoint"),
                  std::string("0\n2\nevents.v2 11 5\norders 0 90\n"));
         QCOMPARE(text(disk_, folder / "replication-offset-checkpoint"),
                  std::string("0\n2\nevents.v2 11 6\norders 0 100\n"));
         QCOMPARE(text(disk_, folder / "log-start-offset-checkpoint"), std::string("0\n1\nevents.v2 11 4\n"));
+
         dir.reset();
         QCOMPARE((*open())->checkpointed_high_watermark(orders), Offset(100));
     }
@@ -103,21 +111,25 @@ private slots:
         auto dir = *open();
         auto log = *dir->open_log(orders, topic_id, {});
         QVERIFY(append(*log, batch_of(3, "a", 1000)));
+
         QVERIFY(log->close());
         const std::vector<CheckpointRow> rows{{orders, log->recovery_point(), Offset(3), Offset(0)}};
         log.reset();
         QVERIFY(dir->close(rows, 42));
         QCOMPARE(text(disk_, "/data/broker-1/.kafka_cleanshutdown"),
                  std::string("{\"version\":0,\"brokerEpoch\":42}"));
+
         dir.reset();
         disk_.power_cut(); // everything was synced
         dir = *open();
         QVERIFY(dir->was_clean());
         QCOMPARE(dir->found().size(), std::size_t{1});
         QCOMPARE(dir->found()[0].topic_id, topic_id);
+
         log = *dir->open_log(orders, topic_id, {});
         QCOMPARE(log->log_end_offset(), Offset(3));
         QVERIFY(!log->recovery().scanned);
+
         log.reset();
         dir.reset();
         disk_.power_cut();
@@ -128,6 +140,7 @@ private slots:
         for (const int count : {2, 20}) {
             renew_disk();
             auto dir = *open();
+
             std::vector<std::unique_ptr<Log>> logs;
             std::vector<Log*> all;
             std::vector<CheckpointRow> rows;
@@ -136,17 +149,21 @@ private slots:
                 all.push_back(logs.back().get());
                 QVERIFY(append(*logs.back(), batch_of(3, "a", 1000)));
             }
+
             QVERIFY(dir->close_logs(all));
             for (const auto& log : logs) {
                 QCOMPARE(log->recovery_point(), Offset(3));
                 rows.push_back({log->partition(), log->recovery_point(), Offset(3), Offset(0)});
             }
+
             logs.clear();
             QVERIFY(dir->close(rows));
+
             dir.reset();
             disk_.power_cut();
             dir = *open();
             QVERIFY(dir->was_clean());
+
             for (int i = 0; i < count; ++i) {
                 const auto log = *dir->open_log({"orders", base::PartitionIndex(i)}, topic_id, {});
                 QCOMPARE(log->log_end_offset(), Offset(3));
@@ -159,9 +176,11 @@ private slots:
         auto dir = *open();
         auto log = *dir->open_log(orders, topic_id, {});
         for (int i = 0; i < 5; ++i) QVERIFY(append(*log, batch_of(1, "a", 1000)));
+
         log->set_log_start_offset(Offset(3));
         const std::vector<CheckpointRow> rows{{orders, Offset(0), Offset(5), log->log_start_offset()}};
         QVERIFY(dir->checkpoint_job(rows)());
+
         log.reset();
         dir.reset();
         log = *(dir = *open())->open_log(orders, topic_id, {});
@@ -172,17 +191,20 @@ private slots:
         auto dir = *open();
         auto log = *dir->open_log(orders, topic_id, {});
         QVERIFY(append(*log, batch_of(3, "a", 1000)));
+
         log.reset();
         dir.reset();
         dir = *open();
         log = *dir->open_log(orders, base::Uuid::random(rng_), {});
         QCOMPARE(log->log_end_offset(), Offset(0));
+
         bool aside = false;
         for (const auto& name : disk_.files()) {
             const auto folder = name.parent_path().filename().string();
             aside = aside || (folder.starts_with("orders-0.") && folder.ends_with("-stray"));
         }
         QVERIFY(aside);
+
         log.reset();
         dir.reset();
         VERIFY_EMPTY((*open())->found()); // A stray folder is not listed.
@@ -191,16 +213,20 @@ private slots:
     void a_deleted_partition_is_renamed_first_and_removed_later() {
         auto dir = *open();
         const path folder = "/data/broker-1";
+
         const auto write = [&] {
             const auto log = *dir->open_log(orders, topic_id, {});
             QVERIFY(append(*log, batch_of(3, "a", 1000)));
         };
+
         dir->remove(orders).free_space(); // A no-op: it was never written.
+
         write();
         const auto removal = dir->remove(orders);
         removal.rename_folder();
         QVERIFY(!disk_.exists(folder / "orders-0"));
         QCOMPARE((*dir->open_log(orders, topic_id, {}))->log_end_offset(), Offset(0));
+
         removal.free_space();
         for (const auto& name : disk_.files()) QCOMPARE(name.parent_path(), folder);
     }
@@ -223,17 +249,21 @@ private slots:
         auto log = *dir->open_log(orders, old, {});
         QVERIFY(append(*log, batch_of(3, "a", 1000)));
         log.reset();
+
         const auto removal = dir->remove(orders); // Its jobs are still queued.
         log = *dir->open_log(orders, topic_id, {});
         QCOMPARE(log->log_end_offset(), Offset(0));
         QVERIFY(append(*log, batch_of(2, "b", 1000)));
+
         removal.rename_folder(); // Must not rename the new folder.
         QVERIFY(disk_.exists(folder / "orders-0"));
+
         log.reset();
         dir.reset(); // Killed before the old files were removed.
         dir = *open();
         QCOMPARE(dir->found().size(), std::size_t{1});
         QCOMPARE((*dir->open_log(orders, topic_id, {}))->log_end_offset(), Offset(2));
+
         dir->pending_deletions_job()();
         for (const auto& name : disk_.files())
             if (name.parent_path() != folder) QCOMPARE(name.parent_path(), folder / "orders-0");
@@ -242,21 +272,25 @@ private slots:
     void more_logs_than_file_descriptors_can_be_written_and_read() {
         QTemporaryDir temporary;
         platform::PosixDisk real;
+
         rlimit before{};
         QCOMPARE(getrlimit(RLIMIT_NOFILE, &before), 0);
         rlimit few = before;
         few.rlim_cur = 120;
         QCOMPARE(setrlimit(RLIMIT_NOFILE, &few), 0);
         const auto restore = qScopeGuard([&] { setrlimit(RLIMIT_NOFILE, &before); });
+
         auto dir = LogDir::open(real, clock_, rng_, temporary.filePath("broker-1").toStdString(),
                                 {cluster, base::BrokerId(1)});
         QVERIFY(dir);
+
         std::vector<std::unique_ptr<Log>> logs;
         for (int i = 0; i < 300; ++i) {
             auto log = (*dir)->open_log({"wide", base::PartitionIndex(i)}, topic_id, {});
             QVERIFY(log);
             logs.push_back(std::move(*log));
         }
+
         for (int round = 0; round < 2; ++round) {
             for (const auto& log : logs) {
                 const auto written = append(*log, batch_of(1, "x", 1));
@@ -266,6 +300,7 @@ private slots:
         }
         QCOMPARE_LE((*dir)->open_files().size(), 90);
         for (const auto& log : logs) QCOMPARE(batches(*log, Offset(0)).size(), std::size_t{2});
+
         logs.clear();
         QCOMPARE((*dir)->open_files().size(), std::size_t{0});
     }
@@ -273,15 +308,18 @@ private slots:
     void rolling_every_open_log_does_not_exhaust_the_file_limit() {
         QTemporaryDir temporary;
         platform::PosixDisk real;
+
         rlimit before{};
         QCOMPARE(getrlimit(RLIMIT_NOFILE, &before), 0);
         rlimit few = before;
         few.rlim_cur = 120;
         QCOMPARE(setrlimit(RLIMIT_NOFILE, &few), 0);
         const auto restore = qScopeGuard([&] { setrlimit(RLIMIT_NOFILE, &before); });
+
         auto dir = LogDir::open(real, clock_, rng_, temporary.filePath("broker-1").toStdString(),
                                 {cluster, base::BrokerId(1)});
         QVERIFY(dir);
+
         LogConfig one_batch_per_segment;
         one_batch_per_segment.segment_bytes = 100;
         std::vector<std::unique_ptr<Log>> logs;
@@ -289,6 +327,7 @@ private slots:
             logs.push_back(
                 (*dir)->open_log({"wide", base::PartitionIndex(i)}, topic_id, one_batch_per_segment).value());
         }
+
         for (int round = 0; round < 2; ++round) {
             for (const auto& log : logs) {
                 const auto written = append(*log, batch_of(1, "x", 1));
@@ -312,9 +351,11 @@ private slots:
         const path folder = path(temporary.path().toStdString()) / "broker-1";
         auto first = LogDir::open(disk, clock_, rng_, folder, {cluster, base::BrokerId(1)});
         QVERIFY(first);
+
         const auto second = LogDir::open(disk, clock_, rng_, folder, {cluster, base::BrokerId(1)});
         VERIFY_CONTAINS(second.error().detail, folder.string());
         VERIFY_CONTAINS(second.error().detail, "another process");
+
         first->reset();
         QVERIFY(LogDir::open(disk, clock_, rng_, folder, {cluster, base::BrokerId(1)}));
     }
@@ -324,12 +365,14 @@ private slots:
         const path parent = read_only.path().toStdString();
         std::filesystem::permissions(parent,
                                      std::filesystem::perms::owner_read | std::filesystem::perms::owner_exec);
+
         platform::PosixDisk disk;
         constexpr uid_t unprivileged_user = 65534;
         ::setfsuid(
             unprivileged_user); // Drops root's permission to write anywhere. Has no effect for other users.
         const auto dir = LogDir::open(disk, clock_, rng_, parent / "broker-1", {cluster, base::BrokerId(1)});
         ::setfsuid(::geteuid());
+
         QVERIFY(!dir);
         VERIFY_CONTAINS(dir.error().detail, "choose another folder");
     }
@@ -338,14 +381,17 @@ private slots:
         QTemporaryDir temporary;
         platform::PosixDisk disk;
         const path folder = path(temporary.path().toStdString()) / "broker-1";
+
         for (int run = 0; run < 3; ++run) {
             auto dir = *LogDir::open(disk, clock_, rng_, folder, {cluster, base::BrokerId(1)});
             auto log = *dir->open_log(orders, topic_id, {.segment_bytes = 3 << 20});
             QCOMPARE(log->log_end_offset(), Offset(run * 600));
+
             for (int i = 0; i < 600; ++i) stage(*log, batch_of(1, std::string(10'000, 'x'), 1000));
             QVERIFY(log->write_staged());
             QCOMPARE(batches(*log, Offset(0)).size(), static_cast<std::size_t>(600 * (run + 1)));
             if (run != 1) continue;
+
             QVERIFY(log->close());
             const std::vector<CheckpointRow> rows{{orders, log->recovery_point(), Offset(0), Offset(0)}};
             log.reset();

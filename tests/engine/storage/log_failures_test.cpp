@@ -59,11 +59,13 @@ private slots:
     }
     void a_disk_error_does_not_undo_local_retention_that_was_committed_before_a_crash() {
         const auto commit = [](TieredLog& rig) { (*rig.fill(3).begin_offload(2))->run(); };
+
         const auto after_power_loss = [](TieredLog& rig) {
             const QString state = state_of(*rig.log) + offsets_of_files(rig.disk, ".log");
             rig.crash(true);
             return state + state_of(*rig.log);
         };
+
         QCOMPARE(
             (LogSweep{commit, [](TieredLog& rig) { return reopen_log(rig, false); }, after_power_loss, true}
                  .run()),
@@ -72,15 +74,18 @@ private slots:
     void a_read_returns_the_batches_before_a_disk_error() {
         TieredLog rig;
         fill_cold_log(rig);
+
         std::set<std::int64_t> ends;
         for (std::uint64_t n = 1; n < 50; ++n) {
             rig.log = rig.open_clean();
             rig.disk.fail_operation(n, "injected", true);
             const auto read = rig.log->read(Offset(1), 1000, Offset(9), true);
             rig.disk.heal();
+
             if (!read) VERIFY_FAILS_WITH(read, "injected");
             if (read) ends.insert(read->next_offset.value);
         }
+
         QCOMPARE(ends, (std::set<std::int64_t>{2, 4, 6, 8, 9}));
     }
     void a_disk_error_never_changes_the_answer_of_a_timestamp_lookup() {
@@ -93,6 +98,7 @@ private slots:
                                     : rig.log->find_by_timestamp(1000, Offset(9));
                     return status_of(found);
                 };
+
                 const auto answer = [&](TieredLog&) { return QString::number(found->value().offset.value); };
                 QCOMPARE((LogSweep{fill_cold_log, look_up, answer, true}.run()), "");
             }
@@ -122,6 +128,7 @@ private slots:
                 rig.log->release_files();
                 if (staged) stage(*rig.log, TieredLog::batch_at(3));
             };
+
             const auto durable_files = [](TieredLog& rig) {
                 rig.disk.power_cut();
                 QString all;
@@ -129,6 +136,7 @@ private slots:
                     all += QString(" %1").arg(base::crc32c(rig.disk.content(name)));
                 return all;
             };
+
             QCOMPARE(
                 (LogSweep{prepare, [](TieredLog& rig) { return rig.log->close(); }, durable_files}.run()),
                 "");
@@ -163,10 +171,12 @@ private slots:
                 QVERIFY(rig.fill(5).offload(2));
                 QVERIFY(rig.log->close());
                 QVERIFY(rig.disk.remove(rig.segment(2, ".index")));
+
                 rig.config.remote_copy_disabled = !local;
                 rig.config.local_retention_ms = 0;
                 rig.log = rig.open_clean();
             };
+
             const auto expire = [&](TieredLog& rig) {
                 return local ? status_of(rig.begin_offload(4))
                              : status_of(rig.log->apply_retention(Offset(5)));
@@ -179,17 +189,20 @@ private slots:
             fill_cold_log(rig);
             for (const int offset : {2, 4}) rig.disk.put(rig.segment(offset, ".snapshot"), {1});
         };
+
         std::vector<Byte> sent;
         const auto send = [&](TieredLog& rig) -> Result<> {
             if (const auto listed = rig.log->tiering().closed_segments(Offset(2), 1); !listed)
                 return listed.error();
             const auto upload = rig.upload(2);
             if (!upload) return upload.error();
+
             sent.assign(upload->size, 0);
             for (const auto& part : {upload->time_index, upload->producer_snapshot})
                 sent.insert(sent.end(), part.begin(), part.end());
             return upload->read({sent.data(), upload->size}, 0);
         };
+
         QCOMPARE(
             (LogSweep{prepare, send, [&](TieredLog&) { return QString::number(base::crc32c(sent)); }, true}
                  .run()),
@@ -199,10 +212,12 @@ private slots:
         TieredLog rig;
         rig.config.flush_messages = 1;
         fill_log(rig);
+
         rig.disk.fail_operation(1, "first", true);
         QVERIFY(!append(*rig.log, TieredLog::batch_at(9), 2));
         rig.disk.fail_operation(1, "second");
         QVERIFY(!rig.log->flush_if_due());
+
         VERIFY_FAILS_WITH(append(*rig.log, TieredLog::batch_at(9), 2), "first");
         QVERIFY(!rig.begin_offload(4).value());
         VERIFY_FAILS_WITH(rig.log->tiering().begin_restart(TieredLog::state_at(12)), "first");
@@ -211,9 +226,11 @@ private slots:
     void a_failed_write_leaves_no_trace_in_later_snapshots() {
         TieredLog rig;
         rig.fill(1);
+
         for (const int offset : {5, 6}) stage(*rig.log, TieredLog::batch_at(offset));
         rig.disk.fail_operation(1);
         QVERIFY(!rig.log->write_staged());
+
         QVERIFY(append(*rig.log, TieredLog::batch_at(1)));
         rig.config.local_retention_ms = 0;
         rig.log->set_config(rig.config);
@@ -261,6 +278,7 @@ private slots:
             std::size_t at;
             int value, end, interval = 1;
         };
+
         for (const auto& [at, value, end, interval] : {Damage{4, 5, 4},
                                                        {16, 0, 4},
                                                        {73, 3, 5},
@@ -272,6 +290,7 @@ private slots:
             rig.config.index_interval_bytes = interval;
             rig.log->set_config(rig.config);
             QVERIFY(rig.fill(6).log->close());
+
             patch_file(rig.disk, rig.segment(4), at, value);
             QVERIFY(reopen_log(rig, true));
             QCOMPARE(rig.described(), TieredLog::intact(0, end));
@@ -282,9 +301,11 @@ private slots:
         rig.fill(4);
         for (const int offset : {2, 3, 4}) QVERIFY(append(*rig.log, TieredLog::batch_at(offset), 1));
         QVERIFY(rig.log->close());
+
         const auto index = rig.disk.content(rig.segment(2, ".txnindex"));
         rig.disk.put(rig.segment(2, ".txnindex"), {});
         rig.disk.put(rig.segment(4, ".txnindex"), {1});
+
         QCOMPARE(rig.open_clean()->aborted().entries(), rig.log->aborted().entries());
         QCOMPARE(rig.disk.content(rig.segment(2, ".txnindex")), index);
     }
@@ -293,6 +314,7 @@ private slots:
         rig.fill(4);
         rig.config.retention_bytes = 0;
         rig.log->set_config(rig.config);
+
         LoggedLines warnings;
         rig.disk.fail_operation(1);
         QVERIFY(rig.log->apply_retention(Offset(4)));
@@ -308,12 +330,14 @@ private slots:
     void a_segment_reports_the_errors_of_its_file() {
         TieredLog rig;
         rig.fill(2);
+
         for (const std::uint64_t n : {1U, 2U}) {
             rig.disk.fail_operation(n);
             QVERIFY(!Segment(rig.disk, rig.folder, Offset(0), 138, 0).truncate(69));
             rig.disk.fail_operation(n);
             QVERIFY(!Segment(rig.disk, rig.folder, Offset(0), 138, 0).header_at(69));
         }
+
         QVERIFY(!Segment(rig.disk, rig.folder, Offset(0), 138, 0).header_at(70));
     }
 };

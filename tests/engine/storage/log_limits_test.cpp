@@ -13,6 +13,7 @@ private slots:
             std::array<int, 3> times;
             const char* segments;
         };
+
         // Each batch has 69 bytes.
         for (const Case& one : {Case{{.segment_bytes = 138}, {}, "0 2"},
                                 {{.segment_bytes = 1}, {}, "0 1 2"},
@@ -24,6 +25,7 @@ private slots:
             const auto log = rig.open();
             for (const int time : one.times) stage(*log, batch_of(1, "x", time));
             QVERIFY(log->write_staged());
+
             QCOMPARE(offsets_of_files(rig.disk, ".log"), one.segments);
             QCOMPARE(qsizetype(log->segment_count()), QString(one.segments).split(' ').size());
             QCOMPARE(offsets_of_files(rig.disk, ".snapshot"), log->segment_count() > 1 ? "3" : "");
@@ -33,12 +35,14 @@ private slots:
         LogFixture rig;
         const auto log = rig.open();
         QVERIFY(append(*log, batch_of(1, "x", 1), -1));
+
         const auto far = batch_of(1, "x", 1, {.base_offset = INT32_MAX});
         QVERIFY(log->append_as_follower(far, *records::parse_header(far.bytes())));
         QVERIFY(replicate(*log, 1LL << 31));
         QCOMPARE(offsets_of_files(rig.disk, ".log"), "0 2147483648");
         QCOMPARE(state_of(*rig.open()), state_of(*log));
         QCOMPARE(log->epochs().size(), 1U); // The first two batches have no leader epoch.
+
         patch_file(rig.disk, rig.segment(0), 0, std::int64_t{1} << 31);
         QCOMPARE(rig.open()->log_end_offset().value, 0);
     }
@@ -47,6 +51,7 @@ private slots:
             std::int64_t ms, bytes, start;
             const char* segments;
         };
+
         for (const Case& one : {Case{10, -1, 0, "0 1"},
                                 {9, -1, 0, "1"},
                                 {0, -1, 0, "2"},
@@ -60,8 +65,10 @@ private slots:
             const auto log = rig.open();
             for (const int time : {0, 5}) QVERIFY(append(*log, batch_of(1, "x", time)));
             log->set_log_start_offset(Offset(one.start));
+
             QVERIFY(log->apply_retention(Offset(2)));
             QCOMPARE(offsets_of_files(rig.disk, ".log"), one.segments);
+
             rig.clock.set_wall(one.ms == 0 ? 20 : 10);
             QCOMPARE(operations_of(rig.disk, [&] { QVERIFY(log->apply_retention(Offset(2))); }), 0);
         }
@@ -71,6 +78,7 @@ private slots:
             TieredLog rig;
             rig.log = rig.open({.cache = cache});
             rig.fill();
+
             for (const std::size_t max : {0U, 68U, 69U, 137U, 138U, 207U}) {
                 for (const bool first : {false, true}) {
                     QCOMPARE(rig.log->read(Offset(4), max, Offset(9), first)->bytes(),
@@ -94,9 +102,11 @@ private slots:
         LogFixture rig{.config = {.segment_bytes = 4 * 69, .index_interval_bytes = 1}};
         const auto log = rig.open();
         for (const std::int64_t time : times) QVERIFY(append(*log, batch_of(1, "x", time)));
+
         const auto offset = [](const TimestampResult& found) {
             return found.value().value_or(TimestampOffset()).offset.value;
         };
+
         for (auto start = times.begin(); start != times.end(); ++start) {
             log->set_log_start_offset(Offset(start - times.begin()));
             for (auto last = start; last != times.end(); ++last) {
@@ -104,10 +114,12 @@ private slots:
                 const Offset limit(end - times.begin());
                 const auto largest = std::max_element(start, end);
                 QCOMPARE(offset(log->max_timestamp(limit)), *largest < 0 ? -1 : largest - times.begin());
+
                 const auto first = std::find_if(start, end, [](std::int64_t time) { return time >= 6; });
                 QCOMPARE(offset(log->find_by_timestamp(6, limit)), first == end ? -1 : first - times.begin());
             }
         }
+
         log->set_log_start_offset(Offset(16));
         QCOMPARE(offset(log->max_timestamp(Offset(16))), -1);
         QVERIFY(append(*log, batch_of(3, "x", 20)));
@@ -119,14 +131,17 @@ private slots:
         for (const int time : {-1, -1, -1, 1, 1, 5, 5, 5, 5, 9})
             QVERIFY(append(*log, batch_of(1, "x", time)));
         batches(*log, Offset(0)); // Loads the indexes.
+
         const auto reads_to_find = [&](int time, int limit) {
             return operations_of(rig.disk, [&] { QVERIFY(log->find_by_timestamp(time, Offset(limit))); });
         };
+
         QCOMPARE(reads_to_find(5, 9), 2); // The headers and the batch.
         QCOMPARE(reads_to_find(5, 5), 1);
         QCOMPARE(reads_to_find(9, 9), 0);
         for (const int limit : {5, 9})
             QCOMPARE(operations_of(rig.disk, [&] { QVERIFY(log->max_timestamp(Offset(limit))); }), 3);
+
         log->set_log_start_offset(Offset(8));
         QCOMPARE(reads_to_find(5, 9), 2);
     }
@@ -134,11 +149,13 @@ private slots:
         TieredLog rig;
         rig.config.index_interval_bytes = 1;
         rig.log->set_config(rig.config);
+
         const auto cost = [&](int offset) {
             return operations_of(rig.disk,
                                  [&] { QVERIFY(rig.log->read(Offset(offset), 1, Offset(13), true)); });
         };
         constexpr int warm = 2, cold = warm + 5; // A cold read opens three files and reads the two indexes.
+
         rig.fill(13);
         cost(1);
         rig.log->flushed(rig.log->flush_mark());
@@ -151,10 +168,12 @@ private slots:
         const auto log = rig.open();
         QVERIFY(append(*log, batch_of(1, "x", 1)));
         QCOMPARE(rig.disk.reserved(rig.segment(0)), 0U);
+
         QVERIFY(append(*log, batch_of(1, std::string((1U << 20U) - 69 - 72, 'x'), 1)));
         QCOMPARE(log->size(), 1U << 20U);
         const auto reserved = rig.disk.reserved(rig.segment(0));
         QCOMPARE_GT(reserved, log->size());
+
         QVERIFY(rig.open());
         QCOMPARE(rig.disk.reserved(rig.segment(0)), log->size());
     }

@@ -28,17 +28,20 @@ private slots:
             for (int i = 0; i < 3; ++i) QVERIFY(append(*log, batch_of(2, "value", 1000 + i)));
             all = batches(*log, Offset(0));
         }
+
         const auto whole = fixture_->disk.content(fixture_->segment(0));
         for (std::size_t cut = 0; cut <= whole.size(); ++cut) {
             LogFixture rig;
             rig.disk.put(rig.segment(0), {whole.begin(), whole.begin() + static_cast<std::ptrdiff_t>(cut)});
             auto log = rig.open();
             QCOMPARE_NE(log, nullptr);
+
             std::size_t good = 0;
             for (std::size_t end = 0; good < all.size() && (end += all[good].size()) <= cut;) ++good;
             const auto left = batches(*log, Offset(0));
             QCOMPARE(left.size(), good);
             QVERIFY(std::equal(left.begin(), left.end(), all.begin()));
+
             QVERIFY(append(*log, batch_of(1, "next", 2000)));
             QCOMPARE(batches(*rig.open(), Offset(0)).size(), good + 1);
         }
@@ -51,16 +54,19 @@ private slots:
             for (int i = 0; i < 3; ++i) QVERIFY(append(*log, batch_of(2, "value", 1000 + i), 3));
             all = batches(*log, Offset(0));
         }
+
         const auto whole = fixture_->disk.content(fixture_->segment(0));
         const auto epochs = fixture_->disk.content(fixture_->folder / "leader-epoch-checkpoint");
         for (std::size_t bit = 0; bit < whole.size() * 8; ++bit) {
             auto damaged = whole;
             damaged[bit / 8] = static_cast<base::Byte>(damaged[bit / 8] ^ (1U << (bit % 8)));
+
             LogFixture rig;
             rig.disk.put(rig.segment(0), damaged);
             rig.disk.put(rig.folder / "leader-epoch-checkpoint", epochs);
             auto log = rig.open();
             QCOMPARE_NE(log, nullptr);
+
             std::size_t before = 0; // Whole batches before the damage.
             for (std::size_t end = 0; before < all.size() && (end += all[before].size()) <= bit / 8;)
                 ++before;
@@ -73,6 +79,7 @@ private slots:
     void a_flipped_bit_in_an_auxiliary_file_does_not_change_any_read() {
         fixture_->config.segment_bytes = 700;
         fixture_->config.index_interval_bytes = 100;
+
         Batches all;
         {
             auto log = fixture_->open({.topic_id = base::Uuid::metadata_topic()});
@@ -84,6 +91,7 @@ private slots:
             all = batches(*log, Offset(0));
             QVERIFY(log->close());
         }
+
         for (const auto& name : fixture_->disk.files()) {
             const auto content = fixture_->disk.content(name);
             if (name.extension() == ".log") continue;
@@ -92,12 +100,15 @@ private slots:
                 rig.config = fixture_->config;
                 for (const auto& other : fixture_->disk.files())
                     rig.disk.put(other, fixture_->disk.content(other));
+
                 auto damaged = content;
                 damaged[bit / 8] = static_cast<base::Byte>(damaged[bit / 8] ^ (1U << (bit % 8)));
                 rig.disk.put(name, damaged);
+
                 auto log = rig.open_clean();
                 QCOMPARE_NE(log, nullptr);
                 QVERIFY2(batches(*log, Offset(0)) == all, qPrintable(QString::fromStdString(name.string())));
+
                 for (int offset = 0; offset < 40; ++offset) {
                     const auto got = log->read(Offset(offset), 1, Offset(40), true);
                     QVERIFY2(got.has_value(), qPrintable(QString::fromStdString(name.string())));
@@ -113,16 +124,19 @@ private slots:
                 fixture_.emplace();
                 fixture_->config.segment_bytes = 300;
                 fixture_->disk.fail_operation(n, "broken", sticky);
+
                 Batches acked;
                 run_workload(acked);
                 const bool reached = fixture_->disk.operations() >= n;
                 fixture_->disk.heal();
+
                 auto log = fixture_->open();
                 QCOMPARE_NE(log, nullptr);
                 const auto left = batches(*log, Offset(0));
                 QVERIFY2(left.size() >= acked.size(), qPrintable(QString("operation %1").arg(n)));
                 QVERIFY(std::equal(acked.begin(), acked.end(), left.begin()));
                 QVERIFY(append(*log, batch_of(1, "after", 9000)));
+
                 if (!reached) break;
             }
         }
@@ -132,17 +146,21 @@ private slots:
         fixture_->config.segment_bytes = 300;
         Batches all;
         run_workload(all);
+
         for (std::uint64_t n = 1;; ++n) {
             LogFixture rig;
             rig.config = fixture_->config;
             for (const auto& name : fixture_->disk.files()) rig.disk.put(name, fixture_->disk.content(name));
+
             rig.disk.fail_operation(n, "broken");
             const auto failed = rig.try_open();
             const bool reached = rig.disk.operations() >= n;
             rig.disk.heal();
+
             auto log = rig.open();
             QCOMPARE_NE(log, nullptr);
             QCOMPARE(batches(*log, Offset(0)), all);
+
             if (!reached) break;
         }
     }
@@ -152,17 +170,20 @@ private slots:
             base::Rng rng(seed);
             fixture_.emplace();
             fixture_->config.segment_bytes = 1500;
+
             Batches written;
             std::size_t flushed = 0;
             Offset recovery_point(0);
             for (int restart = 0; restart < 3; ++restart) {
                 auto log = fixture_->open({.recovery_point = recovery_point});
                 QCOMPARE_NE(log, nullptr);
+
                 const auto left = batches(*log, Offset(0));
                 QVERIFY2(left.size() >= flushed && left.size() <= written.size(),
                          qPrintable(QString("seed %1").arg(seed)));
                 QVERIFY(std::equal(left.begin(), left.end(), written.begin()));
                 written = left;
+
                 for (int step = 0; step < 30; ++step) {
                     if (rng.chance(1, 6)) {
                         const FlushJob job = log->flush_job();
@@ -172,11 +193,13 @@ private slots:
                         recovery_point = log->recovery_point();
                         continue;
                     }
+
                     const std::string value(rng.below(400), 'v');
                     auto batch = batch_of(2, value, 1000 + step);
                     QVERIFY(append(*log, batch, restart));
                     written.emplace_back(batch.bytes().begin(), batch.bytes().end());
                 }
+
                 log.reset();
                 fixture_->disk.power_cut(rng.chance(1, 3) ? nullptr : &rng);
             }
@@ -196,12 +219,14 @@ private slots:
             all = batches(*log, Offset(0));
             QVERIFY(log->close());
         }
+
         for (const bool clean : {false, true}) {
             LogFixture rig;
             rig.config = fixture_->config;
             for (const auto& name : fixture_->disk.files()) {
                 if (name.extension() == ".log") rig.disk.put(name, fixture_->disk.content(name));
             }
+
             auto log = rig.open({.recovery_point = Offset(clean ? INT64_MAX : 0), .clean = clean});
             QCOMPARE_NE(log, nullptr);
             QCOMPARE(batches(*log, Offset(0)), all);
@@ -218,14 +243,17 @@ private slots:
             QVERIFY(log->write_staged());
             QVERIFY(log->close());
         }
+
         const auto before = fixture_->disk.reads();
         auto log = fixture_->open_clean();
         QCOMPARE(log->log_end_offset(), Offset(2000));
         QVERIFY(!log->recovery().scanned);
         QCOMPARE_LT(fixture_->disk.reads() - before, 12);
         QCOMPARE(log->recovery_point(), Offset(2000));
+
         QVERIFY(append(*log, batch_of(2, "more", 5000)));
         QCOMPARE(batches(*log, Offset(1990)).size(), std::size_t{6});
+
         QVERIFY(log->close());
         log = fixture_->open_clean();
         QCOMPARE(log->log_end_offset(), Offset(2002));
@@ -247,6 +275,7 @@ private:
             const storage::LogConfig config = fixture_->config;
             fixture_.emplace();
             fixture_->config = config;
+
             {
                 auto log = fixture_->open();
                 for (int i = 0; i < total; ++i) {
@@ -256,6 +285,7 @@ private:
                 }
                 if (clean) QVERIFY(log->close());
             }
+
             auto log = clean ? fixture_->open_clean() : fixture_->open();
             for (int i = total - 5; i < total; ++i) {
                 const records::BatchOptions options{
@@ -272,15 +302,18 @@ private:
     void run_workload(Batches& acked) {
         auto log = fixture_->try_open();
         if (!log) return;
+
         for (int i = 0; i < 12; ++i) {
             auto batch = batch_of(2, "value", 1000 + i);
             if (append(**log, batch, i / 4)) acked.emplace_back(batch.bytes().begin(), batch.bytes().end());
             if (i % 5 != 4) continue;
+
             const FlushJob job = (*log)->flush_job();
             if (!job.run) continue;
             if (!job.run()) return; // The log directory goes offline.
             (*log)->flushed(job.mark);
         }
+
         (void)(*log)->close();
     }
 

@@ -17,16 +17,19 @@ private slots:
         fixture_->config.retention_ms = 1000;
         log->set_config(fixture_->config);
         fixture_->clock.set_wall(start + 1500 + 150); // Batch times are start, start + 100, ...
+
         const auto result = log->apply_retention(log->log_end_offset());
         QVERIFY(result);
         QCOMPARE_GE(result->segments, 1);
         const auto first = log->log_start_offset();
         QCOMPARE_GT(first, Offset(0));
+
         // The oldest kept segment holds a record that is young enough.
         const auto kept = log->max_timestamp(Offset(first.value + 3));
         QCOMPARE_GE(kept->value().timestamp, start + 500);
         QVERIFY(!fixture_->disk.exists(fixture_->segment(0)));
         QVERIFY(fixture_->disk.exists(fixture_->segment(0, ".log.deleted")));
+
         result->work();
         QVERIFY(!fixture_->disk.exists(fixture_->segment(0, ".log.deleted")));
         QCOMPARE(log->read(Offset(0), 100, Offset(30), true).error().code,
@@ -39,15 +42,18 @@ private slots:
         fixture_->config.retention_ms = 1000;
         log->set_config(fixture_->config);
         fixture_->clock.set_wall(start + 100'000);
+
         const auto result = log->apply_retention(log->log_end_offset());
         QCOMPARE(log->log_start_offset(), Offset(30));
         QCOMPARE(log->size(), std::uint64_t{0});
         QCOMPARE_GT(result->bytes, 0);
         QCOMPARE(fixture_->open()->log_end_offset(), Offset(30)); // Also after kill -9 without a checkpoint.
+
         QVERIFY(append(*log, batch_of(1, "next", start)));
         log = fixture_->open({.log_start_offset = Offset(30)});
         QCOMPARE(log->log_start_offset(), Offset(30));
         QCOMPARE(log->log_end_offset(), Offset(31));
+
         QCOMPARE(log->apply_retention(Offset(31))->segments, std::size_t{1});
         QCOMPARE(log->apply_retention(Offset(31))->segments, std::size_t{0});
     }
@@ -75,6 +81,7 @@ private slots:
         fixture_->config.retention_bytes = 0;
         log->set_config(fixture_->config);
         fixture_->clock.set_wall(start + 100'000);
+
         QVERIFY(log->apply_retention(Offset(10)));
         QCOMPARE_LE(log->log_start_offset(), Offset(10));
         QCOMPARE_GT(log->log_start_offset(), Offset(0));
@@ -109,9 +116,11 @@ private slots:
             QCOMPARE(found->value().offset, Offset(i));
             QCOMPARE(found->value().timestamp, start + i * 100);
         }
+
         QVERIFY(!log->find_by_timestamp(start + 3000, Offset(30))->has_value());
         QVERIFY(!log->find_by_timestamp(start + 2000, Offset(20))->has_value()); // beyond the limit
         QCOMPARE(log->find_by_timestamp(0, Offset(30))->value().offset, Offset(0));
+
         log->set_log_start_offset(Offset(7));
         QCOMPARE(log->find_by_timestamp(0, Offset(30))->value().offset, Offset(7));
     }
@@ -123,11 +132,13 @@ private slots:
             QVERIFY(append(
                 *log, batch_of(10, "value", start + 10 * log->log_end_offset().value, {.codec = codec}), 4));
         }
+
         for (int i = 0; i < 40; ++i) {
             const auto found = log->find_by_timestamp(start + i / 10 * 100 + i % 10, Offset(40));
             QCOMPARE(found->value().offset, Offset(i));
             QCOMPARE(found->value().leader_epoch, LeaderEpoch(4));
         }
+
         QCOMPARE(log->max_timestamp(Offset(40))->value().offset, Offset(39));
         QCOMPARE(log->max_timestamp(Offset(30))->value().offset, Offset(29));
     }
@@ -135,14 +146,17 @@ private slots:
     void timestamp_lookups_handle_unordered_timestamps() {
         auto log = fixture_->open();
         QVERIFY(!log->max_timestamp(Offset(0))->has_value());
+
         const std::vector<std::int64_t> times{5, 9, 3, 9, 7, 2, 8, 1, 4, 6, 0};
         for (const auto time : times) QVERIFY(append(*log, batch_of(1, std::string(60, 'x'), start + time)));
+
         for (std::size_t limit = 1; limit <= times.size(); ++limit) {
             const auto best =
                 std::max_element(times.begin(), times.begin() + static_cast<std::ptrdiff_t>(limit));
             const auto found = log->max_timestamp(Offset(static_cast<std::int64_t>(limit)));
             QCOMPARE(found->value().offset, Offset(best - times.begin()));
         }
+
         for (std::int64_t wanted = 0; wanted < 11; ++wanted) {
             const auto first = std::find_if(times.begin(), times.end(), [&](auto t) { return t >= wanted; });
             const auto found = log->find_by_timestamp(start + wanted, Offset(11));

@@ -35,10 +35,12 @@ inline std::vector<std::vector<base::Byte>> batches(Log& log, Offset from) {
     while (from < log.log_end_offset()) {
         const auto got = log.read(from, 1, log.log_end_offset(), true);
         if (!got || got->data.empty()) break;
+
         const base::Bytes bytes = got->data.front().bytes();
         all.emplace_back(bytes.begin(), bytes.end());
         from = got->next_offset;
     }
+
     return all;
 }
 

@@ -19,6 +19,7 @@ private slots:
                                          {"t", base::PartitionIndex(0)}, config, {});
         QVERIFY(opened);
         log_ = std::move(*opened);
+
         for (int i = 0; i < 300; ++i) {
             const std::string value(static_cast<std::size_t>(3000 + i * 37 % 9000), 'v');
             stage(*log_, batch_of(1 + i % 4, value, 1000 + i));
@@ -30,10 +31,12 @@ private slots:
     void a_file_slice_holds_the_same_whole_batches_as_a_memory_read() {
         bool in_file = false;
         const Offset end = log_->log_end_offset();
+
         for (std::int64_t from = 0; from < end.value; from += 11) {
             for (const std::size_t max_bytes : {100'000u, 200'000u, 1'048'576u, 5'000'000u}) {
                 const auto sent = log_->read(Offset(from), max_bytes, end, true, true);
                 QVERIFY(sent);
+
                 const auto read = log_->read(Offset(from), 50'000'000, sent->next_offset, true);
                 QVERIFY(read);
                 QCOMPARE(read->next_offset, sent->next_offset);
@@ -42,6 +45,7 @@ private slots:
                 for (const base::Buffer& part : sent->data) in_file = in_file || part.is_in_file();
             }
         }
+
         QVERIFY(in_file);
     }
 
@@ -59,9 +63,11 @@ private slots:
     void only_large_reads_for_sending_stay_in_the_file() {
         const Offset last = log_->log_end_offset();
         QVERIFY(append(*log_, batch_of(1, std::string(200'000, 'v'), 2000)));
+
         const auto first_part = [&](Offset from, std::size_t bytes, Offset limit, bool sending = true) {
             return log_->read(from, bytes, limit, true, sending).value().data.at(0);
         };
+
         const base::Buffer large = first_part(Offset(0), 300'000, last);
         QVERIFY(large.is_in_file());
         QCOMPARE_GT(large.size(), 200'000);
@@ -70,6 +76,7 @@ private slots:
              {first_part(Offset(0), 300'000, last, false), first_part(Offset(0), 1, last),
               first_part(Offset(0), 300'000, Offset(10))})
             QVERIFY(!copied.is_in_file());
+
         LogFixture without_descriptors;
         const auto log = without_descriptors.open();
         QVERIFY(append(*log, first_part(last, 1, last + 1, false)));
@@ -84,11 +91,13 @@ private:
                 all += base::as_text(part.bytes());
                 continue;
             }
+
             std::string piece(part.size(), '\0');
             const auto got = ::pread(part.file().descriptor, piece.data(), piece.size(),
                                      static_cast<off_t>(part.file().position));
             all += piece.substr(0, static_cast<std::size_t>(std::max<ssize_t>(got, 0)));
         }
+
         return all;
     }
 

@@ -26,6 +26,7 @@ private slots:
             rig.config.segment_jitter_ms = 400;
             after.insert(rolls_after(rig, partition));
         }
+
         QCOMPARE_GT(after.size(), 10);
         QCOMPARE_GT(*after.begin(), 600);
         QCOMPARE_LE(*after.rbegin(), 1001);
@@ -35,10 +36,12 @@ private slots:
         for (const int interval : {0, 200, 1000}) {
             fixture_.emplace();
             fixture_->config.index_interval_bytes = interval;
+
             auto log = fixture_->open();
             for (int i = 0; i < 50; ++i) QVERIFY(append(*log, batch_of(1, std::string(30, 'x'), 1000)));
             const auto batch = log->size() / 50;
             QVERIFY(log->close());
+
             const auto entries = fixture_->disk.content(fixture_->segment(0, ".index")).size() / 8;
             const auto between = static_cast<std::size_t>(interval) / batch + 1;
             QCOMPARE(entries, 49 / between);
@@ -51,11 +54,14 @@ private slots:
             fixture_->config.segment_bytes = 1000;
             fixture_->config.preallocate = whole;
             auto log = fixture_->open();
+
             QVERIFY(append(*log, batch_of(1, std::string(600, 'x'), 1000)));
             QCOMPARE(fixture_->disk.reserved(fixture_->segment(0)), std::uint64_t{whole ? 1000U : 0U});
+
             QVERIFY(append(*log, batch_of(1, std::string(600, 'x'), 1000)));
             QCOMPARE(log->segment_count(), std::size_t{2});
             QCOMPARE(fixture_->disk.reserved(fixture_->segment(1)), std::uint64_t{whole ? 1000U : 0U});
+
             QVERIFY(log->close());
             const auto size = fixture_->disk.content(fixture_->segment(0)).size();
             QCOMPARE(fixture_->disk.reserved(fixture_->segment(0)), std::uint64_t{whole ? size : 0U});
@@ -77,9 +83,11 @@ private slots:
         QVERIFY(append(*log, batch_of(4, "value", 1000)));
         QVERIFY(log->flush_if_due());
         QCOMPARE(log->recovery_point(), Offset(0));
+
         QVERIFY(append(*log, batch_of(1, "value", 1000)));
         QVERIFY(log->flush_if_due());
         QCOMPARE(log->recovery_point(), Offset(5));
+
         log.reset();
         fixture_->disk.power_cut();
         QCOMPARE(fixture_->open()->log_end_offset(), Offset(5));

@@ -15,9 +15,11 @@ private slots:
         QCOMPARE(first.base_offset, Offset(0));
         QCOMPARE(first.last_offset, Offset(2));
         QCOMPARE(second.base_offset, Offset(3));
+
         QVERIFY(log->write_staged());
         const auto all = batches(*log, Offset(0));
         QCOMPARE(all.size(), std::size_t{2});
+
         const auto header = records::parse_header(all[1]);
         QCOMPARE(header->base_offset, 3);
         QCOMPARE(header->partition_leader_epoch, 7);
@@ -47,6 +49,7 @@ private slots:
         VERIFY_EMPTY(fixture_->disk.files());
         QVERIFY(log->close());
         VERIFY_EMPTY(fixture_->disk.files());
+
         log = fixture_->open({.topic_id = base::Uuid::metadata_topic()});
         QVERIFY(append(*log, batch_of(1, "a", 1)));
         const auto text = fixture_->disk.content(fixture_->folder / "partition.metadata");
@@ -68,11 +71,14 @@ private slots:
     void a_read_starts_at_the_batch_that_holds_the_offset_and_ends_at_the_limit() {
         auto log = fixture_->open();
         for (int i = 0; i < 10; ++i) QVERIFY(append(*log, batch_of(3, "a", 1000)));
+
         auto got = log->read(Offset(4), 1U << 20U, Offset(30), true);
         QCOMPARE(records::parse_header(got->data.front().bytes())->base_offset, 3);
         QCOMPARE(got->next_offset, Offset(30));
+
         got = log->read(Offset(4), 1U << 20U, Offset(11), true);
         QCOMPARE(got->next_offset, Offset(9)); // The batch 9..11 ends beyond the limit.
+
         got = log->read(Offset(9), 1U << 20U, Offset(11), true);
         VERIFY_EMPTY(got->data);
     }
@@ -122,6 +128,7 @@ private slots:
         auto log = fixture_->open();
         for (int i = 0; i < 20; ++i) stage(*log, batch_of(3, "abc", 1000));
         QVERIFY(log->write_staged());
+
         QCOMPARE_GT(log->segment_count(), 5);
         QCOMPARE(log->read(Offset(0), 1U << 20U, Offset(60), true)->next_offset, Offset(60));
         for (int offset = 0; offset < 60; ++offset) {
@@ -143,6 +150,7 @@ private slots:
     void a_full_disk_rejects_the_batch_and_the_log_recovers_when_space_returns() {
         auto log = fixture_->open({.cache = std::make_shared<TailCache>()});
         QVERIFY(append(*log, batch_of(3, "a", 1000)));
+
         stage(*log, batch_of(3, "b", 1000));
         fixture_->disk.fail_operation(1);
         const auto refused = log->write_staged();
@@ -150,8 +158,10 @@ private slots:
         QCOMPARE(log->next_offset(), Offset(3));
         QVERIFY(!log->failure());
         QCOMPARE(batches(*log, Offset(0)).size(), std::size_t{1});
+
         QVERIFY(append(*log, batch_of(3, "c", 1000)));
         QCOMPARE(batches(*log, Offset(0)).size(), std::size_t{2});
+
         log = fixture_->open();
         QCOMPARE(log->log_end_offset(), Offset(6));
         QCOMPARE(log->recovery().truncated_bytes, std::uint64_t{0});
@@ -161,11 +171,13 @@ private slots:
         auto log = fixture_->open();
         records::BatchOptions options{.producer_id = 9, .producer_epoch = 0, .base_sequence = 0};
         QVERIFY(append(*log, batch_of(2, "a", 1000, options)));
+
         options.base_sequence = 2;
         auto second = batch_of(2, "b", 1000, options);
         const auto header = *records::parse_header(second.bytes());
         stage(*log, second, 5);
         QVERIFY(std::holds_alternative<ProducerState::Duplicate>(log->check_producer(header)));
+
         fixture_->disk.fail_operation(1);
         QVERIFY(!log->write_staged().has_value());
         QVERIFY(std::holds_alternative<ProducerState::Accepted>(log->check_producer(header)));
@@ -176,12 +188,15 @@ private slots:
         auto log = fixture_->open();
         QVERIFY(append(*log, batch_of(3, "a", 1000), 1));
         QVERIFY(append(*log, batch_of(3, "a", 1000), 4));
+
         QCOMPARE(log->epoch_end_offset(LeaderEpoch(1)).end, Offset(3));
         QCOMPARE(log->epoch_end_offset(LeaderEpoch(3)).epoch, LeaderEpoch(1));
         QCOMPARE(log->epoch_end_offset(LeaderEpoch(4)).end, Offset(6));
         QCOMPARE(log->epoch_end_offset(LeaderEpoch(5)).end, Offset(-1));
+
         const auto text = fixture_->disk.content(fixture_->folder / "leader-epoch-checkpoint");
         QCOMPARE(std::string(base::as_text(text)), std::string("0\n2\n1 0\n4 3\n"));
+
         log = fixture_->open();
         QCOMPARE(log->epoch_end_offset(LeaderEpoch(1)).end, Offset(3));
     }
@@ -191,14 +206,17 @@ private slots:
         QVERIFY(append(*leader, batch_of(3, "a", 1000), 2));
         QVERIFY(append(*leader, batch_of(3, "b", 1000), 3));
         const auto all = batches(*leader, Offset(0));
+
         LogFixture other;
         auto follower = other.open();
         for (const auto& bytes : all) {
             QVERIFY(
                 follower->append_as_follower(base::Buffer::copy_of(bytes), *records::parse_header(bytes)));
         }
+
         const auto again = base::Buffer::copy_of(all[1]);
         QVERIFY(!follower->append_as_follower(again, *records::parse_header(all[1])).has_value());
+
         QVERIFY(follower->write_staged());
         QCOMPARE(batches(*follower, Offset(0)), all);
         QCOMPARE(follower->latest_epoch(), LeaderEpoch(3));
@@ -213,9 +231,11 @@ private slots:
             QVERIFY(append(*log, batch_of(3, "abc", 1000, options), i));
         }
         const auto all = batches(*log, Offset(0));
+
         QVERIFY(log->truncate_to(Offset(31)));
         QCOMPARE(log->log_end_offset(), Offset(30));
         QCOMPARE(log->latest_epoch(), LeaderEpoch(9));
+
         options.base_sequence = 30;
         auto next = batch_of(3, "new", 1000, options);
         QVERIFY(std::holds_alternative<ProducerState::Accepted>(
@@ -224,8 +244,10 @@ private slots:
         auto now = batches(*log, Offset(0));
         QCOMPARE(now.size(), std::size_t{11});
         QVERIFY(std::equal(now.begin(), now.begin() + 10, all.begin()));
+
         log = fixture_->open();
         QCOMPARE(batches(*log, Offset(0)), now);
+
         QVERIFY(log->truncate_fully_and_start_at(Offset(500)));
         QVERIFY(append(*log, batch_of(1, "x", 1000), 31));
         log = fixture_->open();

@@ -23,10 +23,12 @@ private slots:
         TieredLog rig;
         rig.config.local_retention_ms = 1;
         rig.fill().log->set_config(rig.config);
+
         QVERIFY(rig.offload(8));
         QCOMPARE(rig.log->tiering().closed_segments(Offset(0))->at(0).next_offset, Offset(9));
         QVERIFY(rig.offload(9));
         QVERIFY(!rig.offload(9));
+
         rig.crash(true);
         QCOMPARE(rig.described(), TieredLog::intact(9));
     }
@@ -36,20 +38,24 @@ private slots:
         rig.fill().log->set_config(rig.config);
         QVERIFY(rig.offload(4));
         QCOMPARE(rig.log->apply_retention(Offset(9))->segments, 0U);
+
         rig.config.remote_copy_disabled = true;
         rig.log->set_config(rig.config);
         QVERIFY(!rig.offload(8));
         QCOMPARE(rig.log->apply_retention(Offset(7))->segments, 1U);
+
         rig.crash();
         QCOMPARE(rig.log->log_start_offset(), Offset(6));
     }
     void the_log_start_offset_moves_through_both_tiers() {
         TieredLog rig;
         QVERIFY(rig.fill().offload(4));
+
         rig.log->set_log_start_offset(Offset(3));
         QVERIFY(rig.log->close());
         rig.log = rig.open({.log_start_offset = Offset(3), .clean = true});
         QCOMPARE(rig.described(), "3 4 9 epochs 1:3 2:6 producers ok");
+
         rig.log->set_log_start_offset(Offset(7));
         QCOMPARE(rig.log->apply_retention(Offset(9))->segments, 1U);
         QCOMPARE(rig.described(), "7 7 9 epochs 2:7 producers ok");
@@ -60,9 +66,11 @@ private slots:
                 TieredLog rig;
                 QVERIFY(rig.fill().offload(2));
                 QVERIFY(rig.log->flush_job().run());
+
                 rig.disk.fail_operation(step, "crashed", true);
                 const bool done = rig.offload(6);
                 if (!done) QCOMPARE_LT(step, 29);
+
                 base::Rng rng(step);
                 rig.crash(power_loss, &rng);
                 QCOMPARE(rig.described(),
@@ -75,9 +83,11 @@ private slots:
         QVERIFY(rig.disk.make_folder(rig.folder));
         FaultDisk faulty(rig.disk);
         rig.log = std::move(*Log::open(faulty, rig.clock, rig.folder, rig.log->partition(), rig.config, {}));
+
         const bool offloaded = rig.fill().offload(6);
         rig.log.reset();
         QVERIFY(offloaded);
+
         QVERIFY(faulty.power_loss("/data"));
         rig.crash();
         QCOMPARE(rig.described(), TieredLog::intact(6, 6));
@@ -90,6 +100,7 @@ private slots:
             options.base_sequence = sequence;
             return batch_of(1, "x", 1000 + sequence, options);
         };
+
         const auto recognized = [&](const TieredLog& rig) {
             QStringList found;
             for (int sequence = 0; sequence < 7; ++sequence) {
@@ -99,18 +110,23 @@ private slots:
             }
             return found.join(' ');
         };
+
         TieredLog leader, follower;
         for (int sequence = 0; sequence < 7; ++sequence) QVERIFY(append(*leader.log, batch(sequence)));
         TierCheckpoint remote = TieredLog::state_at(6);
         remote.producer_snapshot = leader.upload(4)->producer_snapshot;
+
         QVERIFY(leader.offload(6));
         leader.crash();
         QCOMPARE(recognized(leader), "2@1002 3@1003 4@1004 5@1005 6@1006");
+
         QVERIFY(leader.log->close());
         leader.log = leader.open({.clean = true});
         QCOMPARE(recognized(leader), "2@1002 3@1003 4@1004 5@1005 6@1006");
+
         QVERIFY(leader.log->truncate_to(Offset(6)));
         QCOMPARE(recognized(leader), "1@1001 2@1002 3@1003 4@1004 5@1005");
+
         QVERIFY(follower.complete(follower.fill(1).log->tiering().begin_restart(remote)));
         QCOMPARE(recognized(follower), "1@1001 2@1002 3@1003 4@1004 5@1005");
     }
@@ -134,11 +150,13 @@ private slots:
         for (const bool committed : {false, true}) {
             TieredLog rig;
             QVERIFY(rig.fill().offload(2));
+
             const auto job = *rig.begin_offload(8);
             if (committed) job->run();
             QVERIFY(rig.log->truncate_to(Offset(5)));
             if (!committed) job->run();
             QVERIFY(!*rig.log->tiering().begin_local_retention(Offset(5)));
+
             rig.crash();
             QCOMPARE(rig.described(), TieredLog::intact(2, 5));
         }
@@ -166,17 +184,21 @@ private slots:
             const auto times = rig.fill().disk.content(rig.segment(2, ".timeindex"));
             QVERIFY(rig.disk.remove(rig.segment(2, ".timeindex")));
             QCOMPARE(rig.disk.exists(rig.segment(4, ".snapshot")), tiered_from_the_start);
+
             for (const int base : {0, 2, 6, 4})
                 QCOMPARE(rig.upload(base)->producer_snapshot, TieredLog::producers_at(base + 2));
+
             const auto upload = rig.upload(2);
             QCOMPARE(upload->time_index, times);
             QCOMPARE(upload->transaction_index.size(), 34U);
             QCOMPARE(base::as_text(upload->leader_epochs), "0\n2\n0 0\n1 3\n");
+
             const auto closed = *rig.log->tiering().closed_segments(Offset(3));
             QCOMPARE(closed.size(), 3U);
             QCOMPARE(closed[0].max_timestamp, 1003);
             QVERIFY(closed[0].has_aborted_transactions);
             QVERIFY(!closed[1].has_aborted_transactions);
+
             QVERIFY(!rig.log->tiering().upload_job(Offset(8)));
         }
     }
@@ -185,12 +207,15 @@ private slots:
         const auto content = rig.fill().disk.content(rig.segment(0));
         const auto upload = rig.upload(0);
         const auto late = *rig.log->tiering().upload_job(Offset(2));
+
         QVERIFY(rig.offload(4));
         QVERIFY(!late());
         QVERIFY(!rig.disk.exists(rig.segment(2)));
+
         std::vector<Byte> bytes(upload->size);
         QVERIFY(upload->read(bytes, 0));
         QCOMPARE(bytes, content);
+
         QVERIFY(rig.log->truncate_to(Offset(7)));
         QVERIFY(!upload->read(bytes, 0));
     }
@@ -198,14 +223,18 @@ private slots:
         for (const int end : {4, 9}) {
             TieredLog rig;
             QVERIFY(rig.fill(end).offload(2));
+
             TierCheckpoint invalid = TieredLog::state_at(5);
             invalid.producer_snapshot.pop_back();
             QVERIFY(!rig.log->tiering().begin_restart(invalid));
             QCOMPARE(rig.described(), TieredLog::intact(2, end));
+
             QVERIFY(rig.complete(rig.log->tiering().begin_restart(TieredLog::state_at(5))));
             QCOMPARE(rig.log->last_stable_offset(Offset(5)), Offset(1));
+
             QVERIFY(append(*rig.log, TieredLog::batch_at(5), 1));
             QCOMPARE(rig.described(), TieredLog::intact(5, 6));
+
             rig.crash();
             QCOMPARE(rig.described(), TieredLog::intact(5, 6));
         }
@@ -216,9 +245,11 @@ private slots:
                 TieredLog rig;
                 QVERIFY(rig.fill(end).offload(2));
                 QVERIFY(rig.log->flush_job().run());
+
                 rig.disk.fail_operation(step, "crashed", true);
                 const bool done = rig.complete(rig.log->tiering().begin_restart(TieredLog::state_at(7)));
                 if (!done) QCOMPARE_LT(step, 59);
+
                 rig.crash(step % 3 == 0);
                 const QString found = rig.described();
                 if (done || found.startsWith("0 7 ")) {

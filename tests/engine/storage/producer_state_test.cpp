@@ -41,6 +41,7 @@ private slots:
         QTest::addColumn<int>("sequence");
         QTest::addColumn<int>("count");
         QTest::addColumn<QString>("expected");
+
         // The state has epoch 3 and batches of 10 at sequences 0, 10, ..., 60. The last five start at 20.
         QTest::newRow("the next batch") << 3 << 70 << 10 << "accepted";
         QTest::newRow("a gap") << 3 << 71 << 10 << "OUT_OF_ORDER_SEQUENCE_NUMBER";
@@ -104,15 +105,19 @@ private slots:
     void idle_producers_expire_unless_they_have_an_open_transaction() {
         ProducerState state;
         state.record(batch(0, 0, 0), 1000);
+
         auto transactional = batch(1, 0, 0);
         transactional.producer_id = 8;
         transactional.attributes = records::BatchHeader::transactional_bit;
         state.record(transactional, 1000);
+
         state.expire(1000 + 99, 100);
         QCOMPARE(state.size(), std::size_t{2});
+
         state.expire(1000 + 100, 100);
         QCOMPARE(state.size(), std::size_t{1});
         QCOMPARE(state.first_unstable_offset().value(), Offset(1));
+
         auto marker = batch(2, 0, -1);
         marker.producer_id = 8;
         marker.attributes = records::BatchHeader::transactional_bit | records::BatchHeader::control_bit;
@@ -125,6 +130,7 @@ private slots:
                              return next;
                          }()),
                  "accepted"); // A marker does not use a sequence number.
+
         state.expire(1100, 100);
         VERIFY_EMPTY(state);
     }
@@ -132,13 +138,16 @@ private slots:
     void a_snapshot_keeps_the_last_five_batches_of_each_producer() {
         ProducerState state;
         for (int i = 0; i < 7; ++i) state.record(batch(i * 10, 3, i * 10, 10), 0);
+
         auto other = batch(70, 1, 0, 1);
         other.producer_id = 9;
         other.attributes = records::BatchHeader::transactional_bit;
         state.record(other, 0);
+
         const auto bytes = state.encode_snapshot();
         QCOMPARE(bytes.size(), std::size_t{10 + 6 * 46});
         QCOMPARE(base::load_be<std::int32_t>(&bytes[10 + 4 * 46 + 10]), 69); // Kafka uses the last entry.
+
         const auto decoded = ProducerState::decode_snapshot(bytes, 0);
         QVERIFY(decoded);
         QCOMPARE(verdict(*decoded, batch(0, 3, 20, 10)), "duplicate of 20");
@@ -159,9 +168,11 @@ private slots:
         ProducerState state;
         const base::ProducerId id(7);
         QVERIFY(!state.find_hanging_transaction(id, 2));
+
         auto header = batch(0, 1, 0);
         state.record(header, 0);
         QVERIFY(!state.find_hanging_transaction(id, 2));
+
         header.attributes = records::BatchHeader::transactional_bit;
         state.record(header, 0);
         for (std::int16_t epoch = 0; epoch < 3; ++epoch) {
@@ -183,11 +194,13 @@ private slots:
         ProducerState state;
         state.record(batch(0, 3, 0, 10), 0);
         const auto bytes = state.encode_snapshot();
+
         for (std::size_t bit = 0; bit < bytes.size() * 8; ++bit) {
             auto damaged = bytes;
             damaged[bit / 8] = static_cast<base::Byte>(damaged[bit / 8] ^ (1U << (bit % 8)));
             QVERIFY(!ProducerState::decode_snapshot(damaged, 0).has_value());
         }
+
         for (std::size_t size = 0; size < bytes.size(); ++size)
             QVERIFY(!ProducerState::decode_snapshot(base::Bytes(bytes).first(size), 0).has_value());
     }

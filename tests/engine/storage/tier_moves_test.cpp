@@ -10,17 +10,21 @@ private slots:
     void a_move_of_the_local_start_reports_every_disk_error() {
         for (const int start : {3, 7}) {
             TierCheckpoint state = TieredLog::state_at(start);
+
             const auto restart = [&](TieredLog& rig) {
                 const auto job = rig.log->tiering().begin_restart(state);
                 if (!job) return status_of(job);
+
                 (*job)->run();
                 if (file_names(rig.disk).contains(".tmp"))
                     QTest::qFail("a temporary file is left", __FILE__, __LINE__);
                 return status_of(rig.log->tiering().finish());
             };
+
             const auto prepare = [](TieredLog& rig) {
                 put_text(rig.fill(3).disk, rig.folder / tier_marker_file, "");
             };
+
             QCOMPARE((FailureSweep<TieredLog>{prepare, restart}.run()), "");
         }
     }
@@ -30,12 +34,14 @@ private slots:
                 TieredLog rig;
                 rig.fill(5).offload(local_start);
                 QVERIFY(rig.log->flush_job().run());
+
                 const auto job = rig.log->tiering().begin_restart(TieredLog::state_at(7)).value();
                 if (when != "before the job") job->run();
                 if (when != "after the job") rig.disk.fail_operation(1);
                 rig.log->tiering().cancel_restart();
                 QCOMPARE(operations_of(rig.disk, [&] { job->run(); }), 0);
                 QCOMPARE(rig.log->failure().has_value(), when == "on a failing disk");
+
                 if (rig.log->failure()) continue;
                 rig.crash(true);
                 QCOMPARE(rig.described(), TieredLog::intact(local_start, 5));
@@ -49,6 +55,7 @@ private slots:
             job.cancel();
             return std::vector<Byte>();
         });
+
         job.run();
         QVERIFY(!job.result());
         VERIFY_EMPTY(rig.disk.files());
@@ -57,12 +64,15 @@ private slots:
         TieredLog rig;
         const auto upload = rig.fill().log->tiering().upload_job(Offset(0)).value();
         const auto job = rig.begin_offload(2).value();
+
         rig.log->tiering().cancel_restart();
         QVERIFY(!rig.begin_offload(4).value());
         QVERIFY(!job->cancelled());
+
         rig.log.reset();
         QVERIFY(job->cancelled());
         QVERIFY(!upload());
+
         QVERIFY(!TieredLog(false).fill().offload(4));
     }
     void the_active_segment_rolls_only_if_it_expired_and_all_others_are_copied() {
@@ -71,6 +81,7 @@ private slots:
             rig.fill(5).log->tiering().set_deletable_below(Offset(copied));
             rig.config.local_retention_bytes = bytes;
             rig.log->set_config(rig.config);
+
             QVERIFY(rig.complete(rig.log->tiering().begin_local_retention(Offset(5))));
             QVERIFY(rig.log->apply_retention(Offset(5)));
             QVERIFY(rig.log->has_remote_part());
@@ -82,9 +93,11 @@ private slots:
         TierCheckpoint negative = TieredLog::state_at(7), no_epochs = negative;
         negative.log_start = Offset(-1);
         no_epochs.epochs.clear();
+
         LogTiering& tiering = rig.fill(2).log->tiering();
         QVERIFY(!tiering.begin_restart(negative));
         QVERIFY(!tiering.begin_restart(no_epochs));
+
         QVERIFY(rig.complete(tiering.begin_restart(TieredLog::state_at(7))));
         QVERIFY(rig.log->close());
         QCOMPARE(base::as_text(rig.disk.content(rig.folder / "leader-epoch-checkpoint")),
@@ -96,6 +109,7 @@ private slots:
             QVERIFY(rig.fill().offload(6));
             QVERIFY(rig.log->close());
             put_text(rig.disk, rig.folder / "leader-epoch-checkpoint", text);
+
             const auto log = rig.open_clean();
             QCOMPARE(log->epoch_of(Offset(5)).value, 1);
             QCOMPARE_GT(log->epoch_of(Offset(6)).value, 1);
@@ -107,9 +121,11 @@ private slots:
         rig.disk.put(rig.folder / tier_marker_file, {});
         const path checkpoint = rig.folder / tier_checkpoint_file;
         QVERIFY(write_new_file(rig.disk, checkpoint, TieredLog::state_at(4).encode()));
+
         rig.disk.fail_operation(4); // After the listing, and the open and read of the checkpoint.
         QVERIFY(!rig.open());
         QVERIFY(rig.disk.exists(rig.segment(0)));
+
         QVERIFY(rig.open());
         rig.disk.power_cut();
         QVERIFY(rig.disk.exists(checkpoint));

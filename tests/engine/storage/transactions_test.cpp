@@ -52,11 +52,14 @@ private slots:
         LogFixture rig;
         const auto log = rig.open();
         QCOMPARE(log->last_stable_offset(Offset(0)), Offset(0));
+
         QVERIFY(append(*log, in_transaction(7, 0)));
         QVERIFY(append(*log, in_transaction(8, 0)));
         QCOMPARE(log->last_stable_offset(Offset(6)), Offset(0));
+
         QVERIFY(append(*log, marker(7, true)));
         QCOMPARE(log->last_stable_offset(Offset(7)), Offset(3));
+
         QVERIFY(append(*log, marker(8, true)));
         QCOMPARE(log->last_stable_offset(Offset(8)), Offset(8));
     }
@@ -74,13 +77,16 @@ private slots:
         LogFixture rig;
         const auto log = rig.open();
         QVERIFY(append(*log, in_transaction(7, 0)));
+
         stage(*log, marker(7, false));
         rig.disk.fail_operation(1);
         QVERIFY(!log->write_staged());
         rig.disk.heal();
+
         QCOMPARE(log->last_stable_offset(Offset(3)), Offset(0));
         QVERIFY(log->producers().in_transaction(base::ProducerId(7), 0));
         QCOMPARE(aborted(*log), "");
+
         QVERIFY(append(*log, marker(7, false)));
         QCOMPARE(aborted(*log), "7:0-3");
     }
@@ -89,8 +95,10 @@ private slots:
         LogFixture rig;
         const auto log = rig.open();
         QVERIFY(append(*log, in_transaction(7, 0)));
+
         auto header = *records::parse_header(in_transaction(7, 3).bytes());
         QVERIFY(std::holds_alternative<ProducerState::Accepted>(log->check_producer(header)));
+
         header.attributes = 0;
         const auto refused = log->check_producer(header);
         QVERIFY(std::holds_alternative<ProducerState::Refused>(refused));
@@ -101,12 +109,15 @@ private slots:
         LogFixture rig;
         const auto log = rig.open();
         QVERIFY(append(*log, in_transaction(7, 0, 2)));
+
         const auto code = [&](std::int16_t epoch, std::int32_t coordinator) {
             const auto checked =
                 log->producers().check_marker(base::ProducerId(7), epoch, {true, coordinator});
             return checked ? kafka::ErrorCode::none : checked.error().code;
         };
+
         QCOMPARE(code(1, 4), kafka::ErrorCode::invalid_producer_epoch);
+
         QVERIFY(append(*log, marker(7, true, 2))); // Has coordinator epoch 4.
         QCOMPARE(code(2, 3), kafka::ErrorCode::transaction_coordinator_fenced);
         QCOMPARE(code(2, 4), kafka::ErrorCode::none);
@@ -116,14 +127,18 @@ private slots:
     void a_duplicate_marker_does_not_end_the_next_transaction() {
         LogFixture rig;
         const auto log = rig.open();
+
         const auto code = [&](std::int16_t version) {
             const auto checked = log->producers().check_marker(base::ProducerId(7), 3, {true, 4, version});
             return checked ? kafka::ErrorCode::none : checked.error().code;
         };
+
         QVERIFY(append(*log, in_transaction(7, 0, 2)));
         QCOMPARE(code(2), kafka::ErrorCode::none);
+
         QVERIFY(append(*log, marker(7, true, 3)));
         QCOMPARE(code(2), kafka::ErrorCode::none); // The first may not be committed yet.
+
         QVERIFY(append(*log, in_transaction(7, 0, 3)));
         QCOMPARE(code(2), kafka::ErrorCode::invalid_producer_epoch);
         QCOMPARE(code(0), kafka::ErrorCode::none); // Version 0 cannot detect the duplicate.
@@ -133,6 +148,7 @@ private slots:
         LogFixture rig;
         const auto log = rig.open();
         write_history(*log);
+
         QCOMPARE(log->last_stable_offset(Offset(15)), Offset(11));
         QCOMPARE(aborted(*log), "7:0-6 9:7-14");
         QCOMPARE(aborted(*log, 0, 3), "7:0-6");
@@ -146,8 +162,10 @@ private slots:
         auto log = rig.open();
         write_history(*log);
         QVERIFY(log->close());
+
         const auto file = rig.disk.content(rig.segment(0, ".txnindex"));
         QCOMPARE(file.size(), std::size_t{2 * 34});
+
         const base::Byte* second = file.data() + 34;
         QCOMPARE(base::load_be<std::int16_t>(second), std::int16_t{0});
         QCOMPARE(base::load_be<std::int64_t>(second + 2), std::int64_t{9});
@@ -160,6 +178,7 @@ private slots:
         QTest::addColumn<bool>("clean");
         QTest::addColumn<bool>("bare");
         QTest::addColumn<int>("segment_bytes");
+
         for (const int bytes : {1 << 20, 200}) {
             const std::string size = bytes == 200 ? ", many segments" : "";
             QTest::newRow(("clean" + size).c_str()) << true << false << bytes;
@@ -171,10 +190,12 @@ private slots:
         QFETCH(bool, clean);
         QFETCH(bool, bare);
         QFETCH(int, segment_bytes);
+
         LogFixture rig;
         rig.config.segment_bytes = segment_bytes;
         auto log = rig.open();
         write_history(*log);
+
         if (clean) QVERIFY(log->close());
         log.reset();
         if (bare) {
@@ -182,13 +203,16 @@ private slots:
             for (const auto& file : *files)
                 if (!file.name.ends_with(".log")) QVERIFY(rig.disk.remove(rig.folder / file.name));
         }
+
         log = clean ? rig.open_clean() : rig.open();
         QCOMPARE(aborted(*log), "7:0-6 9:7-14");
         QCOMPARE(log->last_stable_offset(Offset(15)), Offset(11));
         QCOMPARE(log->producers().find(base::ProducerId(9))->coordinator_epoch, 4);
+
         // The recovered open transaction can still be ended.
         QVERIFY(append(*log, marker(10, false)));
         QCOMPARE(aborted(*log), "7:0-6 9:7-14 10:11-15");
+
         QVERIFY(log->close());
         log = rig.open_clean();
         QCOMPARE(aborted(*log), "7:0-6 9:7-14 10:11-15");
@@ -198,12 +222,14 @@ private slots:
         LogFixture rig;
         auto log = rig.open();
         write_history(*log);
+
         for (int i = 0; i < 4; ++i) {
             QVERIFY(log->close());
             log = rig.open_clean();
             QVERIFY(append(*log, in_transaction(20 + i, 0)));
             QVERIFY(append(*log, marker(20 + i, false)));
         }
+
         const QString before = aborted(*log);
         log.reset();
         log = rig.open();
@@ -215,9 +241,11 @@ private slots:
         rig.config.segment_bytes = 200;
         const auto log = rig.open();
         write_history(*log);
+
         QVERIFY(log->truncate_to(Offset(14)));
         QCOMPARE(aborted(*log), "7:0-6");
         QCOMPARE(log->last_stable_offset(Offset(14)), Offset(7));
+
         QVERIFY(append(*log, marker(9, true)));
         QCOMPARE(aborted(*log), "7:0-6");
         QCOMPARE(log->last_stable_offset(Offset(15)), Offset(11));
@@ -229,6 +257,7 @@ private slots:
         rig.config.retention_ms = unlimited;
         const auto log = rig.open();
         write_history(*log);
+
         log->set_log_start_offset(Offset(10));
         const auto deleted = log->apply_retention(Offset(15));
         QVERIFY(deleted);

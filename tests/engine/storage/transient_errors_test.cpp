@@ -24,11 +24,13 @@ private slots:
             TieredLog rig(false);
             rig.fill().disk.fail_operation(n);
             (void)rig.log->truncate_to(Offset(5));
+
             rig.disk.heal();
             if (rig.log->failure() || !rig.log->truncate_to(Offset(5))) continue;
             if (rig.described() != TieredLog::intact(0, 5))
                 wrong += QString("op %1: %2 producers; ").arg(n).arg(rig.log->producers().size());
         }
+
         QCOMPARE(wrong, "");
     }
     void a_read_error_during_an_index_rebuild_does_not_expire_young_records() {
@@ -36,17 +38,21 @@ private slots:
             LogFixture rig;
             rig.config.segment_bytes = 11'000;
             auto log = rig.open();
+
             for (const std::int64_t time : {std::int64_t{1}, rig.clock.wall_ms(), rig.clock.wall_ms()}) {
                 rig.config.segment_ms = INT64_MAX;
                 log->set_config(rig.config);
                 QVERIFY(append(*log, batch_of(1, std::string(5000, 'x'), time)));
             }
+
             QVERIFY(log->close());
             QVERIFY(rig.disk.remove(rig.segment(0, ".index")));
             log = rig.open_clean();
+
             rig.disk.fail_operation(n);
             (void)log->apply_retention(Offset(3));
             rig.disk.heal();
+
             QVERIFY(log->apply_retention(Offset(3)));
             QCOMPARE(log->log_start_offset().value, 0);
         }

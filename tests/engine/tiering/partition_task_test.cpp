@@ -26,6 +26,7 @@ private slots:
         TieredPartition p({10, 20, 25});
         p.copied(0, 10);
         p.state.policy.retention_bytes = 150;
+
         p.store_up = false;
         QCOMPARE(p.run(), "start=10 deleting remove=0 started upload=10 ");
         QCOMPARE(p.run(499ms), "");
@@ -33,6 +34,7 @@ private slots:
         QCOMPARE(p.run(999ms), "");
         QVERIFY(p.task.failing());
         QCOMPARE(p.view.deletable_below(), Offset(10));
+
         p.store_up = true;
         QCOMPARE(p.run(1ms), "remove=0 deleted upload=10 finished ");
         QVERIFY(!p.task.failing());
@@ -56,7 +58,9 @@ private slots:
         p.followers_fetch = false;
         p.state.policy.retention_ms = 100;
         p.now.wall_ms = 118;
+
         QCOMPARE(p.run(), "start=10 ");
+
         p.state.low_watermark = Offset(10);
         QCOMPARE(p.run(), "deleting remove=0 deleted ");
     }
@@ -85,11 +89,13 @@ private slots:
         TieredPartition p({10, 25});
         QVERIFY(p.cache.apply(update_of(p.copied(0, 10), SegmentState::delete_started)));
         p.run();
+
         const SegmentMetadata segment = p.uploaded(5, 20);
         p.before_write = [&] {
             (void)p.cache.apply(segment);
             (void)p.cache.apply(update_of(segment, SegmentState::copy_finished));
         };
+
         QCOMPARE(p.run(1h), "deleting ");
         QCOMPARE(p.view.deletable_below(), Offset(20));
     }
@@ -100,6 +106,7 @@ private slots:
         p.uploaded(5, 10);
         const SegmentMetadata later = p.uploaded(10, 20);
         QCOMPARE(p.run(), "");
+
         p.state.policy.retention_bytes = 0;
         p.run(1h);
         QCOMPARE(p.store.size(), 1U);
@@ -129,10 +136,12 @@ private slots:
             for (const int start : {0, 10, 20}) p.copied(start, start + 10);
             QCOMPARE(p.run(), "");
             QCOMPARE(p.view.deletable_below(), Offset(log_end));
+
             p.state.all_replicas_follow = true;
             const auto before = p.store;
             p.run();
             QCOMPARE(p.store.size(), log_end == 0 ? 0U : 2U);
+
             p.store = before; // A power loss undoes the removals.
             p.run(1h);
             QCOMPARE(p.store.size(), log_end == 0 ? 0U : 2U);
@@ -153,6 +162,7 @@ private slots:
         p.copied(10, 20);
         QCOMPARE(p.run(), "");
         QCOMPARE(p.view.gap(Offset(20)).value().end, Offset(10));
+
         p.state.lineage.epochs.front().start = Offset(20);
         QCOMPARE(p.run(1h), "");
         QCOMPARE(p.view.gap(Offset(20)).value().end, Offset(20));
@@ -162,10 +172,13 @@ private slots:
         TieredPartition p({10, 20, 30, 35});
         p.copied(0, 10);
         p.copied(10, 20);
+
         p.state.policy.copy_disabled = true;
         QCOMPARE(p.run(), "");
+
         p.state.policy.enabled = false;
         QCOMPARE(p.run(), "start=10 deleting deleting remove=0 remove=10 deleted deleted ");
+
         p.state.policy = {};
         QCOMPARE(p.run(), "started upload=10 finished started upload=20 finished ");
     }
@@ -174,6 +187,7 @@ private slots:
         TieredPartition p({20, 25});
         p.copied(0, 10);
         p.store[p.uploaded(10, 20).id].partition.topic = "ord"; // A key shortens a long name.
+
         const auto run = [&](std::int64_t image_offset, bool exists) {
             DeletedTopicsTask task{TaskOptions()};
             const KnownTopics topics{Offset(image_offset), [=](const base::TopicId&) { return exists; }};
@@ -181,6 +195,7 @@ private slots:
                 task.done(p.perform(*step), p.now.instant);
             return p.transcript;
         };
+
         QCOMPARE(run(49, false), "");
         QCOMPARE(run(50, true), "");
         QCOMPARE(run(51, false), "deleting remove=0 deleted remove=10 ");

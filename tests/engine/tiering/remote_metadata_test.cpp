@@ -37,12 +37,14 @@ private slots:
              "0000000020000000000001b58040102030100"},
             {PartitionDelete{orders, 2, 8000, PartitionDeleteState::started},
              "010200076f7264657273f1f2f3f4f5f6f7f801020304050607880000000300000000020000000000001f400100"}};
+
         for (const auto& [record, hex] : cases) {
             const auto bytes = encode(record);
             QCOMPARE(QByteArray::fromStdString(std::string(base::as_text(bytes))).toHex().toStdString(), hex);
             QCOMPARE(decode(bytes).value(), record);
             for (std::size_t size = 0; size < bytes.size(); ++size) QVERIFY(!decode({bytes.data(), size}));
         }
+
         std::int32_t partition = 0;
         for (const int expected : {33, 12, 5, 26, 20, 31})
             QCOMPARE(metadata_partition({orders.topic_id, partition++, "x"}, 50), expected);
@@ -51,6 +53,7 @@ private slots:
     void impossible_values_are_rejected() {
         std::vector<SegmentMetadata> bad;
         const auto next = [&]() -> SegmentMetadata& { return bad.emplace_back(sample()); };
+
         for (const char* name : {"", "..", "../orders", "/etc"}) next().partition.topic = name;
         next().partition.partition = -1;
         next().start_offset = Offset(-1);
@@ -61,6 +64,7 @@ private slots:
         next().size = -1;
         next().custom_metadata.emplace(129);
         next().state = static_cast<SegmentState>(4);
+
         for (const SegmentMetadata& segment : bad) QVERIFY(!decode(encode(segment)));
     }
 
@@ -77,14 +81,17 @@ private slots:
     void misplaced_and_outdated_records_change_nothing() {
         TieredPartition p({0, 30});
         const SegmentMetadata segment = p.copied(0, 10, 2);
+
         QVERIFY(!p.cache.apply(segment));
         QVERIFY(!p.cache.apply(update_of(segment, SegmentState::copy_started)));
         QVERIFY(!p.cache.apply(update_of(segment, SegmentState::delete_finished)));
         QVERIFY(!p.cache.apply(PartitionDelete{orders, 1, 0, PartitionDeleteState::finished}));
         QVERIFY(!p.cache.apply(p.uploaded(10, 20, 1)));
+
         const auto deletion = encode(update_of(segment, SegmentState::delete_started));
         QVERIFY(!p.cache.apply(deletion, 25, 50));
         QCOMPARE(p.log().size(), 100);
+
         QVERIFY(p.cache.apply(deletion, 26, 50));
         QVERIFY(!p.cache.apply(update_of(segment, SegmentState::copy_finished)));
         QCOMPARE(p.log().size(), 0);
@@ -103,14 +110,17 @@ private slots:
         p.copied(0, 20);
         p.copied(15, 30);
         p.copied(40, 50);
+
         QCOMPARE(p.refreshed().size(), 400);
         QCOMPARE(p.view.deletable_below(), Offset(30));
         QCOMPARE(p.view.highest_offset(), Offset(49));
         QVERIFY(!p.view.find(Offset(30)));
         QVERIFY(!p.view.gap(Offset(30)));
         QCOMPARE(p.view.gap(Offset(50)).value().end, Offset(40));
+
         const SegmentMetadata filler = p.copied(25, 45);
         QCOMPARE(p.refreshed().deletable_below(), Offset(50));
+
         QVERIFY(p.cache.apply(update_of(filler, SegmentState::delete_started)));
         QCOMPARE(p.refreshed().deletable_below(), Offset(30));
     }
@@ -120,8 +130,10 @@ private slots:
         p.state.lineage.epochs.pop_back();
         p.copied(0, 20);
         QCOMPARE(p.refreshed().deletable_below(), Offset(5));
+
         p.state.lineage.log_end = Offset(30);
         QCOMPARE(p.refreshed().deletable_below(), Offset(20));
+
         p.state.lineage.epochs.push_back(epoch_from(1, 12));
         QCOMPARE(p.refreshed().deletable_below(), Offset(12));
         QVERIFY(p.log().find(LeaderEpoch(0), Offset(19)));
@@ -135,10 +147,12 @@ private slots:
             p.store.erase(p.copied(start, start + 10).id);
             p.refreshed();
         }
+
         QCOMPARE(p.view.find(Offset(777'777))->offsets.start, Offset(777'770));
         QCOMPARE(p.view.find_by_time(888'889, Offset(0))->offsets.start, Offset(888'880));
         QCOMPARE(p.view.find_by_time(0, Offset(25))->offsets.start, Offset(20));
         QVERIFY(!p.view.find_by_time(1'000'000, Offset(0)));
+
         for (int i = 0; i < 10'000; ++i) {
             p.state.lineage.log_start += 10;
             QVERIFY(p.cache.apply(update_of(*p.view.ranges().front().segment, SegmentState::delete_started)));

@@ -57,6 +57,7 @@ struct TieredPartition {
 
     StepResult perform(const Step& step) {
         StepResult result{store_up, {}, {}};
+
         if (const auto* write = std::get_if<WriteMetadata>(&step)) {
             if (before_write) std::exchange(before_write, nullptr)();
             for (const MetadataRecord& record : write->records) {
@@ -65,6 +66,7 @@ struct TieredPartition {
                     update ? static_cast<std::size_t>(update->state) : 0);
                 (void)cache.apply(encode(record), 0, 1);
             }
+
             result.ok = true;
         } else if (const auto* advance = std::get_if<AdvanceLogStart>(&step)) {
             transcript += "start=" + std::to_string(advance->offset.value) + ' ';
@@ -82,6 +84,7 @@ struct TieredPartition {
         } else {
             for (const auto& [id, segment] : store) result.listed.push_back(segment);
         }
+
         return result;
     }
 

@@ -12,13 +12,17 @@ private slots:
     void a_commit_completes_after_the_last_marker() {
         TransactionalAppFixture copy;
         COMPARE_TEXT(copy.state(), "Empty 100/0");
+
         COMPARE_TEXT(copy.begin(), "NONE");
         COMPARE_TEXT(copy.state(), "Ongoing 100/0 orders-0 orders-1");
+
         copy.set_markers_arrive(false);
         COMPARE_TEXT(copy.commit(), "NONE"); // The response does not wait for the markers.
         QVERIFY(copy.unmarked.at(0).committed);
+
         copy.core->marked(copy.now, "copy", copy.me, {"orders", 0});
         COMPARE_TEXT(copy.state(), "PrepareCommit 100/0 orders-0 orders-1");
+
         copy.core->marked(copy.now, "copy", copy.me, {"orders", 1});
         copy.perform();
         COMPARE_TEXT(copy.state(), "CompleteCommit 100/0");
@@ -40,11 +44,14 @@ private slots:
         copy.begin();
         copy.set_markers_arrive(false);
         copy.commit();
+
         const Token timed_out = copy.request_begin(copy.me);
         copy.advance(copy.settings.hold - milliseconds(1));
         COMPARE_TEXT(copy.response(timed_out), "waits");
+
         copy.advance(milliseconds(1));
         COMPARE_TEXT(copy.response(timed_out), "CONCURRENT_TRANSACTIONS");
+
         const Token next = copy.request_begin(copy.me);
         copy.set_markers_arrive(true);
         COMPARE_TEXT(copy.response(next), "NONE");
@@ -55,10 +62,12 @@ private slots:
         TransactionalAppFixture old;
         old.begin();
         old.set_markers_arrive(false);
+
         const Token reinit = old.init("copy");
         COMPARE_TEXT(old.response(reinit), "waits");
         QVERIFY(!old.unmarked.at(0).committed);
         QCOMPARE(int(old.unmarked[0].producer.epoch), 1); // This fences the old producer's writes.
+
         old.set_markers_arrive(true);
         COMPARE_TEXT(old.response(reinit), "NONE 100/2");
         COMPARE_TEXT(old.begin(), "PRODUCER_FENCED");
@@ -71,16 +80,19 @@ private slots:
         COMPARE_TEXT(copy.response(copy.init("x", {}, 0)), "INVALID_TRANSACTION_TIMEOUT");
         COMPARE_TEXT(copy.response(copy.init("x", {}, 900'001)), "INVALID_TRANSACTION_TIMEOUT");
         COMPARE_TEXT(copy.response(copy.init("x", {base::ProducerId(3), -1})), "INVALID_REQUEST");
+
         COMPARE_TEXT(copy.response(copy.add("absent", copy.me, {})), "INVALID_PRODUCER_ID_MAPPING");
         COMPARE_TEXT(copy.response(copy.request_begin({base::ProducerId(4242), 0})),
                      "INVALID_PRODUCER_ID_MAPPING");
         COMPARE_TEXT(copy.response(copy.request_begin(copy.with_epoch(99))), "PRODUCER_FENCED");
         COMPARE_TEXT(copy.commit(), "INVALID_TXN_STATE");
+
         copy.begin();
         COMPARE_TEXT(copy.end(copy.with_epoch(55), true), "PRODUCER_FENCED");
         COMPARE_TEXT(copy.abort(), "NONE");
         COMPARE_TEXT(copy.abort(), "NONE"); // A retry.
         COMPARE_TEXT(copy.commit(), "INVALID_TXN_STATE");
+
         COMPARE_TEXT(copy.TxnCoordinatorFixture::state("absent"), "unknown");
         COMPARE_TEXT(copy.TxnCoordinatorFixture::state("x"), "unknown");
     }
@@ -88,10 +100,12 @@ private slots:
     void a_timed_out_transaction_is_aborted_and_its_producer_fenced() {
         TransactionalAppFixture copy;
         copy.begin();
+
         copy.advance(seconds(40));
         copy.move(); // The timeout keeps running on the new coordinator.
         copy.advance(seconds(19));
         COMPARE_TEXT(copy.state(), "Ongoing 100/0 orders-0 orders-1");
+
         copy.advance(seconds(1));
         COMPARE_TEXT(copy.state(), "CompleteAbort 100/1");
         COMPARE_TEXT(copy.commit(), "PRODUCER_FENCED");
@@ -128,6 +142,7 @@ private slots:
             copy.exhaust_epochs();
             copy.begin(2);
             copy.advance(seconds(60));
+
             for (int attempt = 0; attempt < 2; ++attempt) {
                 COMPARE_TEXT(aborts ? copy.abort(2) : copy.response(copy.init("copy", copy.me)),
                              "NONE 101/0");
@@ -152,6 +167,7 @@ private slots:
         copy.set_markers_arrive(false);
         copy.commit();
         const Token waiting = copy.request_begin(copy.me);
+
         copy.marks = true;
         copy.move();
         COMPARE_TEXT(copy.response(waiting), "NOT_COORDINATOR");
@@ -161,11 +177,13 @@ private slots:
     void a_state_change_that_cannot_be_written_has_no_effect() {
         TransactionalAppFixture copy;
         copy.begin();
+
         copy.set_log_commits(false);
         const Token ended = copy.TxnCoordinatorFixture::end("copy", copy.me, true);
         copy.fail_pending_appends();
         COMPARE_TEXT(copy.response(ended), "COORDINATOR_NOT_AVAILABLE");
         COMPARE_TEXT(copy.state(), "Ongoing 100/0 orders-0 orders-1");
+
         copy.set_log_commits(true);
         COMPARE_TEXT(copy.commit(), "NONE");
     }
@@ -175,10 +193,12 @@ private slots:
         copy.begin();
         copy.set_markers_arrive(false);
         copy.commit();
+
         copy.set_log_commits(false);
         copy.set_markers_arrive(true);
         copy.fail_pending_appends();
         COMPARE_TEXT(copy.state(), "PrepareCommit 100/0 orders-0 orders-1");
+
         copy.set_log_commits(true);
         copy.advance(seconds(1));
         COMPARE_TEXT(copy.state(), "CompleteCommit 100/0");
@@ -196,13 +216,16 @@ private slots:
     void with_version_2_each_transaction_bumps_the_epoch() {
         TransactionalAppFixture copy;
         copy.begin(2);
+
         copy.set_markers_arrive(false);
         COMPARE_TEXT(copy.commit(2), "NONE 100/1");
         QCOMPARE(int(copy.unmarked.at(0).producer.epoch), 1);
+
         const Token again = copy.TxnCoordinatorFixture::end("copy", copy.me, true, 2);
         COMPARE_TEXT(copy.response(again), "waits");
         copy.set_markers_arrive(true);
         COMPARE_TEXT(copy.response(again), "NONE 100/1"); // A retry changes nothing.
+
         COMPARE_TEXT(copy.abort(2), "INVALID_TXN_STATE");
         COMPARE_TEXT(copy.end(copy.with_epoch(1), true, 2), "INVALID_TXN_STATE");
         COMPARE_TEXT(copy.end(copy.with_epoch(1), false, 2), "NONE 100/2"); // An empty abort is allowed.
@@ -223,6 +246,7 @@ private slots:
         reinitializes.exhaust_epochs();
         for (int i = 0; i < 2; ++i) // The second request is a retry.
             COMPARE_TEXT(reinitializes.response(reinitializes.init("copy", reinitializes.me)), "NONE 101/0");
+
         TransactionalAppFixture commits;
         commits.exhaust_epochs();
         commits.begin(2);
@@ -232,14 +256,18 @@ private slots:
 
     void verification_reports_whether_a_partition_is_in_the_transaction() {
         TransactionalAppFixture copy;
+
         const auto verify = [&](int epoch, const std::string& topic) {
             return copy.core->verify("copy", copy.with_epoch(epoch), {topic, 0});
         };
+
         QCOMPARE(verify(0, "orders"), ErrorCode::invalid_txn_state);
+
         copy.begin();
         QCOMPARE(verify(0, "orders"), ErrorCode::none);
         QCOMPARE(verify(0, "audit"), ErrorCode::invalid_txn_state);
         QCOMPARE(verify(9, "orders"), ErrorCode::producer_fenced);
+
         copy.set_markers_arrive(false);
         copy.commit();
         QCOMPARE(verify(0, "orders"), ErrorCode::concurrent_transactions);
@@ -248,11 +276,13 @@ private slots:
     void log_records_decode_in_kafkas_format() {
         TransactionalAppFixture copy;
         copy.begin();
+
         const records::KeyValue& last = copy.log.back();
         QCOMPARE(decode_key(last.key)->value(), std::string("copy"));
         const auto value = decode_value(*last.value);
         QCOMPARE(value->state, State::ongoing);
         QCOMPARE(value->partitions.size(), std::size_t{2});
+
         QVERIFY(!decode_value(base::Bytes(*last.value).first(9)));
         QVERIFY(!decode_key({}));
     }

@@ -12,16 +12,19 @@ private slots:
         TransactionalAppFixture copy;
         const Producer other{base::ProducerId(7), 0};
         COMPARE_TEXT(copy.response(copy.init("copy", other)), "PRODUCER_FENCED");
+
         copy.begin();
         for (const Producer& wrong : {other, copy.with_epoch(1)})
             COMPARE_TEXT(copy.response(copy.init("copy", wrong)), "PRODUCER_FENCED");
         COMPARE_TEXT(copy.end(other, true), "INVALID_PRODUCER_ID_MAPPING");
         COMPARE_TEXT(copy.end(other, true, 2), "INVALID_PRODUCER_ID_MAPPING");
+
         for (const char* id : {"copy", "absent"}) {
             QCOMPARE(copy.core->verify(id, other, {"orders", 0}), ErrorCode::invalid_producer_id_mapping);
             copy.core->add_for_broker(copy.now, 99, id, other, {{"audit", 0}});
             QCOMPARE(copy.core->take_ready().responses.at(0).code, ErrorCode::invalid_producer_id_mapping);
         }
+
         COMPARE_TEXT(copy.state(), "Ongoing 100/0 orders-0 orders-1");
     }
     void only_the_last_epoch_of_the_previous_producer_id_is_a_retry() {
@@ -29,9 +32,11 @@ private slots:
         copy.begin();
         copy.commit();
         COMPARE_TEXT(copy.end(copy.with_epoch(Transaction::last_epoch), true, 2), "PRODUCER_FENCED");
+
         copy.exhaust_epochs();
         copy.begin(2);
         COMPARE_TEXT(copy.commit(2), "NONE 101/0");
+
         for (const Producer& wrong : {Producer{base::ProducerId(7), copy.me.epoch}, copy.with_epoch(0)}) {
             COMPARE_TEXT(copy.end(wrong, true, 2), "INVALID_PRODUCER_ID_MAPPING");
             COMPARE_TEXT(copy.response(copy.init("copy", wrong)), "PRODUCER_FENCED");
@@ -43,24 +48,30 @@ private slots:
         copy.begin();
         copy.abort();
         COMPARE_TEXT(copy.end(copy.with_epoch(copy.me.epoch - 1), false, 2), "NONE 100/32766");
+
         copy.begin(2);
         copy.advance(60s);
         COMPARE_TEXT(copy.response(copy.init("copy", copy.with_epoch(5))), "PRODUCER_FENCED");
+
         copy.request_begin(copy.with_epoch(INT16_MAX));
         copy.advance(60s);
         COMPARE_TEXT(copy.state(), "CompleteAbort 100/32767"); // The epoch never overflows.
     }
     void stale_and_repeated_reports_do_not_complete_a_transaction() {
         TransactionalAppFixture copy;
+
         const auto records_after_markers = [&](const char* id, Producer by) {
             for (const int partition : {0, 1}) copy.core->marked(copy.now, id, by, {"orders", partition});
             return std::ssize(copy.core->take_ready().append);
         };
+
         copy.begin(2);
         QCOMPARE(records_after_markers("copy", copy.me), 0);
+
         copy.set_markers_arrive(false);
         copy.commit(2);
         copy.core->stored(copy.now, 1, ErrorCode::none);
+
         QCOMPARE(records_after_markers("absent", copy.with_epoch(1)), 0);
         QCOMPARE(records_after_markers("copy", copy.with_epoch(0)), 0);
         QCOMPARE(records_after_markers("copy", {base::ProducerId(7), 1}), 0);
@@ -71,9 +82,11 @@ private slots:
         TransactionalAppFixture copy;
         copy.begin();
         copy.advance(59s);
+
         const auto written = copy.log.size();
         copy.begin();
         QCOMPARE(copy.log.size(), written);
+
         copy.add("copy", copy.me, {{"audit", 0}});
         copy.advance(1s);
         COMPARE_TEXT(copy.state(), "CompleteAbort 100/1");
@@ -94,8 +107,10 @@ private slots:
         copy.set_log_commits(false);
         copy.add("copy", copy.me, {{"audit", 0}});
         const Token queued = copy.init("copy");
+
         copy.fail_pending_appends();
         COMPARE_TEXT(copy.response(queued), "waits");
+
         copy.fail_pending_appends();
         COMPARE_TEXT(copy.response(queued), "COORDINATOR_NOT_AVAILABLE");
     }
@@ -103,12 +118,15 @@ private slots:
         TransactionalAppFixture copy;
         copy.core->init(copy.now, 91, "a", copy.settings.max_timeout_ms, {});
         QVERIFY(copy.core->take_ready().wants_producer_id);
+
         copy.advance(copy.settings.hold);
         copy.core->init(copy.now, 92, "b", 1, {});
         QVERIFY(!copy.core->take_ready().wants_producer_id);
+
         std::string listed;
         copy.core->each([&](const std::string& id, const Transaction&) { listed += id; });
         COMPARE_TEXT(listed, "copy");
+
         copy.core->supply_failed(copy.now);
         copy.perform();
         COMPARE_TEXT(copy.response(91), "CONCURRENT_TRANSACTIONS");
@@ -119,8 +137,10 @@ private slots:
         copy.exhaust_epochs();
         copy.begin(2);
         copy.advance(59s);
+
         copy.core->end(copy.now, 99, "copy", copy.me, true, 2);
         QVERIFY(copy.core->take_ready().wants_producer_id);
+
         copy.advance(2s);
         copy.core->supply(copy.now, base::ProducerId(200));
         copy.perform();
@@ -143,9 +163,11 @@ private slots:
     void an_empty_transaction_can_only_be_aborted_and_starts_at_that_time() {
         TransactionalAppFixture copy;
         COMPARE_TEXT(copy.commit(2), "INVALID_TXN_STATE");
+
         const auto began = copy.now.wall;
         copy.abort(2);
         QCOMPARE(copy.core->find("copy")->started, began);
+
         copy.add("copy", copy.with_epoch(1), {}, 2);
         copy.advance(1s);
         COMPARE_TEXT(copy.end(copy.with_epoch(1), true, 2), "NONE 100/2");
@@ -163,10 +185,12 @@ private slots:
         TransactionalAppFixture copy;
         copy.exhaust_epochs();
         copy.begin(2);
+
         copy.set_log_commits(false);
         copy.advance(60s);
         copy.fail_pending_appends();
         QCOMPARE_GT(copy.core->next_deadline(), copy.now.clock);
+
         copy.set_log_commits(true);
         copy.advance(1s);
         COMPARE_TEXT(copy.abort(2), "NONE 101/0");

@@ -51,8 +51,10 @@ struct PartitionModel {
         const auto checked =
             producers.check_marker(marking.producer.id, marking.producer.epoch, marker_value);
         if (!checked) return checked.error().code == ErrorCode::invalid_producer_epoch;
+
         auto marker = header(marking.producer, -1);
         marker.attributes |= records::BatchHeader::control_bit;
+
         const auto ended = producers.record(marker, 0, marker_value);
         log.push_back(std::nullopt);
         if (ended && !ended->committed) {
@@ -66,15 +68,18 @@ struct PartitionModel {
         std::map<int, int> counts;
         const auto end = producers.last_stable_offset(base::Offset(static_cast<std::int64_t>(log.size())));
         const auto aborted_ranges = aborted.overlapping(base::Offset(0), end);
+
         for (std::int64_t offset = 0; offset < end.value; ++offset) {
             const auto& record = log[static_cast<std::size_t>(offset)];
             if (!record) continue;
+
             const bool skipped = std::ranges::any_of(aborted_ranges, [&](const auto& range) {
                 return range.producer.value == record->producer && range.first_offset.value <= offset &&
                        offset <= range.last_offset.value;
             });
             if (!skipped) ++counts[record->attempt];
         }
+
         return counts;
     }
 };
@@ -148,16 +153,21 @@ private:
             for (const TopicPartition& to : marking.partitions) (void)at(to).mark(marking, epoch);
             return;
         }
+
         if (fixture_.unmarked.empty()) return;
+
         const std::size_t which = rng_.below(fixture_.unmarked.size());
         MarkerRequest& marking = fixture_.unmarked[which];
         const TopicPartition to = marking.partitions[rng_.below(marking.partitions.size())];
+
         if (!at(to).mark(marking, coordinator_epoch_)) return;
         if (rng_.chance(1, 5)) return; // The response is lost, so the marker is sent again.
+
         std::erase(marking.partitions, to);
         const MarkerRequest done = marking;
         if (done.partitions.empty())
             fixture_.unmarked.erase(fixture_.unmarked.begin() + static_cast<long>(which));
+
         fixture_.core->marked(fixture_.now, done.transactional_id, done.producer, to);
         fixture_.perform();
     }
@@ -212,6 +222,7 @@ private:
     void handle_response(ProducerIncarnation& app) {
         const auto found = fixture_.answers.find(app.pending_request);
         if (found == fixture_.answers.end()) return;
+
         const CoordinatorResponse answer = found->second;
         if (app.phase == ProducerIncarnation::Phase::waits_for_end) {
             Attempt& attempt = attempts_[static_cast<std::size_t>(app.attempt)];
@@ -220,12 +231,15 @@ private:
             else
                 attempt.status = app.commits ? TransactionStatus::unknown : TransactionStatus::aborted;
         }
+
         if (answer.code != ErrorCode::none) return give_up(app);
+
         if (app.phase == ProducerIncarnation::Phase::waits_for_partition) {
             app.partitions.insert(app.partition);
             app.phase = ProducerIncarnation::Phase::writes;
             return;
         }
+
         if (answer.producer.id != base::no_producer) {
             app.producer = answer.producer;
             app.sequences.clear();
@@ -244,20 +258,24 @@ private:
     void write(ProducerIncarnation& app) {
         const auto next = rng_.below(10);
         if (next < 3) return add_partition(app);
+
         if (next < 5) {
             app.commits = rng_.chance(3, 4);
             app.pending_request = fixture_.end(app.id, app.producer, app.commits, app.version);
             app.phase = ProducerIncarnation::Phase::waits_for_end;
             return;
         }
+
         auto at = app.partitions.begin();
         std::advance(at, static_cast<long>(rng_.below(app.partitions.size())));
+
         if (rng_.chance(1, 20)) { // The producer dies with a batch in flight.
             delayed_batches_.emplace_back(app, *at);
             attempts_[static_cast<std::size_t>(app.attempt)].status = TransactionStatus::aborted;
             app.phase = ProducerIncarnation::Phase::gone;
             return;
         }
+
         std::int32_t& sequence = app.sequences[*at];
         if (!deliver(app, *at, sequence)) return give_up(app);
         ++sequence;
@@ -274,6 +292,7 @@ private:
     /// Stops the producers, heals all faults and lets every timeout expire.
     void settle() {
         while (!delayed_batches_.empty()) deliver_delayed_batch();
+
         fixture_.commits = true;
         for (int i = 0; i < 40; ++i) {
             fixture_.commit();
@@ -286,6 +305,7 @@ private:
             }
             fixture_.advance(std::chrono::seconds(5));
         }
+
         for (ProducerIncarnation& app : apps_)
             if (app.phase == ProducerIncarnation::Phase::waits_for_end) handle_response(app);
     }
@@ -297,9 +317,11 @@ private:
                 return fmt::format("partition {} has a hanging transaction", i);
             for (const auto& [attempt, count] : partitions_[i].visible()) visible[attempt] += count;
         }
+
         for (std::size_t i = 0; i < attempts_.size(); ++i) {
             const Attempt& attempt = attempts_[i];
             const int seen = visible[static_cast<int>(i)];
+
             if (attempt.status == TransactionStatus::committed && seen != attempt.written) {
                 return fmt::format("transaction {} was committed with {} records, {} are seen", i,
                                    attempt.written, seen);
@@ -312,6 +334,7 @@ private:
                                    attempt.written);
             }
         }
+
         return {};
     }
 
@@ -335,6 +358,7 @@ private slots:
         const char* only = std::getenv("RIPARIUM_SEED");
         const std::uint64_t first = only ? std::strtoull(only, nullptr, 10) : 1;
         const std::uint64_t count = only ? 1 : 2000;
+
         std::ptrdiff_t committed = 0;
         for (std::uint64_t seed = first; seed < first + count; ++seed) {
             History history(seed);
@@ -342,6 +366,7 @@ private slots:
             QVERIFY2(violation.empty(), fmt::format("RIPARIUM_SEED={}: {}", seed, violation).c_str());
             committed += history.committed();
         }
+
         if (!only) QCOMPARE_GT(committed, 2000);
     }
 };

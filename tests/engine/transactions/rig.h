@@ -34,12 +34,15 @@ struct TxnCoordinatorFixture {
         for (;;) {
             Ready ready = core->take_ready();
             core->check_invariants();
+
             const bool idle = ready.append.empty() && ready.responses.empty() && ready.mark.empty() &&
                               !ready.wants_producer_id;
             if (idle) return;
+
             for (CoordinatorResponse& entry : ready.responses) answers[entry.token] = entry;
             for (MarkerRequest& entry : ready.mark) unmarked.push_back(std::move(entry));
             for (Append& entry : ready.append) unwritten.push_back(std::move(entry));
+
             if (ready.wants_producer_id) core->supply(now, base::ProducerId(next_producer++));
             if (commits) commit();
             if (marks) mark();
@@ -67,14 +70,17 @@ struct TxnCoordinatorFixture {
     void move() {
         core->resign();
         for (const CoordinatorResponse& entry : core->take_ready().responses) answers[entry.token] = entry;
+
         core.emplace(settings);
         unwritten.clear();
         unmarked.clear();
+
         for (const auto& record : log) {
             std::optional<base::Bytes> value;
             if (record.value) value = base::Bytes(*record.value);
             (void)core->replay(record.key, value);
         }
+
         core->loaded(now);
         perform();
     }

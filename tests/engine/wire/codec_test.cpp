@@ -27,10 +27,12 @@ private slots:
                 wire::parse_request(flatten(wire::encode_request(77, "client", sent, version)));
             QVERIFY(parsed);
             QVERIFY(parsed->known);
+
             QCOMPARE(parsed->header.request_api_key, std::int16_t{3});
             QCOMPARE(parsed->header.request_api_version, version);
             QCOMPARE(parsed->header.correlation_id, 77);
             QCOMPARE(parsed->header.client_id, "client");
+
             wire::MetadataRequest received;
             QVERIFY(wire::decode(parsed->body, version, received));
         }
@@ -84,6 +86,7 @@ private slots:
             if (type.kind == wire::MessageKind::data) continue;
             const wire::ApiInfo* info = wire::api_info(type.api->key);
             QCOMPARE_NE(info, nullptr);
+
             const bool request = type.kind == wire::MessageKind::request;
             QCOMPARE(std::string(type.name), std::string(info->name) + (request ? "Request" : "Response"));
             QCOMPARE(type.api->versions.min, info->api.versions.min);

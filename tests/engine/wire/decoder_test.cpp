@@ -77,16 +77,19 @@ private slots:
     void the_tagged_fields_of_a_message_have_a_memory_limit() {
         std::vector<base::Byte> hostile = {1}; // all topics, then four million empty tags of five bytes each
         constexpr std::uint32_t tags = 4'000'000;
+
         const auto uvarint = [&](std::uint32_t v) {
             for (; v >= 0x80U; v >>= 7U) hostile.push_back(static_cast<base::Byte>(v | 0x80U));
             hostile.push_back(static_cast<base::Byte>(v));
         };
+
         hostile.insert(hostile.end(), {0, 0});
         uvarint(tags);
         for (std::uint32_t tag = 0; tag < tags; ++tag) {
             uvarint(tag);
             uvarint(0);
         }
+
         wire::MetadataRequest request;
         const auto decoded = decode(hostile, 12, request);
         QVERIFY(decoded.has_error());
@@ -110,14 +113,17 @@ private slots:
         constexpr std::int16_t compact = 9;
         wire::MetadataRequest request;
         request.topics.emplace().emplace_back().name = std::string(40'000, 'x');
+
         for (const std::int16_t version : {std::int16_t{1}, compact}) {
             wire::MetadataRequest received;
             QVERIFY(decode(support::flat(wire::encode(request, version)), version, received));
             QCOMPARE(received.topics->at(0).name->size(), std::size_t{32'767});
         }
+
         std::vector<base::Byte> hostile{2, 0xc1, 0xb8, 2}; // One topic; compact string length 40,001.
         hostile.resize(hostile.size() + 40'000, 'x');
         hostile.insert(hostile.end(), {0, 1, 0, 0, 0});
+
         wire::MetadataRequest received;
         VERIFY_STARTS_WITH(decode(hostile, compact, received).error().detail, "the text is too long");
     }

@@ -26,6 +26,7 @@ private slots:
         wire::ProduceRequest request;
         const wire::Inspection inspection = wire::inspect(body, 3, request);
         QVERIFY(!inspection.error.has_value());
+
         const wire::Field* acks = child(inspection.root, "acks");
         QCOMPARE_NE(acks, nullptr);
         QCOMPARE(acks->begin, std::size_t{4});
@@ -33,10 +34,12 @@ private slots:
         QCOMPARE(acks->value, std::string("-1"));
         QCOMPARE(acks->kind, wire::FieldKind::number);
         VERIFY_CONTAINS(std::string_view(acks->about), "in-sync");
+
         const wire::Field* id = child(inspection.root, "transactional_id");
         QCOMPARE(id->begin, std::size_t{0});
         QCOMPARE(id->end, std::size_t{4});
         QCOMPARE(id->value, std::string("id"));
+
         QCOMPARE(request.acks, std::int16_t{-1});
     }
     void elements_are_numbered() {
@@ -47,9 +50,11 @@ private slots:
             if (!request.topics) request.topics.emplace();
             request.topics->push_back(topic);
         }
+
         const auto body = base::Buffer::of(support::flat(wire::encode(request, 9)));
         wire::MetadataRequest received;
         const wire::Inspection inspection = wire::inspect(body, 9, received);
+
         const wire::Field* topics = child(inspection.root, "topics");
         QCOMPARE(topics->children.size(), std::size_t{2});
         QCOMPARE(topics->children[1].name, std::string("[1]"));

@@ -66,6 +66,7 @@ private slots:
                  std::string());
         QCOMPARE(difference("1e3", "1000.0"), std::string());
         QCOMPARE(difference(R"({"a":[1,2]})", R"({"a":[1,3]})"), std::string(".a[1]: 2 expected, not 3"));
+
         QVERIFY(!difference("9223372036854775807", "9223372036854775806").empty());
         QVERIFY(!difference(R"({"a":1})", R"({})").empty());
         QVERIFY(!difference(R"({})", R"({"a":1})").empty());

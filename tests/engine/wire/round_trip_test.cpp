@@ -40,6 +40,7 @@ private slots:
                 const auto sent = type.make();
                 wire::sample(*sent, version, rng);
                 const auto bytes = flat(wire::encode(*sent, version));
+
                 const auto received = type.make();
                 const auto decoded = wire::decode(base::Buffer::of(bytes), version, *received);
                 QVERIFY2(decoded.has_value(), what.c_str());
@@ -61,6 +62,7 @@ private slots:
             const auto sent = type.make();
             wire::sample(*sent, version, rng);
             const auto bytes = flat(wire::encode(*sent, version));
+
             for (std::size_t n = 0; n < bytes.size(); ++n) {
                 const auto cut = base::Buffer::copy_of(base::Bytes(bytes).first(n));
                 const auto received = type.make();
@@ -78,7 +80,9 @@ private slots:
             wire::sample(*sent, version, rng);
             auto bytes = flat(wire::encode(*sent, version));
             bytes.push_back(0);
+
             QVERIFY2(wire::decode(base::Buffer::of(bytes), version, *type.make()).has_error(), what.c_str());
+
             const auto received = type.make();
             QVERIFY2(wire::decode_prefix(base::Buffer::of(bytes), version, *received).has_value(),
                      what.c_str());
@@ -94,6 +98,7 @@ private slots:
                 wire::sample(*sent, version, rng);
                 auto bytes = flat(wire::encode(*sent, version));
                 if (bytes.empty()) continue;
+
                 bytes[rng.below(bytes.size())] = static_cast<base::Byte>(rng.next());
                 const auto received = type.make();
                 if (wire::decode(base::Buffer::of(bytes), version, *received))

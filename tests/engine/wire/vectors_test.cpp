@@ -89,12 +89,14 @@ void VectorsTest::every_known_message_decodes_and_encodes_to_kafkas_bytes() {
     std::map<std::string, int> unknown;
     int compared = 0;
     int wrong = 0;
+
     for (const MessageVector& v : vectors_) {
         const auto message = make(v);
         if (!message) {
             ++unknown[v.name];
             continue;
         }
+
         ++compared;
         const auto decoded = wire::decode(base::Buffer::of(v.bytes), v.version, *message);
         if (!decoded) {
@@ -105,12 +107,14 @@ void VectorsTest::every_known_message_decodes_and_encodes_to_kafkas_bytes() {
             ++wrong;
         }
     }
+
     int lines = 0;
     for (const auto& [name, count] : unknown) {
         qInfo("not declared yet: %s (%d lines)", name.c_str(), count);
         lines += count;
     }
     qInfo("%d lines compared, %d lines of %zu messages not declared yet", compared, lines, unknown.size());
+
     QCOMPARE_GT(compared, 900);
     QCOMPARE(wrong, 0);
 }
@@ -129,9 +133,11 @@ void VectorsTest::messages_can_be_built_from_kafkas_json() {
     for (const MessageVector& v : vectors_) {
         const auto message = make(v);
         if (!message) continue;
+
         const std::string error = support::fill_from_json(*message, v.version, v.json);
         QVERIFY2(error.empty(), (where(v) + error).c_str());
         QVERIFY2(!json_difference(v, wire::to_json(*message, v.version)), where(v).c_str());
+
         // Kafka's JSON leaves record batches out, so bytes can be compared only without them.
         const bool has_records = v.json.find("ecords\":\"\"") != std::string::npos;
         QVERIFY2(has_records || flat(wire::encode(*message, v.version)) == v.bytes, where(v).c_str());
@@ -142,10 +148,12 @@ void VectorsTest::inspected_bodies_are_trees_with_the_same_json() {
     for (const MessageVector& v : vectors_) {
         const auto message = make(v);
         if (!message) continue;
+
         const wire::Inspection inspection = wire::inspect(base::Buffer::of(v.bytes), v.version, *message);
         QVERIFY2(!inspection.error && !inspection.shortened, where(v).c_str());
         QCOMPARE(inspection.root.end, v.bytes.size());
         QVERIFY2(ranges_nest(inspection.root), where(v).c_str());
+
         const auto different = json_difference(v, wire::to_json(inspection.root));
         QVERIFY2(!different, (where(v) + different.value_or("")).c_str());
     }

@@ -91,6 +91,7 @@ private slots:
         Shop shop;
         shop.produce("shop", 500);
         shop.consume("billing", 2);
+
         const auto reads = [](const api::LoadGeneratorRow& row) {
             return row.read >= 300 && row.partitions.size() == 3 && row.p99_us;
         };
@@ -98,17 +99,20 @@ private slots:
         QVERIFY(shop.wait_until("billing-2", reads));
         QVERIFY(shop.wait_until(
             "shop", [](const auto& row) { return row.acknowledged > 600 && row.p50_us && row.rate > 0; }));
+
         shop.control("shop", LoadGeneratorAction::stop);
         QVERIFY(shop.wait_for_state("shop", LoadGeneratorState::stopped));
         const api::LoadGeneratorRow producer = shop.at("shop");
         QCOMPARE(producer.failed, 0);
         QCOMPARE(producer.sent, producer.acknowledged);
+
         const auto sum = [&](std::int64_t api::LoadGeneratorRow::* count) {
             return shop.at("billing-1").*count + shop.at("billing-2").*count;
         };
         const auto distinct = [&] {
             return sum(&api::LoadGeneratorRow::read) - sum(&api::LoadGeneratorRow::read_again);
         };
+
         QVERIFY(shop.watch.wait_for([&] { return distinct() >= producer.sent; }));
         QCOMPARE(distinct(), producer.sent);
         QCOMPARE(sum(&api::LoadGeneratorRow::written_twice), 0);
@@ -121,12 +125,15 @@ private slots:
         QVERIFY(shop.wait_for_state("billing-1", LoadGeneratorState::running));
         QVERIFY(shop.wait_for_state("billing-2", LoadGeneratorState::running));
         QVERIFY(shop.wait_for_members(2));
+
         // Wait for a stable group: a client that is closed during a rebalance may not send LeaveGroup.
         for (const char* name : {"billing-1", "billing-2"})
             QVERIFY(shop.wait_until(name, [](const auto& row) { return row.partitions.size() == 3; }));
+
         shop.control("billing-1", LoadGeneratorAction::stop);
         QVERIFY(shop.wait_for_state("billing-1", LoadGeneratorState::stopped));
         QVERIFY(shop.wait_for_members(1));
+
         shop.control("billing-2", LoadGeneratorAction::kill);
         QVERIFY(shop.wait_for_state("billing-2", LoadGeneratorState::killed));
         QCOMPARE(shop.members(), std::size_t{1});
@@ -136,8 +143,10 @@ private slots:
         shop.produce("shop", 200);
         shop.consume("billing");
         QVERIFY(shop.wait_until("billing", [](const auto& row) { return row.read > 50; }));
+
         shop.control("billing", LoadGeneratorAction::kill); // It commits every five seconds.
         QVERIFY(shop.wait_for_state("billing", LoadGeneratorState::killed));
+
         shop.control("billing", LoadGeneratorAction::start);
         QVERIFY(shop.wait_until("billing", [](const auto& row) { return row.read_again > 0; }));
         QCOMPARE(shop.at("billing").written_twice, 0);
@@ -147,15 +156,19 @@ private slots:
         shop.produce("shop", 500);
         shop.consume("billing");
         QVERIFY(shop.wait_until("billing", [](const auto& row) { return row.read > 0; }));
+
         shop.control("billing", LoadGeneratorAction::pause);
         QVERIFY(shop.wait_for_state("billing", LoadGeneratorState::paused));
+
         const std::int64_t read = shop.at("billing").read;
         const std::int64_t written = shop.at("shop").acknowledged;
         QVERIFY(shop.wait_until("shop", [&](const auto& row) { return row.acknowledged > written + 1000; }));
         QCOMPARE_LT(shop.at("billing").read, read + 500); // Allow for records already in flight.
+
         shop.control("shop", LoadGeneratorAction::pause);
         QVERIFY(shop.wait_for_state("shop", LoadGeneratorState::paused));
         QVERIFY(shop.wait_until("shop", [&](const auto& row) { return row.rate == 0; }));
+
         shop.control("billing", LoadGeneratorAction::resume);
         const std::int64_t all = shop.at("shop").acknowledged;
         QVERIFY(shop.wait_until("billing", [&](const auto& row) { return row.read >= all; }));
@@ -165,16 +178,20 @@ private slots:
         Shop shop("single");
         shop.consume("billing", 2);
         QVERIFY(shop.wait_until("billing-1", [](const auto& row) { return row.partitions.size() == 3; }));
+
         shop.control("billing-1", LoadGeneratorAction::pause);
         QVERIFY(shop.wait_for_state("billing-1", LoadGeneratorState::paused));
+
         // The next rebalance lasts until the killed member's session expires.
         shop.consume("slow", 1, "range", 12'000);
         QVERIFY(shop.wait_until("slow", [](const auto& row) { return row.partitions.size() == 2; }));
         QVERIFY(shop.wait_until("billing-1", [](const auto& row) { return row.partitions.size() == 2; }));
+
         shop.control("slow", LoadGeneratorAction::kill);
         QVERIFY(shop.wait_for_state("slow", LoadGeneratorState::killed));
         shop.control("billing-2", LoadGeneratorAction::stop);
         QVERIFY(shop.wait_until("billing-1", [](const auto& row) { return row.partitions.size() != 2; }));
+
         shop.control("billing-1", LoadGeneratorAction::resume);
         shop.produce("shop", 200);
         QVERIFY(shop.wait_until("billing-1", [](const auto& row) {
@@ -185,11 +202,13 @@ private slots:
         Shop shop("dev");
         shop.produce("shop", 100, api::Delivery::plain, 1'000);
         QVERIFY(shop.wait_until("shop", [](const auto& row) { return row.acknowledged > 0; }));
+
         shop.ok(api::CutAz{"a"});
         QVERIFY(shop.wait_until("shop", [](const auto& row) { return row.failed > 0; }));
         const auto& errors = shop.at("shop").errors;
         QVERIFY(std::ranges::any_of(
             errors, [](const auto& error) { return error.what == "Local: Message timed out"; }));
+
         shop.ok(api::HealAz{"a"});
         const std::int64_t before = shop.at("shop").acknowledged;
         QVERIFY(shop.wait_until("shop", [&](const auto& row) { return row.acknowledged > before + 100; }));
@@ -200,6 +219,7 @@ private slots:
         shop.produce("shop", 2'000, api::Delivery::plain);
         shop.consume("billing");
         QVERIFY(shop.wait_until("billing", [](const auto& row) { return row.read > 1'000; }));
+
         // A power loss right after a sync loses nothing, so repeat it.
         for (int cuts = 0; cuts < 5 && shop.at("billing").missing == 0; ++cuts) {
             shop.control("billing", LoadGeneratorAction::pause);
@@ -207,15 +227,18 @@ private slots:
             const std::int64_t before = shop.at("shop").acknowledged;
             QVERIFY(
                 shop.wait_until("shop", [&](const auto& row) { return row.acknowledged > before + 3'000; }));
+
             shop.ok(api::LosePower{});
             shop.ok(api::LiftAllFaults{});
             const std::int64_t after = shop.at("shop").acknowledged;
             QVERIFY(
                 shop.wait_until("shop", [&](const auto& row) { return row.acknowledged > after + 3'000; }));
+
             const std::int64_t read = shop.at("billing").read;
             shop.control("billing", LoadGeneratorAction::resume);
             QVERIFY(shop.wait_until("billing", [&](const auto& row) { return row.read > read + 5'000; }));
         }
+
         QCOMPARE_GT(shop.at("billing").missing, 0);
     }
     void transactions_survive_a_broker_failure_and_only_committed_records_are_read() {
@@ -223,11 +246,14 @@ private slots:
         shop.produce("shop", 300, api::Delivery::transactional);
         shop.consume("billing");
         QVERIFY(shop.wait_until("shop", [](const auto& row) { return row.acknowledged > 100; }));
+
         shop.ok(api::KillNode{{api::NodeKind::broker, 2}});
         const std::int64_t before = shop.at("shop").acknowledged;
         QVERIFY(shop.wait_until("shop", [&](const auto& row) { return row.acknowledged > before + 500; }));
+
         shop.control("shop", LoadGeneratorAction::stop);
         QVERIFY(shop.wait_for_state("shop", LoadGeneratorState::stopped));
+
         const std::int64_t committed = shop.at("shop").acknowledged;
         const auto once = [](const api::LoadGeneratorRow& row) { return row.read - row.read_again; };
         QVERIFY(shop.wait_until("billing", [&](const auto& row) { return once(row) >= committed; }));
@@ -239,28 +265,34 @@ private slots:
         Shop shop("dev");
         shop.produce("shop", 100);
         QVERIFY(shop.wait_until("shop", [](const auto& row) { return row.acknowledged > 0; }));
+
         shop.ok(api::StopCluster{});
         QVERIFY(shop.wait_until("shop", [](const auto& row) { return !row.errors.empty(); }));
         QCOMPARE(shop.at("shop").state, LoadGeneratorState::running);
         QVERIFY(!shop.refused(api::StartLoadGenerators{"late", api::ProducerPlan{"orders"}}).empty());
+
         shop.control("shop", LoadGeneratorAction::kill);
         QVERIFY(shop.wait_for_state("shop", LoadGeneratorState::killed));
         QVERIFY(
             !shop.refused(api::ControlLoadGenerator{shop.at("shop").id, LoadGeneratorAction::start}).empty());
+
         shop.control("shop", LoadGeneratorAction::forget);
         QVERIFY(shop.watch.wait_for([&] { return shop.watch.applications.empty(); }));
     }
     void an_invalid_plan_is_rejected_with_a_message() {
         Shop shop("single");
+
         const auto refused = [&](api::LoadGeneratorPlan plan, std::int32_t count = 1) {
             return !shop.refused(api::StartLoadGenerators{"shop", std::move(plan), count}).empty();
         };
+
         QVERIFY(refused(api::ProducerPlan{}));
         QVERIFY(refused(api::ProducerPlan{"orders", -1}));
         QVERIFY(refused(api::ProducerPlan{"orders", 1, 31}));
         QVERIFY(refused(api::ProducerPlan{"orders"}, 21));
         QVERIFY(refused(api::ConsumerPlan{"", {"orders"}}));
         QVERIFY(refused(api::ConsumerPlan{"billing", {}}));
+
         // An error that only the client library detects appears on the load generator's row.
         shop.ok(api::StartLoadGenerators{"odd", api::ConsumerPlan{"billing", {"orders"}, "by-colour"}});
         QVERIFY(shop.wait_for_state("odd", LoadGeneratorState::failed));
@@ -272,6 +304,7 @@ private slots:
         shop.produce("shop", 1);
         shop.consume("billing", 2);
         shop.consume("billing", 1);
+
         const auto& all = shop.watch.applications;
         QVERIFY(shop.watch.wait_for([&] { return all.size() == 5; }));
         for (const char* name : {"shop", "shop-2", "billing-1", "billing-2", "billing"})

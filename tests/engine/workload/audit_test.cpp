@@ -30,6 +30,7 @@ private slots:
         const std::uint64_t seed = base::Rng::from_system().next();
         qInfo("seed %llu", static_cast<unsigned long long>(seed));
         base::Rng rng(seed);
+
         for (int round = 0; round < 50; ++round) {
             NumberSet ranges, others;
             std::set<std::int64_t> single, other;
@@ -38,6 +39,7 @@ private slots:
                 QCOMPARE(ranges.insert(one), single.insert(one).second);
                 const auto two = static_cast<std::int64_t>(rng.below(300));
                 QCOMPARE(others.insert(two), other.insert(two).second);
+
                 std::int64_t lacking = 0;
                 for (const std::int64_t number : other) {
                     lacking +=
@@ -60,9 +62,11 @@ private slots:
         Audit audit;
         write(audit, 1, 10);
         QCOMPARE(audit.missing("billing", orders), 0); // The group has not started.
+
         for (const std::int64_t sequence : {2, 3, 6})
             QCOMPARE(read(audit, sequence, 1, sequence), ReadResult::first);
         QCOMPARE(audit.missing("billing", orders), 2); // 4 and 5. The group started at 2.
+
         QCOMPARE(read(audit, 5, 1, 5), ReadResult::first);
         QCOMPARE(audit.missing("billing", orders), 1);
         QCOMPARE(audit.missing("audit", orders), 0);

@@ -22,9 +22,11 @@ private slots:
         for (int i = 1; i <= 100; ++i) {
             const std::string text = orders.order("customer-0007", 1'700'000'000'045, 0);
             const QJsonObject order = QJsonDocument::fromJson(QByteArray::fromStdString(text)).object();
+
             QCOMPARE(order[u"order_id"_s].toInt(), i);
             QCOMPARE(order[u"customer"_s].toString(), u"customer-0007"_s);
             QCOMPARE(order[u"placed_at"_s].toString(), u"2023-11-14T22:13:20.045Z"_s);
+
             double sum = 0;
             for (const auto& item : order[u"items"_s].toArray())
                 sum += item[u"price"_s].toDouble() * item[u"quantity"_s].toInt();
@@ -43,6 +45,7 @@ private slots:
     void the_rate_is_kept_without_catching_up_after_a_stall() {
         const base::Instant start{1h};
         workload::RateLimiter pace(100, start);
+
         std::int64_t sent = 0;
         for (auto now = start; now < start + 10s; now += 7ms) {
             const std::int64_t due = pace.due(now);
@@ -50,6 +53,7 @@ private slots:
             sent += due;
         }
         QCOMPARE(sent, 1000);
+
         QCOMPARE_LE(pace.due(start + 1min), 101);
         QCOMPARE_GT(workload::RateLimiter(0, start).due(start), 0);
     }
@@ -57,14 +61,18 @@ private slots:
         workload::Latencies latencies;
         QVERIFY(!latencies.percentile(0.5));
         for (std::int64_t i = 1; i <= 10'000; ++i) latencies.add(i * 10);
+
         const auto is_near = [&](double share, double expected) {
             const auto actual = static_cast<double>(latencies.percentile(share).value_or(-1));
             return std::abs(actual / expected - 1) < 0.04;
         };
+
         QVERIFY(is_near(0.5, 50'000));
         QVERIFY(is_near(0.99, 99'000));
+
         for (int second = 0; second < 9; ++second) latencies.rotate();
         QVERIFY(is_near(0.5, 50'000));
+
         latencies.rotate();
         QVERIFY(!latencies.percentile(0.5));
     }

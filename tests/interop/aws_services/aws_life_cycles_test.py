@@ -37,24 +37,30 @@ class LifeCycles(unittest.TestCase):
         for listed in self.iam.list_policies(Scope='AWS')['Policies']:
             self.iam.attach_user_policy(UserName='reader', PolicyArn=listed['Arn'])  # It fails if the policy cannot be parsed.
             self.iam.detach_user_policy(UserName='reader', PolicyArn=listed['Arn'])
+
         for name in 'service-role/AWSLambdaMSKExecutionRole', 'NotIncluded':
             self.iam.attach_user_policy(UserName='reader', PolicyArn=AWS_POLICY + name)
         self.assertEqual([self.decision(arn, action) for action in ('kafka:GetBootstrapBrokers', 'logs:PutLogEvents', 'kafka:DeleteCluster')],
                          ['allowed', 'allowed', 'implicitDeny'])
         self.assertIn('NotIncluded, so it grants nothing', json.dumps(self.account.call_raw('GetAccount')))
+
         self.assertEqual(expect_error(self.iam.delete_policy, PolicyArn=AWS_POLICY + 'AdministratorAccess')[0], 403)
 
     def test_the_default_version_and_the_boundary_decide(self):
         arn, _ = self.user('bounded')
         own = self.iam.create_policy(PolicyName='own', Path='/team/', PolicyDocument=policy(('Allow', 'kafka:List*', '*')))['Policy']['Arn']
         self.iam.attach_user_policy(UserName='bounded', PolicyArn=own)
+
         self.iam.create_policy_version(PolicyArn=own, PolicyDocument=policy(('Allow', 'kafka:*', '*')))
         self.assertEqual(self.decision(arn, 'kafka:DeleteCluster'), 'implicitDeny')
+
         self.iam.set_default_policy_version(PolicyArn=own, VersionId='v2')
         self.assertEqual(self.decision(arn, 'kafka:DeleteCluster'), 'allowed')
+
         self.iam.put_user_permissions_boundary(UserName='bounded', PermissionsBoundary=AWS_POLICY + 'AmazonMSKReadOnlyAccess')
         self.assertEqual([self.decision(arn, action) for action in ('kafka:DeleteCluster', 'kafka:ListClusters', 'kms:DescribeKey')],
                          ['implicitDeny', 'allowed', 'implicitDeny'])
+
         self.assertEqual(expect_error(self.iam.delete_policy_version, PolicyArn=own, VersionId='v2')[1], 'DeleteConflict')
         self.assertEqual(expect_error(self.iam.get_policy, PolicyArn=own.replace('/team', ''))[1], 'NoSuchEntity')
 
@@ -73,12 +79,14 @@ class LifeCycles(unittest.TestCase):
             {'Effect': 'Allow', 'Action': '*', 'Resource': '*'},
             {'Effect': 'Deny', 'Action': '*', 'Resource': '*', 'Condition': {'StringEquals': {'aws:ResourceTag/stage': 'prod'}}}]}))
         iam, sts, kms, secrets, logs = (self.account.client(name, keys) for name in ('iam', 'sts', 'kms', 'secretsmanager', 'logs'))
+
         for stage in 'dev', 'prod':
             name, tags = f'staged-{stage}', [{'Key': 'stage', 'Value': stage}]
             role = self.iam.create_role(RoleName=name, Tags=tags, AssumeRolePolicyDocument=resource_policy('Allow', arn, 'sts:AssumeRole'))
             key = self.kms.create_key(Tags=[{'TagKey': 'stage', 'TagValue': stage}])['KeyMetadata']['Arn']
             self.secrets.create_secret(Name=name, SecretString='value', Tags=tags)
             self.logs.create_log_group(logGroupName=name, tags={'stage': stage})
+
             for call, parameters in ((iam.get_role, {'RoleName': name}), (sts.assume_role, {'RoleArn': role['Role']['Arn'], 'RoleSessionName': 'one'}),
                                      (kms.describe_key, {'KeyId': key}), (secrets.get_secret_value, {'SecretId': name}),
                                      (logs.describe_log_streams, {'logGroupName': name})):
@@ -100,10 +108,12 @@ class LifeCycles(unittest.TestCase):
         roles = {path: self.iam.create_role(RoleName=path, Path=f'/{path}/', AssumeRolePolicyDocument=trust)['Role']['Arn'] for path in ('open', 'shut')}
         self.iam.put_user_policy(UserName='walker', PolicyName='roles', PolicyDocument=policy(
             ('Allow', 'iam:GetRole', '*'), ('Deny', '*', 'arn:aws:iam::*:role/shut/*')))
+
         sts, iam = self.account.client('sts', keys), self.account.client('iam', keys)
         self.assertEqual(sts.get_caller_identity()['Arn'], 'arn:aws:iam::000000000000:user/people/walker')
         self.assertEqual(iam.get_role(RoleName='open')['Role']['Arn'], roles['open'])
         self.assertEqual(expect_error(iam.get_role, RoleName='shut')[0], 403)
+
         sts.assume_role(RoleArn=roles['open'], RoleSessionName='one')
         self.assertIn('MaxSessionDuration', expect_error(sts.assume_role, RoleArn=roles['open'], RoleSessionName='one', DurationSeconds=3601)[2])
         for role in roles['shut'], roles['shut'].replace('/shut/', '/'):
@@ -124,33 +134,43 @@ class LifeCycles(unittest.TestCase):
         for _ in 'attempt', 'retry':
             second = self.secrets.put_secret_value(SecretId='shared', SecretString='second', ClientRequestToken='t' * 32)['VersionId']
         self.secrets.update_secret_version_stage(SecretId='shared', VersionStage='AWSCURRENT', RemoveFromVersionId=second, MoveToVersionId=first)
+
         read = self.account.client('secretsmanager', keys).get_secret_value
         self.assertEqual(expect_error(read, SecretId='shared')[0], 403)
+
         self.secrets.put_resource_policy(SecretId='shared', ResourcePolicy=resource_policy('Allow', arn, 'secretsmanager:GetSecretValue'))
         self.assertEqual(read(SecretId='shared')['SecretString'], 'first')
+
         self.kms.schedule_key_deletion(KeyId=key)
         self.assertEqual(expect_error(read, SecretId='shared')[1], 'DecryptionFailure')
         self.assertEqual(expect_error(self.kms.enable_key, KeyId=key)[1], 'KMSInvalidStateException')
+
         self.kms.cancel_key_deletion(KeyId=key)
         self.kms.enable_key(KeyId=key)
         self.assertEqual(read(SecretId='shared')['SecretString'], 'first')
+
         self.assertRegex(self.secrets.get_random_password(PasswordLength=9, ExcludePunctuation=True, ExcludeNumbers=True)['RandomPassword'], '^[a-zA-Z]{9}$')
 
     def test_a_private_ca_is_activated_disabled_and_deleted(self):
         pca = self.account.client('acm-pca')
         ca = {'CertificateAuthorityArn': pca.create_certificate_authority(CertificateAuthorityType='ROOT', CertificateAuthorityConfiguration={
             'KeyAlgorithm': 'RSA_2048', 'SigningAlgorithm': 'SHA256WITHRSA', 'Subject': {}})['CertificateAuthorityArn']}
+
         request = pca.get_certificate_authority_csr(**ca)['Csr']
         self.assertEqual(pca.get_certificate_authority_csr(**ca)['Csr'], request)
         subprocess.run(['openssl', 'req', '-verify', '-noout'], input=request.encode(), capture_output=True, check=True)
+
         issue = {**ca, 'Csr': request, 'SigningAlgorithm': 'SHA256WITHRSA', 'Validity': {'Value': 1, 'Type': 'YEARS'},
                  'TemplateArn': 'arn:aws:acm-pca:::template/RootCACertificate/V1'}
         root = pca.get_certificate(**ca, CertificateArn=pca.issue_certificate(**issue)['CertificateArn'])['Certificate']
+
         self.assertEqual(expect_error(pca.import_certificate_authority_certificate, **ca, Certificate='other')[1], 'CertificateMismatchException')
         pca.import_certificate_authority_certificate(**ca, Certificate=root)
         self.assertEqual(expect_error(pca.delete_certificate_authority, **ca)[1], 'InvalidStateException')
+
         pca.update_certificate_authority(**ca, Status='DISABLED')
         self.assertEqual(expect_error(pca.issue_certificate, **issue)[1], 'InvalidStateException')
+
         pca.delete_certificate_authority(**ca)
         self.assertEqual(pca.describe_certificate_authority(**ca)['CertificateAuthority']['Status'], 'DELETED')
 
@@ -158,12 +178,15 @@ class LifeCycles(unittest.TestCase):
         group, now, day = {'logGroupName': '../app'}, int(time.time() * 1000), 86_400_000
         stream = {**group, 'logStreamName': 'main'}
         self.logs.create_log_group(**group)
+
         events = [{'timestamp': now + days * day, 'message': f'day {days}'} for days in (-20, -3, 0, 0, 1)]
         self.assertEqual(expect_error(self.logs.put_log_events, **stream, logEvents=events)[1], 'ResourceNotFoundException')
+
         self.logs.create_log_stream(**stream)
         self.assertIn('chronological', expect_error(self.logs.put_log_events, **stream, logEvents=events[::-1])[2])
         self.assertEqual(self.logs.put_log_events(**stream, logEvents=events)['rejectedLogEventsInfo'],
                          {'tooOldLogEventEndIndex': 1, 'tooNewLogEventStartIndex': 4})
+
         messages = lambda page: [event['message'] for event in page['events']]
         first = self.logs.get_log_events(**stream, startFromHead=True, limit=2)
         second = self.logs.get_log_events(**stream, nextToken=first['nextForwardToken'])
@@ -171,9 +194,11 @@ class LifeCycles(unittest.TestCase):
         self.assertEqual((messages(first), messages(second), messages(end)), (['day -3', 'day 0'], ['day 0'], []))
         self.assertEqual(end['nextForwardToken'], second['nextForwardToken'])
         self.assertEqual(self.logs.get_log_events(**stream, nextToken=second['nextBackwardToken'])['events'], first['events'])
+
         self.logs.put_retention_policy(**group, retentionInDays=1)
         self.assertEqual(messages(self.logs.filter_log_events(**group, filterPattern='day')), ['day 0', 'day 0'])
         self.assertEqual(self.logs.describe_log_streams(**group)['logStreams'][0]['lastEventTimestamp'], now)
+
         folder = pathlib.Path(self.account.folder)
         self.assertNotIn('day 0', (folder / 'account.json').read_text())
         self.logs.delete_log_group(**group)

@@ -43,12 +43,14 @@ class CloudWatch(unittest.TestCase):
     def test_metric_math_adds_the_series_of_a_broker(self):
         now = datetime.datetime.now(datetime.timezone.utc)
         times = {'StartTime': now - datetime.timedelta(minutes=5), 'EndTime': now + datetime.timedelta(minutes=5)}
+
         response = until(lambda: (data := self.watch.get_metric_data(MetricDataQueries=cpu_queries(60), **times))['MetricDataResults'][0]['Values']
                          and data, 'data')
         self.assertEqual(response['ResponseMetadata']['HTTPHeaders']['content-type'], 'application/cbor')
         [result] = response['MetricDataResults']
         self.assertAlmostEqual(result['Values'][0], 100, delta=0.1)
         self.assertLess(abs(result['Timestamps'][0] - now), datetime.timedelta(minutes=3))
+
         self.assertEqual(expect_error(self.watch.get_metric_data, MetricDataQueries=[{'Id': 'a', 'Expression': 'b + 1'}], **times)[:2],
                          (400, 'ValidationError'))
 
@@ -80,13 +82,16 @@ class CloudWatch(unittest.TestCase):
         alarm = self.reaches('slow', 'INSUFFICIENT_DATA')
         self.assertEqual({name: alarm[name] for name in members}, members)
         self.assertIn('p99', alarm['StateReason'])
+
         self.watch.tag_resource(ResourceARN=alarm['AlarmArn'], Tags=[{'Key': 'b', 'Value': '2'}])
         self.watch.untag_resource(ResourceARN=alarm['AlarmArn'], TagKeys=['a'])
         self.watch.put_metric_alarm(**members)
         self.assertEqual(self.watch.list_tags_for_resource(ResourceARN=alarm['AlarmArn'])['Tags'], [{'Key': 'b', 'Value': '2'}])
+
         self.watch.set_alarm_state(AlarmName='slow', StateValue='ALARM', StateReason='A drill.')
         self.assertEqual(self.account.client('cloudwatch').describe_alarms(ActionPrefix='arn:aws:sns')['MetricAlarms'][0]['StateReason'], 'A drill.')
         self.assertFalse(self.account.client('cloudwatch', region='eu-west-1').describe_alarms()['MetricAlarms'])
+
         self.watch.delete_alarms(AlarmNames=['slow'])
         self.assertEqual(expect_error(self.watch.list_tags_for_resource, ResourceARN=alarm['AlarmArn'])[:2], (404, 'ResourceNotFoundException'))
 
@@ -117,11 +122,14 @@ class Restart(unittest.TestCase):
             with aws.Account(folder) as account:
                 watch = account.client('cloudwatch')
                 account.create('watched', Provisioned=aws.provisioned(**aws.PLAIN))
+
                 watch.put_metric_alarm(**ABOVE, **metric('CpuIdle'), AlarmName='a', Period=60, Statistic='Average', Threshold=-1)
                 until(lambda: watch.describe_alarms(StateValue='ALARM')['MetricAlarms'], 'the first datapoint')
+
                 watch.set_alarm_state(AlarmName='a', StateValue='OK', StateReason='Only a change of state is stored.')
                 watch.set_alarm_state(AlarmName='a', StateValue='ALARM', StateReason='A drill.')
                 changed = watch.describe_alarms()['MetricAlarms'][0]['StateUpdatedTimestamp']
+
             with aws.Account(folder) as account:
                 watch = account.client('cloudwatch')
                 alarm = until(lambda: (it := watch.describe_alarms()['MetricAlarms'][0])['StateReason'] != 'A drill.' and it, 'an evaluation')

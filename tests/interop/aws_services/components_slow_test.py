@@ -75,15 +75,19 @@ class EmulatorTest(unittest.TestCase):
     def test_functions_have_boto3_but_no_port_and_no_secrets(self):
         self.create_function()
         result, process = self.invoke(), self.process()
+
         self.assertTrue(result['boto3'].startswith(aws_emulator.cache_home()))
         self.assertNotIn('hunter2', str(result))
         self.assertEqual(result['environment']['AWS_ENDPOINT_URL'], self.account.endpoint)
+
         self.assertTrue(tcp_listeners(self.account.pid))
         self.assertEqual([tcp_listeners(pid) for pid in (process['pid'], *result['pids'])], [set()] * 3)
         [socket] = self.folder.rglob('*.sock')
         self.assertEqual(socket.parent.stat().st_mode & 0o777, 0o700)
+
         self.assertGreater(process['memoryBytes'], 10e6)
         until(lambda: 'Hello' in self.account.call_raw('GetComponentLog', name='aws-emulator')['lines'], "the function's output")
+
         self.assertIn('it is running', subprocess.run([CTL, 'components', 'remove', 'aws-emulator'], capture_output=True, text=True).stderr)
         with self.assertRaisesRegex(AssertionError, 'AccessDenied'):
             self.account.call_raw('RemoveComponent', name='aws-emulator')
@@ -96,18 +100,23 @@ class EmulatorTest(unittest.TestCase):
         iam = self.account.client('iam')
         self.s3.create_bucket(Bucket='lake')
         self.create_function(CALLER)
+
         result = self.invoke()
         self.assertEqual((result['caller'], result.get('error')), ('arn:aws:iam::000000000000:root', None))
+
         self.create_role('probe')
         iam.attach_role_policy(RoleName='probe', PolicyArn='arn:aws:iam::aws:policy/AmazonS3FullAccess')
         result = self.invoke()
         self.assertEqual((result['caller'], result.get('error')), ('arn:aws:sts::000000000000:assumed-role/probe/probe', None))
+
         iam.put_role_policy(RoleName='probe', PolicyName='own', PolicyDocument=policy(('Deny', ['s3:*'], '*')))
         denied = self.invoke()
         self.assertIn('explicit deny', denied['error'])
         self.assertEqual(denied['pid'], result['pid'])
+
         self.functions.update_function_configuration(FunctionName='probe', Role=self.create_role('other'))
         self.assertIn('assumed-role/other/', self.invoke()['caller'])
+
         self.functions.update_function_configuration(FunctionName='probe', Role=self.create_role('untrusting', 'ec2'))
         self.assertIn('cannot assume the role', self.invoke()['errorMessage'])
 
@@ -115,9 +124,11 @@ class EmulatorTest(unittest.TestCase):
         logs = self.account.client('logs')
         self.create_role('probe')
         self.create_function()
+
         self.invoke()
         until(lambda: 'logs:PutLogEvents' in str(self.account.call_raw('GetComponentLog', name='aws-emulator')), 'the denial')
         self.assertEqual(logs.describe_log_groups()['logGroups'], [])
+
         self.account.client('iam').attach_role_policy(RoleName='probe', PolicyArn='arn:aws:iam::aws:policy/service-role/AWSLambdaBasicExecutionRole')
         self.invoke()
         until(lambda: logs.describe_log_groups()['logGroups'], 'the log group')
@@ -135,10 +146,13 @@ class EmulatorTest(unittest.TestCase):
         self.sqs.create_queue(QueueName='kept')
         vpc = self.ec2.create_vpc(CidrBlock='10.1.0.0/16')['Vpc']['VpcId']
         subnet = self.ec2.create_subnet(VpcId=vpc, CidrBlock='10.1.1.0/24', AvailabilityZone='us-east-1b')['Subnet']['SubnetId']
+
         pid = self.process()['pid']
         self.create_function()
+
         os.kill(pid, signal.SIGKILL)
         until(lambda: (now := self.process())['restarts'] == 1 and now['state'] == 'RUNNING', 'the restart')
+
         self.assertEqual(self.s3.get_object(Bucket='kept', Key='a/b')['Body'].read(), b'value')
         self.sqs.get_queue_url(QueueName='kept')
         self.assertEqual(self.ec2.describe_subnets(SubnetIds=[subnet])['Subnets'][0]['AvailabilityZone'], 'us-east-1b')

@@ -120,13 +120,17 @@ class Emulator(unittest.TestCase):
         layer = functions.publish_layer_version(LayerName='shared', Content=archive('ANSWER = 42', 'python/shared.py'))['LayerVersionArn']
         arn = functions.create_function(**name, Role=ROLE, Runtime='python3.12', Handler='app.handle', Code=archive(), Layers=[layer],
                                         Timeout=60)['FunctionArn']
+
         functions.update_function_code(**name, **archive('import shared\ndef handle(event, context):\n    return shared.ANSWER\n'))
         functions.create_alias(**name, Name='live', FunctionVersion=functions.publish_version(**name)['Version'])
         self.assertEqual(json.load(functions.invoke(**name, Qualifier='live')['Payload']), 42)
+
         functions.tag_resource(Resource=arn, Tags={'a': 'b'})
         functions.add_permission(**name, StatementId='s', Action='lambda:InvokeFunction', Principal='s3.amazonaws.com')
+
         functions.put_function_concurrency(**name, ReservedConcurrentExecutions=0)
         self.assertEqual(expect_error(functions.invoke, **name)[0], 429)
+
         functions.delete_function(**name)
 
     def test_s3(self):
@@ -135,22 +139,28 @@ class Emulator(unittest.TestCase):
         s3.create_bucket(**bucket)
         s3.put_bucket_tagging(**bucket, Tagging={'TagSet': TAGS})
         s3.put_bucket_versioning(**bucket, VersioningConfiguration={'Status': 'Enabled'})
+
         self.assertIn('EventBridge', expect_error(s3.put_bucket_notification_configuration, **bucket,
                                                   NotificationConfiguration={'EventBridgeConfiguration': {}})[2])
         s3.put_bucket_notification_configuration(**bucket, NotificationConfiguration={
             'QueueConfigurations': [{'QueueArn': arn_of('sqs', 'uploads'), 'Events': ['s3:ObjectCreated:*']}]})
+
         upload = {**item, 'UploadId': s3.create_multipart_upload(**item)['UploadId']}
         parts = [{'PartNumber': 1, 'ETag': s3.upload_part(**upload, PartNumber=1, Body=b'first')['ETag']}]
         version = s3.complete_multipart_upload(**upload, MultipartUpload={'Parts': parts})['VersionId']
         until(lambda: 'ObjectCreated' in self.receive(queue), 'the notification')
+
         s3.put_object_tagging(**item, Tagging={'TagSet': TAGS})
         s3.put_object_acl(**item, ACL='private')
+
         s3.delete_objects(**bucket, Delete={'Objects': [{'Key': 'a&b'}]})
         self.assertEqual(s3.list_objects_v2(**bucket)['KeyCount'], 0)
         self.assertEqual(s3.get_object(**item, VersionId=version)['Body'].read(), b'first')
+
         s3.put_bucket_acl(**bucket, ACL='private')
         for setting in 'public_access_block', 'bucket_ownership_controls', 'bucket_encryption', 'bucket_lifecycle':
             getattr(s3, 'delete_' + setting)(**bucket)
+
         s3.put_bucket_policy(**bucket, Policy=json.dumps({'Version': '2012-10-17', 'Statement': [{
             'Effect': 'Deny', 'Principal': '*', 'Action': 's3:*', 'Resource': 'arn:aws:s3:::files/*',
             'Condition': {'Bool': {'aws:SecureTransport': 'false'}}}]}))
@@ -184,11 +194,14 @@ class Emulator(unittest.TestCase):
         sns.set_topic_attributes(TopicArn=arn, AttributeName='DisplayName', AttributeValue='News')
         sns.tag_resource(ResourceArn=arn, Tags=TAGS)
         sns.untag_resource(ResourceArn=arn, TagKeys=['a'])
+
         subscription = sns.subscribe(TopicArn=arn, Protocol='sqs', Endpoint=arn_of('sqs', 'subscriber'))['SubscriptionArn']
         sns.set_subscription_attributes(SubscriptionArn=subscription, AttributeName='RawMessageDelivery', AttributeValue='true')
+
         sns.publish(TopicArn=arn, Message='1')
         sns.publish_batch(TopicArn=arn, PublishBatchRequestEntries=[{'Id': 'a', 'Message': '2'}])
         self.assertEqual({self.receive(queue), self.receive(queue)}, {'1', '2'})
+
         self.assertIn('InvalidParameter', expect_error(sns.confirm_subscription, TopicArn=arn, Token='wrong')[1])
         sns.unsubscribe(SubscriptionArn=subscription)
         sns.delete_topic(TopicArn=arn)
@@ -229,11 +242,13 @@ class Emulator(unittest.TestCase):
         kinesis.decrease_stream_retention_period(**stream, RetentionPeriodHours=24)
         kinesis.add_tags_to_stream(**stream, Tags={'a': 'b'})
         kinesis.remove_tags_from_stream(**stream, TagKeys=['a'])
+
         kinesis.put_record(**stream, PartitionKey='a', Data=b'1')
         kinesis.split_shard(**stream, ShardToSplit='shardId-000000000000', NewStartingHashKey=str(2**127))
         kinesis.put_record(**stream, PartitionKey='a', Data=b'2')
         kinesis.merge_shards(**stream, ShardToMerge='shardId-000000000001', AdjacentShardToMerge='shardId-000000000002')
         kinesis.put_records(**stream, Records=[{'PartitionKey': 'a', 'Data': b'3'}])
+
         found = []
         for shard in kinesis.list_shards(**stream)['Shards']:
             start = kinesis.get_shard_iterator(**stream, ShardId=shard['ShardId'], ShardIteratorType='TRIM_HORIZON')['ShardIterator']
@@ -241,31 +256,38 @@ class Emulator(unittest.TestCase):
             is_open = 'NextShardIterator' in kinesis.get_records(ShardIterator=page.get('NextShardIterator', start))
             found.append(([record['Data'] for record in page['Records']], is_open))
         self.assertEqual(found, [([b'1'], False), ([b'2'], False), ([], False), ([b'3'], True)])
+
         self.assertEqual(kinesis.describe_stream_summary(**stream)['StreamDescriptionSummary']['OpenShardCount'], 1)
         kinesis.delete_stream(**stream)
 
     def test_dynamodb(self):
         tables, table = self.covering_client('dynamodb'), {'TableName': 'items'}
         a, b, c, d = ({'id': {'S': name}} for name in 'abcd')
+
         tables.create_table(**table, BillingMode='PAY_PER_REQUEST', KeySchema=[{'AttributeName': 'id', 'KeyType': 'HASH'}],
                             AttributeDefinitions=[{'AttributeName': 'id', 'AttributeType': 'S'}])
         tables.update_table(**table, StreamSpecification={'StreamEnabled': True, 'StreamViewType': 'KEYS_ONLY'})
         tables.update_time_to_live(**table, TimeToLiveSpecification={'Enabled': True, 'AttributeName': 'expires'})
         tables.tag_resource(ResourceArn=arn_of('dynamodb', 'table/items'), Tags=TAGS)
         tables.untag_resource(ResourceArn=arn_of('dynamodb', 'table/items'), TagKeys=['a'])
+
         tables.put_item(**table, Item=a)
         tables.batch_write_item(RequestItems={'items': [{'PutRequest': {'Item': b}}]})
         tables.transact_write_items(TransactItems=[{'Put': {**table, 'Item': c}}])
         tables.update_item(**table, Key=d, UpdateExpression='SET n = :n', ExpressionAttributeValues={':n': {'N': '1'}})
+
         insert = '''INSERT INTO "items" VALUE {'id': '%s'}'''
         tables.execute_statement(Statement=insert % 'e')
         tables.batch_execute_statement(Statements=[{'Statement': insert % 'f'}])
         tables.execute_transaction(TransactStatements=[{'Statement': insert % 'g'}])
+
         self.assertEqual(tables.batch_get_item(RequestItems={'items': {'Keys': [a]}})['Responses'], {'items': [a]})
         self.assertEqual(tables.transact_get_items(TransactItems=[{'Get': {**table, 'Key': a}}])['Responses'], [{'Item': a}])
         self.assertEqual(tables.query(**table, KeyConditionExpression='id = :a', ExpressionAttributeValues={':a': a['id']})['Items'], [a])
+
         tables.delete_item(**table, Key=a)
         self.assertCountEqual([item['id']['S'] for item in tables.scan(**table)['Items']], 'bcdefg')
+
         tables.delete_table(**table)
 
     def test_parameter_store(self):
@@ -284,13 +306,16 @@ class Emulator(unittest.TestCase):
         glue.update_database(Name='shop', DatabaseInput={'Name': 'shop', 'Description': 'Shop'})
         glue.tag_resource(ResourceArn=arn_of('glue', 'database/shop'), TagsToAdd={'a': 'b'})
         glue.untag_resource(ResourceArn=arn_of('glue', 'database/shop'), TagsToRemove=['a'])
+
         glue.create_table(DatabaseName='shop', TableInput={'Name': 'orders'})
         glue.update_table(DatabaseName='shop', TableInput={'Name': 'orders', 'PartitionKeys': [{'Name': 'day'}]})
+
         glue.create_partition(**table, PartitionInput={'Values': ['1']})
         glue.batch_create_partition(**table, PartitionInputList=[{'Values': ['2']}])
         glue.delete_partition(**table, PartitionValues=['1'])
         found = glue.batch_get_partition(**table, PartitionsToGet=[{'Values': ['1']}, {'Values': ['2']}])['Partitions']
         self.assertEqual([it['Values'] for it in found], [['2']])
+
         glue.delete_table(DatabaseName='shop', Name='orders')
         glue.delete_database(Name='shop')
 
@@ -299,13 +324,16 @@ class Emulator(unittest.TestCase):
 
         def id_of(kind, response):
             return {kind + 'Id': response.get(kind, response)[kind + 'Id']}
+
         vpc = id_of('Vpc', ec2.create_vpc(CidrBlock='10.0.0.0/16'))
         subnet = id_of('Subnet', ec2.create_subnet(**vpc, CidrBlock='10.0.0.0/24'))
         ec2.modify_vpc_attribute(**vpc, EnableDnsHostnames={'Value': True})
         ec2.modify_subnet_attribute(**subnet, MapPublicIpOnLaunch={'Value': True})
+
         ec2.create_tags(Resources=[*subnet.values()], Tags=TAGS)
         self.assertTrue(ec2.describe_subnets(Filters=[{'Name': 'tag:a', 'Values': ['b']}])['Subnets'][0]['MapPublicIpOnLaunch'])
         ec2.delete_tags(Resources=[*subnet.values()], Tags=TAGS)
+
         group = id_of('Group', ec2.create_security_group(**vpc, GroupName='msk', Description='MSK'))
         for change in (ec2.authorize_security_group_ingress, ec2.revoke_security_group_ingress,
                        ec2.authorize_security_group_egress, ec2.revoke_security_group_egress):
@@ -314,17 +342,21 @@ class Emulator(unittest.TestCase):
         ec2.modify_security_group_rules(**group, SecurityGroupRules=[
             {'SecurityGroupRuleId': outbound['SecurityGroupRuleId'], 'SecurityGroupRule': {'IpProtocol': '-1', 'CidrIpv4': '10.0.0.0/16'}}])
         self.assertIn('do not filter connections', self.ctl('aws', 'warnings'))
+
         entry = {**id_of('NetworkAcl', ec2.describe_network_acls()['NetworkAcls'][0]), 'RuleNumber': 1, 'Egress': False}
         ec2.create_network_acl_entry(**entry, Protocol='-1', RuleAction='allow', CidrBlock='10.0.0.0/16')
         ec2.delete_network_acl_entry(**entry)
+
         gateway, address = id_of('InternetGateway', ec2.create_internet_gateway()), id_of('Allocation', ec2.allocate_address())
         ec2.attach_internet_gateway(**gateway, **vpc)
         nat, routes = id_of('NatGateway', ec2.create_nat_gateway(**subnet, **address)), id_of('RouteTable', ec2.create_route_table(**vpc))
         ec2.create_route(**routes, **nat, DestinationCidrBlock='0.0.0.0/0')
         ec2.delete_route(**routes, DestinationCidrBlock='0.0.0.0/0')
         ec2.disassociate_route_table(**id_of('Association', ec2.associate_route_table(**routes, **subnet)))
+
         endpoint = id_of('VpcEndpoint', ec2.create_vpc_endpoint(**vpc, ServiceName='com.amazonaws.us-east-1.s3'))
         ec2.delete_vpc_endpoints(VpcEndpointIds=[*endpoint.values()])
+
         ec2.delete_route_table(**routes)
         ec2.delete_nat_gateway(**nat)
         ec2.release_address(**address)
@@ -404,9 +436,11 @@ class SecurityGroups(unittest.TestCase):
             request = aws.provisioned(**aws.PLAIN)
             request['BrokerNodeGroupInfo']['SecurityGroups'] = ['sg-1']
             self.address = account.brokers(account.create('lenient', Provisioned=request)).split(',')[0]
+
             self.expect('answered')
             until(lambda: 'placeholder_groups' in ctl_output(account.data_dir('lenient'), 'status', '-o', 'json'), 'the warning')
             self.assertIn('aws_endpoint', ctl_output(account.data_dir('lenient'), 'status', '-o', 'json'))
+
             account.call_raw('PutSettings', strict=True)
             self.expect('unanswered')
             ctl_output(account.data_dir('lenient'), 'topic', 'create', 'orders')  # The owner uses the same listener.

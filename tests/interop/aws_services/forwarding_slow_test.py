@@ -28,13 +28,16 @@ class RealEmulator(unittest.TestCase):
     def test_s3_multipart_uploads_ranges_and_presigned_urls(self):
         s3, body = self.client('s3', signature_version='s3v4'), os.urandom(1 << 20) * 120
         s3.create_bucket(Bucket='files')
+
         s3.upload_fileobj(io.BytesIO(body), 'files', 'day=1/a b')
         self.assertTrue(s3.head_object(Bucket='files', Key='day=1/a b')['ETag'].endswith('-15"'))
         self.assertTrue(s3.get_object(Bucket='files', Key='day=1/a b')['Body'].read() == body)
         self.assertEqual(s3.get_object(Bucket='files', Key='day=1/a b', Range='bytes=5-9')['Body'].read(), body[5:10])
+
         put, get = (s3.generate_presigned_url(name, {'Bucket': 'files', 'Key': 'link'}) for name in ('put_object', 'get_object'))
         self.assertEqual(forwarding.send(put, 'PUT', b'shared')[0], 200)
         self.assertEqual(forwarding.send(get)[:2], (200, 'shared'))
+
         s3.delete_object(Bucket='files', Key='link')
         self.assertEqual([item['Key'] for item in s3.list_objects_v2(Bucket='files')['Contents']], ['day=1/a b'])
 
@@ -51,12 +54,14 @@ class RealEmulator(unittest.TestCase):
         tables, functions, archive = self.client('dynamodb'), self.client('lambda'), io.BytesIO()
         tables.create_table(TableName='items', BillingMode='PAY_PER_REQUEST', KeySchema=[{'AttributeName': 'id', 'KeyType': 'HASH'}],
                             AttributeDefinitions=[{'AttributeName': 'id', 'AttributeType': 'S'}])
+
         with zipfile.ZipFile(archive, 'w') as files:
             files.writestr('app.py', 'import boto3\ndef handler(event, context):\n'
                                      '    boto3.client("dynamodb").put_item(TableName="items", Item=event)\n    return "stored"\n')
         functions.create_function(FunctionName='store', Runtime='python3.12', Handler='app.handler', Timeout=60,
                                   Role='arn:aws:iam::000000000000:role/store', Code={'ZipFile': archive.getvalue()})
         functions.get_waiter('function_active_v2').wait(FunctionName='store')
+
         item = {'id': {'S': 'a'}}
         self.assertEqual(json.load(functions.invoke(FunctionName='store', Payload=json.dumps(item))['Payload']), 'stored')
         self.assertEqual(tables.get_item(TableName='items', Key=item)['Item'], item)
@@ -64,14 +69,18 @@ class RealEmulator(unittest.TestCase):
     def test_a_cluster_uses_new_subnets_and_delivers_logs_to_a_bucket_in_another_region(self):
         region = 'eu-west-1'
         ec2, s3, kafka = (self.client(service, region=region) for service in ('ec2', 's3', 'kafka'))
+
         vpc = ec2.create_vpc(CidrBlock='10.0.0.0/16')['Vpc']['VpcId']
         subnets = [ec2.create_subnet(VpcId=vpc, CidrBlock=f'10.0.{number}.0/24', AvailabilityZone=region + zone)['Subnet'] for number, zone in enumerate('ca')]
         s3.create_bucket(Bucket='logs', CreateBucketConfiguration={'LocationConstraint': region})
+
         request = forwarding.cluster_in(*(subnet['SubnetId'] for subnet in subnets),
                                              LoggingInfo={'BrokerLogs': {'S3': {'Enabled': True, 'Bucket': 'logs'}}})
         request['BrokerNodeGroupInfo']['SecurityGroups'] = [ec2.create_security_group(GroupName='msk', Description='MSK', VpcId=vpc)['GroupId']]
+
         self.account.call_raw('PutSettings', strict=True)
         self.addCleanup(self.account.call_raw, 'PutSettings', strict=False)
+
         arn = kafka.create_cluster_v2(ClusterName='placed', Provisioned=request)['ClusterArn']
         self.assertEqual(kafka.describe_cluster(ClusterArn=arn)['ClusterInfo']['BrokerNodeGroupInfo']['ZoneIds'],
                          [subnet['AvailabilityZoneId'] for subnet in subnets])
@@ -97,11 +106,13 @@ class Lifecycle(unittest.TestCase):
                 self.assertEqual(len(account.client('ec2').describe_subnets(SubnetIds=aws.SUBNETS)['Subnets']), 3)
                 self.assertFalse(os.path.exists(f'{root}/own/aws-emulator'))
                 account.client('s3').create_bucket(Bucket='kept')
+
             shutil.copytree(f'{root}/own/aws-emulator', f'{root}/copy/aws-emulator', ignore=shutil.ignore_patterns('run'))
             with aws.Account(f'{root}/copy') as account:
                 self.assertIn('ripariumctl approval grant', aws.expect_error(account.client('s3').list_buckets)[2])
                 subprocess.run([CTL, 'approval', 'grant', f'{root}/copy', '--yes'], check=True, capture_output=True)
                 self.assertEqual([bucket['Name'] for bucket in account.client('s3').list_buckets()['Buckets']], ['kept'])
+
             with aws.Account(f'{root}/own') as account:
                 account.client('s3').list_buckets()
             shutil.copytree(f'{root}/copy/aws-emulator/state', f'{root}/own/aws-emulator/state', dirs_exist_ok=True)

@@ -43,10 +43,12 @@ class FakeEmulator(http.server.BaseHTTPRequestHandler):
         if len(self.body) < size:
             self.close_connection = True
             return
+
         self.service = self.headers['Authorization'].split('/')[3]
         if b'Version=2016-11-15' not in self.body or 'Boto' in self.headers.get('User-Agent', ''):  # Not the gateway's own polling.
             self.server.requests.append((self.service, self.command, self.path, self.headers))
         status, body = {'s3': self.s3, 'ec2': self.ec2}.get(self.service, lambda: (200, b'{}'))()
+
         self.send_response(status)
         self.send_header('Content-Length', len(body))
         self.send_header('Access-Control-Allow-Origin', '*')
@@ -118,11 +120,14 @@ class Forwarding(unittest.TestCase):
     def test_objects_pass_unchanged_and_the_callers_credentials_stay_behind(self):
         session = aws.keys_of(self.account.client('sts').get_session_token()['Credentials'])
         s3, key = self.account.client('s3', session), 'a b/year=2026/ü+%41'
+
         s3.put_object(Bucket='data', Key=key, Body=b'hello', Metadata={'colour': 'red'})
         self.assertEqual(self.emulator.objects['/data/' + key], b'hello')
+
         headers = self.emulator.requests[0][3]
         self.assertEqual(headers['x-amz-meta-colour'], 'red')
         self.assertFalse([value for value in session.values() if value in str(headers)])
+
         self.assertEqual(s3.head_object(Bucket='data', Key=key)['ContentLength'], 5)
         self.assertEqual(s3.get_object(Bucket='data', Key=key)['Body'].read(), b'hello')
         self.assertEqual(expect_error(s3.get_object, Bucket='data', Key='missing')[:2], (404, 'NoSuchKey'))
@@ -134,9 +139,11 @@ class Forwarding(unittest.TestCase):
     def test_large_bodies_are_streamed_with_bounded_memory(self):
         def peak_kb():
             return int(pathlib.Path(f'/proc/{self.account.pid}/status').read_text().split('VmHWM:')[1].split()[0])
+
         self.s3.put_object(Bucket='data', Key='large', Body=bytes(MIB))
         before, body = peak_kb(), os.urandom(MIB) * 48
         self.addCleanup(self.emulator.objects.pop, '/data/large')
+
         self.s3.put_object(Bucket='data', Key='large', Body=body)
         download = self.s3.get_object(Bucket='data', Key='large')['Body']
         self.kafka.list_clusters()  # The gateway serves others while nobody reads the download.
@@ -157,6 +164,7 @@ class Forwarding(unittest.TestCase):
     def test_each_chunk_of_a_signed_stream_is_verified(self):
         headers = self.sign('s3', 'PUT', '/data/chunked', x_amz_content_sha256='STREAMING-AWS4-HMAC-SHA256-PAYLOAD', Content_Encoding='aws-chunked')
         scope, signature = f'{headers["X-Amz-Date"][:8]}/{aws.REGION}/s3/aws4_request', headers['Authorization'][-64:]
+
         key, body = b'AWS4' + self.account.root['AWS_SECRET_ACCESS_KEY'].encode(), b''
         for part in scope.split('/'):
             key = hmac.digest(key, part.encode(), 'sha256')
@@ -164,23 +172,29 @@ class Forwarding(unittest.TestCase):
             lines = 'AWS4-HMAC-SHA256-PAYLOAD', headers['X-Amz-Date'], scope, signature, hashlib.sha256().hexdigest(), hashlib.sha256(data).hexdigest()
             signature = hmac.digest(key, '\n'.join(lines).encode(), 'sha256').hex()
             body += b'%x;chunk-signature=%s\r\n%s\r\n' % (len(data), signature.encode(), data)
+
         url = self.account.endpoint + '/data/chunked'
         for damaged in body.replace(b'tail', b'evil'), body[:body.index(b'tail') + 6]:
             self.assertEqual(send(url, 'PUT', damaged, **headers)[0], 403)
         self.assertNotIn('/data/chunked', self.emulator.objects)
+
         self.assertEqual(send(url, 'PUT', body, **headers)[0], 200)
         self.assertEqual(self.emulator.objects['/data/chunked'], body)
 
     def test_a_presigned_url_allows_only_its_own_request_until_it_expires(self):
         where = {'Bucket': 'data', 'Key': 'shared file'}
         put, get = (self.s3.generate_presigned_url(name, where) for name in ('put_object', 'get_object'))
+
         self.assertEqual(send(put, 'PUT', b'<html>')[0], 200)
         self.assertEqual(self.emulator.requests[0][2], '/data/shared%20file')
+
         status, text, headers = send(get, Sec_Fetch_Site='cross-site')
         self.assertEqual((status, text, headers['Content-Security-Policy'], headers['Access-Control-Allow-Origin']), (200, '<html>', 'sandbox', None))
+
         self.assertEqual(send(get.replace('shared', 'secret'))[0], 403)
         self.assertEqual(send(put, 'PUT', x_amz_copy_source='data/secret')[0], 403)
         self.assertIn('Request has expired', send(get.replace('X-Amz-Date=20', 'X-Amz-Date=19'))[1])
+
         legacy = lambda keys: self.account.client('s3', keys, signature_version='s3').generate_presigned_url('get_object', where)
         self.assertEqual(send(legacy(MADE_UP_KEYS))[:2], (200, '<html>'))
         self.assertIn('s3v4', send(legacy(self.account.root))[1])
@@ -206,8 +220,10 @@ class Forwarding(unittest.TestCase):
         keys = self.user('reader', ('Allow', 's3:GetObject', 'arn:aws:s3:::data/public/*'), ('Allow', 'sqs:SendMessage', 'arn:aws:sqs:*:*:jobs'))
         self.emulator.objects['/data/public/a'] = b''
         s3, sqs = self.account.client('s3', keys), self.account.client('sqs', keys)
+
         s3.get_object(Bucket='data', Key='public/a')
         sqs.send_message(QueueUrl='http://localhost/000000000000/jobs', MessageBody='x')
+
         status, code, message = expect_error(s3.get_object, Bucket='data', Key='private/a')
         self.assertEqual((status, code), (403, 'AccessDenied'))
         self.assertIn('s3:GetObject on resource: arn:aws:s3:::data/private/a', message)
@@ -231,6 +247,7 @@ class Forwarding(unittest.TestCase):
             body = ('<?xml version="1.0" encoding="UTF-8"?>\n<Delete xmlns="x"><Object><Key>a/x</Key></Object> '
                     f'<Object>{item}</Object><Quiet>true</Quiet></Delete>')
             self.assert_forwarded(expected, 's3', 'POST', '/data?delete', body.encode(), keys)
+
         self.assert_forwarded(False, 's3', 'POST', '/data?delete', b'forged', x_amz_content_sha256=hashlib.sha256(b'signed').hexdigest())
         self.assert_forwarded(False, 's3', 'GET', '/data/a/kept?versionId=', keys=keys)
         for source in 'x', 'kept', 'kept?x', 'kept?versionId=':
@@ -259,18 +276,22 @@ class Forwarding(unittest.TestCase):
             self.account.client('iam').create_role(RoleName=name, AssumeRolePolicyDocument=json.dumps(
                 {'Statement': [{'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': 'lambda.amazonaws.com'}}]}))
         functions = self.account.client('lambda', self.user('deployer', ('Allow', 'lambda:*', '*'), ('Allow', 'iam:PassRole', role + 'app*')))
+
         for name, reason in ('admin', 'iam:PassRole'), ('app/admin', 'iam:PassRole'), ('app-missing', 'does not exist'):
             self.assertIn(reason, expect_error(functions.create_function, FunctionName='f', Role=role + name, Code=code)[2])
             self.assertIn(reason, expect_error(functions.update_function_configuration, FunctionName='f', Role=role + name)[2])
         self.assertIn('s3:GetObject', expect_error(functions.update_function_code, FunctionName='f', S3Bucket='data', S3Key='k')[2])
         self.assertEqual(self.emulator.requests, [])
+
         functions.create_function(FunctionName='f', Role=role + 'app', Code=code, Runtime='java21')
 
     def test_stacks_and_pipes_are_forwarded_unless_they_involve_ripariums_resources(self):
         def deploy(expected, **form):
             return self.assert_forwarded(expected, 'cloudformation', 'POST', '/', urllib.parse.urlencode(form).encode())
+
         nested = 'Resources: {N: {Type: "AWS::CloudFormation::Stack", Properties: {TemplateURL: %s}}}'
         self.emulator.objects['/data/outer'] = (nested % '"https://data.s3.us-east-1.amazonaws.com/inner"').encode()
+
         for expected, template in (
                 (True, '{"Description": "AWS::MSK::Cluster", "Resources": {"Q": {"Type": "AWS::SQS::Queue"}}}'),
                 (True, 'Resources: {M: {Type: "AWS::Lambda::EventSourceMapping", Properties: {FunctionName: f, EventSourceArn: !Ref Queue}}}'),
@@ -281,6 +302,7 @@ class Forwarding(unittest.TestCase):
             for text in (deploy(expected, Action='CreateStack', TemplateBody=template),
                          deploy(expected, Action='CreateChangeSet', TemplateURL=self.account.endpoint + '/data/outer')):
                 self.assertEqual('which Riparium implements itself' in text, not expected)
+
         for location in '!Ref Url', '"s3://data/missing"':
             self.assertIn('cannot check', deploy(False, Action='UpdateStack', TemplateBody=nested % location))
         for service in 'sqs', 'kafka':
@@ -294,12 +316,15 @@ class Forwarding(unittest.TestCase):
             self.addCleanup(relay.kill)
             with mock.patch.object(self.account, 'endpoint', f'http://127.0.0.1:{int(relay.stdout.readline())}'):
                 return getattr(self.account.client(service), operation)(**parameters)
+
         function = {'FunctionName': 'f', 'Role': 'arn:aws:iam::000000000000:role/r', 'Code': {'ZipFile': b'zip'}}
         call_as_other_user('s3', 'put_object', Bucket='data', Key='theirs')
         call_as_other_user('lambda', 'invoke', FunctionName='f')
+
         self.assertIn('can run code', expect_error(call_as_other_user, 'lambda', 'create_function', **function)[2])
         self.assertIn('can run code', expect_error(call_as_other_user, 'cloudformation', 'create_stack', StackName='s')[2])
         self.assertEqual(len(self.emulator.requests), 2)
+
         self.account.client('lambda').create_function(**{**function, 'Code': {'ZipFile': bytes(20 * MIB)}})
 
     def test_lambda_and_ec2_are_divided_between_the_gateway_and_the_emulator(self):
@@ -308,6 +333,7 @@ class Forwarding(unittest.TestCase):
         self.assertEqual(len(ec2.describe_subnets(SubnetIds=aws.SUBNETS)['Subnets']), 3)
         self.account.client('kms').list_aliases()
         self.assertEqual(self.emulator.requests, [])
+
         functions.list_functions()
         functions.list_tags(Resource='arn:aws:lambda:us-east-1:000000000000:function:f')
         functions.create_event_source_mapping(FunctionName='f', EventSourceArn='arn:aws:kinesis:us-east-1:000000000000:stream/s')

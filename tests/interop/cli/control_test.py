@@ -75,20 +75,25 @@ class Control(unittest.TestCase):
         with Server('--preset', 'ha', '--data-dir', self.folder):
             follower = subprocess.Popen([CTL, '--data-dir', self.folder, 'events', '--follow'], stdout=subprocess.PIPE)
             self.addCleanup(follower.stdout.close)
+
             events = []
             reader = threading.Thread(target=lambda: events.extend(json.loads(line) for line in follower.stdout))
             reader.start()
+
             self.assertEqual(ctl(self.folder, 'broker', 'stop', '2')[0], 0)
             rows = status(self.folder)
             self.assertEqual([row['state'] for row in rows['brokers']], ['online', 'offline', 'online'])
             self.assertEqual([fault['kind'] for fault in rows['faults']], ['node_stopped'])
+
             code, _, error = ctl(self.folder, 'broker', 'stop', '2')
             self.assertEqual(code, 1)
             self.assertIn('Broker 2 is not running', error)
+
             self.assertEqual(ctl(self.folder, 'broker', 'start', '2')[0], 0)
             rows = status(self.folder)
             self.assertEqual([row['state'] for row in rows['brokers']], ['online'] * 3)
             self.assertEqual(rows['faults'], [])
+
         self.assertEqual(follower.wait(20), 0)
         reader.join(20)
         faults = [event['event'] for event in events if event['event'].startswith('fault')]
@@ -151,14 +156,17 @@ class Control(unittest.TestCase):
         with Server('--preset', 'ha', '--data-dir', self.folder) as server:
             create_topic(server, 'orders')
             self.assertIn('1 topic, 1 partition: 0 offline', ctl(self.folder, 'status')[1])
+
             create_topic(server, 'payments', 6)
             for args in ('disk full 3', 'link set a c --loss 5% --latency 20ms', 'power-loss b'):
                 self.assertEqual(ctl(self.folder, *args.split())[0], 0, args)
+
             text = ctl(self.folder, 'status', '--partitions')[1]
             self.assertIn('broker 2: power lost\n', text)
             self.assertIn('broker 3: disk full\n', text)
             self.assertIn('link a -> c: 20 ms late, loses 5%\n', text)
             self.assertNotRegex(text, '[a-z]_[a-z]')
+
             table = text[text.index('PARTITION'):].splitlines()[1:8]
             self.assertEqual(sorted(line.split()[0] for line in table),
                              ['orders-0'] + [f'payments-{number}' for number in range(6)])

@@ -75,16 +75,21 @@ class Selection(CtlTest):
             with self.server('two'):
                 self.assertIn('2 clusters are named', self.ctl('status -d', name, code=2).stderr)
             self.assertEqual(self.json('status -d', name)['cluster']['bootstrap'], one.bootstrap)
+
             self.ctl('cluster delete', name, code=2)
             self.ctl('cluster delete', self.folder / 'one', code=1)
+
         self.assertEqual(self.on_terminal(f'cluster delete {self.folder / "two"}', 'n\n')[0], 1)
         self.assertIn('2 clusters are named', self.ctl('serve -d', name, code=2).stderr)
         self.assertEqual(self.states(), {'one': 'stopped', 'two': 'stopped'})
+
         (self.folder / 'two/notes.txt').touch()
         self.assertIn('notes.txt', self.ctl('cluster delete', self.folder / 'two').stderr)
+
         with Folder() as other, contextlib.chdir(other):
             shutil.copytree(self.folder / 'one', f'{name}/staging.data')
             self.assertIn('staging.data', self.ctl('cluster delete', name, code=2).stderr)
+
         self.ctl('cluster rm', name)
         self.assertEqual(sorted(path.name for path in self.folder.rglob('*')), ['notes.txt', 'two'])
         self.assertIn('There is no cluster', self.ctl('cluster delete', name, code=1).stderr)
@@ -92,16 +97,19 @@ class Selection(CtlTest):
     def test_the_only_running_cluster_is_used_and_several_are_listed(self):
         self.assertEqual(self.json('cluster list'), [])
         self.assertIn('no cluster is running', self.ctl('topic ls', code=2).stderr)
+
         with self.server('one') as first_server:
             self.assertEqual(self.json('cluster list'), [{'name': first_server.ready['cluster'], 'state': 'running',
                                                           'bootstrap': first_server.bootstrap, 'default_port': True,
                                                           'data_dir': str(self.folder / 'one')}])
             self.assertIn('requires --data-dir', self.ctl('topic ls --data-dir', '', code=2).stderr)
+
             with self.server('two'):
                 error = self.ctl('status', code=2).stderr
                 for name in ('one', 'two'):
                     self.assertIn(f'--data-dir {self.folder / name} ', error)
                 self.assertEqual(self.json('status -d', self.folder / 'one')['cluster']['bootstrap'], first_server.bootstrap)
+
             self.assertEqual(self.states(), {'one': 'running', 'two': 'stopped'})
             self.assertEqual(self.json('status')['cluster']['bootstrap'], first_server.bootstrap)
 
@@ -139,6 +147,7 @@ class Selection(CtlTest):
                             subprocess.run([CTL, 'stop', '-d', self.folder / name], capture_output=True, timeout=TIMEOUT, check=False)
             finally:
                 process.kill()
+
         return process.returncode
 
     def test_serve_exits_if_it_is_stopped_while_starting(self):
@@ -187,10 +196,12 @@ class Selection(CtlTest):
         with socket.socket(socket.AF_UNIX) as impostor:
             impostor.bind(f'/proc/self/fd/{os.open(self.folder / "taken", os.O_PATH)}/control.sock')
             impostor.listen()
+
             nodes = self.folder / 'taken/nodes.json'
             if os.geteuid() == 0:
                 os.chown(nodes, OTHER_UID, OTHER_UID)
                 self.assertEqual(self.states(), {})
+
             nodes.unlink()
             os.mkfifo(nodes)
             self.assertEqual(self.states(), {})
@@ -212,12 +223,15 @@ class OnOneCluster(CtlTest):
         for where in ('', f'-b {self.server.bootstrap}'):
             done = self.ctl(f'{where} topic create short -p4 -r 2 -c retention.ms=60000')
             self.assertEqual((done.stdout, done.stderr), ('', 'Created topic short.\n'))
+
             topic = self.json(f'topic describe short {where}')[0]
             self.assertEqual((topic['partitions'], topic['replicas'], topic['config']), (4, 2, {'retention.ms': '60000'}))
             self.assertEqual(self.ctl(f'topic ls -ojson {where}').stdout, self.ctl('topic list -o json').stdout)
+
             self.assertEqual(self.ctl(f'produce short -p 3 -K : -H a=b {where}', stdin='k:v\nk:w\n').stderr, 'Produced 2 records to short.\n')
             record = self.json(f'consume short -n 1 {where}')
             self.assertEqual((record['partition'], record['key'], record['value']), (3, 'k', 'v'))
+
             self.assertEqual(self.ctl(f'topic rm short {where}').stderr, 'Deleted topic short.\n')
 
     def test_destructive_commands_ask_on_a_terminal(self):
@@ -225,12 +239,14 @@ class OnOneCluster(CtlTest):
         self.ctl('group reset asked -t asked --to-earliest')
         self.ctl('user add asked')
         self.ctl('acl allow --principal asked --operation read -g other')
+
         for line in ('topic rm asked', 'group rm asked', 'group reset asked --to-latest', 'user rm asked', 'acl rm --principal asked',
                      'broker remove 3', 'power-loss', 'elect-leaders --unclean', 'alarm rm any'):
             code, shown = self.on_terminal(line, 'n')
             self.assertEqual(code, 1, line)
             self.assertRegex(shown, r'(?s)Cluster: /.*\[y/N\] .*Cancelled')
         self.assertEqual(self.json('status')['brokers_online'], 3)
+
         for line, reply in (('group rm asked', 'y'), ('user rm asked --yes', 'n'), ('acl rm --principal asked -y', 'n'), ('topic rm asked', 'y')):
             code, shown = self.on_terminal(line, reply)
             self.assertEqual((code, '[y/N]' in shown, 'Deleted' in shown), (0, reply == 'y', True), shown)
@@ -244,18 +260,23 @@ class OnOneCluster(CtlTest):
     def test_group_reset_takes_single_partitions_and_a_dry_run_changes_nothing(self):
         def offsets():
             return [row['committed'] for row in self.json('group describe billing')[0]['partitions']]
+
         self.ctl('topic create orders:3')
         for partition in range(3):
             self.ctl(f'produce orders -p {partition}', stdin='x\n' * 5)
         self.ctl('group reset billing -t orders --to-latest')
+
         done = self.ctl('group reset billing -t orders:0,2 --to-earliest --dry-run -o json')
         self.assertEqual([(row['partition'], row['before'], row['after']) for row in json.loads(done.stdout)], [(0, 5, 0), (2, 5, 0)])
         self.assertIn('Dry run', done.stderr)
         self.assertEqual(offsets(), [5, 5, 5])
+
         self.ctl('group reset billing -t orders:0,2 --to-earliest')
         self.assertEqual(offsets(), [0, 5, 0])
+
         self.ctl('group reset billing -t orders -p 1 --shift-by -2 -b', self.server.bootstrap)
         self.assertEqual(offsets(), [0, 3, 0])
+
         self.assertIn('no partition 3', self.ctl('group reset billing -t orders:1,3 --to-latest', code=1).stderr)
         for scope in ('-t orders:', '-t orders:x', '-p 1'):
             self.ctl(f'group reset billing {scope} --to-latest', code=2)

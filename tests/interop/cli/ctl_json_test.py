@@ -40,6 +40,7 @@ class JsonOutput(unittest.TestCase):
         """Returns the arguments of each command."""
         streaming_sql.install()
         os.environ['XDG_CACHE_HOME'] = kafka_connect.install()
+
         shop = Deployment(self)
         os.environ['XDG_CONFIG_HOME'] = str(shop.folder / 'config')
         shop.create_topic()
@@ -47,15 +48,18 @@ class JsonOutput(unittest.TestCase):
         shop.enable_services()
         shop.create_pipelines()
         shop.await_delivery()
+
         for line in ('quota set --client-id idle producer_byte_rate=1MB/s', 'acl allow --principal bob --operation read --topic other',
                      'load-generator consume orders --group generated',
                      'user add bob', 'fault-rule add --api Produce --topic other --error NOT_ENOUGH_REPLICAS',
                      f'certificate issue --name CN=app --out {shop.folder}/app', 'alarm add lag --metric SumOffsetLag --above 1000'):
             shop.ctl(*line.split())
+
         bootstrap = json.loads(shop.ctl('status', '-o', 'json'))['cluster']['bootstrap']
         confluent_kafka.Producer({'bootstrap.servers': bootstrap, 'transactional.id': 'idle'}).init_transactions(120)
         shop.ctl('consume', 'orders', '-g', os.fsdecode(b'not-utf-8-\xff'), '-n', '1')
         ripariumctl('context', 'add', 'shop', '-b', bootstrap)
+
         cluster, account = ['-d', shop.data_dir], ['--account', shop.account.folder]
         listed = 'topic group quota transaction acl user schema connector fault-rule load-generator certificate metrics alarm'
         return {**{f'{name} list': cluster for name in listed.split()},

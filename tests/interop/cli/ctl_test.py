@@ -45,6 +45,7 @@ class Ctl(unittest.TestCase):
             self.ctl('topic', 'alter', 'two', '--partitions', '4', '--delete-config', 'retention.ms', '--config', 'cleanup.policy=compact', where=where)
             two = json.loads(self.text('topic', 'describe', 'two', '-o', 'json', where=where))[0]
             self.assertEqual((len(two['partition_details']), two['config']), (4, {'cleanup.policy': 'compact'}))
+
             self.ctl('topic', 'delete', 'one', 'two', where=where)
             self.assertNotIn('one', self.text('topic', 'list', '--names').split())
 
@@ -57,6 +58,7 @@ class Ctl(unittest.TestCase):
 
     def test_errors_name_the_cause_and_the_fix(self):
         name = self.topic()
+
         for args, code, message in (
                 (['topic', 'describe', 'nobody'], 1, "Run 'ripariumctl topic list' to see the topics."),
                 (['topic', 'create', name], 1, name),
@@ -75,6 +77,7 @@ class Ctl(unittest.TestCase):
                 error = self.ctl(*args, stdin=b'x\n', code=code)
                 self.assertTrue(error.startswith('ripariumctl: '))
                 self.assertIn(message, error)
+
         self.ctl('topic', 'create', name, '--if-not-exists')
         self.ctl('topic', 'delete', 'nobody', '--if-exists')
 
@@ -84,6 +87,7 @@ class Ctl(unittest.TestCase):
 
     def test_settings_of_topics_brokers_and_the_cluster(self):
         name = self.topic()
+
         for resource, key, value in ((['topic', name], 'retention.ms', '1000'), (['broker', '2'], 'log.cleaner.threads', '2'),
                                      (['cluster'], 'log.retention.ms', '7200000')):
             with self.subTest(resource):
@@ -91,9 +95,11 @@ class Ctl(unittest.TestCase):
                 response = json.loads(self.text('config', 'describe', *resource, '-o', 'json'))
                 self.assertIn((key, value), [(item['name'], item['value']) for item in response])
                 self.assertRegex(self.text('config', 'describe', *resource, key), rf'(?m)^{key} +{value} ')
+
                 self.ctl('config', 'unset', *resource, key)
                 response = json.loads(self.text('config', 'describe', *resource, '-o', 'json'))
                 self.assertNotIn(key, [item['name'] for item in response])
+
         self.assertIn('max.message.bytes', self.text('config', 'describe', 'topic', name, '--all'))
         self.assertIn('has no setting nonsense', self.ctl('config', 'describe', 'topic', name, 'nonsense', code=1))
         self.assertIn('requires a resource', self.ctl('config', 'set', 'toast', 'x', 'a=b', code=2))
@@ -121,6 +127,7 @@ class Ctl(unittest.TestCase):
         self.ctl('produce', name, '--null', stdin=b'one\ntwo\0three\xff')
         self.ctl('produce', name, '--tombstone', '--key', 'k')
         self.assertEqual(self.ctl('consume', name, '--format', '%s|'), everything + b'|one\ntwo|three\xff||')
+
         copy = name + '-copy'
         self.ctl('topic', 'create', copy)
         self.addCleanup(self.ctl, 'topic', 'delete', copy)
@@ -154,6 +161,7 @@ class Ctl(unittest.TestCase):
                              (['--grep', '4'], '4'), (['--tail', '0'], ''), (['--since', '1min'], '')):
             with self.subTest(args):
                 self.assertEqual(self.text('consume', name, '--format', '%s', *args), values)
+
         self.assertEqual(self.text('consume', name, '--tail', '1', '--format', r'%t/%p/%o %T %k%K %S\x41%%\n'),
                          f'{name}/0/9 1009 -1 1A%\n')
         self.assertIn('Only one of', self.ctl('consume', name, '--tail', '1', '--offset', '3', code=2))
@@ -162,24 +170,30 @@ class Ctl(unittest.TestCase):
         name = self.topic()
         orders = [{'id': 9007199254740993, 'total': 7}, {'id': 2, 'total': 12.5}]
         self.ctl('produce', name, stdin=b''.join(json.dumps(order).encode() + b'\n' for order in orders))
+
         self.assertEqual(json.loads(self.text('consume', name, '--where', '$.total>10 && partition==0')), orders[1])
         self.assertIn('character 10: a value is missing', self.ctl('consume', name, '--where', '$.total >', code=2))
+
         packed = name[:50] + '-packed'
         self.ctl('topic', 'create', packed)
         self.addCleanup(self.ctl, 'topic', 'delete', packed)
         self.ctl('produce', packed, '--whole', '--key', '\x01', stdin=b'\x81\xa1n\x05')
+
         self.assertEqual(self.text('consume', packed, '--key-format', 'int8', '--value-format', 'msgpack', '--format', '%k %s'), '1 {"n":5}')
         self.assertEqual(json.loads(self.text('consume', packed, '-o', 'json', '--value-format', 'auto'))['value'], {'n': 5})
+
         self.assertIn('no int32, it has the wrong size', self.ctl('consume', packed, '--value-format', 'uuid', '--key-format', 'int32', code=1))
         self.assertIn('needs a schema', self.ctl('consume', packed, '--value-format', 'avro', code=2))
 
     def test_follow_continues_after_the_existing_records(self):
         name = self.topic('--partitions', '2')
         self.ctl('produce', name, stdin=b'old\n')
+
         follower = subprocess.Popen([CTL, 'consume', name, '--follow', '--from-beginning', '--max-messages', '4', '--data-dir', self.data_dir],
                                     stdout=subprocess.PIPE)
         self.addCleanup(follower.stdout.close)
         self.assertEqual(follower.stdout.readline(), b'old\n')
+
         for line in (b'1\n', b'2\n', b'3\n'):
             self.ctl('produce', name, stdin=line)
             self.assertEqual(follower.stdout.readline(), line)

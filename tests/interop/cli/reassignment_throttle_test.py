@@ -67,11 +67,13 @@ class InterruptedReassignments(unittest.TestCase):
         self.start_move('--data-dir', self.server.ready['data_dir'])
         self.server.kill()
         self.server.start()
+
         document = pathlib.Path(self.enterContext(Folder()), 'dump.yaml')
         document.write_text(self.server.ctl('dump'))
         self.assertNotIn('throttled', document.read_text())
         self.assertIn('No changes', self.server.ctl('apply', '-f', document, '--prune', '--yes'))
         self.assertTrue(self.is_throttled())
+
         self.server.ctl('reassign', 'moved', '0', '1')
         until(lambda: not self.is_throttled(), 'the throttle is removed')
 

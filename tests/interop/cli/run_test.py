@@ -40,6 +40,7 @@ class Run(unittest.TestCase):
     def processes(self):
         """Returns this test's processes, which have its temporary folder in their environment."""
         mine = f'TMPDIR={self.temporary}'.encode()
+
         found = []
         for process in pathlib.Path('/proc').glob('[0-9]*'):
             try:
@@ -47,6 +48,7 @@ class Run(unittest.TestCase):
                     found.append(int(process.name))
             except OSError:
                 pass  # The process has exited or belongs to another user.
+
         return found
 
     def leftovers(self):
@@ -106,9 +108,11 @@ class Run(unittest.TestCase):
                   'signal.signal(signal.SIGUSR1, lambda *_: sys.exit(10 + len(got)))\n'
                   'print("ready", flush=True)\n'
                   'while True: signal.pause()')
+
         pid, terminal = pty.fork()
         if pid == 0:
             os.execvpe(CTL, [CTL, 'run', '--preset', 'single', '--', 'python3', '-c', counts], self.environment)
+
         output = b''
         for word, react in ((b'ready', lambda: os.write(terminal, b'\x03')),
                             (b'int\r\n', lambda: os.kill(pid, signal.SIGUSR1))):
@@ -116,6 +120,7 @@ class Run(unittest.TestCase):
                 self.assertTrue(select.select([terminal], [], [], TIMEOUT)[0], output)
                 output += os.read(terminal, 4096)
             react()
+
         _, status = os.waitpid(pid, 0)
         os.close(terminal)
         self.assertEqual(os.waitstatus_to_exitcode(status), 11)  # A duplicate SIGINT would have arrived before SIGUSR1.
@@ -151,11 +156,13 @@ class Run(unittest.TestCase):
         script = '$CTL topic create mine && echo x | $CTL produce mine && $CTL consume mine && echo $KAFKA_BOOTSTRAP_SERVERS; read line'
         running = [self.start('--preset', 'ha', '--', 'sh', '-c', script, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
                    for _ in range(5)]
+
         ranges = set()
         for process in running:
             self.assertEqual(process.stdout.readline(), b'x\n')
             ranges.add(process.stdout.readline().split(b'.')[1])
         self.assertEqual(len(ranges), len(running))
+
         for process in running:
             process.communicate(b'\n', TIMEOUT)
         self.assert_nothing_is_left()
@@ -178,9 +185,11 @@ class Run(unittest.TestCase):
         script = '$CTL topic create t && $CTL topic list -o json && echo $KAFKA_BOOTSTRAP_SERVERS'
         code, out, error = self.run_to_end('--file', str(document), '--config', 'num.partitions=5', '--', 'sh', '-c', script)
         self.assertEqual(code, 0, error)
+
         topics, bootstrap = out.splitlines()
         self.assertEqual(json.loads(topics)[0]['partitions'], 5)
         self.assertFalse(bootstrap.startswith('127.77.'))
+
         self.assertEqual(document.read_text(), before)
         self.assertEqual(sorted(path.name for path in self.folder.iterdir()), ['shop.riparium', 'state', 'tmp'])
 

@@ -73,9 +73,11 @@ class Serve(unittest.TestCase):
         with Server('--preset', 'single', '--data-dir', self.folder) as running:
             clients.create_topic(running, 'mine', 1)
             clients.Confluent.produce(running, 'mine', RECORDS)
+
             # The first server goes on writing its metrics.
             others = lambda: {path: metadata for path, metadata in snapshot(self.folder).items() if '/watch.db' not in path}
             before = others()
+
             error = refused('--preset', 'single', '--data-dir', self.folder)
             self.assertIn(self.folder, error)
             self.assertEqual(others(), before)
@@ -110,6 +112,7 @@ class Serve(unittest.TestCase):
             'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 10}]},
                     {'name': 'b', 'brokers': [{'id': 7, 'storage_gib': 10}]}]}))
         text = document.read_text()
+
         with Server(str(document)) as running:
             self.assertEqual([(broker['id'], broker['az']) for broker in running.ready['brokers']], [(1, 'a'), (7, 'b')])
             clients.create_topic(running, 'defaults', -1)
@@ -120,6 +123,7 @@ class Serve(unittest.TestCase):
     def test_a_broken_document_is_named_by_its_path_and_left_alone(self):
         document = pathlib.Path(self.folder, 'shop.riparium')
         az = '{"name": "a", "brokers": [{"id": 1, "storage_gib": 10}]}'
+
         for text, message in [('{', ''), ('[]', ''), ('{"version": 999}', 'version'),
                               ('{"version": 1, "name": "x", "surprise": 1, "azs": [%s]}' % az, 'surprise'),
                               ('{"version": 1, "name": "x", "azs": [%s, {"name": "b", "brokers": [{"id": "2"}]}]}' % az,
@@ -128,6 +132,7 @@ class Serve(unittest.TestCase):
             with self.subTest(text):
                 self.assertIn(message, refused(str(document)))
                 self.assertEqual(document.read_text(), text)
+
         self.assertIn('missing.riparium', refused(str(document.with_name('missing.riparium'))))
 
     def test_an_unwritable_data_dir_is_reported(self):
@@ -157,11 +162,13 @@ class Serve(unittest.TestCase):
         file, filler = (pathlib.Path(self.folder, name) for name in ('a.json', 'filler'))
         users = [{'name': f'{number:0200}', 'password_env': 'PASSWORD'} for number in range(140)]  # Their credentials exceed the free space.
         file.write_text(json.dumps({'name': 'a', 'preset': 'single', 'users': users}))
+
         for _ in range(2):
             with Server(file, environment=os.environ | {'PASSWORD': 'former'}):
                 pass
             filler.unlink(missing_ok=True)
             filler.write_bytes(bytes(shutil.disk_usage(self.folder).free - 32768))  # Enough to register the broker.
+
         self.assertIn('Cannot change the password', refused(file, env=os.environ | {'PASSWORD': 'changed'}))
 
     def test_a_full_disk_rejects_writes_and_serves_reads(self):

@@ -35,8 +35,10 @@ class Clients(unittest.TestCase):
                 topic = clients.create_topic(self.server, f'{writer.name}-{codec}', 2)
                 records = writable_by(writer)
                 writer.produce(self.server, topic, records, codec, partition=1)
+
                 stored = {batch.codec for batch in segments.batches(self.data_dir, topic, 1)}
                 self.assertIn(codec, stored, f'{writer.name} {codec}')
+
                 for reader in clients.ALL:
                     with self.subTest(writer=writer.name, codec=codec, reader=reader.name):
                         self.assertEqual(reader.consume(self.server, topic, len(records), partition=1), records)

@@ -36,10 +36,12 @@ class Order(unittest.TestCase):
         producer = confluent_kafka.Producer({
             'bootstrap.servers': self.server.bootstrap, 'enable.idempotence': True, 'compression.type': 'lz4',
             'queue.buffering.max.messages': RECORDS, 'linger.ms': 5})
+
         for number in range(RECORDS):
             key, value, _ = record(number % PARTITIONS, number)
             producer.produce(topic, value, key, number % PARTITIONS)
         self.assertEqual(producer.flush(60), 0)
+
         self.verify(topic, clients.Confluent)
 
     def test_kcat(self):

@@ -24,16 +24,20 @@ class Streams(unittest.TestCase):
 
     def test_every_word_is_counted_once_though_the_application_is_killed_and_then_changes_its_protocol(self):
         app, folder = WordCount(self, self.server, 'words'), self.enterContext(Folder())
+
         app.write()
         running = app.start(folder=folder)
         app.read(LINES // 2)  # Kill it while it is still processing.
         running.kill()
         running.wait()
+
         app.write()
         running = app.start(folder=folder)
         app.check()
+
         ask(running, 'close')
         until_equal(lambda: app.summary()[:2], ('classic', 'Empty'), TIMEOUT)
+
         app.write()
         app.start(STREAMS, folder=folder)
         app.check()

@@ -19,6 +19,7 @@ class InvalidFiles(DocumentTest):
     def test_an_error_names_the_file_the_line_and_the_field(self):
         self.write('broken.jsonl', '{"a": 1}\n\n{"a": \n')
         topic, cluster = 'topics:\n- name: a\n', 'name: x\npreset: single\n'
+
         for text, *expected in [
                 (topic + '  partitons: 3', 'bad.yaml:3: topics[0].partitons: unknown key. Did you mean partitions?'),
                 (topic + '  partitions: many', ':3: topics[0].partitions: '),
@@ -45,6 +46,7 @@ class InvalidFiles(DocumentTest):
                 for part in expected:
                     self.assertIn(part, error)
                 self.assertNotIn('hunter2', error)
+
         self.assertNotIn('\x1b', self.ctl('run', '--file', self.write('a.yaml', topic + '  seed: "\\e[2J.jsonl"'), code=2).stderr)
 
     def test_compare_shows_brokers_and_their_settings(self):
@@ -71,6 +73,7 @@ class InvalidFiles(DocumentTest):
         (inner / 'link.jsonl').symlink_to('../secret.jsonl')
         (inner / 'up').symlink_to('..')
         os.mkfifo(inner / 'pipe.jsonl')
+
         for seed in '../secret.jsonl', str(self.folder / 'secret.jsonl'), 'link.jsonl', 'up/secret.jsonl', '.hidden.jsonl', 'pipe.jsonl', \
                 'missing/../link.jsonl', 'missing/../up/secret.jsonl':
             with self.subTest(seed):
@@ -90,11 +93,13 @@ class Schema(DocumentTest):
             del document['azs']
         if path[0] == 'acls' and path[-1] in ('group', 'cluster', 'transactional_id', 'delegation_token', 'user'):
             del document['acls'][0]['topic']
+
         for step in path[:-1]:
             parent = parent[step]
         parent[path[-1]] = value
         if value is None:
             del parent[path[-1]]
+
         done = self.ctl('document', 'validate', self.write('a.json', document), code=None)
         return done.stderr if done.returncode else ''
 
@@ -102,6 +107,7 @@ class Schema(DocumentTest):
         if 'properties' in schema:
             known = self.error_with([*path, 'zzzzzzzz'], 1).strip().rstrip('.').split('The keys here are: ')[1]
             self.assertCountEqual(known.split(', '), schema['properties'], path)
+
             for key in schema.get('required', []):
                 self.assertIn('missing', self.error_with([*path, key], None), key)
             for key, member in schema['properties'].items():
@@ -138,13 +144,16 @@ class Starting(DocumentTest):
         self.write('seed.jsonl', '1\n2\n')
         text = '# Ours.\nname: shop\npreset: single\ntopics:\n- {name: a, partitions: 1, seed: seed.jsonl, config: {message.format.version: 2.8-IV1}}\n'
         file = self.folder / self.write('shop.riparium', text)
+
         with Server(str(file)):
             self.assertEqual(self.values('a', '-d', file), ['1', '2'])
             self.ctl('topic', 'alter', 'a', '--partitions', '3', '-d', file)
             self.ctl('broker', 'add', 'a', '-d', file)
+
         with Server(str(file)) as again:
             self.assertEqual(len(again.ready['brokers']), 2)
             self.assertEqual(self.values('a', '-d', file), ['1', '2'])
+
         self.assertEqual(file.read_text(), text)
 
     def test_run_ignores_foreign_configs_and_a_dump_gives_each_user_a_variable(self):
@@ -269,13 +278,16 @@ class Applying(DocumentTest):
     def test_reading_commands_start_no_sql_server_and_create_no_topic(self):
         self.ctl('context', 'add', 'reads', *self.cluster, '--read-write', '--sql-servers', 1, '-X', 'sql.service.id=s')
         self.addCleanup(self.ctl, 'context', 'rm', 'reads')
+
         self.write('a.json', {'topics': [], 'sql': [{'text': 'CREATE STREAM s (n INT); INSERT INTO s VALUES (1);'}]})
         dry_run = 'apply', '-f', 'a.json', '--prune', '--dry-run', '--context', 'reads'
         before = self.ctl('topic', 'list', '--internal', '--names', *self.cluster).stdout
+
         self.assertIn('2 to create', self.ctl(*dry_run).stdout)
         self.assertIn('sql: []', self.ctl('dump', '--context', 'reads').stdout)
         self.ctl('compare', 'reads', 'a.json', code=1)
         self.assertEqual(self.ctl('topic', 'list', '--internal', '--names', *self.cluster).stdout, before)
+
         self.server.ctl('topic', 'create', '_confluent-ksql-s_command_topic')
         self.assertIn('--start-sql', self.ctl(*dry_run, code=1).stderr)
 

@@ -105,21 +105,25 @@ class PlaintextCluster(PluginsWithOwnClients, ConnectCase):
                      'quantity SMALLINT NOT NULL DEFAULT 1, photo BYTEA)',
                      "INSERT INTO orders SELECT n, 'đèn', n * 1.25, '2026-01-02', '2026-01-02 03:04:05.678901', n > 5, n, '\\x00ff' "
                      'FROM generate_series(1, 20) n')
+
         for kind, converter in CONVERTERS.items():
             name, both = kind.lower(), {'key.converter': converter, 'value.converter': converter, 'value.converter.optional.for.nullables': 'true'}
             self.create(f'{name}-cdc', recipe('postgres-cdc') | both | {
                 'database.port': postgres.port, 'topic.prefix': name, 'slot.name': name, 'publication.name': name})
             self.create(f'{name}-sink', recipe('jdbc-sink') | both | {
                 'connection.url': postgres.url, 'topics': f'{name}.public.orders', 'collection.name.format': f'{name}_copy'})
+
         for change in ('SELECT 1', 'INSERT INTO orders (id) VALUES (0); UPDATE orders SET item = NULL WHERE id = 2; DELETE FROM orders WHERE id = 3'):
             postgres.sql(change)
             for kind in CONVERTERS:
                 self.eventually(lambda: postgres.sql(f'TABLE {kind}_copy ORDER BY id'), postgres.sql('TABLE orders ORDER BY id'))
+
         for kind in CONVERTERS:
             topic = f'{kind.lower()}.public.orders'
             self.assertEqual(self.read_with_python(kind, topic)['after']['item'], 'đèn')
         record = 'avro.public.orders', self.first_value('avro.public.orders')
         self.assertEqual(self.read_with(CONFLUENTS_AVRO, *record), self.read_with(CONVERTERS['AVRO'], *record))
+
         postgres.stop()
         self.eventually(lambda: ['refused' in task['lastError'] for task in self.server.rest('GET', '/riparium/tasks')
                                  if task['connector'] == 'avro-cdc'], [True], may_fail=True)
@@ -156,9 +160,11 @@ class PlaintextCluster(PluginsWithOwnClients, ConnectCase):
     def test_python_reads_records_written_with_its_latest_schema(self):
         mongo = self.enterContext(MongoDb())
         self.enterContext(mongo.client()).shop.orders.insert_one(dict(serializers.ORDER))
+
         schema = json.loads(serializers.sources('AVRO')['schema'])
         types = {'total': json.loads(serializers.sources('AVRO')['reference']), 'state': 'string'}
         schema['fields'] = [{'name': field['name'], 'type': types.get(field['name'], field['type'])} for field in schema['fields']]
+
         for kind, converter in CONVERTERS.items():
             topic = f'{kind}.shop.orders'
             self.python.write(kind, topic, serializers.ORDER)
@@ -205,6 +211,7 @@ class SecuredCluster(PluginsWithOwnClients, ConnectCase):
     def test_the_workers_default_converter_logs_in_to_the_registry_over_tls(self):
         source, copy = self.folder / 'source.txt', self.folder / 'copy.txt'
         source.write_text('one\ntwo\n')
+
         self.create('file-source', {'connector.class': 'FileStreamSource', 'file': str(source), 'topic': 'lines'})
         self.create('file-sink', {
             'connector.class': 'FileStreamSink', 'file': str(copy), 'topics': 'lines', 'value.converter': CONVERTERS['PROTOBUF'],
@@ -213,6 +220,7 @@ class SecuredCluster(PluginsWithOwnClients, ConnectCase):
             'value.converter.basic.auth.user.info': 'ann:' + self.server.ctl('user', 'add', 'ann').strip(),
             'value.converter.schema.registry.ssl.truststore.type': 'PEM',
             'value.converter.schema.registry.ssl.truststore.location': self.server.ready['ca']})
+
         self.eventually(copy.read_text, 'one\ntwo\n')
 
 

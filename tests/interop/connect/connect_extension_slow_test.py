@@ -57,13 +57,16 @@ class Extension(ConnectCase):
             name = f'sink{index}'
             path, config = f'{url}/connectors/{name}/config', JSON_SINK | {'topics': 'quiet', 'name': name}
             self.addCleanup(self.server.rest, 'DELETE', f'/connectors/{name}')
+
             status, created, notices = send(url + '/connectors', 'POST', {'name': name, 'config': config | {'key.converter': PROTOBUF}})
             self.assertEqual((status, notices[0]), (201, f'{PROTOBUF} is not installed, so {OUR_PROTOBUF} runs instead.'))
+
             added = {'key.converter.optional.for.nullables': 'false', 'key.converter.riparium.compatible': 'true'}
             stored = config | added | {'key.converter': OUR_PROTOBUF, 'riparium.original.key.converter': PROTOBUF,
                                        'riparium.added': ','.join(added), 'riparium.notices': '\n'.join(notices)}
             self.assertEqual(created['config'], stored)
             self.eventually(lambda: send(path)[1], stored)
+
             self.eventually(lambda: send(path, 'PUT', stored)[1]['config'], stored)
             self.eventually(lambda: send(path, 'PATCH', {'tasks.max': 1})[1]['config'], stored | {'tasks.max': '1'})
             self.eventually(lambda: send(path, 'PATCH', {'key.converter': None})[1]['config'], config | {'tasks.max': '1'})

@@ -79,10 +79,13 @@ class ConnectFailures(unittest.TestCase):
             config = {'connector.class': 'io.debezium.connector.postgresql.PostgresConnector', 'topic.prefix': 'shop',
                       'plugin.name': 'pgoutput', 'database.hostname': database.host, 'database.port': database.port,
                       'database.user': database.user, 'database.password': database.password, 'database.dbname': database.database}
+
             error = self.ctl('connector', 'create', 'cdc', *options({**config, 'database.password': 'hunter2'}), fails=True)
             self.assertIn('Check the user name and database.password', error)
+
             self.create('cdc', config)
             self.await_status('cdc', health='running', topics=['shop.public.orders'])
+
         status = self.await_status('cdc', health='stalled', state='RUNNING')
         self.assertEqual(status['failure']['config_key'], 'database.hostname', status['failure'])
         self.assertNotIn(database.password, json.dumps(status))
@@ -100,16 +103,21 @@ class ConnectFailures(unittest.TestCase):
     def test_a_context_fails_over_and_guards_its_connectors(self):
         self.create_sink('guarded', '1\n')
         self.await_status('guarded', health='running', lag=0)
+
         self.ctl('context', 'add', 'prod', '-b', self.server.bootstrap, '--production', '--connect-url', 'http://127.0.0.1:1', target=[])
         self.assertIn('Cannot reach Kafka Connect', self.ctl('context', 'test', 'prod', target=[], fails=True))
+
         self.ctl('context', 'set', 'prod', '--connect-url', 'http://127.0.0.1:1,' + self.server.ready['connect'], target=[])
         prod = ['--context', 'prod']
         self.assertEqual(json.loads(self.ctl('connector', 'status', 'guarded', '-o', 'json', target=prod))['lag'], 0)
         self.assertIn('"kafka_offset":1', self.ctl('connector', 'offsets', 'guarded', target=prod))
+
         self.assertIn('read-only', self.ctl('connector', 'pause', 'guarded', target=prod, fails=True))
+
         self.ctl('context', 'set', 'prod', '--read-write', target=[])
         for change in ['delete', 'guarded'], ['offsets', 'guarded', '--reset']:
             self.assertIn('production', self.ctl('connector', *change, '--yes', target=prod, fails=True))
+
         self.ctl('connector', 'pause', 'guarded', target=prod)
         self.await_status('guarded', health='paused')
 

@@ -103,9 +103,11 @@ class JdbcSink(ConnectCase):
         self.postgres.sql('CREATE SEQUENCE tries', """CREATE TABLE checked ("seatNo" INT CHECK ("seatNo" > 0), op TEXT)""",
                           """CREATE TABLE counted ("seatNo" INT CHECK ("seatNo" > 0), op TEXT, try INT DEFAULT nextval('tries'))""")
         retries = {'max.retries': '2', 'retry.backoff.ms': '10', 'batch.size': '2'}
+
         self.sink('counted', retries, ('a', row(-1)))
         self.expect_failure('counted', 'violates check constraint')
         self.assertEqual(self.postgres.sql('SELECT last_value FROM tries'), [('3',)])
+
         self.sink('checked', retries | {'errors.tolerance': 'all', 'errors.deadletterqueue.topic.name': 'dead',
                                         'errors.deadletterqueue.topic.replication.factor': '1'}, *(('a', row(seat, 'x')) for seat in (1, 2, 3, -4, 5, -6)))
         self.eventually(lambda: [value['payload']['seatNo'] for value in self.values('dead')], [-4, -6])

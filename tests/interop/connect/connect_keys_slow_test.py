@@ -110,11 +110,13 @@ class Keys(OwnConnectorsCase):
         """Returns a URL and the list of its requests. With `clients`, which is an ssl.VerifyMode, it uses TLS."""
         server = self.enterContext(http.server.ThreadingHTTPServer(('127.0.0.1', 0), Recorder))
         server.requests, server.respond, server.block_on_close = [], respond, False
+
         if clients is not None:
             context = ssl.create_default_context(ssl.Purpose.CLIENT_AUTH, cadata=self.certificate)
             context.load_cert_chain(self.files / 'cert', self.files / 'key')
             context.verify_mode = clients
             server.socket = context.wrap_socket(server.socket, server_side=True)
+
         threading.Thread(target=server.serve_forever).start()
         self.addCleanup(server.shutdown)
         return f'http{"" if clients is None else "s"}://127.0.0.1:{server.server_port}', server.requests
@@ -145,13 +147,16 @@ class Keys(OwnConnectorsCase):
         for original, tables in json.loads((RESOURCES / 'translations.json').read_text())['keys'].items():
             rows = [re.split(' {2,}', line.split('  # ')[0]) for table in tables for line in (RESOURCES / f'keys/{table}.txt').read_text().splitlines()
                     if not line.startswith('#')]
+
             prefix = 'value.converter.' if original.endswith('Converter') else ''
             config = {'connector.class': HTTP, 'value.converter': AVRO if 'Avro' in original else original} if prefix else {'connector.class': original}
             refused = {prefix + row[0].replace('*', 'x'): '?' for row in rows if row[2] in ('only', 'refused') or len(row) > 3}
             unused = {prefix + row[0].replace('*', 'x'): '1' for row in rows if row[2] == 'unused'}
+
             with self.subTest(original):
                 message = self.server.rest('PUT', '/connectors/refused/config', config | refused)['message']
                 self.assertEqual([key for key in refused if f' {key}. ' not in message], [])
+
                 request = urllib.request.Request(f'{self.server.ready["connect"]}/connector-plugins/{config["connector.class"]}/config/validate',
                                                  json.dumps(config | unused | {'topics': 't'}).encode(), {'Content-Type': 'application/json'}, method='PUT')
                 with urllib.request.urlopen(request) as response:
@@ -169,10 +174,12 @@ class Keys(OwnConnectorsCase):
             'report.errors.as': 'http_response', 'reporter.bootstrap.servers': self.server.bootstrap, 'confluent.topic.replication.factor': '1',
             'reporter.result.topic.name': '${connector}-done', 'reporter.result.topic.replication.factor': '1', 'reporter.result.topic.key.format': 'string',
             'reporter.result.topic.value.format': 'string', 'reporter.error.topic.replication.factor': '1'})
+
         self.assertEqual([(each.method, each.path, each.body) for each in self.received(requests, 5)], [
             ('PUT', '/posts/a%20b', body) for body in (b'<k:a b+k:a b>', b'<k:a b>', b'<l:a b>')] + [('PUT', '/posts/bad', b'<m:bad>')] * 2)
         self.assertEqual([requests[0].headers[name] for name in ('X-Trace', 'X-Team', 'X-Stage', 'Authorization')], ['t1', 'data', 'test', BASIC])
         self.assertGreater(requests[4].time - requests[3].time, 0.25)
+
         self.assertEqual([(each.key(), each.value()) for each in self.records('posts-done', 4)], [(key, b'fine') for key in (b'k', b'k', b'k', b'l')])
         error, = self.records('posts-error', 1)
         self.assertEqual((error.key(), error.value()), (b'"m"', b'"no"'))
@@ -184,17 +191,21 @@ class Keys(OwnConnectorsCase):
         config = {'topics': 'prices', **SCHEMAS, 'http.api.url': 'http://shop.invalid/', 'request.body.format': 'json', 'http.proxy.host': '127.0.0.1',
                   'http.proxy.port': proxy.rsplit(':', 1)[1], 'reporter.result.topic.replication.factor': '1', 'reporter.result.topic.partitions': '2',
                   'reporter.error.topic.name': 'failures', 'reporter.error.topic.replication.factor': '1', 'reporter.error.topic.partitions': '3'}
+
         self.create('prices', HTTP, config | {'behavior.on.null.values': 'delete', 'retry.on.status.codes': '500-', 'batch.json.as.array': 'false',
                                               'reporter.error.topic.key.format': 'string', 'reporter.error.topic.value.format': 'string'})
         self.assertRegex(self.failure('prices'), 'HTTP 418.*behavior.on.error')
         self.assertEqual([(each.path, each.body) for each in requests], [('http://shop.invalid/', b'{"price":"BNI="}'), ('http://shop.invalid/b', b'')])
         self.assertEqual([len(self.admin.list_topics().topics[name].partitions) for name in ('prices-success', 'failures')], [2, 3])
         self.assertRegex(self.server.ctl('consume', 'failures'), '^shop.invalid returned HTTP 418')
+
         self.create('numeric', HTTP, config | {'json.decimal.format': 'NUMERIC', 'reporter.producer.max.request.size': '1'})
         self.assertIn('RecordTooLargeException', self.failure('numeric'))
         self.assertEqual(requests[-1].body, b'[{"price":12.34}]')
+
         self.create('no-admin', HTTP, config | {'reporter.admin.security.protocol': 'NONE'})
         self.assertIn('Cannot write reports', self.failure('no-admin'))
+
         self.create('stalled', HTTP, {'topics': 'prices', 'http.api.url': self.serve(stall)[0], 'max.retries': '0', 'http.request.timeout.ms': '500',
                                       'http.connect.timeout.ms': '20000'})
         self.assertIn('TimeoutException', self.failure('stalled'))
@@ -206,14 +217,17 @@ class Keys(OwnConnectorsCase):
                   'https.ssl.protocol': 'TLSv1.2'}
         pem = {'https.ssl.truststore.type': 'PEM', 'https.ssl.truststore.certificates': self.certificate, 'https.ssl.keystore.type': 'PEM',
                'https.ssl.keystore.certificate.chain': self.certificate, 'https.ssl.keystore.key': self.key}
+
         for mode, tls, expected in (('header', stores, ('TLSv1.2', BASIC, b'')), ('url', pem, ('TLSv1.3', None, b'&client_id=me&client_secret=secret'))):
             tokens = iter([b'{"jwt":"old"}', b'{"jwt":"new"}'])
             issuer, grants = self.serve(lambda _, tokens=tokens: (200, next(tokens)), ssl.CERT_REQUIRED)
             url, requests = self.serve(failing(1, 401, lambda _: (200, b'')), ssl.CERT_REQUIRED)
+
             self.create(mode, HTTP, tls | {
                 'topics': 'secured', 'http.api.url': url, 'auth.type': 'OAUTH2', 'oauth2.token.url': issuer, 'oauth2.token.property': 'jwt',
                 'oauth2.client.id': 'me', 'oauth2.client.secret': 'secret', 'oauth2.client.scope': 'a b', 'oauth2.client.auth.mode': mode,
                 'oauth2.client.headers': 'X-A:1;X-B:2', 'oauth2.client.header.separator': ';'})
+
             self.assertEqual([each.headers['Authorization'] for each in self.received(requests, 2)], ['Bearer old', 'Bearer new'])
             form = grants[0].body.removeprefix(b'grant_type=client_credentials&scope=a+b')
             self.assertEqual((grants[0].tls, grants[0].headers['Authorization'], form, grants[0].headers['X-B']), (*expected, '2'))
@@ -263,6 +277,7 @@ class Keys(OwnConnectorsCase):
             self.produce(topic, [struct([{'field': 'at', 'type': 'int64', 'name': 'org.apache.kafka.connect.data.Timestamp'}], {'at': 5})], 'k')
         for index in 'mapped', 'loose', 'dirty', 'merged':  # A search fails while a new index starts.
             search.request('PUT', f'/{index}')
+
         requests = start('typed', ELASTIC, {
             'topics': 'typed,loose', **SCHEMAS, 'topic.index.map': 'typed:mapped', 'topic.schema.ignore': 'loose', 'topic.key.ignore': 'typed',
             'connection.username': 'me', 'connection.password': 'secret', 'elastic.security.protocol': 'SSL', 'retry.backoff.ms': '10',
@@ -272,6 +287,7 @@ class Keys(OwnConnectorsCase):
         expect('mapped', {'typed+0+0': {'at': 5}})
         expect('loose', {'k': {'at': 5}})
         self.assertEqual((type_in('mapped'), type_in('loose'), requests[0].tls, requests[0].headers['Authorization']), ('date', 'long', 'TLSv1.2', BASIC))
+
         self.produce('dirty', [{'n': 1}, {'n': 'text'}, 'no object', None, {'n': 2}], 'abcde')
         requests = start('dirty', ELASTIC, {
             'topics': 'dirty', 'key.ignore': 'true', 'schema.ignore': 'true', 'batch.size': '1', 'drop.invalid.message': 'true', 'write.method': 'upsert',
@@ -280,16 +296,19 @@ class Keys(OwnConnectorsCase):
             'elastic.https.ssl.keystore.certificate.chain': self.certificate, 'elastic.https.ssl.keystore.key': self.key})
         expect('dirty', {'dirty+0+0': {'n': 1}, 'dirty+0+4': {'n': 2}})
         self.assertEqual(len(requests), 3)
+
         self.produce('merged', [{'a': 1}, None, {'b': 2}], 'kkk')
         start('merged', AIVEN, {'topics': 'merged', 'index.write.method': 'upsert', 'key.ignore': 'true', 'key.ignore.id.strategy': 'record.key',
                                 'connection.ssl.truststore.location': self.store, 'connection.ssl.truststore.password': PASSWORD}, clients=ssl.CERT_NONE)
         expect('merged', {'k': {'a': 1, 'b': 2}})
+
         self.produce('fresh', [struct([{'field': 'at', 'type': 'int16'}], {'at': 5}), None], 'kk')
         start('fresh', AIVEN, {'topics': 'fresh', **SCHEMAS, 'connection.trust.all.certificates': 'true', 'behavior.on.null.values': 'fail',
                                **dead_letters('fresh-dead')}, clients=ssl.CERT_NONE)
         self.records('fresh-dead', 1)
         self.eventually(lambda: search.request('GET', '/fresh*/_mapping'))
         self.assertEqual(type_in('fresh'), 'short')
+
         requests = start('stalled-search', AIVEN, {'topics': 'merged', 'read.timeout.ms': '1000', 'max.retries': '1'}, stall, None)
         self.assertIn('1 retries are used up', self.failure('stalled-search'))
 
@@ -297,6 +316,7 @@ class Keys(OwnConnectorsCase):
         url, requests = self.serve(failing(2, 503, forward(self.account.endpoint)))
         key, secret = self.user_keys('writer')
         self.produce('named', [struct([PRICE], {'price': 'BNI='}), None], 'ab', timestamp=86_399_000, headers={'h': 'v'})
+
         self.create('named', S3_SINK, {
             'topics': 'named', **SCHEMAS, 's3.bucket.name': 'lake', 'store.url': url, 'aws.access.key.id': key, 'aws.secret.access.key': secret,
             's3.part.retries': '2', 's3.retry.backoff.ms': '1', 'retry.backoff.ms': '100', 's3.path.style.access.enabled': 'true', 'flush.size': '2',
@@ -307,11 +327,13 @@ class Keys(OwnConnectorsCase):
             'store.kafka.keys': 'true', 'keys.format.class': format_class('Json')['format.class'], 'store.kafka.headers': 'true',
             'headers.format.class': format_class('Json')['format.class'], 's3.object.tagging': 'true', 's3.object.tagging.key.value.pairs': 'team:data',
             's3.ssea.name': 'aws:kms', 's3.sse.kms.key.id': 'alias/aws/s3', 's3.acl.canned': 'bucket-owner-full-control'})
+
         self.eventually(lambda: len(self.objects('top_')) == 5)
         objects, put = self.objects('top_named_'), next(each for each in requests if each.method == 'PUT')
         self.assertIn(b'{"price":12.34}\n', objects['top_named_Freitag_named-0-00.json.gz'])  # Level 0 only stores the text.
         self.assertEqual(gzip.decompress(objects['top_named_gone_named-0-01.keys.json.gz']), b'"b"\n')
         self.assertEqual(json.loads(gzip.decompress(objects['top_named_Freitag_named-0-00.headers.json.gz'])), [{'key': 'h', 'value': 'v'}])
+
         self.assertEqual([each.headers['amz-sdk-request'] for each in requests[:3]], [f'attempt={number}; max=3' for number in (1, 2, 3)])
         self.assertRegex(put.headers['Authorization'], f'{key}/[0-9]+/us-west-2/')
         self.assertEqual([put.headers[f'x-amz-{name}'] for name in ('server-side-encryption', 'server-side-encryption-aws-kms-key-id', 'acl')],
@@ -320,14 +342,17 @@ class Keys(OwnConnectorsCase):
 
     def test_s3_sink_rotates_compresses_and_assumes_a_role(self):
         url, requests = self.serve(forward(self.account.endpoint))
+
         iam = self.account.client('iam')
         role = iam.create_role(RoleName='lake', AssumeRolePolicyDocument=json.dumps({'Version': '2012-10-17', 'Statement': {
             'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'AWS': '*'}, 'Condition': {'StringEquals': {'sts:ExternalId': 'agreed'}}}}))['Role']
         iam.put_role_policy(RoleName='lake', PolicyName='all', PolicyDocument=aws.policy(('Allow', 's3:*', '*')))
         key, secret = self.user_keys('assumer')
+
         old, new = [{'field': 'a', 'type': 'int32'}], [{'field': 'a', 'type': 'int32'}, {'field': 'b', 'type': 'int32', 'optional': True}]
         self.produce('coded', [struct(new, {'a': 1, 'b': 2}, name='r', version=2), struct(old, {'a': 3}, name='r', version=1), None], timestamp=1)
         self.produce('coded', [struct(new, {'a': 4}, name='r', version=2)], timestamp=5000)
+
         config = {'topics': 'coded', 's3.bucket.name': 'lake', 'flush.size': '9', 'rotate.interval.ms': '1000', 'timestamp.extractor': 'Record',
                   'behavior.on.null.values': 'ignore', 'schema.compatibility': 'BACKWARD', **SCHEMAS}
         self.create('gzip', S3_SINK, config | format_class('Parquet') | dead_letters('coded-dead') | {
@@ -337,10 +362,12 @@ class Keys(OwnConnectorsCase):
             's3.credentials.provider.sts.role.external.id': 'agreed'})
         self.create('deflate', S3_SINK, config | format_class('Avro') | {'topics.dir': 'deflate', 'avro.codec': 'deflate'})
         self.create('raw-bytes', S3_SINK, config | format_class('ByteArray') | BYTES | {'topics.dir': 'raw', 'format.bytearray.extension': '.txt'})
+
         file = pyarrow('.parquet').ParquetFile(io.BytesIO(*self.eventually(lambda: self.objects('gzip/')).values()))
         self.assertEqual((file.read().to_pylist(), file.metadata.row_group(0).column(0).compression), ([{'a': 1, 'b': 2}, {'a': 3, 'b': None}], 'GZIP'))
         self.assertRegex(requests[-1].headers['Authorization'], 'Credential=ASIA')
         self.assertIsNone(self.records('coded-dead', 1)[0].value())
+
         self.assertIn(b'avro.codec\x0edeflate', *self.eventually(lambda: self.objects('deflate/')).values())
         self.assertEqual(list(self.eventually(lambda: self.objects('raw/'))), ['raw/coded/partition=0/coded+0+0000000000.txt'])
 
@@ -348,9 +375,11 @@ class Keys(OwnConnectorsCase):
         s3 = self.account.client('s3')
         s3.create_bucket(Bucket='east')
         s3.put_object(Bucket='east', Key='in/a.json', Body=b'1\n')
+
         start = s3.head_object(Bucket='east', Key='in/a.json')['LastModified'].timestamp() + 1
         self.eventually(lambda: time.time() > start + 1)
         s3.put_object(Bucket='east', Key='in/b.json', Body=b'2\n')
+
         url, requests = self.serve(forward(self.account.endpoint))
         self.create('recent', S3_SOURCE, {'s3.bucket.name': 'east', 'topics.dir': 'in', 'mode': 'GENERIC', 'topic.regex.list': 'recent:.*', 'store.url': url,
                                           'file.discovery.starting.timestamp': str(int(start * 1000)), 's3.path.style.access': 'true', 's3.region': aws.REGION})
@@ -362,12 +391,14 @@ class Keys(OwnConnectorsCase):
         kinesis.create_stream(StreamName='halves', ShardCount=2)
         for half in 0, 1:
             kinesis.put_record(StreamName='halves', Data=str(half), PartitionKey='k', ExplicitHashKey=str(half * (2**128 - 1)))
+
         url, requests = self.serve(forward(self.account.endpoint))
         key, secret = self.user_keys('reader')
         self.create('halves', 'io.confluent.connect.kinesis.KinesisSourceConnector', {
             'kinesis.stream': 'halves', 'kafka.topic': 'halves', **BYTES, 'kinesis.base.url': url, 'kinesis.shard.id': '.*1', 'kinesis.record.limit': '7',
             'kinesis.position': 'AT_TIMESTAMP', 'kinesis.shard.timestamp': '1000', 'aws.access.key.id': key, 'aws.secret.key.id': secret,
             'kinesis.empty.records.backoff.ms': '100', 'kinesis.throughput.exceeded.backoff.ms': '100'})
+
         self.assertEqual(self.consume('halves', 1), [1])
         self.assertRegex(requests[0].headers['Authorization'], f'{key}/[0-9]+/us-east-1/')
         self.assertRegex(b''.join(each.body for each in requests), rb'Limit("?:7|\x07)')
@@ -378,11 +409,13 @@ class Keys(OwnConnectorsCase):
         for stream in 'a', 'b':
             logs.create_log_stream(logGroupName='app', logStreamName=stream)
             logs.put_log_events(logGroupName='app', logStreamName=stream, logEvents=[{'timestamp': time.time_ns() // 10**6, 'message': stream}])
+
         url, requests = self.serve(forward(self.account.endpoint))
         key, secret = self.user_keys('auditor')
         self.create('app', 'io.confluent.connect.aws.cloudwatch.AwsCloudWatchSourceConnector', {
             'aws.cloudwatch.log.group': 'app', 'aws.cloudwatch.log.streams': 'b', 'aws.cloudwatch.logs.url': url, 'aws.poll.interval.ms': '100',
             'aws.cloudwatch.signing.region': 'eu-west-1', 'kafka.topic.format': 'log-${log-group}', 'aws.access.key.id': key, 'aws.secret.access.key': secret})
+
         self.assertEqual(self.consume('log-app', 1), ['b'])
         self.assertRegex(requests[0].headers['Authorization'], f'{key}/[0-9]+/eu-west-1/')
 
@@ -391,6 +424,7 @@ class Keys(OwnConnectorsCase):
         database.sql('CREATE SCHEMA hall', 'CREATE TABLE hall.seats (no INT, at TIMESTAMP)', 'CREATE VIEW hall.free AS TABLE hall.seats',
                      "INSERT INTO hall.seats VALUES (1, '2020-01-01'), (2, '2021-01-01'), (3, CURRENT_TIMESTAMP - INTERVAL '1 day')",
                      'CREATE VIEW hall.hidden AS SELECT 0 AS no', 'CREATE VIEW public.free AS SELECT 0 AS no')
+
         config = {'connection.url': database.url, 'connection.user': database.user, 'connection.password': database.password,
                   'validate.non.null': 'false', 'dialect.name': 'PostgreSqlDatabaseDialect', 'table.poll.interval.ms': '200', 'poll.interval.ms': '200'}
         self.create('views', JDBC, config | {
@@ -401,12 +435,15 @@ class Keys(OwnConnectorsCase):
             'db.timezone': 'Asia/Tokyo', 'timestamp.initial': '1600000000000', 'timestamp.delay.interval.ms': str(7 * 86_400_000)})
         self.create('driver', JDBC, config | {'topic.prefix': 'driver', 'mode': 'bulk', 'connection.ApplicationName': 'mine',
                                               'quote.sql.identifiers': 'never', 'query': "SELECT current_setting('application_name') AS name"})
+
         self.assertEqual([row['no'] for row in self.consume('v-free', 3)], [1, 2, 3])
+
         database.sql('CREATE VIEW hall.late AS SELECT 7 AS id', "INSERT INTO hall.seats VALUES (4, '2022-01-01')")
         self.assertEqual(self.consume('v-late', 1), [{'id': 7}])
         self.assertEqual(self.consume('t-seats', 2), [
             {'no': no, 'at': int(datetime.datetime.fromisoformat(f'{year}-01-01T00:00+09:00').timestamp()) * 1000} for no, year in ((2, 2021), (4, 2022))])
         self.assertEqual(self.consume('driver', 1), [{'name': 'mine'}])
+
         self.create('absent', JDBC, config | {'connection.url': 'jdbc:postgresql://127.0.0.1:1/d', 'connection.attempts': '1'})
         self.assertIn('Check that the database is running', self.failure('absent'))
 
@@ -419,11 +456,13 @@ class Keys(OwnConnectorsCase):
 
     def test_search_sinks_http_sink_and_s3_sink_double_their_retry_backoff(self):
         self.produce('delayed', [{'n': 1}], 'k')
+
         attempts = {}
         for connector, key, config in ((ELASTIC, 'connection.url', {}), (AIVEN, 'connection.url', {}), (HTTP, 'http.api.url', {}),
                                        (S3_SINK, 'store.url', LAKE | {'flush.size': '1', 's3.part.retries': '0'})):
             url, attempts[connector] = self.serve(lambda _: (503, b''))
             self.create(f'delayed-{len(attempts)}', connector, config | {'topics': 'delayed', key: url, 'retry.backoff.ms': '1000'})
+
         self.received(attempts[S3_SINK], 1).pop(0)  # HeadBucket is not retried.
         for connector, requests in attempts.items():
             with self.subTest(connector):
@@ -474,11 +513,13 @@ class Keys(OwnConnectorsCase):
         logs = self.account.client('logs')
         logs.create_log_group(logGroupName='quiet')
         logs.create_log_stream(logGroupName='quiet', logStreamName='a')
+
         url, reads = self.serve(forward(self.account.endpoint))
         self.create('quiet-logs', 'io.confluent.connect.aws.cloudwatch.AwsCloudWatchSourceConnector', {
             'aws.cloudwatch.log.group': 'quiet', 'aws.cloudwatch.logs.url': url, 'aws.poll.interval.ms': '2000'})
         url, listings = self.serve(forward(self.account.endpoint))
         self.create('quiet-bucket', S3_SOURCE, LAKE | {'store.url': url, 's3.poll.interval.ms': '2000'})
+
         self.expect_interval(reads, 2, 'LogEvents')
         self.expect_interval(listings, 2)
 
@@ -506,12 +547,14 @@ class Keys(OwnConnectorsCase):
     def test_jdbc_source_sets_the_isolation_level_the_fetch_size_and_the_interval(self):
         database = self.enterContext(PostgreSql())
         database.sql("ALTER DATABASE postgres SET default_transaction_isolation = 'serializable'")
+
         query = ("SELECT current_setting('transaction_isolation') AS level, date_part('epoch', statement_timestamp()) AS fetched "
                  'FROM generate_series(1, 3)')
         for mode in 'DEFAULT', 'READ_UNCOMMITTED', 'READ_COMMITTED', 'REPEATABLE_READ':
             self.create(mode, JDBC, login(database) | {'mode': 'bulk', 'topic.prefix': mode, 'query': query, 'transaction.isolation.mode': mode,
                                                        'batch.max.rows': '2', 'poll.interval.ms': '1000'})
             self.assertEqual({row['level'] for row in self.consume(mode, 4)}, {'serializable' if mode == 'DEFAULT' else mode.lower().replace('_', ' ')})
+
         times = [row['fetched'] for row in self.consume('DEFAULT', 12)]
         self.assertTrue(times[0] == times[1] < times[2], times)
         self.expect_delay(delays(times[::3]), 1)
@@ -519,6 +562,7 @@ class Keys(OwnConnectorsCase):
     def test_jdbc_source_filters_quotes_validates_and_discovers_tables(self):
         database = self.enterContext(PostgreSql())
         database.sql('CREATE TABLE "Seats" AS SELECT 1 AS no', 'CREATE TABLE seats AS SELECT 2 AS no')
+
         config = login(database) | {'mode': 'bulk', 'poll.interval.ms': '500', 'table.poll.interval.ms': '500'}
         for name, more, number in (('listed', {'table.whitelist': 'Seats'}, 1), ('unlisted', {'table.blacklist': 'seats'}, 1),
                                    ('excluded', {'table.include.list': '.*', 'table.exclude.list': r'public\.s.*'}, 1),
@@ -526,10 +570,12 @@ class Keys(OwnConnectorsCase):
             self.create(name, JDBC, config | more | {'topic.prefix': f'{name}-'})
             self.assertEqual(self.consume(f'{name}-Seats', 3), [{'no': number}] * 3)
             self.assertNotIn(f'{name}-seats', self.admin.list_topics().topics)
+
         database.sql('CREATE TABLE "Stalls" AS SELECT 3 AS no')
         created = time.monotonic()
         self.assertEqual(self.consume('excluded-Stalls', 1), [{'no': 3}])
         self.assertLess(time.monotonic() - created, 30)  # The default interval is a minute.
+
         self.create('nullable', JDBC, config | {'mode': 'incrementing', 'incrementing.column.name': 'no', 'validate.non.null': 'true'})
         self.assertIn('validate.non.null', self.failure('nullable'))
         with self.assertRaisesRegex(AssertionError, 'does not match connection.url'):
@@ -560,6 +606,7 @@ class Keys(OwnConnectorsCase):
         database.sql(*(f'CREATE SEQUENCE {name}' for name in ('tries', 'try1', 'try2', 'try3')),
                      "CREATE TABLE spaced (no INT CHECK (no > 0), at BIGINT DEFAULT setval('try' || nextval('tries'), "
                      "(1000 * date_part('epoch', clock_timestamp()))::BIGINT))")
+
         self.produce('spaced', [struct([{'field': 'no', 'type': 'int32'}], {'no': 0})])
         self.create('spaced', 'io.confluent.connect.jdbc.JdbcSinkConnector', login(database) | SCHEMAS | {
             'topics': 'spaced', 'max.retries': '2', 'retry.backoff.ms': '1500'})
@@ -611,9 +658,11 @@ class Keys(OwnConnectorsCase):
         """Makes the S3 source write `value` with the converter. Returns the requests to the registry."""
         url, requests = self.serve(forward(self.server.ready['schema_registry']))
         self.produce(f'{topic}-in', [value])
+
         common = {'s3.bucket.name': 'lake', 'topics.dir': topic, **format_class('Avro')}
         self.create(f'{topic}-in', S3_SINK, {**common, **SCHEMAS, 'topics': f'{topic}-in', 'flush.size': '1'})
         self.eventually(lambda: self.objects(f'{topic}/'))
+
         self.create(topic, S3_SOURCE, {
             **common, 'mode': 'GENERIC', 'topic.regex.list': f'{topic}:.*', f'{side}.converter': converter, 'transforms': 'key',
             'transforms.key.type': 'org.apache.kafka.connect.transforms.ValueToKey', 'transforms.key.fields': next(iter(value['payload'])),
@@ -632,18 +681,23 @@ class Keys(OwnConnectorsCase):
         self.records('avro', 1)
         self.assertEqual((requests[0].path, requests[0].headers['Authorization']), ('/subjects/avro-shop.Item/versions?normalize=true', BASIC))
         self.assertNotIn('connect.name', schema('avro-shop.Item')['schema'].replace('"connect.name":"org.apache', ''))
+
         self.run_converter('fixed', AVRO, value, {'auto.register.schemas': 'false', 'use.schema.id': str(schema('avro-shop.Item')['id'])})
         self.assertEqual(self.records('fixed', 1)[0].value(), self.records('avro', 1)[0].value())
+
         requests = self.run_converter('latest', AVRO, value, {'auto.register.schemas': 'false', 'use.latest.version': 'true', 'latest.cache.ttl.sec': '60',
                                                         'key.subject.name.strategy': 'TopicNameStrategy'}, 'key')
         self.assertRegex(self.received(requests, 1)[0].path, '^/subjects/latest-key/versions/latest')
+
         for name, settings, is_optional in ('plain-proto', {}, False), ('optional-proto', {'optional.for.nullables': 'true'}, True):
             self.run_converter(name, PROTOBUF, value, settings)
             self.records(name, 1)
             self.assertEqual('optional int32 n' in schema(f'{name}-value')['schema'], is_optional)
+
         self.run_converter('wrapped-proto', PROTOBUF, value, {'wrapper.for.nullables': 'true'})
         self.records('wrapped-proto', 1)
         self.assertIn('Int32Value n', schema('wrapped-proto-value')['schema'])
+
         for name, settings, price in ('base64', {}, '"BNI="'), ('number', {'decimal.format': 'NUMERIC'}, '12.34'):
             self.run_converter(name, JSON_SCHEMA, value, {'json.fail.invalid.schema': 'true', 'object.additional.properties': 'false', **settings})
             self.assertEqual(self.records(name, 1)[0].value()[5:].decode(), f'{{"n":1,"price":{price}}}')

@@ -37,6 +37,7 @@ class Receiver(http.server.BaseHTTPRequestHandler):
         self.server.is_first = False
         if status == 200:
             self.server.received.append((self.path, self.headers['Authorization'], body))
+
         response = json.dumps({'code': {200: 0, 400: 6, 503: 9}[status]}).encode()
         self.send_response_only(status)
         self.send_header('Content-Length', len(response))
@@ -49,11 +50,13 @@ class OwnConnectors(OwnConnectorsCase):
     def receiver(self, scheme):
         server = self.enterContext(http.server.ThreadingHTTPServer(('127.0.0.1', 0), Receiver))
         server.is_first, server.received = True, []
+
         if scheme == 'https':
             folder, context = self.enterContext(Folder()), ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
             subprocess.run('openssl req -x509 -nodes -subj /CN=test -keyout key -out cert'.split(), cwd=folder, capture_output=True, check=True)
             context.load_cert_chain(f'{folder}/cert', f'{folder}/key')
             server.socket = context.wrap_socket(server.socket, server_side=True)
+
         threading.Thread(target=server.serve_forever).start()
         self.addCleanup(server.shutdown)
         return f'{scheme}://127.0.0.1:{server.server_port}', server.received
@@ -87,14 +90,18 @@ class OwnConnectors(OwnConnectorsCase):
         self.produce('clicks', [{'page': 'a'}, {'other': 1}, {'page': 'a'}, {'page': 'b'}])
         config = {'topics': 'clicks', 's3.bucket.name': 'lake', 'flush.size': '2', 's3.compression.type': 'gzip', 's3.object.tagging': 'true',
                   'partitioner.class': PARTITIONER + 'FieldPartitioner', 'partition.field.name': 'page', 'store.url': self.account.endpoint}
+
         self.create('json', S3_SINK, {**config, **dead_letters('clicks-dead')})
         self.eventually(lambda: '1 record is buffered' in str(self.server.rest('GET', '/riparium/tasks')))
+
         key = 'topics/clicks/page=a/clicks+0+0000000000.json.gz'
         self.assertEqual(gzip.decompress(self.objects(key)[key]), b'{"page":"a"}\n' * 2)
         self.assertIn({'Key': 'endOffset', 'Value': '2'}, self.s3.get_object_tagging(Bucket='lake', Key=key)['TagSet'])
         self.assertEqual(self.consume('clicks-dead', 1), [{'other': 1}])
+
         self.create('no-bucket', S3_SINK, {**config, 's3.bucket.name': 'missing'})
         self.assertRegex(self.failure('no-bucket'), 'bucket missing.*Create it')
+
         with self.assertRaisesRegex(AssertionError, 'does not support s3.proxy.url'):
             self.create('refused', S3_SINK, {**config, 's3.proxy.url': 'http://proxy'})
 
@@ -121,8 +128,10 @@ class OwnConnectors(OwnConnectorsCase):
         self.create('paused', S3_SINK, {'topics': 'paused', 's3.bucket.name': 'lake', 'flush.size': '3',
                                         'consumer.override.fetch.max.wait.ms': '0'})  # No pending fetch reports the deletion.
         self.eventually(lambda: '2 records are buffered' in str(self.server.rest('GET', '/riparium/tasks')))
+
         self.server.rest('PUT', '/connectors/paused/pause')
         self.eventually(lambda: self.tasks('paused')[0]['state'] == 'PAUSED')
+
         self.server.ctl('topic', 'delete', 'paused', '--yes')
         self.server.rest('PUT', '/connectors/paused/stop')
         self.eventually(lambda: not self.tasks('paused'))
@@ -174,6 +183,7 @@ class OwnConnectors(OwnConnectorsCase):
         database.sql(f"CREATE TABLE items (id {key_type} PRIMARY KEY, changed TIMESTAMP(6) NOT NULL, price NUMERIC(8, 2) DEFAULT 12.34, "
                      f"day DATE DEFAULT '1970-01-03', clock TIME DEFAULT '00:00:02', paid BOOLEAN DEFAULT TRUE, missing INT, {more_columns})",
                      'INSERT INTO items (changed) VALUES ' + ', '.join(["('2020-01-01 00:00:00.000123')"] * 3))
+
         config = {'connection.url': database.url, 'connection.user': database.user, 'connection.password': database.password,
                   'poll.interval.ms': '1000', 'batch.max.rows': '2', 'timestamp.column.name': 'changed', 'connection.backoff.ms': '1000'}
         modes = {'bulk': {'table.whitelist': 'items', 'transaction.isolation.mode': 'READ_COMMITTED'},
@@ -183,19 +193,24 @@ class OwnConnectors(OwnConnectorsCase):
                            'query': 'SELECT id, price FROM items WHERE id > 2;', 'numeric.mapping': 'best_fit'}}
         for mode, more in modes.items():
             self.create(f'{name}-{mode}', JDBC, {**config, 'topic.prefix': f'{name}-{mode}-', **more})
+
         self.assertEqual(ids('bulk', 6), [1, 2, 3] * 2)
         self.assertEqual(self.consume(f'{name}-id-items', 3)[0], {'id': 1, 'changed': 1577836800000, 'price': 'BNI=', 'day': 2, 'clock': 2000,
                                                                   'paid': True, 'missing': None, **more_values})
         for mode in 'id', 'time', 'both':
             self.assertCountEqual(ids(mode, 3), [1, 2, 3])
             self.restart(f'{name}-{mode}')
+
         database.sql("UPDATE items SET changed = '2021-01-01' WHERE id = 2", 'INSERT INTO items (changed) VALUES (CURRENT_TIMESTAMP)')
         self.assertEqual([ids('id', 4), ids('time', 5)[3:], ids('both', 5)], [[1, 2, 3, 4], [2, 4], [1, 2, 3, 2, 4]])
+
         database.stop()
         self.eventually(lambda: 'Check that the database is running' in str(self.server.rest('GET', '/riparium/tasks')))
+
         database.start()
         database.sql('INSERT INTO items (id, changed) VALUES (5, CURRENT_TIMESTAMP)')
         self.assertEqual(self.consume(f'{name}-query-items', 3), [{'id': number, 'price': 12.34} for number in (3, 4, 5)])
+
         self.create(f'{name}-denied', JDBC, {**config, 'connection.password': 'wrong'})
         self.assertIn('Check connection.user and connection.password', self.failure(f'{name}-denied'))
 
@@ -225,11 +240,13 @@ class OwnConnectors(OwnConnectorsCase):
             return [it['offset'] for it in self.server.rest('GET', '/connectors/retried/offsets')['offsets']]
 
         url, received = self.receiver('http')
+
         with mock.patch.object(Receiver, 'is_down', True):
             self.produce('retried', [1, 2])
             self.create('retried', 'io.confluent.connect.http.HttpSinkConnector', {
                 'topics': 'retried', 'http.api.url': url, 'retry.backoff.ms': '100', 'max.retries': '1000'})
             self.eventually(lambda: 'Retry ' in str(self.server.rest('GET', '/riparium/tasks')))
+
             pid = self.server.workers()[0]['pid']
             os.kill(pid, signal.SIGSTOP)  # The consumer must not see a missing topic.
             try:
@@ -237,10 +254,13 @@ class OwnConnectors(OwnConnectorsCase):
                 self.server.ctl('topic', 'create', 'retried', '--partitions', '1')
             finally:
                 os.kill(pid, signal.SIGCONT)
+
             self.eventually(lambda: offsets() == [{'kafka_offset': 0}])
+
         self.eventually(lambda: len(received) == 2)
         self.server.rest('PUT', '/connectors/retried/stop')
         self.eventually(lambda: not self.tasks('retried'))
+
         self.produce('retried', [3, 4, 5])
         self.server.rest('PUT', '/connectors/retried/resume')
         self.eventually(lambda: received[-1][2] == '5')
@@ -316,16 +336,21 @@ class OwnConnectors(OwnConnectorsCase):
                               AttributeDefinitions=[{'AttributeName': 'id', 'AttributeType': 'N'}])
         for number in '123':
             dynamodb.put_item(TableName='carts', Item={'id': {'N': number}})
+
         self.create('carts', 'io.riparium.connect.dynamodb.DynamoDbSourceConnector',
                     {'dynamodb.table.includelist': 'carts', 'dynamodb.snapshot.max.poll.records': '2'})
         self.assertIn('Enable DynamoDB Streams', self.failure('carts'))
+
         dynamodb.update_table(TableName='carts', StreamSpecification={'StreamEnabled': True, 'StreamViewType': 'NEW_AND_OLD_IMAGES'})
         self.restart('carts')
         self.consume('carts', 3)
+
         dynamodb.put_item(TableName='carts', Item={'id': {'N': '1'}, 'lines': {'L': [{'M': {'n': {'N': '100'}}}, {'SS': ['a']}]}})
         self.consume('carts', 4)
+
         self.restart('carts')
         dynamodb.delete_item(TableName='carts', Key={'id': {'N': '2'}})
+
         events = [(event['op'], event['before'], event['after']) for event in self.consume('carts', 5)]
         self.assertCountEqual(events[:3], [('r', None, f'{{"id":{number}}}') for number in '123'])
         self.assertEqual(events[3:], [('u', '{"id":1}', '{"id":1,"lines":[{"n":100},["a"]]}'), ('d', '{"id":2}', None)])

@@ -53,31 +53,39 @@ class PipelineTest(unittest.TestCase):
         with Server(str(self.document), environment=self.environment) as server:
             self.until(lambda: 'It is not approved' in self.ctl('status', '-o', 'json'))
             self.assertEqual(self.connectors(), {})
+
             self.ctl('approval', 'grant', self.document, '--yes')
             sink = {'name': 'out', 'config': {'connector.class': 'FileStreamSink', 'file': str(self.sink), 'topics': 'lines', **JSON_VALUES}}
             self.assertIn('cannot contain', self.ctl('connector', 'create', 'a/b', '-f', '-', text=json.dumps(sink), code=1))
             self.ctl('connector', 'create', '-f', '-', '--no-wait', text=json.dumps(sink))
             self.until(lambda: len(self.connectors()) == 2)
+
             self.await_poison_record(0)
             self.ctl('connector', 'offsets', 'out', '--skip')
             self.await_poison_record(2)
             self.assertIn('would be skipped too', self.ctl('connector', 'offsets', 'out', '--skip', code=1))
+
             self.ctl('connector', 'update', 'out', '--config', 'errors.tolerance=all', '--config', 'errors.deadletterqueue.topic.name=dlq')
             self.await_ids(1, 2)
             self.assertIn('JsonParseException', self.ctl('connector', 'logs', 'out', '--tail', 1000))
+
             self.ctl('connector', 'pause', 'out')
             self.until(lambda: self.connectors()['out']['health'] == 'paused')
             self.ctl('connector', 'offsets', 'out', '--set', 'lines:0=3')
             self.ctl('connector', 'resume', 'out')
             self.await_ids(1, 2, 2)
+
             self.check_that_a_recreated_topic_is_read_from_its_beginning()
             self.check_that_a_late_commit_for_a_deleted_topic_is_ignored(server)
+
             self.assertIn('CONNECTOR_IN_DATABASE_PASSWORD', self.ctl('dump'))
             self.assertIn('${cluster:bootstrap.servers}', self.ctl('dump'))
             self.assertRegex(self.connectors()['in']['config']['history.servers'], r'^127\.')
             self.assertIn('No changes', self.ctl('apply', '-f', self.document))
+
             self.check_that_a_late_commit_rewinds_only_its_own_partition(server)
             self.check_that_deleted_records_are_reported(server)
+
             self.document.write_text(self.document.read_text().replace('"partitions": 1', '"partitions": 2'))
             self.ctl('apply', '-f', self.document, '--prune')
             self.until(lambda: list(self.connectors()) == ['in'])

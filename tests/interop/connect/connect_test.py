@@ -43,6 +43,7 @@ class Connect(unittest.TestCase):
         settings = {key.replace('_', '.'): value for key, value in settings.items()}
         request = urllib.request.Request(f'http://{REST}/connectors/{name}/config', json.dumps(settings).encode(),
                                          {'Content-Type': 'application/json'}, method='PUT')
+
         for _ in attempts('the worker answers', TIMEOUT):
             try:
                 return urllib.request.urlopen(request, timeout=TIMEOUT).read()
@@ -62,13 +63,16 @@ class Connect(unittest.TestCase):
     def test_a_file_is_copied_through_a_topic_across_a_worker_restart(self):
         lines = [f'line {number}' for number in range(200)]
         self.write(lines[:100])
+
         worker = self.start_worker()
         self.put_connector('source', connector_class='org.apache.kafka.connect.file.FileStreamSourceConnector', file=str(self.input), topic='lines',
                            **{'topic.creation.default.partitions': '1', 'topic.creation.default.replication.factor': '-1'})
         self.put_connector('sink', connector_class='org.apache.kafka.connect.file.FileStreamSinkConnector', file=str(self.output), topics='lines')
         self.await_output(lines[:100])
+
         worker.terminate()
         worker.wait(TIMEOUT)
+
         self.write(lines[100:])
         self.start_worker()
         self.await_output(lines)

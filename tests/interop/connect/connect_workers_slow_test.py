@@ -112,16 +112,21 @@ class ConnectWorkers(unittest.TestCase):
     def test_workers_commit_before_the_brokers_stop_and_end_with_a_killed_riparium(self):
         server = self.serve(RIPARIUM_CONNECT_OFFSET_FLUSH_INTERVAL_MS='3600000')
         self.create_pipeline(server)
+
         self.assertEqual(server.stop(), 0)
         self.assertFalse((self.folder / 'data/connect-workers').exists())
+
         server = self.serve()
         self.copy('second')
         self.assertEqual(self.sink.read_text().split(), ['first', 'second'])
+
         topics = json.loads(server.ctl('status', '-o', 'json'))['topics']
         self.assertEqual([topic['name'] for topic in topics if not topic['internal']], ['lines'])
+
         pid = server.workers()[0]['pid']
         server.kill()
         eventually(lambda: not is_alive(pid), 'the end of the worker')
+
         self.serve()
         self.copy('third')
 
@@ -129,11 +134,14 @@ class ConnectWorkers(unittest.TestCase):
         server = self.serve(KAFKA_HEAP_OPTS='-Xmx96m')
         self.create_pipeline(server)
         eventually(lambda: all(server.rest('GET', f'/connectors/{name}/offsets')['offsets'] for name in ('in', 'out')), 'the commits')
+
         size = self.source.stat().st_size
         os.truncate(self.source, 1 << 28)  # One endless line.
         eventually(lambda: 'KAFKA_HEAP_OPTS' in server.workers()[0]['problem'], 'the report')
+
         os.truncate(self.source, size)
         self.assertIn('OutOfMemoryError', server.ctl('connect', 'logs', '--tail', '1000'))
+
         self.copy('second')
         self.assertEqual(self.sink.read_text().split(), ['first', 'second'])
 

@@ -114,12 +114,14 @@ class ChangeDataCapture(WithAccount):
         """The role has only the Kafka permissions that the guide lists."""
         def allow(actions, kind, *names):
             return 'Allow', [f'kafka-cluster:{it}' for it in actions.split()], [self.cluster.replace(':cluster/', f':{kind}/') + it for it in names]
+
         role = msk_connect.create_role(
             self.account, 'connector', allow('Connect DescribeCluster', 'cluster', ''),
             allow('CreateTopic DescribeTopic ReadData WriteData', 'topic', '/__amazon_msk_connect_*', '/orders', '/db*'),
             allow('DescribeGroup AlterGroup', 'group', '/__amazon_msk_connect_*', '/connect-*', '/db-schemahistory'),
             allow('DescribeClusterDynamicConfiguration WriteDataIdempotently', 'cluster', ''), allow('*Transactional*', 'transactional-id', '/*'),
             ('Allow', 's3:*', 'arn:aws:s3:::lake*'))
+
         return {'serviceExecutionRoleArn': role,
                 'workerConfiguration': self.worker_configuration('json', msk_connect.CONVERTERS + 'exactly.once.source.support=enabled\n')}
 
@@ -134,12 +136,14 @@ class ChangeDataCapture(WithAccount):
             'transforms': 'row,route', 'transforms.row.type': 'io.debezium.transforms.ExtractNewRecordState',
             'transforms.route.type': 'org.apache.kafka.connect.transforms.RegexRouter', 'transforms.route.regex': r'db\.shop\.(.*)',
             'transforms.route.replacement': '$1'}, **common)
+
         sink = self.create('sink', create_plugin(self.client, 's3', 'riparium-connectors'), {
             'connector.class': 'io.confluent.connect.s3.S3SinkConnector', 'tasks.max': '1', 'topics': 'orders', 's3.bucket.name': 'lake',
             's3.region': aws.REGION, 'format.class': 'io.confluent.connect.s3.format.parquet.ParquetFormat', 'flush.size': '100',
             'rotate.schedule.interval.ms': '5000', 'partitioner.class': 'io.confluent.connect.storage.partitioner.TimeBasedPartitioner',
             'path.format': "'year'=YYYY/'month'=MM/'day'=dd", 'partition.duration.ms': '86400000', 'locale': 'en-US', 'timezone': 'UTC',
             'timestamp.extractor': 'Record', 'consumer.override.isolation.level': 'read_committed'}, **common)
+
         return source, sink
 
     def test_mysql_rows_reach_s3_exactly_once_although_a_broker_and_both_workers_are_killed(self):
@@ -185,8 +189,10 @@ class UploadedPlugins(WithAccount):
         """Returns a plugin, its worker properties, and references to a secret and a parameter. The providers are AWS's if they are given."""
         self.account.client('secretsmanager').create_secret(Name='first', SecretString='{"password":"secret"}' if MSK_PROVIDERS else 'secret')
         self.account.client('ssm').put_parameter(Name='second', Value='parameter', Type='String')
+
         if not MSK_PROVIDERS:
             return self.upload_probe(), 'config.providers=aws\nconfig.providers.aws.class=AwsProvider\n', '${aws:secret:first} ${aws:ssm:second} '
+
         properties = 'config.providers=secretsmanager,ssm\n'
         for name, service in ('secretsmanager', 'SecretsManager'), ('ssm', 'SsmParamStore'):  # Their SDK is too old for AWS_ENDPOINT_URL.
             properties += (f'config.providers.{name}.class=com.amazonaws.kafka.config.providers.{service}ConfigProvider\n'
@@ -195,9 +201,11 @@ class UploadedPlugins(WithAccount):
 
     def test_a_plugin_uses_its_own_aws_sdk_and_does_not_see_the_workers(self):
         plugin, properties, references = self.config_providers()
+
         iam, trust = self.account.client('iam'), {'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'AWS': '000000000000'}}
         writer = iam.create_role(RoleName='writer', AssumeRolePolicyDocument=json.dumps({'Version': '2012-10-17', 'Statement': [trust]}))['Role']['Arn']
         iam.put_role_policy(RoleName='writer', PolicyName='access', PolicyDocument=aws.policy(('Allow', 'kafka-cluster:*', '*')))
+
         own, file = 'org/apache/http/HttpHost.class', self.root / 'report'
         self.create('probe', plugin, {
             'connector.class': 'ProbeSource', 'topic': 'orders', 'file': str(file), 'text': references,
@@ -213,6 +221,7 @@ class UploadedPlugins(WithAccount):
         database_servers.download(MySql8)
         mysql = self.enterContext(MySql8())
         mysql.sql('CREATE TABLE orders (id INT PRIMARY KEY, item VARCHAR(20))', "INSERT INTO orders VALUES (1, 'snapshot')")
+
         arn = self.create('source', self.upload(downloaded('debezium-1')), {
             'connector.class': 'io.debezium.connector.mysql.MySqlConnector', 'database.hostname': mysql.host, 'database.port': str(mysql.port),
             'database.user': mysql.user, 'database.password': mysql.password, 'database.server.id': '7', 'database.server.name': 'db',
@@ -221,8 +230,10 @@ class UploadedPlugins(WithAccount):
             'transforms': 'route', 'transforms.route.type': 'org.apache.kafka.connect.transforms.RegexRouter', 'transforms.route.regex': '.*',
             'transforms.route.replacement': 'orders'})
         eventually(lambda: 'item=snapshot' in self.ctl('consume', 'orders'), 'the snapshot arrives')
+
         self.client.restart_connector(connectorArn=arn)
         self.assertNotIn('stateDescription', settled(self.client, arn))
+
         mysql.sql("INSERT INTO orders VALUES (2, 'change')")
         eventually(lambda: 'item=change' in self.ctl('consume', 'orders'), 'the change arrives')
         self.assertEqual(self.ctl('consume', 'orders').count('item=snapshot'), 1)
@@ -235,6 +246,7 @@ class StrictMode(WithAccount):
         plugin, role = self.upload_probe(), {'serviceExecutionRoleArn': msk_connect.create_role(self.account, 'connector')}
         config, avro = {'connector.class': 'ProbeSource', 'topic': 'missing', 'file': str(self.root / 'report')}, 'io.confluent.connect.avro.AvroConverter'
         workers = {'workerConfiguration': self.worker_configuration('avro', f'key.converter={avro}\nvalue.converter={avro}\n')}
+
         for name, settings, changes, state, cause in (
                 ('class', {'connector.class': 'io.confluent.connect.s3.S3SinkConnector'}, {}, 'FAILED', 'do not have the class io.confluent.connect.s3'),
                 ('own', {'value.converter': 'io.riparium.connect.converters.AvroConverter'}, {}, 'FAILED', 'could not be found'),
@@ -244,6 +256,7 @@ class StrictMode(WithAccount):
                 message = eventually(lambda arn=arn: settled(self.client, arn).get('stateDescription'), 'it has a diagnosis')['message']
                 self.assertIn(cause, message)
                 self.assertIn('Strict mode is on', message)
+
         self.assertFalse((self.root / 'report').exists())
 
 
@@ -281,24 +294,30 @@ class FileSink(WithAccount):
         arn = self.create('sink', self.plugin, self.config)
         self.assert_delivers()
         self.assertIn('connect-mcu-hour', self.ctl('cost', '--details'))
+
         broken = self.update(arn, connectorConfiguration={**self.config, 'file': '/no/such/folder'})
         self.assertIn('/no/such/folder', self.assert_ends_as('ROLLBACK_COMPLETE', broken)['errorInfo']['message'])
         self.assert_delivers()
+
         self.assert_ends_as('PAUSE_COMPLETE', self.client.pause_connector(connectorArn=arn))
         self.produce(1)
+
         update = self.update(arn, capacity=msk_connect.fixed(1, mcus=2), skipHealthValidation=True)
         self.account.kill()
         self.client = self.account.start().client('kafkaconnect')
         self.assert_ends_as('UPDATE_COMPLETE', update)
         self.assertNotIn(str(self.produced - 1), self.file.read_text().split())
+
         self.assert_ends_as('RESUME_COMPLETE', self.client.resume_connector(connectorArn=arn))
         self.assert_ends_as('RESTART_COMPLETE', self.client.restart_connector(connectorArn=arn))
         self.assert_delivers()
         self.assertEqual(len(self.worker_pids(arn)), 1)
+
         self.ctl('az', 'cut', 'use1-az2')
         eventually(lambda: 'use1-az2' in str(settled(self.client, arn).get('stateDescription')), 'the AZ takes its worker with it')
         self.ctl('az', 'heal', 'use1-az2')
         self.assert_delivers()
+
         self.account.active(self.cluster)
         self.account.kafka.delete_cluster(ClusterArn=self.cluster)
         eventually(lambda: settled(self.client, arn)['connectorState'] == 'FAILED', 'it fails without its cluster')
@@ -309,11 +328,13 @@ class FileSink(WithAccount):
         self.account.client('firehose').create_delivery_stream(DeliveryStreamName='logs', ExtendedS3DestinationConfiguration={
             'BucketARN': 'arn:aws:s3:::lake', 'RoleARN': 'arn:aws:iam::000000000000:role/a', 'Prefix': 'stream/',
             'BufferingHints': {'IntervalInSeconds': 0, 'SizeInMBs': 1}})
+
         arn = self.create('sink', self.plugin, {**self.config, 'connector.class': 'example.Missing'}, 'FAILED', logDelivery={'workerLogDelivery': {
             'cloudWatchLogs': {'enabled': True, 'logGroup': 'workers'}, 's3': {'enabled': True, 'bucket': 'lake', 'prefix': 'logs'},
             'firehose': {'enabled': True, 'deliveryStream': 'logs'}}})
         self.assertIn('example.Missing', settled(self.client, arn)['stateDescription']['message'])
         eventually(lambda: not self.worker_pids(arn), 'its worker ends')
+
         logs = self.account.client('logs')
         for read in (lambda: '\n'.join(it['message'] for it in logs.filter_log_events(logGroupName='workers')['events']),
                      lambda: gzip.decompress(b''.join(self.objects('logs/AWSLogs/000000000000/KafkaConnectLogs/').values())).decode(),

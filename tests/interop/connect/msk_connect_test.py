@@ -63,13 +63,17 @@ class MskConnect(unittest.TestCase):
         plugin, content = create_plugin(self.client, 'own', 'good.zip', 'plugins'), OBJECTS['/plugins/good.zip']
         arn = plugin['customPluginArn']
         self.assertEqual(plugin['latestRevision']['fileDescription'], {'fileMd5': hashlib.md5(content).hexdigest(), 'fileSize': len(content)})
+
         folder = pathlib.Path(self.account.folder, 'custom-plugins', arn.split('/')[-1])
         self.assertTrue(list(folder.rglob('*sink.jar')))
+
         self.client.tag_resource(resourceArn=arn, tags={'a': '1', 'b': '2'})
         self.client.untag_resource(resourceArn=arn, tagKeys=['a'])
         self.assertEqual(self.client.list_tags_for_resource(resourceArn=arn)['tags'], {'b': '2'})
+
         self.assertEqual([it['name'] for it in self.client.list_custom_plugins(namePrefix='ow')['customPlugins']], ['own'])
         self.assert_refused(404, 'eu-west-1', self.account.client('kafkaconnect', region='eu-west-1').delete_custom_plugin, customPluginArn=arn)
+
         self.client.delete_custom_plugin(customPluginArn=arn)
         until(lambda: not folder.exists(), 'its files are removed')
 
@@ -94,10 +98,13 @@ class MskConnect(unittest.TestCase):
         for content, cause in (('key.converter=a', 'value.converter'), (CONVERTERS + 'listeners=http://:1', 'listeners'),
                                (CONVERTERS + r'producer.s\u0061sl.mechanism=PLAIN', 'producer.sasl.mechanism'), (CONVERTERS + 'word', 'line 3')):
             self.assert_refused(400, cause, create, name='bad', propertiesFileContent=encoded(content))
+
         arns = [create(name=name, propertiesFileContent=encoded(CONVERTERS))['workerConfigurationArn'] for name in 'abc']
         self.assert_refused(409, 'already exists', create, name='a', propertiesFileContent=encoded(CONVERTERS))
+
         revision = self.client.describe_worker_configuration(workerConfigurationArn=arns[0])['latestRevision']
         self.assertEqual(revision['propertiesFileContent'], encoded(CONVERTERS))
+
         for page in self.client.get_paginator('list_worker_configurations').paginate(maxResults=1):
             self.client.delete_worker_configuration(workerConfigurationArn=page['workerConfigurations'][0]['workerConfigurationArn'])
         self.assertEqual(self.client.list_worker_configurations()['workerConfigurations'], [])
@@ -156,18 +163,23 @@ class MskConnect(unittest.TestCase):
     def test_without_approval_operations_wait(self):
         updated, paused, resumed, restarted, *_ = [self.client.create_connector(**self.request(name, capacity=fixed(10)))['connectorArn'] for name in 'abcdef']
         self.assert_refused(400, 'quota is 60', self.client.create_connector, **self.request())
+
         self.restart_as_foreign_account(resumed)
         client = self.client
         connector = until(lambda: 'approval grant' in str(it := client.describe_connector(connectorArn=updated)) and it, 'it asks for approval')
+
         update = {'connectorArn': updated, 'currentVersion': connector['currentVersion'], 'capacity': scaling()}
         self.assert_refused(400, 'either', client.update_connector, connectorConfiguration={}, **update)
+
         for response, state in ((client.pause_connector(connectorArn=paused), 'PAUSE'), (client.resume_connector(connectorArn=resumed), 'RESUME'),
                                 (client.restart_connector(connectorArn=restarted, onlyFailedTasks=True), 'RESTART'),
                                 (client.update_connector(**update), 'UPDATE')):
             operation = client.describe_connector_operation(connectorOperationArn=response['connectorOperationArn'])
             self.assertEqual(operation['connectorOperationState'], state + '_IN_PROGRESS')
+
         self.assertEqual([operation[side + 'WorkerSetting']['capacity'] for side in ('origin', 'target')], [fixed(10), scaling()])
         self.assertEqual([it['connectorState'] for it in client.list_connectors()['connectors']][:4], ['UPDATING', 'PAUSING', 'RESUMING', 'RESTARTING'])
+
         self.assert_refused(400, 'current version', client.update_connector, **update)
         self.assertEqual(len(client.list_connector_operations(connectorArn=updated)['connectorOperations']), 1)
 

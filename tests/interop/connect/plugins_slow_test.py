@@ -30,9 +30,11 @@ class InstallationTest(PrivateCache):
         self.environment['HOME'] = str(self.home)  # Riparium finds no jars there, so it runs Maven.
         self.plugin('install', 'connect')
         [compiled] = self.packages.rglob('0-connect.jar')
+
         other = compiled.parent.rename(f'{compiled.parent}0')
         self.write('bin/mvn', '#!/bin/sh\nexit 1')
         self.environment['PATH'] = f'{self.home}/bin:{self.environment["PATH"]}'
+
         self.plugin('install', 'connect')
         self.assertTrue(compiled.exists())
         runtime = next(other.glob('connect-runtime-*'))

@@ -45,13 +45,16 @@ class PluginsTest(PrivateCache):
     def test_the_catalogue_shows_the_pinned_versions_and_writes_nothing(self):
         rows = self.plugin('list')
         self.assertEqual(rows[0]['name'], 'connect')
+
         for row in rows:
             name = 'connect' if row['origin'] == 'apache-kafka' else row['name']
             lock = (ROOT / f'engine/java/locks/{name}.lock').read_text()
+
             size = sum(int(line.split()[1]) for line in lock.splitlines() if not line.startswith('#'))
             self.assertEqual(row['downloadBytes'], size + (name != 'connect') * rows[0]['downloadBytes'])
             if row['origin'] != 'riparium':
                 self.assertIn(f':{row["version"]}', lock)
+
         self.assertFalse((self.home / 'riparium').exists())
 
     def test_a_missing_or_old_java_and_a_missing_maven_name_the_package(self):
@@ -81,6 +84,7 @@ class PluginsTest(PrivateCache):
         link = zipfile.ZipInfo('escaped.jar')
         link.external_attr = 0o120777 << 16
         bomb = with_declared_size(zipped({'data': b'x'}), 3 << 30)
+
         cases = {
             'corrupt': [b'<html>' * 200, JAR[:-30], JAR.replace(b'<init>', b'<oops>'), zipped({'a.jar': b'text'}), tarred('a.jar', JAR)[:60],
                         with_declared_size(zipped({'a.jar': JAR}), 10)],
@@ -92,6 +96,7 @@ class PluginsTest(PrivateCache):
             'compressed more than once': [gzip.compress(tarred('a.jar', JAR))],
             'no jars or classes': [zipped({'README': b'text'})],
             'contains no connector': [zipped(class_file('a/Driver', 'java/lang/Object'))]}
+
         for expected, archives in cases.items():
             for index, content in enumerate(archives):
                 with self.subTest(expected, index=index):
@@ -113,6 +118,7 @@ class PluginsTest(PrivateCache):
         main = zipped({'META-INF/versions/25/a/Sink.class': class_file('a/Sink', java=25)['a/Sink.class'], **class_file('a/Sink', 'a/Base'),
                        **class_file('a/Mask', 'java/lang/Object', TRANSFORM)})
         self.write('acme.zip', zipped({'thư viện/a.jar': base, 'lib/a.jar': main, '__MACOSX/lib/._a.jar': b'attributes'}))
+
         self.assertEqual(self.plugin('install', 'acme.zip')['connectorClasses'], ['a.Sink'])
         with zipfile.ZipFile(next(self.packages.rglob('*manifests.jar'))) as jar:
             self.assertEqual({name: jar.read(name) for name in jar.namelist()},
@@ -133,16 +139,20 @@ class PluginsTest(PrivateCache):
         self.borrow_worker()
         self.plugin('install', self.write('mongodb-1.0.jar', JAR))
         [old] = self.packages.rglob('plugin.jar')
+
         worker = os.open(old.parent, os.O_RDONLY)
         fcntl.flock(worker, fcntl.LOCK_SH)
+
         self.refused(self.write('mongodb-1.5.jar', JAR[:50]))
         self.plugin('install', self.write('mongodb-2.0.tar.gz', tarred('lib/a.jar', JAR)))
         self.assertEqual(self.installed()['mongodb-custom'], '2.0')
         self.assertEqual(old.read_bytes(), JAR)
+
         os.close(worker)
         self.plugin('remove', 'mongodb-custom')
         self.assertEqual(set(self.installed()), {'connect', 'file', 'mirrormaker'})
         self.assertEqual(list(self.packages.rglob('*.jar')), [])
+
         self.plugin('remove', 'connect')
         self.assertEqual(self.installed(), {})
 

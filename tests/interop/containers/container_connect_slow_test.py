@@ -28,14 +28,17 @@ class ContainerConnect(ContainerCase):
         server.ready_seconds = ConnectServer.ready_seconds
         self.enterContext(server)
         self.assertIsNone(aws.round_trip(BOOTSTRAP, 'orders'))
+
         with self.subTest('a stranger'):
             self.assertIn(CONFIGS, subprocess.check_output(['kcat', '-b', BOOTSTRAP, '-L'], text=True))
             self.attack()
+
         with self.subTest('the owner half-closes after a request'):
             body = json.dumps({'name': 'out', 'config': {'connector.class': 'FileStreamSink', 'topics': 'none', 'file': '/dev/null'}})
             request = f'POST /connectors HTTP/1.1\r\nHost: localhost\r\nContent-Type: application/json\r\nContent-Length: {len(body)}\r\n\r\n{body}'
             self.assertIn('201 Created', subprocess.check_output([*self.inside, sys.executable, '-c', HALF_CLOSING_CLIENT, server.ready['connect']],
                                                                  input=request, text=True))
+
         with self.subTest('the log explains a reset'), as_helper('function'):
             refused = subprocess.run([*self.inside, sys.executable, '-c', HALF_CLOSING_CLIENT, server.ready['connect']],
                                      input=request, capture_output=True, text=True, check=False)
@@ -46,6 +49,7 @@ class ContainerConnect(ContainerCase):
         settings = {'bootstrap.servers': BOOTSTRAP}
         admin = AdminClient(settings)
         run_cli('acl', 'allow', '--principal', 'User:*', '--operation', 'all', '--topic', CONFIGS, '-b', BOOTSTRAP)
+
         self.assertEqual(aws.round_trip(BOOTSTRAP, CONFIGS), 'TOPIC_AUTHORIZATION_FAILED')
         self.assertRegex(ripariumctl('consume', CONFIGS, '-b', BOOTSTRAP, code=1), '(?i)authoriz')
         for futures in (admin.delete_topics([CONFIGS]), admin.create_topics([NewTopic(CONFIGS, 1, 1), NewTopic(CONFIGS.replace('_', '.'), 1, 1)]),
@@ -53,6 +57,7 @@ class ContainerConnect(ContainerCase):
                         admin.alter_configs([ConfigResource('topic', CONFIGS, {'cleanup.policy': 'delete'})])):
             for future in futures.values():
                 self.assertRaisesRegex(KafkaException, 'TOPIC_AUTHORIZATION_FAILED', future.result, 30)
+
         member = Consumer({**settings, 'group.id': GROUP})
         self.addCleanup(member.close)
         member.subscribe(['orders'])

@@ -35,18 +35,23 @@ class Container(ContainerCase):
                      'KAFKA_LISTENERS': 'HOST://0.0.0.0:9092,INSIDE://:9093,CONTROLLER://:9094', 'KAFKA_HEAP_OPTS': '-Xmx1g',
                      'KAFKA_ADVERTISED_LISTENERS': f'HOST://{CONTAINER}:9092,INSIDE://localhost:29093', 'KAFKA_NUM_IO_THREADS': '2',
                      'KAFKA_LISTENER_SECURITY_PROTOCOL_MAP': 'HOST:PLAINTEXT,INSIDE:PLAINTEXT,CONTROLLER:PLAINTEXT'}
+
         with self.container(**variables, KAFKA_NUM_PARTITIONS='4') as server:
             self.assertEqual((server.ready['cluster_id'], server.read_line()), (variables['CLUSTER_ID'], b'[KafkaServer id=7] started'))
             self.assertEqual(advertised(f'{CONTAINER}:9093'), ['localhost:29093'])
             self.assertIsNone(aws.round_trip(f'{CONTAINER}:9092', 'first'))
+
             self.assertEqual(server.stderr().count('no effect'), 1)
             self.assertIn('KAFKA_HEAP_OPTS, KAFKA_NUM_IO_THREADS.', server.stderr())
+
             self.assertIn('+{broker_id}', ripariumctl('broker', 'add', 'a', '-d', server.ready['data_dir'], code=1))
             self.assertIn('Not authorized', ripariumctl('topic', 'create', '_schemas', '-b', f'{CONTAINER}:9092', code=1))
             self.assertRaises(ConnectionRefusedError, socket.create_connection, (CONTAINER, 9099))
+
         with self.container(**variables) as server:
             self.assertIsNone(aws.round_trip(f'{CONTAINER}:9092', 'second'))
             self.assertRegex(server.ctl('topic', 'list'), r'(?s)first +4 .*second +1 ')
+
         self.assertIn('holds the cluster MkU3', self.failure(CLUSTER_ID='5L6g3nShT-eMCtK--X86sw'))
 
     def test_users_follow_the_jaas_configuration_and_an_authorizer_denies_by_default(self):
@@ -114,8 +119,10 @@ class Container(ContainerCase):
             self.assertRegex(self.failure(**{name: value}), f'^ripariumctl: {name}.*{fix}.*\n$')
         self.assertIn('PROTOCOL_MAP: Map the listener OTHER', self.failure(KAFKA_LISTENERS='OTHER://:9092'))
         self.assertIn('reads no key store', self.failure(KAFKA_LISTENERS='SSL://:9092', KAFKA_SSL_KEYSTORE_FILENAME='broker.jks'))
+
         with self.container():
             self.assertRegex(self.failure(KAFKA_LOG_DIRS=f'{self.volume}/second'), 'ripariumctl: Cannot listen on 127.0.0.1:9092 .* choose another port')
+
         (self.volume / 'meta.properties').touch()
         self.assertIn('Use a new volume', self.failure())
 
@@ -123,40 +130,50 @@ class Container(ContainerCase):
         options = '--preset', 'ha', '--listeners', 'plaintext,scram,iam', '--schema-registry', '--aws'
         with self.container(*options, RIPARIUM_TOKEN=TOKEN) as server:
             self.assertEqual(advertised(f'{CONTAINER}:10201'), [f'localhost:1020{broker}' for broker in (1, 2, 3)])
+
             request = urllib.request.Request(f'http://{CONTAINER}:8081/subjects', headers={'Host': 'kafka:8081'})
             self.assertEqual(json.load(urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request)), [])
             self.assertIn('Authentication can be bypassed through plaintext', server.stderr())
+
             for host, first in ('localhost:4590', 'localhost:10801'), ('kafka:4590', f'{CONTAINER}:20801'):
                 kafka = aws.boto3.client('kafka', aws.REGION, endpoint_url=f'http://{CONTAINER}:4590', aws_access_key_id='riparium',
                                          aws_secret_access_key=TOKEN)
                 kafka.meta.events.register('before-sign', lambda request, host=host, **_: request.headers.add_header('Host', host))
                 self.assertIn(first, kafka.get_bootstrap_brokers(ClusterArn=server.ready['aws']['cluster_arn'])['BootstrapBrokerStringSaslIam'])
+
             self.assertIn('rejected the token', ripariumctl('attach', CONTAINER, env={**os.environ, 'RIPARIUM_TOKEN': TOKEN + '!'}, code=1))
             environment = {**os.environ, 'RIPARIUM_TOKEN': TOKEN}
+
             for _ in range(200):  # Idle strangers keep nobody out.
                 self.enterContext(socket.create_connection((CONTAINER, 9099)))
             run_cli('attach', CONTAINER, '--', 'sh', '-c', f'"{CTL}" topic create orders:1 && exit 7', env=environment, code=7)
 
             attached = self.enterContext(Attachment(CONTAINER, environment=environment))
             folder = pathlib.Path(attached.ready['data_dir']).resolve()
+
             settings = ripariumctl('attach', CONTAINER, '--', CTL, 'client-config', env=environment)
             self.assertRegex(settings, '(?s)servers=localhost:10201,.*//localhost:8081')
+
             run_cli('user', 'add', 'ann', '--password-stdin', stdin='secret\n')
             login = {'security.protocol': 'SASL_SSL', 'sasl.mechanism': 'SCRAM-SHA-512', 'sasl.username': 'ann', 'sasl.password': 'secret',
                      'ssl.ca.location': str(folder / 'security/trusted.pem'), 'ssl.endpoint.identification.algorithm': 'https'}
             self.assertIsNone(aws.round_trip(f'{CONTAINER}:20601', 'orders', **login))
+
             run_cli('produce', 'orders', stdin='x' * 500_000)
             run_cli('broker', 'kill', '2')
             self.assertRaises(ConnectionRefusedError, socket.create_connection, (CONTAINER, 20202))
+
             self.assertFalse((folder / 'security/ca.key').exists())
             self.assertIn('docker exec', ripariumctl('certificate', 'list', code=1))
             self.assertEqual(json.loads(ripariumctl('status', '-o', 'json'))['cluster']['data_dir'], str(folder))
             with as_helper('function'), socket.create_connection(server.address(), 30) as helper:
                 self.assertEqual(helper.recv(1), b'')
+
         with self.container(*options, RIPARIUM_TOKEN=TOKEN):
             self.assertIn('x' * 500_000, ripariumctl('consume', 'orders'))
             self.assertIn('its own ports', run_cli('broker', 'add', 'a').stderr)
             self.assertIn('localhost:10204', ripariumctl('status'))
+
             self.assertEqual((attached.stop(), folder.exists()), (0, False))
             Attachment(CONTAINER, environment=environment).start().kill()
             self.assertNotIn(str(folder), ripariumctl('cluster', 'list'))
@@ -194,14 +211,18 @@ class CustomAdvertisedListeners(unittest.TestCase):
     def test_a_cluster_file_needs_an_approval_and_certificates_cover_the_names(self):
         file = pathlib.Path(self.enterContext(Folder())) / 'shop.yaml'
         file.write_text(f'name: shop\npreset: ha\nlisteners: {{tls: true}}\nbroker_config: {{{self.KEY}: "{self.VALUE}"}}\n')
+
         self.assertIn('is not approved', ripariumctl('serve', file, code=1))
         self.assertIn('is not approved', ripariumctl('run', '--file', file, code=2))
+
         run_cli('approval', 'grant', file, '--yes')
         with Server(str(file)) as server:
             server.ctl('broker', 'add', 'a')
             until(lambda: advertised(server.bootstrap) == [f'127.0.0.9:900{broker}' for broker in (1, 2, 3, 4)], 'the new broker')
+
             trust = ssl.create_default_context(cafile=server.ready['ca'])
             trust.wrap_socket(socket.create_connection((server.address(1)[0], 9094)), server_hostname='b-2.test').close()
+
             server.ctl('topic', 'create', 'orders')  # The nodes and the owner do not use those addresses.
             server.ctl('produce', 'orders', stdin='one\n')
             self.assertEqual(server.ctl('consume', 'orders', '-g', 'billing', '-n', '1'), 'one\n')
@@ -210,10 +231,13 @@ class CustomAdvertisedListeners(unittest.TestCase):
         with Folder() as folder, aws.Account(folder) as account:
             def configuration(name, value):
                 return {'Arn': account.kafka.create_configuration(Name=name, ServerProperties=f'{self.KEY}={value}')['Arn'], 'Revision': 1}
+
             for value in 'CLIENT://a:9000', 'REPLICATION://a:9000+{broker_id}', 'CLIENT://:9000+{broker_id}':
                 self.assertRaisesRegex(Exception, f'Invalid {self.KEY}', configuration, 'wrong', value)
+
             arn = account.create('named', Provisioned=aws.provisioned(**aws.PLAIN, ConfigurationInfo=configuration('first', self.VALUE)))
             self.assertEqual(advertised(account.brokers(arn))[0], '127.0.0.9:9001')
+
             account.kafka.update_cluster_configuration(ClusterArn=arn, CurrentVersion=account.active(arn)['CurrentVersion'],
                                                        ConfigurationInfo=configuration('second', 'CLIENT://127.0.0.8:9200+{broker_id}'))
             account.active(arn)

@@ -99,13 +99,16 @@ class Container(Case):
     def test_records_survive_kill_9_in_the_same_container_and_in_a_new_one(self):
         options = '--publish=9092:9092', f'--volume=kept:{DATA}', IMAGE
         records = [str(number) for number in range(1000)]
+
         kafka = start(*options)
         run('kcat', '-b', 'localhost:9092', '-P', '-t', 'orders', '-p', '0', input='\n'.join(records))
+
         podman('kill', '--signal=KILL', kafka)
         self.assertEqual(podman('wait', kafka), '137')
         podman('start', kafka)
         until(lambda: logs(kafka).count('Kafka Server started') == 2, lambda: logs(kafka))
         self.assertEqual(read('localhost:9092'), records)
+
         podman('kill', '--signal=KILL', kafka)
         podman('rm', '--force', kafka)
         start(*options)
@@ -234,27 +237,33 @@ class ThreeAzs(Case):
     def test_clients_on_the_host_and_in_a_container_use_every_listener_at_once(self):
         listeners = ['plaintext', 'tls', 'scram', 'iam']
         ports = [f'--publish={port}:{port}' for port in ('10201-10203', '10401-10403', '10601-10603', '10801-10803', 8081, 4590)]
+
         podman('network', 'create', 'shop')
         kafka = start('--network=shop', '--name=kafka', '--hostname=kafka', f'--env=RIPARIUM_TOKEN={TOKEN}', *ports, IMAGE, RUN, '--preset', 'ha',
                       '--listeners', ','.join(listeners), '--schema-registry', '--aws')
         ca = containers.PRIVATE / 'ca.pem'
         ca.write_text(podman('exec', kafka, 'cat', ready_line(kafka)['ca']))
+
         ctl_in(kafka, 'topic', 'create', *listeners, '-p', 3, '-r', 3)
         ctl_in(kafka, 'user', 'add', 'alice', '--password-stdin', input='alice-secret')
+
         environment = {**registries.python_environment(registries.toolchain('aws')), 'AWS_ACCESS_KEY_ID': 'riparium',
                        'AWS_SECRET_ACCESS_KEY': TOKEN, 'AWS_DEFAULT_REGION': 'us-east-1'}
         # The other container borrows this machine's Python.
         in_container = ['podman', 'run', '--network=shop', '--no-healthcheck', '--user=0', '--env=PYTHONPATH', '--env=AWS_*',
                         *(f'--volume={path}:{path}:ro' for path in ('/usr', registries.PEERS, registries.CACHE, ca)), IMAGE]
         client = sys.executable, registries.PEERS / 'container_client.py'
+
         with concurrent.futures.ThreadPoolExecutor() as pool:
             results = {'host': pool.submit(run, *client, 'localhost', 10000, ca, 'host', 'container', env=environment),
                        'container': pool.submit(run, *in_container, *client, 'kafka', 20000, ca, 'container', 'host', env=environment)}
+
         for place, prefix, host in ('host', [], 'localhost'), ('container', in_container, 'kafka'):
             with self.subTest(f'Kafka from the {place}'):
                 self.assertEqual(results[place].result().split(), listeners)
             with self.subTest(f'the registry from the {place}'):
                 self.assertEqual(run(*prefix, 'busybox', 'wget', '-qO-', f'http://{host}:8081/subjects'), '[]')
+
             with self.subTest(f'AWS from the {place}'):
                 aws = *prefix, sys.executable, '-m', 'awscli', f'--endpoint-url=http://{host}:4590', 'sts', 'get-caller-identity'
                 self.assertIn(':root', run(*aws, env=environment))
@@ -278,14 +287,17 @@ class FullImage(Case):
         kafka = start('--network=none', f'--env=RIPARIUM_TOKEN={TOKEN}', FULL_IMAGE, RUN, '--preset', 'single', '--connect', '--sql', '--aws')
         ctl_in(kafka, 'topic', 'create', 'orders')
         ctl_in(kafka, 'produce', 'orders', input='{"total": 617}')
+
         with self.subTest('SQL'):
             query = "CREATE STREAM orders (total INT) WITH (KAFKA_TOPIC='orders', VALUE_FORMAT='JSON'); SELECT total * 2 FROM orders EMIT CHANGES LIMIT 1;"
             self.assertIn('1234', ctl_in(kafka, 'sql', '--from-beginning', '-e', query))
+
         with self.subTest('Connect'):
             connector = {'name': 'file', 'config': {'connector.class': 'FileStreamSink', 'topics': 'orders', 'file': '/tmp/orders',
                                                     'value.converter': 'org.apache.kafka.connect.storage.StringConverter'}}
             ctl_in(kafka, 'connector', 'create', '--file', '-', input=json.dumps(connector))
             until_equal(lambda: podman('exec', kafka, 'cat', '/tmp/orders', code=None), '{"total": 617}')
+
         with self.subTest('S3'):
             aws = 'nsenter', '--net', '--target', inspect(kafka, 'State.Pid'), sys.executable, '-m', 'awscli', '--endpoint-url=http://localhost:4590'
             environment = {**registries.python_environment(registries.toolchain('aws')), 'AWS_ACCESS_KEY_ID': 'riparium', 'AWS_SECRET_ACCESS_KEY': TOKEN}
@@ -296,6 +308,7 @@ class FullImage(Case):
 def download():
     if os.getuid() != 0 or subprocess.call(['unshare', '--net', '--pid', '--fork', '--mount-proc', 'true']) != 0:
         registries.skip_or_fail('podman needs root, and the permission to create namespaces')
+
     try:
         registries.run(ROOT / 'packaging/install', 'containers', 'image')
         registries.conda(COMPOSE)

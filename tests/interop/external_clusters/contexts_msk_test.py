@@ -16,16 +16,19 @@ class Msk(ctl_case.ContextTest):
         arn = cls.account.create('orders', Provisioned=aws.provisioned(ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}}))
         cls.brokers = cls.account.brokers(arn, 'SaslIam')
         cls.kafka.create_topic(ClusterArn=arn, TopicName='seen', PartitionCount=1, ReplicationFactor=2)
+
         iam, everything = cls.account.client('iam'), aws.policy(('Allow', ['kafka:*', 'kafka-cluster:*'], '*'))
         keys = {}
         for user, document in (('alice', everything), ('bob', aws.policy(('Allow', 'sts:AssumeRole', '*')))):
             iam.create_user(UserName=user)
             iam.put_user_policy(UserName=user, PolicyName='own', PolicyDocument=document)
             keys[user] = iam.create_access_key(UserName=user)['AccessKey']
+
         cls.role = iam.create_role(RoleName='app', AssumeRolePolicyDocument=json.dumps({'Statement': {
             'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'AWS': 'arn:aws:iam::000000000000:user/bob'}}}))['Role']['Arn']
         iam.put_role_policy(RoleName='app', PolicyName='own', PolicyDocument=everything)
         cls.alice = aws.keys_of(keys['alice'])
+
         folder = pathlib.Path(cls.enterClassContext(Folder()))
         (folder / 'keys.json').write_text(json.dumps({'Version': 1, **keys['alice']}, default=str))
         (folder / 'credentials').write_text(''.join(

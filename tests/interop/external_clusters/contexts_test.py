@@ -19,14 +19,17 @@ class WithoutCluster(ContextTest):
                  stdin=PASSWORD)
         self.ctl('context set a --read-write --production --socks-proxy localhost:1080 --prometheus-port 11001')
         self.ctl('context use a')
+
         shown = self.json('context show')
         self.assertEqual([shown[key] for key in ('current', 'read_only', 'production', 'socks_proxy', 'prometheus_ports')],
                          [True, False, True, 'localhost:1080', [11001]])
         self.assertEqual(shown['properties']['sasl.password'], '(hidden)')
         self.assertEqual(self.json('context ls'), [shown])
         self.assertNotIn('ss word', self.ctl('context show a').stdout + self.ctl('context ls').stdout)
+
         for line in ('context use', 'topic ls --context', '--context'):
             self.assertEqual(self.ctl(f'__complete {line}', '').stdout.split()[:3], ['a', 'h:1', 'local'])
+
         self.ctl('context rm a')
         self.assertEqual(self.json('context ls'), [])
         self.assertIn('no current one', self.ctl('context show', code=2).stderr)
@@ -35,6 +38,7 @@ class WithoutCluster(ContextTest):
         self.ctl('context add a -b h:1')
         no_servers = pathlib.Path(os.environ['XDG_CONFIG_HOME'], 'client.properties')
         no_servers.write_text('security.protocol=SSL\n')
+
         for line, code, message in (
                 ('context add a -b h:2', 1, 'already exists'), ('context add local -b h:1', 2, 'reserved'),
                 ('context add b', 2, 'requires --bootstrap-server'), ('context add b -b h:x', 2, 'HOST:PORT'),
@@ -63,24 +67,31 @@ class WithoutCluster(ContextTest):
 class ReplacedCluster(ContextTest):
     def test_another_cluster_at_the_same_address_is_refused_until_it_is_accepted(self):
         old, new = self.enterContext(Folder()), self.enterContext(Folder())
+
         with Server('--data-dir', old, '--preset', 'ha'):
             self.ctl('context add moved -b localhost:9092')
             self.topics('--context moved')
             self.assertIn('nothing was changed', self.ctl('context set moved --accept-cluster-id', code=1).stderr)
+
             events = self.enterContext(subprocess.Popen([CTL, 'events', '--follow', '--context', 'moved'], stdout=subprocess.PIPE, text=True))
             self.addCleanup(events.kill)
+
             watchdog = threading.Timer(60, events.kill)
             watchdog.start()
             self.addCleanup(watchdog.cancel)
             self.assertTrue(events.stdout.readline())
+
         self.assertIn('must be running', self.ctl(f'compare {old} {old}', code=2).stderr)
+
         with Server('--data-dir', new, '--preset', 'ha'):
             self.ctl(f'cluster use-default-port -d {new}')
             self.ctl(f'topic create other -d {new}')
+
             self.assertIn('INCONSISTENT_CLUSTER_ID', self.ctl('context test moved', code=1).stdout)
             for line in ('topic ls --context moved', f'copy --from moved --to {new} --topic other'):
                 self.assertIn('context set moved --accept-cluster-id', self.ctl(line, code=1).stderr)
             self.assertTrue(any('different cluster' in line for line in events.stdout))
+
             self.ctl('context set moved --accept-cluster-id')
             self.assertEqual(self.topics('--context moved'), ['other'])
             self.assertTrue(any('cluster_state_changed' in line and 'running' in line for line in events.stdout))
@@ -140,11 +151,13 @@ class WithCluster(ContextTest):
         for line in ('topic create one two', 'group reset billing -t one --to-latest', 'user add bob', 'quota set --user bob producer_byte_rate=1',
                      'acl allow --principal bob --operation read -g other'):
             self.ctl(line)
+
         for line, name in (('group reset billing --to-earliest -y', 'billing'), ('group rm billing -y', 'billing'), ('user rm bob -y', 'bob'),
                            ('config unset topic one retention.ms', 'one'), ('topic alter one --delete-config segment.ms', 'one'),
                            ('quota unset --user bob producer_byte_rate', 'bob'), ('acl rm --principal bob -y', 'User:bob'), ('topic rm one -y', 'one')):
             self.assertIn(f'--confirm {name}.', self.ctl(f'{line} --context remote', code=1).stderr)
             self.ctl(f'{line} --context remote --confirm {name}')
+
         self.ctl('topic rm two seen --context remote --confirm two', code=1)
         self.assertEqual(self.on_terminal('topic rm two --context remote -y', 'y')[0], 1)
         self.assertEqual(self.on_terminal('topic rm two --context remote', 'two')[0], 0)
@@ -155,6 +168,7 @@ class WithCluster(ContextTest):
         file.write_text('topics:\n  - name: kept\n    config: {retention.ms: 5000}\n')
         for line in (f'apply -f {file}', 'config set topic kept index.interval.bytes=8192'):
             self.ctl(f'{line} --context remote')
+
         file.write_text(file.read_text().replace('5000', '1'))
         for line, name in ((f'apply -f {file} -y', 'kept'), ('config set topic kept retention.bytes=1', 'kept'),
                            ('topic alter kept -c cleanup.policy=compact', 'kept'), ('config set cluster log.retention.bytes=-1', 'remote')):
@@ -165,6 +179,7 @@ class WithCluster(ContextTest):
         self.add('--read-write --production')
         self.ctl('topic create live:1:3 --context remote')
         self.ctl('produce live --context remote', stdin='a\nb\n')
+
         file = pathlib.Path(os.environ['XDG_CONFIG_HOME'], 'acls.yaml')
         file.write_text("topics: [{name: new}]\nacls: [{principal: 'User:eve', topic: live, operations: [read, write]}]\n")
 
@@ -172,6 +187,7 @@ class WithCluster(ContextTest):
             return [self.ctl(line).stdout for line in ('dump', 'consume live', 'group list')]
 
         before = state()
+
         for line, count, names in (
                 ('reassign live 0 1', '1 partition', 'live'),
                 ('consume live -g skipped -n 1', '1 group', 'skipped'),
@@ -189,6 +205,7 @@ class WithCluster(ContextTest):
             error = self.ctl(f'{line} --context remote', code=1).stderr
             self.assertIn(count, error)
             self.assertIn(f'pass --confirm {names}.', error)
+
         self.assertIn('copies 2 topics', self.ctl('copy --from local --to remote --topic live|seen', code=1).stderr)
         self.assertEqual(state(), before)
 
@@ -209,15 +226,18 @@ class WithCluster(ContextTest):
     def test_the_current_context_never_redirects_a_named_cluster_or_run(self):
         self.add('--read-write')
         self.ctl('context use remote')
+
         self.assertRegex(self.ctl('topic create announced').stderr, r'^Context: remote \(.*\)\nCreated')
         self.assertEqual(self.ctl('topic ls').stderr, '')
         self.assertIn('context use local', self.ctl('broker kill 1', code=2).stderr)
         for options in (f'-d {self.data_dir}', '--context local'):
             self.assertNotIn('external', self.json(f'status {options}'))
+
         with mock.patch.dict(os.environ, RIPARIUM_CONTEXT='remote'):
             self.assertEqual(self.ctl('run --preset single --topic inner --', CTL, 'topic', 'ls', '--names').stdout, 'inner\n')
             with mock.patch.dict(os.environ, RIPARIUM_DATA_DIR=self.data_dir):
                 self.assertIn('both set', self.ctl('topic ls', code=2).stderr)
+
         self.ctl('context use local')
         self.assertNotIn('external', self.json('status'))
 

@@ -31,6 +31,7 @@ class CopyUnderFaults(unittest.TestCase):
                      for codec in ('none', 'lz4')]
         for producer in producers:
             producer.init_transactions(120)
+
         for transaction in range(TRANSACTIONS):
             producer = producers[transaction % 2]
             if transaction % 20 == 7:
@@ -39,12 +40,14 @@ class CopyUnderFaults(unittest.TestCase):
                     producer.produce(TOPIC, b'aborted', b'-1', partition)
                 producer.flush(120)
                 producer.abort_transaction(120)
+
             producer.begin_transaction()
             for number in range(RECORDS // TRANSACTIONS):
                 partition, at = (number + transaction) % PARTITIONS, random.randrange(len(noise) - RECORD_BYTES)
                 copying.produce(producer, TOPIC, partition=partition, key=b'%d' % counts[partition], value=noise[at:at + RECORD_BYTES], headers={'n': b'1'})
                 counts[partition] += 1
             producer.commit_transaction(120)
+
         self.assertEqual(failures, [])
         return counts
 
@@ -52,14 +55,17 @@ class CopyUnderFaults(unittest.TestCase):
         """Checks that each partition counts up without a gap or a repetition. Returns the counts, the checksums and the offsets of the
         (partition, number) pairs in `wanted`."""
         counts, checksums, offsets = [0] * PARTITIONS, [0] * PARTITIONS, {}
+
         for message in copying.records(bootstrap, TOPIC, PARTITIONS, isolation):
             partition, number = message.partition(), int(message.key())
             if number != counts[partition]:
                 self.fail(f'partition {partition} has record {number} at offset {message.offset()}, instead of {counts[partition]}')
             if (partition, number) in wanted:
                 offsets[partition, number] = message.offset()
+
             counts[partition] += 1
             checksums[partition] = zlib.crc32(message.value(), zlib.crc32(repr((message.timestamp(), message.headers())).encode(), checksums[partition]))
+
         return counts, checksums, offsets
 
     def test_nothing_is_lost_or_duplicated(self):

@@ -67,9 +67,11 @@ class CopyTest(unittest.TestCase):
             self.write(self.source, topic, [b'', None, *(b'%d' % i for i in range(98))], {'compression.type': codec, 'batch.num.messages': 7},
                        partition=partition, key=codec, headers=[('a', b'1'), ('a', None)], timestamp=1000 + partition)
         self.write(self.source, topic, [os.urandom(2_000_000)], {'message.max.bytes': 3_000_000})
+
         summary = self.copy('pla.*')
         self.assertEqual((summary['state'], summary['records'], summary['topics'][0]['verification']), ('finished', 501, 'matches'))
         self.assertEqual(self.target_config(topic, 'retention.ms'), '-1')
+
         self.write(self.source, topic, [b'new'])
         summary = self.copy(topic)
         self.assertEqual((summary['resumed'], summary['records']), (True, 1))
@@ -79,25 +81,30 @@ class CopyTest(unittest.TestCase):
         topic = clients.create_topic(self.source, 'transactions')
         producer = self.producer(self.source, **{'transactional.id': 'writer', 'linger.ms': 0})
         producer.init_transactions(60)
+
         for number in range(100):  # There are more gaps than offset syncs.
             producer.begin_transaction()
             for part in 'ab':
                 producer.produce(topic, f'{number}{part}')
             producer.flush(60)
             (producer.abort_transaction if number % 10 == 3 else producer.commit_transaction)(60)
+
         offsets = [item.offset() for item in copying.records(self.source.bootstrap, topic, 1, 'read_committed')]
         groups = {'early': 31, 'aborted': 10, 'late': 295, 'done': 300, 'active': 6, '_confluent-ksql-query': 6}
         for group, offset in groups.items():
             commit(self.source.bootstrap, group, topic, {0: offset})
+
         self.copy(topic)
         with Consumer(self.target.bootstrap, 'active') as member:
             member.subscribe([topic])
             until(lambda: (member.poll(0.05), member.assignment())[1], 'the member has joined')
             self.assertRegex(' '.join(self.copy(topic, '--groups')['warnings']), 'Group active has members')
+
         self.assert_copied(topic, 180)
         for group, offset in groups.items():
             expected = {} if group in ('active', '_confluent-ksql-query') else {0: sum(item < offset for item in offsets)}
             self.assertEqual(committed(self.target.bootstrap, group, topic, 1), expected, group)
+
         self.assertNotIn('__riparium', ctl_output(self.folders[0], 'topic', 'list', '--internal'))
         self.assertNotIn('too early', ' '.join(self.copy(topic, '--groups')['warnings']))
 
@@ -113,6 +120,7 @@ class CopyTest(unittest.TestCase):
         clients.create_topic(self.target, 'time-old', message_timestamp_before_max_ms=1000, max_message_bytes=2000)
         for topic in 'time-append', 'time-old':
             self.write(self.source, topic, [os.urandom(500) for _ in range(20)], timestamp=int(time.time() * 1000) - 3_600_000)
+
         self.copy('time-.*')
         for topic in 'time-append', 'time-old':
             self.assert_copied(topic, 20)
@@ -123,11 +131,14 @@ class CopyTest(unittest.TestCase):
         topic = clients.create_topic(self.source, 'killed', 2)
         for partition in range(2):
             self.write(self.source, topic, [os.urandom(1000) for _ in range(1500)], partition=partition)
+
         killed = self.start_copy(topic, '--throttle', '50KB/s')
         self.await_records(topic, 1, 2)
         killed.kill()
+
         replaced = self.start_copy(topic, '--throttle', '100KB/s')
         self.await_records(topic, 100, 2)
+
         self.assertLess(self.copy(topic)['records'], 2950)
         self.assertIn('Another copy', replaced.finish(1)['error'])
         self.assert_copied(topic, 3000, 2)
@@ -135,17 +146,21 @@ class CopyTest(unittest.TestCase):
     def test_follow_copies_new_topics_partitions_and_offsets_until_interrupted(self):
         clients.create_topic(self.source, 'live-a')
         self.write(self.source, 'live-a', [b'1', b'2'])
+
         copy = self.start_copy('live-.*', '--follow', '--groups')
         self.await_records('live-a', 2)
+
         clients.create_topic(self.source, 'live-b')
         admin = clients.admin(self.source)
         admin.create_partitions([confluent_kafka.admin.NewPartitions('live-a', 2)])['live-a'].result(30)
         self.write(self.source, 'live-a', [b'3'], partition=1)
         self.write(self.source, 'live-b', [b'4'])
         commit(self.source.bootstrap, 'follower', 'live-b', {0: 1})
+
         self.await_records('live-a', 3, 2)
         self.await_records('live-b', 1)
         until(lambda: committed(self.target.bootstrap, 'follower', 'live-b', 1) == {0: 1}, 'the offset is synchronized')
+
         copy.process.send_signal(signal.SIGINT)
         self.assertEqual(copy.finish()['state'], 'stopped')
         self.assert_copied('live-a', 3, 2)
@@ -212,11 +227,13 @@ class CopyTest(unittest.TestCase):
         self.assertIn('same cluster', copying.run_copy(self.folders[0], self.folders[0], '--topic', 'foreign', code=1)['error'])
         self.assertIn('No topic', self.copy('missing', code=1)['error'])
         self.assertIn('regular expression', self.copy('*', code=1)['error'])
+
         self.write(self.source, clients.create_topic(self.source, 'recreated'), [b'first'])
         self.copy('recreated')
         ctl_output(self.folders[0], 'topic', 'delete', 'recreated')
         self.write(self.source, clients.create_topic(self.source, 'recreated'), [b'second', b'third'])
         self.assertIn('deleted and recreated', self.copy('recreated', code=1)['error'])
+
         ctl_output(self.folders[1], 'topic', 'delete', 'recreated')
         self.copy('recreated')
         self.assert_copied('recreated', 2)
@@ -225,11 +242,13 @@ class CopyTest(unittest.TestCase):
         topic = clients.create_topic(self.source, 'forged')
         self.write(self.source, topic, [os.urandom(5000)])
         self.write(self.source, topic, [os.urandom(5000)])
+
         # At this rate, the second record is announced at once and sent much later. A foreign record takes its place.
         copy = self.start_copy(topic, '--throttle', '0.1KB/s', '--follow')
         self.await_records(topic, 1)
         copy.kill()
         self.write(self.target, topic, [b'forged'])
+
         summary = self.copy(topic, code=1)
         self.assertEqual(summary['topics'][0]['verification'], 'differs')
         self.assertIn('partition 0 has 2 records with checksum', summary['error'])
@@ -262,12 +281,15 @@ class CopyTest(unittest.TestCase):
     def test_group_offsets_that_are_counted_in_a_compacted_log_give_a_warning(self):
         clients.enable_eager_compaction(self.source)
         topic = clients.create_topic(self.source, 'sparse', cleanup_policy='compact', segment_ms=1, min_cleanable_dirty_ratio=0)
+
         producer = self.producer(self.source)
         for number in range(400):  # Compaction leaves more gaps than there are offset syncs.
             producer.produce(topic, b'value', 'roll' if number % 2 else str(number))
         self.assertEqual(producer.flush(60), 0)
+
         until(lambda: self.write(self.source, topic, [b'roll'], key='roll') or
               all(item.offset() != 1 for item in copying.records(self.source.bootstrap, topic, 1)), 'compaction')
+
         commit(self.source.bootstrap, 'behind', topic, {0: 10})
         self.assertIn('too early, because compaction', ' '.join(self.copy(topic, '--groups', '--no-verify')['warnings']))
         self.assertEqual(committed(self.target.bootstrap, 'behind', topic, 1), {0: 5})
@@ -277,22 +299,26 @@ class CopyTest(unittest.TestCase):
         for partition in range(2):
             self.write(self.source, topic, [b'1', b'2', b'3'], partition=partition)
         self.copy(topic, '--newest', 0)
+
         saved = [record for record in self.contents(self.target, '__riparium_copy') if record[1].startswith(b'halfway-')]
         # Only the first checkpoint remains, as after a kill.
         with Consumer(self.target.bootstrap) as consumer:
             end = total_end_offset(consumer, '__riparium_copy', 1)
         kept = [record for record in self.contents(self.target, '__riparium_copy') if record not in saved[1:]]
+
         admin, api = clients.admin(self.target), confluent_kafka.admin
         resource = api.ConfigResource('topic', '__riparium_copy', {'cleanup.policy': 'compact,delete'})
         admin.alter_configs([resource])[resource].result(30)
         until(lambda: self.target_config('__riparium_copy', 'cleanup.policy') == 'compact,delete', 'records can be deleted')
         with RawConnection(self.target.bootstrap) as connection:  # DeleteRecords
             connection.call(21, 0, struct.pack('>i', 1) + encode_string(b'__riparium_copy') + struct.pack('>iiqi', 1, 0, end, 30_000))
+
         producer = self.producer(self.target)
         for _, key, value, _, _ in kept:
             producer.produce('__riparium_copy', value, key)
         self.assertEqual(producer.flush(60), 0)
         self.assertEqual([record[1] for record in self.contents(self.target, '__riparium_copy') if record[1].startswith(b'halfway-')], [saved[0][1]])
+
         self.assertEqual(self.copy(topic, '--newest', 0)['records'], 0)
 
     def test_a_second_copy_of_a_compacted_topic_replaces_the_first(self):
@@ -348,11 +374,13 @@ class CopyTest(unittest.TestCase):
             self.write(self.source, 'keyless', [b'value'], key=key)
         ctl_output(self.folders[0], 'topic', 'alter', 'keyless', '-c', 'cleanup.policy=compact')
         commit(self.source.bootstrap, 'keyless', 'keyless', {0: 2})
+
         summary = self.copy('keyless', '--groups')
         self.assertEqual([(topic['records'], topic['skipped'], topic['verification']) for topic in summary['topics']], [(2, 2, 'matches')])
         self.assertIn('offset 1 of keyless-0 is left out, because it has no key', str(summary['warnings']))
         self.assertEqual([record[1] for record in self.contents(self.target, 'keyless')], [b'a', b'b'])
         self.assertEqual(committed(self.target.bootstrap, 'keyless', 'keyless', 1), {0: 1})
+
         self.assertEqual(self.copy('keyless')['topics'][0]['verification'], 'matches')
 
     def test_a_masked_copy_fails_closed_and_resumes_only_with_the_same_masks(self):
@@ -360,17 +388,21 @@ class CopyTest(unittest.TestCase):
         person = b'{"email": "ann@shop.vn", "n": 1}'
         self.write(self.source, 'people', [person, b'mail ann@shop.vn', None], {'compression.type': 'zstd'}, key='ann@shop.vn',
                    headers={'Email': 'ann@shop.vn'})
+
         masks = ['--mask', 'email', '--mask', '@key']
         self.assertIn("the mask 'emial'", self.copy('people', '--mask', 'emial', '--mask', '@key', code=1)['error'])
         self.assertNotIn('people', ctl_output(self.folders[1], 'topic', 'list'))
+
         self.assertEqual([(topic['records'], topic['skipped'], topic['verification']) for topic in self.copy('people', *masks)['topics']],
                          [(2, 1, 'matches')])
+
         self.write(self.source, 'people', [person], key='ann@shop.vn', headers={'Email': 'ann@shop.vn'})
         for others in ([], masks[:2], [*masks, '--mask', 'n']):
             self.assertIn('other masks', self.copy('people', *others, code=1)['error'])
         with mock.patch.dict(os.environ, RIPARIUM_MASK_SECRET='another'):
             self.assertIn('another secret', self.copy('people', *masks, code=1)['error'])
         self.assertEqual(self.copy('people', *masks[2:], *masks[:2])['records'], 1)
+
         copied = [record[1:4] for record in self.contents(self.target, 'people')]
         key = copied[0][0]
         self.assertRegex(key, rb'^[0-9a-f]{32}@example.com$')
@@ -438,10 +470,12 @@ class CopyTest(unittest.TestCase):
         schema, clone = os.path.join(folder, 'user.avsc'), os.path.join(folder, 'clone.yaml')
         with open(schema, 'w') as file:
             json.dump({'type': 'record', 'name': 'User', 'fields': [{'name': name, 'type': 'string'} for name in ('name', 'city')]}, file)
+
         with Server('--preset', 'single', '--schema-registry', '--data-dir', f'{folder}/source') as source:
             for line in ('topic create users:1', f'schema register users-value {schema}', 'produce users --value-subject users-value'):
                 run_cli(*line.split(), '-d', source.ready['data_dir'], stdin='{"name": "Ann", "city": "Hue"}')
             run_cli('clone', '--from', source.ready['data_dir'], clone, '--records', 10, '--mask', 'name')
+
         with Server(clone) as cloned:
             self.assertRegex(run_cli('consume', 'users', '-d', cloned.ready['data_dir']).stdout, r'^{"name":"[0-9a-f]{32}","city":"Hue"}$')
 

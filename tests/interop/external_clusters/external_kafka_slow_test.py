@@ -75,12 +75,14 @@ class AgreesWithKafka:
         status = self.described('status --partitions')
         self.assertEqual({broker['id']: broker['az'] for broker in status['brokers']}, self.cluster.racks)
         self.assertIn(status['cluster']['cluster_id'], apache_kafka.run('org.apache.kafka.tools.ClusterTool', 'cluster-id', '-b', self.cluster.bootstrap())[1])
+
         partitions = {row['partition']: row for row in status['partition_details'] if row['topic'] == 'orders'}
         self.assertEqual({index: (row['leader'], row['replicas'], sorted(row['isr'])) for index, row in partitions.items()},
                          self.kafka_partitions('orders'))
         self.assertEqual({f'orders:{index}:{row["high_watermark"]}' for index, row in partitions.items()},
                          set(self.tool('GetOffsetShell', '--topic orders').split()))
         self.assertEqual({row['min_insync_replicas'] for row in partitions.values()}, {2})
+
         log_dirs = json.loads(self.tool('LogDirsCommand', '--describe --topic-list orders').splitlines()[-1])
         size = sum(replica['size'] for broker in log_dirs['brokers'] for folder in broker['logDirs'] for replica in folder['partitions'])
         self.assertEqual([(topic['size'], topic['records']) for topic in status['topics'] if topic['name'] == 'orders'], [(size, 1000)])
@@ -108,13 +110,16 @@ class AgreesWithKafka:
                         'acls: [{principal: "User:bob", topic: ledger, operations: [read]}]\n'
                         'quotas: [{user: bob, producer_byte_rate: 4096}]\n')
         self.enterContext(mock.patch.dict(os.environ, BOB='bob-secret'))
+
         self.remote(f'apply -f {file}')
         self.assertIn('No changes', (again := self.ctl(f'apply -f {file} --context kafka')).stdout + again.stderr)
+
         self.assertIn('cleanup.policy=compact', self.tool('kafka.admin.ConfigCommand', '--describe --topic payments'))
         self.assertRegex(self.tool('kafka.admin.ConfigCommand', '--describe --user bob'), r'(?s)producer_byte_rate=4096.*SCRAM-SHA-512')
         self.assertIn('principal=User:bob, host=*, operation=READ, permissionType=ALLOW', self.tool('AclCommand', '--list --topic ledger'))
         for line, expected in (('acl list', 'ledger'), ('user list', 'bob'), ('quota list', 'bob'), ('config describe topic payments', 'compact')):
             self.assertIn(expected, self.remote(line))
+
         file.write_text(self.remote('dump'))
         self.assertNotIn('bob-secret', file.read_text())
         self.ctl(f'compare kafka {file}')
@@ -128,13 +133,16 @@ class AgreesWithKafka:
     def test_an_open_transaction_is_listed_or_reported_as_unsupported(self):
         if self.version == apache_cluster.ZOOKEEPER_2:
             return self.assertIn('ListTransactions', self.ctl('transaction list --context kafka', code=1).stderr)
+
         self.remote('topic create pending')
         producer = clients.confluent_kafka.Producer({'bootstrap.servers': self.cluster.bootstrap(), 'transactional.id': 'checkout'})
         producer.init_transactions(60)
+
         producer.begin_transaction()
         self.addCleanup(producer.abort_transaction, 60)
         producer.produce('pending', 'x')
         producer.flush(60)
+
         self.assertRegex(self.tool('TransactionsCommand', 'list'), r'checkout\s.*Ongoing')
         return self.assertEqual([(row['id'], row['state']) for row in self.described('transaction list --open')], [('checkout', 'Ongoing')])
 
@@ -142,13 +150,16 @@ class AgreesWithKafka:
         records = r'consume orders --format %p:%k:%s:%T:%h\n'
         with Server('--preset', 'single', '--data-dir', self.enterContext(Folder())) as server:
             local = server.ready['data_dir']
+
             self.ctl(f'copy --from kafka --to {local} --topic orders --groups')
             self.assertCountEqual(self.ctl(f'{records} -d {local}').stdout.splitlines(), self.remote(records).splitlines())
             self.assertEqual(self.json(f'group describe billing -d {local}')[0]['lag'], 600)
+
             self.ctl(f'topic create back:2 -d {local}')
             self.ctl(f'produce back -d {local}', stdin='one\ntwo\n')
             for _ in range(2):
                 self.ctl(f'copy --from {local} --to kafka --topic back')
+
         self.assertCountEqual(self.remote('consume back').split(), ['one', 'two'])
 
     def test_z_a_killed_broker_is_reported_within_five_seconds_and_blocks_nothing(self):
@@ -156,14 +167,18 @@ class AgreesWithKafka:
         follower = self.enterContext(subprocess.Popen([CTL, 'events', '--follow', '--context', 'kafka'], stdout=subprocess.PIPE,
                                                       preexec_fn=die_with_parent))
         self.addCleanup(follower.kill)
+
         events = queue.Queue()
         threading.Thread(target=lambda: [events.put(json.loads(line)) for line in follower.stdout], daemon=True).start()
+
         for number in range(60):  # The first event shows that the follower is polling.
             self.remote(f'topic create marker-{number}')
             if not events.empty():
                 break
+
         killed_ms = time.time() * 1000
         self.cluster.kill(2)
+
         while (event := events.get(timeout=60))['event'] != 'broker_state_changed':
             pass
         self.assertEqual((event['broker'], event['state']), (2, 'offline'))

@@ -103,20 +103,24 @@ class ReaderOfOneTopic(unittest.TestCase):
         folder = pathlib.Path(self.enterContext(Folder()))
         self.enterContext(apache_kafka.broker(SETTINGS, HOST))
         local = self.enterContext(Server('--preset', 'single', '--data-dir', folder / 'local')).ready['data_dir']
+
         run_cli('topic', 'create', 'own', '-d', local)
         for line in ('topic create shared:1 hidden:1', 'produce shared', 'acl allow --principal reader --operation read --topic shared'):
             run_cli(*line.split(), '-b', f'{HOST}:9092', stdin='record\n')
+
         (folder / 'topics.yaml').write_text('topics: [{name: shared, config: {retention.ms: 1000000}}, {name: new}]')
         (folder / 's.avsc').write_text('"int"')
         (folder / 'client.properties').write_text(f'bootstrap.servers={HOST}:9096\nsecurity.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\n'
                                        'sasl.username=reader\nsasl.password=secret\n')
         run_cli('context', 'add', 'reader', '--command-config', folder / 'client.properties', '--read-write')
         until(lambda: 'shared' in run_cli('topic', 'list', '--context', 'reader').stdout, 'the ACL is in force')
+
         for line, (code, pattern) in EXPECTED.items():
             with self.subTest(line):
                 started = time.monotonic()
                 done = run_cli(*(local if word == 'local' else word for word in line.split()), code=code, stdin='text\n', cwd=folder,
                                env={**os.environ, 'RIPARIUM_CONTEXT': 'reader'})
+
                 self.assertLess(time.monotonic() - started, MAX_SECONDS)
                 self.assertRegex(done.stdout + done.stderr, pattern)
                 self.assertNotIn('org.apache.kafka', done.stderr)

@@ -49,11 +49,13 @@ class AzPartition(unittest.TestCase):
         with socket.create_connection(self.cut_off, 20) as connection:
             api_versions(connection)
             self.assertTrue(connection.recv(65536))
+
             self.cut()
             api_versions(connection)
             connection.settimeout(0.5)
             with self.assertRaises(socket.timeout):
                 connection.recv(1)
+
             self.cut('heal')
             connection.settimeout(20)
             self.assertTrue(connection.recv(65536))

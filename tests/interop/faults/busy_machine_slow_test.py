@@ -60,15 +60,18 @@ class BusyMachine(unittest.TestCase):
             document, data = pathlib.Path(folder, 'large.riparium'), f'{folder}/data'
             azs = [{'name': name, 'brokers': [{'id': node, 'storage_gib': 10} for node in range(first, 31, 3)]} for first, name in enumerate('abc', 1)]
             document.write_text(json.dumps({'version': 1, 'name': 'large', 'azs': azs}))
+
             with Server(str(document), '--data-dir', data) as server:
                 before = disruptions(data)
                 fault_harness.create(server, 'wide', 10_000, 3)
                 fault_harness.await_healthy(self, data)
+
                 percents = []
                 for _ in range(4):
                     used = cpu_seconds(server)
                     hold(server, 8)
                     percents.append(100 * (cpu_seconds(server) - used) / 8)
+
                 print(f'idle with 30 brokers: {min(percents):.1f} % of a core', flush=True)
                 self.assertEqual(disruptions(data), before)
                 self.assertLess(min(percents), 7)

@@ -52,8 +52,10 @@ class BusyMachine(unittest.TestCase):
             followers = [str(node) for node in (101, 102, 103) if node != active_controller(folder)]
             for node in followers:
                 self.assertEqual(ctl(folder, 'controller', 'freeze', node)[0], 0)
+
             response = pool.submit(create_topic, connection, 'orders')
             until(lambda: active_controller(folder) is None, 'the resignation')
+
             for node in followers:
                 self.assertEqual(ctl(folder, 'controller', 'thaw', node)[0], 0)
             # As on Kafka, the retry may find that the first attempt was committed after all. The request is not resent to a
@@ -63,20 +65,25 @@ class BusyMachine(unittest.TestCase):
     def test_an_unfinished_rolling_restart_is_shown_and_access_counts_as_open_until_it_ends(self):
         query = ('acl', 'test', '--principal', 'User:bob', '--operation', 'read', '--topic', 'orders')
         deny = ('config', 'set', '--rolling', 'allow.everyone.if.no.acl.found=false')
+
         # With TLS between nodes, ripariumctl connects as the owner and keeps its access.
         with cluster(*TLS) as (server, folder), concurrent.futures.ThreadPoolExecutor() as pool:
             self.assertEqual(ctl(folder, 'topic', 'create', 'orders:1:3')[0], 0)
             for az in 'a', 'b':
                 self.assertEqual(ctl(folder, 'link', 'set', az, 'c', '--loss', '100%')[0], 0)
             until(lambda: status(folder)['brokers_online'] == 2, 'broker 3 is fenced')
+
             roll = pool.submit(ctl, folder, *deny)
             until(lambda: 'waiting until the cluster is healthy' in ctl(folder, 'status')[1], 'the restart waits')
+
             self.assertEqual(ctl(folder, 'maintenance', 'stop')[0], 0)
             self.assertNotEqual(roll.result()[0], 0)
+
             self.assertEqual(ctl(folder, 'heal')[0], 0)
             for step in 'stop', 'start':  # Only broker 1 gets the new setting.
                 self.assertEqual(ctl(folder, 'broker', step, '1')[0], 0)
             self.assertIn('all principals are allowed', ctl(folder, *query)[1])
+
             self.assertEqual(ctl(folder, *deny)[0], 0)
             self.assertIn('all principals are denied', ctl(folder, *query)[1])
 
@@ -90,12 +97,15 @@ class AwsOperations(unittest.TestCase):
         arn = self.account.create('rolling', Provisioned=aws.provisioned(3))
         folder = self.account.data_dir('rolling')
         online_since = status(folder)['brokers'][0]['state_since_ms']
+
         follower = '102' if active_controller(folder) == 101 else '101'
         self.assertEqual(ctl(folder, 'controller', 'kill', follower)[0], 0)
+
         self.kafka.reboot_broker(ClusterArn=arn, BrokerIds=['1'])
         self.account.create('other', Provisioned=aws.provisioned())  # This gives the gateway time to reconcile.
         self.assertEqual(self.account.info(arn)['State'], 'REBOOTING_BROKER')
         self.assertEqual(status(folder)['brokers'][0]['state_since_ms'], online_since)
+
         self.assertEqual(ctl(folder, 'controller', 'start', follower)[0], 0)
         self.account.active(arn)
         self.assertGreater(status(folder)['brokers'][0]['state_since_ms'], online_since)

@@ -60,17 +60,21 @@ class DeliveryFaults(unittest.TestCase):
             clients.create_topic(self.server, topic)
             producer = self.producer({'enable.idempotence': topic == 'idempotent', 'acks': 'all'})
             self.write(topic, b'first', producer=producer)
+
             self.add_rule(f'--api Produce --topic {topic} --drop-response --once')
             self.write(topic, b'second', producer=producer)
             self.assertEqual(self.triggered(), 1)
             self.assertEqual(self.values(topic), [b'first'] + [b'second'] * copies)
+
         self.add_rule('--api Fetch --topic plain --drop-response --nth 2')  # The second fetch waits in the broker.
         self.assertEqual((len(self.values('plain')), self.triggered()), (3, 1))
+
         self.assertIn('only one of', self.ctl('fault-rule add --api Produce --drop-response --close', code=2))
 
     def test_a_handshake_rule_delays_logins_and_reauthentications(self):
         token = b'\0alice\0' + self.ctl('user add alice').strip().encode()
         self.add_rule('--api SaslHandshake --delay 100ms')
+
         address = self.server.ready['listeners']['sasl_plaintext'].split(',')[0].rsplit(':', 1)
         with socket.create_connection(tuple(address), 60) as connection, connection.makefile('rb') as responses:
             for count in (1, 2):
@@ -78,6 +82,7 @@ class DeliveryFaults(unittest.TestCase):
                 for api, body in ((17, b'\0\5PLAIN'), (36, struct.pack('>i', len(token)) + token)):
                     connection.sendall(struct.pack('>ihhih', 10 + len(body), api, 1, 0, 0) + body)
                     self.assertEqual(responses.read(int.from_bytes(responses.read(4), 'big'))[4:6], b'\0\0')
+
                 self.assertGreaterEqual(time.monotonic() - start, 0.1)
                 self.assertEqual(self.triggered(), count)
 
@@ -86,16 +91,19 @@ class DeliveryFaults(unittest.TestCase):
         self.assertIn('no committed record', self.ctl('bad-record duplicate bad', code=1))
         self.assertEqual(self.query('bad-record corrupt bad -p 2'), {'topic': 'bad', 'partition': 2, 'offset': 0})
         self.ctl('bad-record unknown-schema bad -p 0')
+
         producer = self.producer({'transactional.id': 'bad'})
         producer.init_transactions(60)
         for value, end in ((b'good', producer.commit_transaction), (b'aborted', producer.abort_transaction)):
             producer.begin_transaction()
             self.write('bad', value, producer=producer, partition=1, headers=[('h', b'1')])
             end(60)
+
         for kind in ('duplicate', 'corrupt', 'unknown-schema'):
             self.ctl(f'bad-record {kind} bad')
         self.assertEqual([(each.key(), each.value(), each.headers()) for each in self.read('bad', 1)][2:],
                          [(b'k', b'good', [('h', b'1')]), (b'k', b'\xff' * 3, None), (b'k', b'\0\x7f\xff\xff\xff\0\0', None)])
+
         self.assertIn('absent', self.ctl('bad-record corrupt absent', code=1))
         self.ctl('bad-record corrupt bad -p 4', code=1)
 
@@ -113,12 +121,15 @@ class DeliveryFaults(unittest.TestCase):
         self.ctl('topic create young:1 -c cleanup.policy=compact -c min.compaction.lag.ms=3600000')
         self.write('young', b'1', b'2')
         self.assertEqual(self.clean('young'), (0, 0))
+
         self.ctl('topic create open:1 -c cleanup.policy=compact')
         producer = self.producer({'transactional.id': 'open'})
         producer.init_transactions(60)
+
         producer.begin_transaction()
         self.write('open', b'1', b'2', producer=producer)
         self.assertEqual(self.clean('open'), (0, 0))
+
         producer.commit_transaction(60)
         until_equal(lambda: self.clean('open'), (0, 1))
 
@@ -138,8 +149,10 @@ class DeliveryFaults(unittest.TestCase):
             cluster.ctl('topic', 'create', 'busy:3', '-c', 'cleanup.policy=compact')
             cluster.ctl('load-generator', 'produce', 'busy', '--rate', 5000, '--keys', 10)
             until(lambda: json.loads(cluster.ctl('topic', 'clean', '-o', 'json'))[0]['compacted_records'], 'a compaction')
+
             cluster.ctl('topic', 'create', 'single:3:1')
             cluster.ctl('broker', 'freeze', 2)
+
             clean = ['topic', 'clean', '-d', cluster.ready['data_dir']]
             self.assertIn('was not cleaned', server.ripariumctl(*clean, 'single', code=1))
             until(lambda: server.run_cli(*clean, 'busy', code=None).returncode == 0, 'the other brokers lead')
@@ -148,20 +161,25 @@ class DeliveryFaults(unittest.TestCase):
     def test_load_generators_are_started_listed_and_controlled(self):
         def generator(name):
             return next(each for each in self.query('load-generator list') if each['name'] == name)
+
         self.ctl('topic create load:4')
         self.ctl('load-generator produce load --name shop --acks 1 --size 64 --keys 3 --rate 50 --timeout 30s -z lz4')
         self.ctl('load-generator consume load --count 2 --group billing')
+
         self.assertEqual(generator('shop')['plan'], {'topic': 'load', 'rate': 50, 'size': 64, 'keys': 3, 'acks': 1, 'compression': 'lz4',
                                                      'delivery': 'plain', 'timeout_ms': 30000, 'value_subject': ''})
         until(lambda: generator('shop')['acknowledged'], 'an acknowledged record')
         until_equal(lambda: generator('consumer-2')['partitions'], 2)
+
         self.assertIn('Stop it first', self.ctl('load-generator remove shop', code=1))
         for action, state in (('pause', 'paused'), ('resume', 'running'), ('kill', 'killed'), ('start', 'running')):
             self.ctl(f'load-generator {action} shop')
             until_equal(lambda: generator('shop')['state'], state)
+
         for name in ('shop', 'consumer-1', 'consumer-2'):
             self.ctl('load-generator stop ' + name)
             self.ctl('load-generator remove ' + name)
+
         self.assertIn('no load generator shop', self.ctl('load-generator stop shop', code=1))
         self.assertIn('--acks all', self.ctl('load-generator produce load --acks 1 --delivery idempotent', code=2))
 

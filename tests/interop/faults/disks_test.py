@@ -86,41 +86,50 @@ class Disks(unittest.TestCase):
             fault_harness.create(running, TOPIC, PARTITIONS, 3)
             load = fault_harness.Load(running.bootstrap, TOPIC, PARTITIONS)
             load.start()
+
             try:
                 self.assertIsNotNone(load.await_each())
+
                 fcntl.flock(lock, fcntl.LOCK_EX)
                 took = load.await_each(SILENT_SECONDS)
                 self.assertIsNotNone(took, (load.failed[:3], fault_harness.diagnostics(data)))
                 print(f'hangs in write(): {took:.2f} s', flush=True)
                 self.assertEqual([row['state'] for row in status(data)['brokers']], ['online', 'fenced', 'online'])
+
                 fcntl.flock(lock, fcntl.LOCK_UN)
                 fault_harness.await_healthy(self, data)
                 self.assertIsNotNone(load.await_each())
             finally:
                 fcntl.flock(lock, fcntl.LOCK_UN)
                 load.finish()
+
             load.audit(self, running)
 
     def test_writes_continue_while_one_of_three_disks_is_full_or_hangs(self):
         folder = Folder()
         self.addCleanup(folder.__exit__)
+
         with Server('--preset', 'ha', '--data-dir', folder.path) as running:
             fault_harness.create(running, TOPIC, PARTITIONS, 3)
             load = fault_harness.Load(running.bootstrap, TOPIC, PARTITIONS)
             load.start()
+
             try:
                 self.assertIsNotNone(load.await_each())
+
                 for fault in FAULTS:
                     fault_harness.run_ctl(self, folder.path, 'disk', *fault)
                     took = load.await_each(SECONDS)
                     self.assertIsNotNone(took, (fault, load.failed[:3], fault_harness.diagnostics(folder.path)))
                     print(f'disk {" ".join(fault)}: {took:.2f} s', flush=True)
                     self.assertTrue(load.await_more(1000))
+
                     fault_harness.run_ctl(self, folder.path, 'disk', 'ok', fault[1])
                     fault_harness.await_healthy(self, folder.path)
                     self.assertIsNotNone(load.await_each())
             finally:
                 load.finish()
+
             load.audit(self, running)
             self.assertEqual(ctl(folder.path, 'status')[0], 0)
 

@@ -30,6 +30,7 @@ def any_fault(rng):
     node = rng.randrange(1, 4)
     az, other = AZS[node], AZS[node % 3 + 1]
     controller, end = str(100 + node), ('link', 'heal')
+
     return rng.choice(broker_faults(node) + [
         (('broker', 'stop', str(node)), ('broker', 'start', str(node))),
         (('controller', 'kill', controller), ('controller', 'start', controller)),
@@ -54,12 +55,15 @@ class Faults(unittest.TestCase):
         with Server('--preset', 'ha', '--data-dir', self.folder) as running:
             replicas = status(self.folder)['cluster']['default_replication_factor']
             self.assertEqual(replicas, 3)
+
             fault_harness.create(running, TOPIC, PARTITIONS, replicas)
             load = fault_harness.Load(running.bootstrap, TOPIC, PARTITIONS)
             load.start()
+
             at = 'start'
             try:
                 self.assertTrue(load.await_more(500), (at, load.failed[:3]))
+
                 for at in faults:
                     begin, end, more, await_recovery = at
                     fault_harness.run_ctl(self, self.folder, *begin)
@@ -67,10 +71,12 @@ class Faults(unittest.TestCase):
                         load.await_more(more, timeout=2)
                     else:
                         self.assertTrue(load.await_more(more), (at, load.failed[:3]))
+
                     fault_harness.run_ctl(self, self.folder, *end)
                     if await_recovery:
                         fault_harness.await_healthy(self, self.folder)
                     self.assertTrue(load.await_more(more), (at, load.failed[:3]))
+
                 fault_harness.await_healthy(self, self.folder)
             except AssertionError:
                 print(fault_harness.diagnostics(self.folder), flush=True)
@@ -78,6 +84,7 @@ class Faults(unittest.TestCase):
                 raise
             finally:
                 load.finish()
+
             load.audit(self, running)
 
     def test_each_broker_is_killed_frozen_and_cut_off_in_turn(self):
@@ -88,14 +95,17 @@ class Faults(unittest.TestCase):
         seed = int(os.environ.get('FAULT_SEED') or random.SystemRandom().randrange(1 << 32))
         print(f'FAULT_SEED={seed}', flush=True)
         rng = random.Random(seed)
+
         drawn, await_recovery = [], True
         for _ in range(3 * ROUNDS):
             begin, end = any_fault(rng)
             # If the only in-sync replica loses power, acknowledged records are lost, as in Kafka.
             while begin[0] == 'power-loss' and not await_recovery:
                 begin, end = any_fault(rng)
+
             await_recovery = rng.random() < 0.5
             drawn.append((begin, end, rng.choice([1, 30, 300, 2000]), await_recovery))
+
         self.under_load(drawn)
 
 

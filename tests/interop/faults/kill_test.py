@@ -42,12 +42,14 @@ class Load(threading.Thread):
         number = 0
         while not self.stopped.is_set():
             value = b'%d:%d:' % (self.cycle, number) + b'.' * (number % 300)
+
             try:
                 self.producer.produce(TOPIC, value, partition=number % PARTITIONS, on_delivery=self.delivered)
                 number += 1
             except BufferError:
                 self.producer.poll(0.01)
             self.producer.poll(0)
+
         self.producer.purge()
         self.producer.flush(5)
 
@@ -64,20 +66,25 @@ class Kill(unittest.TestCase):
     def test_twenty_kills_under_load_lose_no_acknowledged_record(self):
         running = self.start()
         clients.create_topic(running, TOPIC, PARTITIONS, segment_bytes=1048576)
+
         kept = {partition: {} for partition in range(PARTITIONS)}
         for cycle in range(CYCLES):
             load = Load(running.bootstrap, cycle)
             load.start()
             self.assertTrue(load.enough.wait(30), f'cycle {cycle}: {running.stderr()[-2000:]}')
+
             running.kill()
             load.stopped.set()
             load.join(20)
+
             for partition, acknowledged in load.acknowledged.items():
                 for offset, value in acknowledged:
                     self.assertNotIn(offset, kept[partition], f'cycle {cycle}: offset {offset} was given twice')
                     kept[partition][offset] = value
+
             running = self.start()
             self.verify(running, kept, cycle)
+
         self.assertEqual(running.stop(), 0)
 
     def verify(self, running, kept, cycle):
@@ -85,9 +92,11 @@ class Kill(unittest.TestCase):
         for partition, values in kept.items():
             if not values:
                 continue
+
             first = 0 if cycle == CYCLES - 1 else max(0, max(values) - 3000)
             count = max(values) + 1 - first
             got = clients.Confluent.consume(running, TOPIC, count, partition, first)
+
             for offset in range(first, first + count):
                 if offset in values:
                     self.assertEqual(got[offset - first][1], values[offset], f'cycle {cycle}, {partition}/{offset}')
@@ -97,11 +106,14 @@ class Kill(unittest.TestCase):
         seed = int(os.environ.get('KILL_SEED') or random.SystemRandom().randrange(1 << 32))
         print(f'KILL_SEED={seed}', flush=True)
         rng = random.Random(seed)
+
         running = self.start()
         addresses = running.bootstrap
         fault_harness.create(running, 'replicated', PARTITIONS, 3)
+
         load = fault_harness.Load(addresses, 'replicated', PARTITIONS)
         load.start()
+
         try:
             for cycle in range(REPLICATED_CYCLES):
                 self.assertTrue(load.await_more(1 + rng.randrange(4000)), (cycle, load.failed[:3]))
@@ -115,6 +127,7 @@ class Kill(unittest.TestCase):
             raise
         finally:
             load.finish()
+
         fault_harness.await_healthy(self, self.folder)
         load.audit(self, running)
         self.assertEqual(running.stop(), 0)
@@ -125,10 +138,13 @@ class Kill(unittest.TestCase):
         records = [(b'k%d' % number, b'v' * 50, []) for number in range(1000)]
         for number in range(0, 1000, 10):
             clients.Kcat.produce(running, 'torn', records[number:number + 10])
+
         running.kill()
+
         segment = next(segments.partition_folders(self.folder, 'torn')[0].glob('*.log'))
         whole = segments.batches_of(segment)
         last = whole[-1]
+
         for damage in ('cut', 'noise', 'flipped'):
             size = segment.stat().st_size
             with open(segment, 'r+b') as file:
@@ -142,14 +158,17 @@ class Kill(unittest.TestCase):
                     byte = file.read(1)
                     file.seek(size - 5)
                     file.write(bytes([byte[0] ^ 0x40]))
+
             running = self.start()
             kept = last.base_offset if damage == 'cut' else (whole[-1].last_offset + 1 if damage == 'noise' else None)
             got = clients.Confluent.consume(running, 'torn', 1, offset=0)
             self.assertEqual(got, records[:1])
+
             end = self.end_offset(running)
             if kept is not None:
                 self.assertEqual(end, kept, damage)
             self.assertEqual(clients.Confluent.consume(running, 'torn', end), records[:end])
+
             running.kill()
             whole = segments.batches_of(segment)
             last = whole[-1]

@@ -50,6 +50,7 @@ class ConfluentMember(Member):
                     settled = False
             self.group.notify()
             settled = settled or self.commit(consumer)
+
         consumer.close()
 
 
@@ -62,12 +63,14 @@ class KafkaPythonMember(Member):
             enable_auto_commit=True, auto_commit_interval_ms=200, session_timeout_ms=6000, heartbeat_interval_ms=500,
             **self.settings)
         consumer.subscribe([self.group.topic])
+
         while not self.leaving.is_set():
             for part, messages in consumer.poll(100).items():
                 for message in messages:
                     self.seen[part.partition, message.offset] += 1
             self.assigned = {part.partition for part in consumer.assignment()}
             self.group.notify()
+
         consumer.close()
 
 
@@ -81,14 +84,17 @@ class Groups(unittest.TestCase):
         group.produce(50)
         first = make(group)
         group.await_consumed(first)
+
         second = make(group)
         group.await_balanced(first, second)
         group.produce(50)
         group.await_consumed(first, second)
+
         second.leave()
         group.await_balanced(first)
         first.leave()
         self.assertEqual(group.committed(), PARTITIONS * group.written)
+
         group.produce(5)
         third = make(group)
         group.until('the new records are read', lambda: len(third.seen) >= PARTITIONS * 5)
@@ -110,19 +116,24 @@ class Groups(unittest.TestCase):
             with self.subTest(client=make.__name__):
                 group = Group(self, f'killed-{make.__name__.lower()}')
                 members = [make(group), make(group)]
+
                 group.produce(20)
                 group.await_consumed(*members)
                 group.await_balanced(*members)
+
                 for _ in range(2):
                     before = group.committed()
                     broker = str(group.coordinator())
+
                     fault_harness.run_ctl(self, self.data_dir, 'broker', 'kill', broker)
                     group.produce(20)
                     group.await_consumed(*members)
                     self.assertNotEqual(str(group.coordinator()), broker)
                     self.assertGreaterEqual(group.committed(), before)
+
                     fault_harness.run_ctl(self, self.data_dir, 'broker', 'start', broker)
                     fault_harness.await_healthy(self, self.data_dir)
+
                 for member in members:
                     member.leave()
                 self.assertEqual(group.committed(), PARTITIONS * group.written)
@@ -133,10 +144,12 @@ class Groups(unittest.TestCase):
         first, second = ConfluentMember(group, **settings), ConfluentMember(group)
         group.await_balanced(first, second)
         kept = set(second.assigned)
+
         first.leave()
         again = ConfluentMember(group, **settings)
         group.await_balanced(again, second)
         self.assertEqual(second.assigned, kept)
+
         again.leave()
         second.leave()
 
@@ -153,14 +166,17 @@ class Groups(unittest.TestCase):
         member = ConfluentMember(group, **{'client.id': 'reader'})
         group.produce(3)
         group.await_consumed(member)
+
         client = kafka.admin.KafkaAdminClient(bootstrap_servers=self.server.bootstrap)
         self.assertIn((group.name, 'consumer'), client.list_consumer_groups())
         described = client.describe_consumer_groups([group.name])[0]
         self.assertEqual((described.state, described.protocol_type), ('Stable', 'consumer'))
         self.assertEqual([item.client_id for item in described.members], ['reader'])
+
         member.leave()
         offsets = client.list_consumer_group_offsets(group.name)
         self.assertEqual([where.offset for where in offsets.values()], [3] * PARTITIONS)
+
         self.assertEqual([error.errno for _, error in client.delete_consumer_groups([group.name])], [0])
         self.assertEqual(client.list_consumer_group_offsets(group.name), {})
         client.close()

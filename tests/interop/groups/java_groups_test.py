@@ -30,6 +30,7 @@ class JavaMember(Member):
         for line in self.process.stdout:
             event = json.loads(line)
             parts = {part['partition'] for part in event.get('partitions', []) if 'partition' in part}
+
             if event['name'] == 'partitions_assigned':
                 self.assigned = self.assigned | parts
             elif event['name'] == 'partitions_revoked':
@@ -38,6 +39,7 @@ class JavaMember(Member):
                 for part in event['partitions']:
                     self.seen.update(collections.Counter(
                         (part['partition'], offset) for offset in range(part['minOffset'], part['maxOffset'] + 1)))
+
             self.group.notify()
 
     def leave(self):
@@ -66,12 +68,15 @@ class JavaGroups(unittest.TestCase):
         members = [JavaMember(group, protocol), JavaMember(group, protocol)]
         group.await_balanced(*members)
         group.await_consumed(*members)
+
         broker = str(group.coordinator())
         fault_harness.run_ctl(self, self.data_dir, 'broker', 'kill', broker)
         group.produce(20)
         group.await_consumed(*members)
+
         fault_harness.run_ctl(self, self.data_dir, 'broker', 'start', broker)
         fault_harness.await_healthy(self, self.data_dir)
+
         for member in members:
             member.leave()
         self.assertEqual(group.committed(), PARTITIONS * group.written)
@@ -81,12 +86,16 @@ class JavaGroups(unittest.TestCase):
         group.produce(10)
         clients.confluent_kafka.Consumer({'bootstrap.servers': group.bootstrap, 'group.id': group.name}).commit(
             offsets=[clients.confluent_kafka.TopicPartition(group.topic, 0, 7)], asynchronous=False)
+
         self.assertRegex(self.groups('--list', '--state'), rf'{group.name} +Empty')
         self.assertRegex(self.groups('--describe', '--group', group.name), rf'{group.topic} +0 +7 +10 +3 ')
+
         self.groups('--group', group.name, '--topic', group.topic, '--reset-offsets', '--to-offset', '4', '--execute')
         self.assertEqual(group.committed(), 4 * PARTITIONS)
+
         self.groups('--delete-offsets', '--group', group.name, '--topic', f'{group.topic}:0')
         self.assertEqual(group.committed(), 4 * (PARTITIONS - 1))
+
         self.groups('--delete', '--group', group.name)
         self.assertNotIn(group.name, self.groups('--list'))
 
@@ -95,6 +104,7 @@ class JavaGroups(unittest.TestCase):
         group.produce(10)
         members = [JavaMember(group), JavaMember(group)]
         group.await_balanced(*members)
+
         for protocol in ('consumer', 'classic'):
             for _ in range(2):
                 members.append(JavaMember(group, protocol))
@@ -103,6 +113,7 @@ class JavaGroups(unittest.TestCase):
                 group.await_balanced(*members)
                 group.produce(5)
             self.assertRegex(self.groups('--list', '--type', protocol, '--state'), rf'(?i){group.name} +{protocol} ')
+
         for member in members:
             member.leave()
         self.assertEqual(group.committed(), PARTITIONS * group.written)
@@ -112,13 +123,16 @@ class JavaGroups(unittest.TestCase):
         group.produce(10)
         member = JavaMember(group, 'consumer')
         group.await_consumed(member)
+
         self.assertRegex(self.groups('--list', '--type', 'consumer', '--state'), rf'{group.name} +Consumer +Stable')
         self.assertRegex(self.groups('--describe', '--group', group.name), rf'{group.topic} +0 +10 +10 +0 ')
         self.assertRegex(self.groups('--describe', '--group', group.name, '--state'), r' uniform +Stable +1')
         self.assertRegex(self.groups('--describe', '--group', group.name, '--members', '--verbose'), rf'{group.topic}:0,1,2,3,4,5')
         self.assertLessEqual({3, 5, 6, 7, 8}, self.dumped_groups())
+
         member.leave()
         group.until('the last member has left', lambda: 'Empty' in self.groups('--list', '--state', '--type', 'consumer'))
+
         self.groups('--delete', '--group', group.name)
         self.assertNotIn(group.name, self.groups('--list'))
 
@@ -135,6 +149,7 @@ class JavaGroups(unittest.TestCase):
         consumer = clients.confluent_kafka.Consumer({'bootstrap.servers': group.bootstrap, 'group.id': group.name})
         where = clients.confluent_kafka.TopicPartition(group.topic, 2, 5)
         consumer.commit(offsets=[where], asynchronous=False)
+
         ends = {partition: consumer.get_watermark_offsets(clients.confluent_kafka.TopicPartition('__consumer_offsets', partition))[1]
                 for partition in consumer.list_topics('__consumer_offsets').topics['__consumer_offsets'].partitions}
         # With --partition, the tool joins no group, whose records would count too.
@@ -142,6 +157,7 @@ class JavaGroups(unittest.TestCase):
                                          '--partition', str(partition), '--max-messages', str(end),
                                          '--formatter', 'org.apache.kafka.tools.consumer.OffsetsMessageFormatter')
                        for partition, end in ends.items() if end)
+
         records = [json.loads(line) for line in text.replace('}{"key"', '}\n{"key"').splitlines() if line]
         found = [record['value']['data']['offset'] for record in records
                  if record['key']['data'] == {'group': group.name, 'topic': group.topic, 'partition': 2}]

@@ -25,17 +25,21 @@ class JavaShareAcks(unittest.TestCase):
     def test_each_acknowledgement_type_takes_effect(self):
         fault_harness.create(self.server, 'of-words', 1, 3)
         clients.Confluent.produce(self.server, 'of-words', [(None, b'%d' % number, []) for number in range(4)])
+
         first = self.member('words')
         self.assertEqual(first.call('take'), ['0:0:1', '0:1:1', '0:2:1', '0:3:1'])
+
         first.call('accept', '0:0')
         first.call('release', '0:1')
         first.call('reject', '0:2')
         first.call('release', '0:3')
         self.assertEqual(first.call('commit'), [])
         self.assertEqual(first.call('take'), ['0:1:2', '0:3:2'])
+
         first.call('renew', '0:1')
         first.call('accept', '0:3')
         self.assertEqual(first.call('commit'), [])
+
         first.call('leave')  # The renewed record is still unacknowledged.
         second = self.member('words')
         self.assertEqual([record.rsplit(':', 1)[0] for record in second.call('take')], ['0:1'])
@@ -47,6 +51,7 @@ class JavaShareAcks(unittest.TestCase):
     def test_a_read_committed_group_gets_no_aborted_records(self):
         fault_harness.create(self.server, 'of-committed', 1, 3)
         writer = producer(self.server, 'share-writer')
+
         for number in range(4):
             writer.begin_transaction()
             writer.produce('of-committed', b'%d' % number, partition=0)
@@ -55,12 +60,14 @@ class JavaShareAcks(unittest.TestCase):
                 writer.abort_transaction()
             else:
                 writer.commit_transaction()
+
         member = self.member('committed', 'share.isolation.level=read_committed')
         seen = []
         while taken := [record.rsplit(':', 1)[0] for record in member.call('take')]:
             seen += taken
             member.call('accept', *taken)
             self.assertEqual(member.call('commit'), [])
+
         self.assertEqual(seen, ['0:0', '0:4'])  # Markers and aborted records lie between them.
         member.call('leave')
 

@@ -58,12 +58,15 @@ class JavaShares(unittest.TestCase):
     def test_members_share_records_and_each_is_acknowledged_once(self):
         group = Group(self, 'sharing')
         members = [ShareMember(group), ShareMember(group)]
+
         group.produce(50)
         all_acknowledged(group, *members)
         twice = sum((member.acknowledged for member in members), collections.Counter())
         self.assertEqual(max(twice.values()), 1)
+
         for member in members:
             member.leave()
+
         group.produce(10)  # A later member gets only unacknowledged records.
         last = ShareMember(group)
         group.until('the new records are read', lambda: len(last.acknowledged) == 10 * PARTITIONS)
@@ -75,12 +78,14 @@ class JavaShares(unittest.TestCase):
         members = [ShareMember(group), ShareMember(group)]
         group.produce(20)
         all_acknowledged(group, *members)
+
         for broker in ('1', '2', '3'):
             fault_harness.run_ctl(self, self.data_dir, 'broker', 'kill', broker)
             group.produce(20)
             all_acknowledged(group, *members)
             fault_harness.run_ctl(self, self.data_dir, 'broker', 'start', broker)
             fault_harness.await_healthy(self, self.data_dir)
+
         for member in members:
             member.leave()
 
@@ -89,19 +94,25 @@ class JavaShares(unittest.TestCase):
         group.produce(10)
         member = ShareMember(group)
         all_acknowledged(group, member)
+
         self.assertRegex(self.shares('--list', '--state'), rf'{group.name} +Stable')
         self.assertRegex(self.shares('--describe', '--group', group.name, '--members'), rf'{group.name} .* {PARTITIONS} +{group.topic}:0,1,2,3,4,5')
+
         member.leave()
         group.until('the last member has left', lambda: re.search(rf'{group.name} +Empty', self.shares('--list', '--state')))
         self.assertRegex(self.shares('--describe', '--group', group.name), rf'{group.topic} +0 +10 +0')
+
         self.shares('--group', group.name, '--topic', group.topic, '--reset-offsets', '--to-earliest', '--execute')
         self.assertRegex(self.shares('--describe', '--group', group.name), rf'{group.topic} +0 +0 ')
+
         again = ShareMember(group)
         all_acknowledged(group, again)
         again.leave()
         group.until('the last member has left', lambda: re.search(rf'{group.name} +Empty', self.shares('--list', '--state')))
+
         self.shares('--delete-offsets', '--group', group.name, '--topic', group.topic)
         self.assertNotIn(group.topic, self.shares('--describe', '--group', group.name))
+
         self.shares('--delete', '--group', group.name)
         self.assertNotIn(group.name, self.shares('--list'))
 
@@ -110,12 +121,16 @@ class JavaShares(unittest.TestCase):
         group.produce(10)
         member = ShareMember(group)
         all_acknowledged(group, member)
+
         self.assertRegex(self.ctl('list'), rf'(?m)^{group.name} +Stable +share +1 +0$')
         self.assertRegex(self.ctl('describe', group.name), rf'(?m)^{group.topic} +0 +10 +10 +0 ')
+
         member.leave()
         group.until('the last member has left', lambda: re.search(rf'{group.name} +Empty', self.ctl('list')))
+
         self.ctl('reset', group.name, '--to-offset', '4')
         self.assertRegex(self.ctl('list'), rf'(?m)^{group.name} +Empty +share +0 +{6 * PARTITIONS}$')
+
         self.ctl('delete', group.name)
         self.assertNotIn(group.name, self.ctl('list'))
 

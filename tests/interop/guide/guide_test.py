@@ -53,9 +53,11 @@ class Coverage(unittest.TestCase):
             blocks, prose = guide.parse(page.read_text())
             lines = re.findall(r'`(ripariumctl [^`]+)`', prose)
             lines += [line for block in blocks if block.kind == 'sh not-run' for line in block.code.splitlines() if line.startswith('ripariumctl')]
+
             for line in lines:
                 words = line.split(' -- ')[0].split()[1:]
                 name = [word for word in words[:2] if not word.startswith('-')]
+
                 with self.subTest(page=page.name, command=line):
                     text = help_of(*name)
                     self.assertIsNotNone(text)

@@ -17,10 +17,12 @@ class LabsWithComponents(unittest.TestCase):
     def test_each_lab_measures_what_it_teaches_and_leaves_nothing_behind(self):
         labs = {lab['name']: lab['components'] for lab in json.loads(ripariumctl('lab', 'list', '-o', 'json')) if lab['components']}
         self.assertEqual(labs.keys(), OUTCOMES.keys())
+
         for name, components in labs.items():
             with self.subTest(name), Folder() as folder:
                 (cache,) = {INSTALLERS[component]() for component in components}
                 environment = {**os.environ, 'XDG_CACHE_HOME': cache, 'XDG_DATA_HOME': folder, 'TMPDIR': folder, 'LANG': 'C.UTF-8'}
+
                 done = subprocess.run([CTL, 'lab', 'verify', name], env=environment, capture_output=True, text=True, timeout=900)
                 self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
                 for outcome in OUTCOMES[name]:

@@ -161,14 +161,18 @@ class Sitting(LabTest):
             if 'predict' in step:
                 self.assertEqual(results[-1]['correct'], step['predict']['answer'] == 2)
                 self.assertEqual(results[-1]['explanation'], step['predict']['explanation']['en'])
+
         for question, correct in zip(LABS['keys']['lab']['questions'], (True, False, True), strict=True):
             asked = student.read('question')
             student.type(len(question['choices']) + 1)
             self.assertEqual(student.read('question'), asked)
+
             student.type(question['answer'] if correct else question['answer'] % 2 + 1)
             self.assertEqual(student.read('answer')['correct'], correct)
+
             student.read('pause')
             student.type('')
+
         self.assertEqual(student.read('finished')['score'], 2)
         self.assertEqual(student.process.wait(TIMEOUT_SECONDS), 0)
         self.assertEqual(self.listed('keys')[0]['score'], 2)
@@ -214,23 +218,27 @@ class OwnFile(LabTest):
         """Returns this test's temporary files, address ranges and processes."""
         addresses = self.folder / 'state/riparium/addresses.json'
         found = [*self.temporary.iterdir(), *(json.loads(addresses.read_text()) if addresses.exists() else [])]
+
         for process in pathlib.Path('/proc').glob('[0-9]*'):
             try:
                 if f'TMPDIR={self.temporary}'.encode() in (process / 'environ').read_bytes().split(b'\0'):
                     found.append((process / 'comm').read_text().strip())
             except OSError:
                 pass  # The process has exited or belongs to another user.
+
         return found
 
     def test_nothing_is_left_behind_however_a_lab_ends(self):
         file = self.write_lab(setup=[{'background': 'sleep 300 & wait'}], check=[{'shell': 'sleep 300 & wait'}])
         endings = {'quit': Student.quit, 'end of input': lambda student: student.process.stdin.close(),
                    'SIGINT': lambda student: student.process.send_signal(signal.SIGINT), 'kill -9': lambda student: student.process.kill()}
+
         for name, end in endings.items():
             with self.subTest(name):
                 student = Student(self, file, '--yes')
                 until(lambda: self.leftovers().count('sleep') >= 2, 'the background command and the check run')
                 self.assertIn(pathlib.Path(student.lab['data_dir']), self.leftovers())
+
                 end(student)
                 student.process.wait(TIMEOUT_SECONDS)
                 until_equal(self.leftovers, [])

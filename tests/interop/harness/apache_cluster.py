@@ -44,18 +44,22 @@ class ApacheCluster:
         with contextlib.ExitStack() as cleanup:
             self.folder = pathlib.Path(cleanup.enter_context(Folder()))
             cleanup.callback(lambda: [self.kill(node) for node in list(self.processes)])
+
             self.issue_certificates()
             for node in self.racks:
                 write_properties(self.folder / f'{node}.properties', self.node_settings(node))
+
             if self.version == ZOOKEEPER_2:
                 self.spawn('zookeeper', 'org.apache.zookeeper.server.ZooKeeperServerMain', write_properties(self.folder / 'zoo.cfg', {
                     'dataDir': self.folder / 'zookeeper', 'clientPortAddress': self.hosts[1], 'clientPort': 2181, 'admin.enableServer': 'false'}))
                 self.await_port('zookeeper', (self.hosts[1], 2181))
             else:
                 self.format_storage()
+
             self.start(*self.racks)
             apache_kafka.tool(self.bootstrap(), 'kafka.admin.ConfigCommand', '--alter', '--entity-type', 'users', '--entity-name', USER,
                               '--add-config', f'SCRAM-SHA-512=[password={PASSWORD}]')
+
             self.cleanup = cleanup.pop_all()
         return self
 
@@ -112,6 +116,7 @@ class ApacheCluster:
         host, replicas = self.hosts[node], min(3, len(self.racks))
         clients = f'PLAINTEXT://{host}:{PLAINTEXT},SSL://{host}:{MUTUAL_TLS},SASL_SSL://{host}:{SASL_SSL}'
         internal = ('offsets.topic', 'transaction.state.log', 'share.coordinator.state.topic')
+
         if self.version == ZOOKEEPER_2:
             mode = {'broker.id': node, 'listeners': clients, 'zookeeper.connect': f'{self.hosts[1]}:2181',
                     'zookeeper.connection.timeout.ms': 60_000, 'authorizer.class.name': 'kafka.security.authorizer.AclAuthorizer'}
@@ -121,6 +126,7 @@ class ApacheCluster:
                     'listener.security.protocol.map': 'CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_SSL:SASL_SSL',
                     'controller.quorum.voters': ','.join(f'{voter}@{address}:9093' for voter, address in self.hosts.items()),
                     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer'}
+
         return {**mode, 'advertised.listeners': clients, 'broker.rack': self.racks[node], 'log.dirs': self.folder / f'data-{node}',
                 'default.replication.factor': replicas, 'super.users': 'User:ANONYMOUS', 'allow.everyone.if.no.acl.found': 'true',
                 **{f'{topic}.replication.factor': replicas for topic in internal}, **{f'{topic}.num.partitions': 3 for topic in internal},

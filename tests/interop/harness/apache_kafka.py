@@ -51,16 +51,19 @@ def missing(folder=VERSION):
     for program in ('java', 'mvn'):
         if not shutil.which(program):
             return f'{program} is not installed'
+
     jars, expected = FOLDER / folder, pom(folder)
     complete = jars / 'complete.xml'
     if complete.exists() and complete.read_text() == expected:
         return None
+
     jars.mkdir(parents=True, exist_ok=True)
     (jars / 'pom.xml').write_text(expected)
     done = subprocess.run(['mvn', '-q', '-B', '-f', str(jars / 'pom.xml'), 'dependency:copy-dependencies',
                            f'-DoutputDirectory={jars}'], capture_output=True, text=True, timeout=400, check=False)
     if done.returncode != 0:
         return 'Maven could not get the jars: ' + done.stdout[-800:]
+
     complete.write_text(expected)
     return None
 
@@ -130,10 +133,13 @@ def broker(settings, address='127.201.0.1'):
                     'listeners': f'PLAINTEXT://{address}:9092,CONTROLLER://{address}:9093', 'controller.listener.names': 'CONTROLLER',
                     **{f'{topic}.replication.factor': 1 for topic in internal}, **{f'{topic}.num.partitions': 3 for topic in internal},
                     **{f'{topic}.min.isr': 1 for topic in internal[1:]}, 'log.dirs': f'{folder}/data', **settings}
+
         file = pathlib.Path(folder, 'server.properties')
         file.write_text(''.join(f'{key}={value}\n' for key, value in settings.items()))
+
         formatted = start('kafka.tools.StorageTool', 'format', '-t', 'MkU3OEVBNTcwNTJENDM2Qg', '-c', str(file), stdout=log, stderr=log)
         assert formatted.wait(START_SECONDS) == 0, pathlib.Path(log.name).read_text()
+
         kafka = start('kafka.Kafka', str(file), stdout=log, stderr=log)
         try:
             def log_end():

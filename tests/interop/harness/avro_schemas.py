@@ -15,6 +15,7 @@ def kind(schema):
 def slots(parent, key):
     """Yields (container, key) for a type and for every type inside it."""
     yield parent, key
+
     schema = parent[key]
     if isinstance(schema, list):
         for index in range(len(schema)):
@@ -53,9 +54,11 @@ class Generator(random.Random):
             return dict(zip(('type', 'logicalType'), self.choice(LOGICAL)))
         if choice == 'decimal':
             return {'type': 'bytes', **self.decimal()}
+
         visible = [name for name in self.names if '.' in name or not space]
         if choice == 'reference' and visible:
             return ['null', self.choice(visible)]
+
         primitive = self.choice(list(PRIMITIVES))
         return primitive if self.random() < 0.8 else self.annotated({'type': primitive})
 
@@ -65,10 +68,12 @@ class Generator(random.Random):
             known = len(self.names)
             branch = self.type(space, depth + 1)
             name = isinstance(branch, dict) and branch.get('name') or kind(branch)
+
             if name == 'union' or name in branches:
                 del self.names[known:]
             else:
                 branches[name] = branch
+
         return list(branches.values()) or ['null']
 
     def decimal(self):
@@ -81,6 +86,7 @@ class Generator(random.Random):
         self.names.append(f'{space}.{schema["name"]}'.lstrip('.'))
         if self.random() < 0.2:
             schema['name'] = self.names[-1]
+
         if choice == 'record':
             schema['fields'] = [self.field(f'_{i}', space, depth) for i in range(self.randint(1, 4))]
         elif choice == 'enum':
@@ -116,6 +122,7 @@ class Generator(random.Random):
         if isinstance(old, str) or 'name' not in old:
             similar = ['string', 'bytes'] if kind(old) in ('string', 'bytes') else ['int', 'long', 'float', 'double']
             return [other, [old, 'null'], *self.sample(similar, 2)]
+
         changes = [{'name': self.choice(['New', 'New', 'Mới', '1st', 'a-b', 'int'])}, {'name': 'New', 'aliases': [old['name']]},
                    {'namespace': self.choice(['moved', 'moved', 'a-b'])}]
         if kind(old) == 'fixed':
@@ -128,5 +135,6 @@ class Generator(random.Random):
                 rest, [first, *rest, self.field(self.choice(['_new', '_3']), '', 1)], [{**first, 'name': '_renamed'}, *rest],
                 [{**first, 'name': '_renamed', 'aliases': [first['name']]}, *rest], [{**first, 'aliases': ['_1']}, *rest],
                 [{**first, 'default': self.choice([value for value in VALUES if not isinstance(value, dict)])}, *rest])]
+
         variants = [{**old, **change} for change in changes]
         return [*variants, [{**self.choice(variants), 'namespace': 'twin'}, self.choice(variants)]]

@@ -36,11 +36,13 @@ os.environ.update(AWS_CONFIG_FILE=os.devnull, AWS_SHARED_CREDENTIALS_FILE=os.dev
 def check_shape(value, shape, where):
     """Validates a value against its shape. Unlike the SDKs, it rejects unknown members."""
     assert isinstance(value, TYPES[shape.type_name]), f'{where} is no {shape.type_name}: {value!r}'
+
     if shape.type_name == 'structure':
         members = {member.serialization.get('name', name): (name, member) for name, member in shape.members.items()}
         for key, member in value.items():
             assert key in members, f'{where} has no member {key}'
             check_shape(member, members[key][1], f'{where}.{key}')
+
         missing = set(shape.required_members) - {members[key][0] for key in value}
         assert not missing, f'{where} lacks {missing}'
     elif shape.type_name in ('list', 'map'):
@@ -160,15 +162,18 @@ def serve(test_class, *arguments):
 def round_trip(bootstrap, topic, **settings):
     """Produces a record with librdkafka and consumes it. Returns the error name, or None on success."""
     import confluent_kafka
+
     settings, results, value = {'bootstrap.servers': bootstrap, 'log_level': 0, **settings}, [], str(time.time()).encode()
     producer = confluent_kafka.Producer({**settings, 'message.timeout.ms': 20000, 'error_cb': lambda error: results.append((error, None))})
     producer.produce(topic, value, partition=0, on_delivery=lambda *result: results.append(result))
     error, written = until(lambda: producer.poll(0.05) and results or results, 'an answer')[0]
     if error:
         return error.name()
+
     consumer = confluent_kafka.Consumer({**settings, 'group.id': 'none', 'enable.auto.commit': False})
     consumer.assign([confluent_kafka.TopicPartition(topic, 0, written.offset())])
     read = consumer.poll(30)
     consumer.close()
+
     assert read.error() or read.value() == value
     return read.error() and read.error().name()

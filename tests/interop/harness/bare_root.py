@@ -10,12 +10,14 @@ def bare_root(suite):
     root = ROOT / 'build/roots' / suite
     if not root.exists():
         root.parent.mkdir(parents=True, exist_ok=True)
+
         with tempfile.TemporaryDirectory(dir=root.parent) as work:
             subprocess.run(['mmdebstrap', '--quiet', '--variant=essential', '--include=xvfb,fonts-dejavu-core', suite, 'root.tar'],
                            cwd=work, check=True)
             Path(work, 'root').mkdir()
             subprocess.run(['tar', '-xf', 'root.tar', '-C', 'root', '--no-same-owner', '--exclude=./dev/*'], cwd=work, check=True)
             Path(work, 'root').rename(root)
+
     return root
 
 

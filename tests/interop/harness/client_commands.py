@@ -32,15 +32,19 @@ class ClientCommands:
         consumer.subscribe(['read'])
         self.assertEqual(len(consumer.consume(3, 30)), 3)
         self.assertIn('lag not known', self.ctl('group', 'describe', 'readers'))
+
         consumer.commit(asynchronous=False)
         self.assertRegex(self.ctl('group', 'list'), r'(?m)^readers +Stable +classic +1 +7$')
         self.assertRegex(self.ctl('group', 'describe', 'readers'), r'(?m)^read +0 +3 +10 +7  \S+ /127')
+
         self.assertIn('has members. Stop them first', self.ctl('group', 'reset', 'readers', '--to-earliest', code=1))
         self.assertIn('has members. Stop them first', self.ctl('group', 'delete', 'readers', code=1))
+
         consumer.close()
         self.reset('readers')
         self.ctl('group', 'delete', 'readers')
         self.assertIn('There is no group readers', self.ctl('group', 'describe', 'readers', code=1))
+
         self.ctl('group', 'reset', 'fresh', '--topic', 'read', '--to-offset', '4')
         self.assertEqual(json.loads(self.ctl('group', 'describe', 'fresh', '-o', 'json'))[0]['lag'], 6)
 
@@ -57,9 +61,11 @@ class ClientCommands:
     def test_a_reader_of_committed_records_waits_for_offsets_in_a_transaction(self):
         self.create_filled_topic('pending')
         self.ctl('group', 'reset', 'patient', '--topic', 'pending', '--to-datetime', '1960-01-01')
+
         kafka, where = clients.confluent_kafka, {'bootstrap.servers': self.server.bootstrap}
         producer = kafka.Producer({**where, 'transactional.id': 'patient'})
         producer.init_transactions(60)
+
         producer.begin_transaction()
         group = kafka.Consumer({**where, 'group.id': 'patient'}).consumer_group_metadata()
         producer.send_offsets_to_transaction([kafka.TopicPartition('pending', 0, 8)], group, 60)
@@ -78,9 +84,11 @@ class ClientCommands:
             self.addCleanup(reader.kill)
         until(lambda: 'team' in self.ctl('group', 'list', '-o', 'json'), 'the group exists')
         until_equal(lambda: len({item['member'] for item in json.loads(self.ctl('group', 'describe', 'team', '-o', 'json'))[0]['partitions']} - {None}), 2)
+
         for partition in ('0', '1'):
             self.ctl('produce', 'shared', '--partition', partition, stdin=f'to {partition}\n')
         self.assertEqual(sorted(reader.stdout.readline() for reader in readers), ['to 0\n', 'to 1\n'])
+
         for reader in readers:
             reader.send_signal(signal.SIGINT)
             self.assertEqual(reader.wait(60), 0)
@@ -89,6 +97,7 @@ class ClientCommands:
     def reset(self, group):
         shown = self.ctl('group', 'reset', group, '--to-latest', '--dry-run')
         self.assertTrue(re.search(r'(?m)^read +0 +3 +10$', shown), shown)
+
         before = 3
         for args, after in ((['--to-latest'], 10), (['--to-earliest'], 0), (['--to-offset', '6'], 6), (['--shift-by', '-2'], 4),
                             (['--shift-by', '-99'], 0), (['--to-datetime', '1005'], 5), (['--to-datetime', '1min'], 10),
@@ -96,6 +105,7 @@ class ClientCommands:
             response = json.loads(self.ctl('group', 'reset', group, *args, '-o', 'json'))
             self.assertEqual(response, [{'topic': 'read', 'partition': 0, 'before': before, 'after': after}], args)
             before = after
+
         self.assertIn('requires exactly one of', self.ctl('group', 'reset', group, code=2))
 
     def test_quotas_are_set_listed_and_removed(self):
@@ -113,13 +123,16 @@ class ClientCommands:
         self.ctl('topic', 'create', 'paid')
         producer = clients.confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'transactional.id': 'till'})
         producer.init_transactions(30)
+
         producer.begin_transaction()
         producer.produce('paid', b'never')
         self.assertEqual(producer.flush(30), 0)
+
         self.assertRegex(self.ctl('transaction', 'list', '--open'), r'till +Ongoing +\d+/\d+ +20.* paid-0\n')
         self.assertEqual(self.ctl('consume', 'paid', '--read-committed'), '')
         self.assertEqual(self.ctl('transaction', 'find-hanging'), 'There are no hanging transactions.\n')  # The coordinator still tracks it.
         self.assertIn('no hanging transaction in paid-0', self.ctl('transaction', 'abort-hanging', 'paid', '0', code=1))
+
         self.ctl('transaction', 'abort', 'till')
         with self.assertRaises(clients.confluent_kafka.KafkaException):
             producer.commit_transaction(30)

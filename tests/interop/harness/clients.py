@@ -26,12 +26,14 @@ def create_topic(server, name, partitions=1, **config):
     config = {key.replace('_', '.'): str(value) for key, value in config.items()}
     topic = confluent_kafka.admin.NewTopic(name, partitions, replication_factor=1, config=config)
     client = admin(server)  # The client must stay referenced until the result arrives.
+
     # A stalled disk can outlast the controller's heartbeat timeout. The request then fails, but may still be applied.
     for _ in range(5):
         error = client.create_topics([topic])[name].exception(30)
         code = error and error.args[0].code()
         if code != confluent_kafka.KafkaError.REQUEST_TIMED_OUT:
             break
+
     if error and code != confluent_kafka.KafkaError.TOPIC_ALREADY_EXISTS:
         raise error
     return name
@@ -92,12 +94,14 @@ class Confluent:
             'bootstrap.servers': server.bootstrap, 'group.id': 'unused', 'enable.auto.commit': False,
             'fetch.message.max.bytes': LARGE, 'check.crcs': True})
         consumer.assign([confluent_kafka.TopicPartition(topic, partition, offset)])
+
         records = []
         try:
             while len(records) < count:
                 batch = consumer.consume(min(10000, count - len(records)), timeout=30)
                 if not batch:
                     raise AssertionError(f'{len(records)} of {count} records, then silence')
+
                 for message in batch:
                     if message.error():
                         raise AssertionError(message.error())
@@ -106,6 +110,7 @@ class Confluent:
                     records.append((message.key(), message.value(), message.headers() or []))
         finally:
             consumer.close()
+
         return records
 
 
@@ -133,6 +138,7 @@ class KafkaPython:
         where = kafka.TopicPartition(topic, partition)
         consumer.assign([where])
         consumer.seek(where, offset)
+
         records = []
         try:
             for message in consumer:
@@ -180,14 +186,17 @@ class Kcat:
     def consume(server, topic, count, partition=0, offset=0):
         text = Kcat.run(server, '-C', '-q', '-t', topic, '-p', str(partition), '-o', str(offset), '-c', str(count), '-J',
                         '-X', f'fetch.message.max.bytes={LARGE}', '-X', 'check.crcs=true')
+
         records = []
         for line in text.decode().splitlines():
             got = json.loads(line)
             if got['offset'] != offset + len(records):
                 raise AssertionError(f'offset {got["offset"]} after {len(records)} records')
+
             flat = got.get('headers') or []
             headers = [(flat[i], as_bytes(flat[i + 1])) for i in range(0, len(flat), 2)]
             records.append((as_bytes(got['key']), as_bytes(got['payload']), headers))
+
         return records
 
 

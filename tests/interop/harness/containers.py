@@ -68,10 +68,13 @@ def engine():
     os.environ.update(CONTAINERS_CONF=f'{PRIVATE}/containers.conf', CONTAINERS_STORAGE_CONF=f'{PRIVATE}/storage.conf',
                       DOCKER_HOST=f'unix://{PRIVATE}/socket', TESTCONTAINERS_RYUK_DISABLED='true', TESTCONTAINERS_CHECKS_DISABLE='true',
                       TESTCONTAINERS_HOST_OVERRIDE='127.0.0.1', TESTCONTAINERS_CONNECTION_MODE='docker_host', DISABLE_HC_SYSTEMD='true')
+
     service = subprocess.Popen(['podman', 'system', 'service', '--time=0', os.environ['DOCKER_HOST']])
     until((PRIVATE / 'socket').exists, "podman's API socket")
+
     stop = threading.Event()
     threading.Thread(target=run_health_checks, args=[stop]).start()
+
     try:
         yield
     finally:

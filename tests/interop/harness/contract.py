@@ -68,6 +68,7 @@ class Contract:
         """Each capability is a subtest. The client is restarted after a failure."""
         allowed = support.allowed()[self.name]
         self.peer = self.start()
+
         for capability, check in CAPABILITIES.items():
             started = time.monotonic()
             with self.subTest(client=self.name, capability=capability):
@@ -79,13 +80,16 @@ class Contract:
                 except AssertionError as error:
                     self.peer.close()
                     self.peer = self.start()
+
                     if capability in allowed:
                         raise
                     print(f'{self.name} cannot {capability}: {error}')
                     continue
+
                 print(f'{self.name} {capability}: {time.monotonic() - started:.1f} s')
                 if capability not in allowed:
                     support.add_capability(self.name, capability)
+
         self.stop()
 
     def assert_same_records(self, actual, expected):
@@ -124,11 +128,14 @@ def supports_codec(codec):
         case.peer.call('produce', topic, 0, 50, codec, 'plain')
         # librdkafka and kafka-python send a batch uncompressed if compression would not make it smaller.
         case.assertEqual({batch.codec for batch in segments.batches(case.data_dir, topic)} - {'none'}, {codec})
+
         clients.Confluent.produce(case.server, topic, records(50, 50), codec)
         case.assertEqual(clients.Confluent.consume(case.server, topic, 100), records(0, 100))
+
         case.peer.call('subscribe', topic, topic, 1, 'classic')
         case.assert_same_records(case.peer.call('read', 100), printed_records(0, 100))
         case.peer.call('leave')
+
     return round_trip
 
 
@@ -212,14 +219,17 @@ def prepare_admin_steps(server, name):
     """
     admin = clients.admin(server)
     admin.create_topics([confluent_kafka.admin.NewTopic(name, 1, replica_assignment=[[1, 2, 3]])])[name].result(TIMEOUT)
+
     settings = {'bootstrap.servers': server.bootstrap, 'log_level': 0}
     producer = confluent_kafka.Producer({**settings, 'transactional.id': name})
     consumer = confluent_kafka.Consumer({**settings, 'group.id': name})
+
     producer.init_transactions(TIMEOUT)
     producer.begin_transaction()
     for _ in range(10):
         producer.produce(name, b'record')
     producer.commit_transaction(TIMEOUT)
+
     consumer.commit(offsets=[confluent_kafka.TopicPartition(name, 0, 5)], asynchronous=False)
     consumer.close()
 
@@ -228,6 +238,7 @@ def calls_the_whole_admin_api(case, name):
     """Fails if a new client release adds an admin method that has no step."""
     steps = case.peer.call('admin_steps', name)
     problems = [f'{method} has no step' for method in set(case.peer.call('admin_methods')) - set(steps) - LOCAL_METHODS]
+
     prepare_admin_steps(case.server, name)
     for index, method in enumerate(steps):
         # The broker that answers a read may not have seen the last change yet.
@@ -238,6 +249,7 @@ def calls_the_whole_admin_api(case, name):
                 break
         else:
             problems.append(f'{method}: expected {expected} in {text[:400]}')
+
     case.assertFalse(problems, '\n' + '\n'.join(problems))
 
 
@@ -245,16 +257,20 @@ def survives_failover(case, topic):
     """Kills the partition leader and then the group coordinator."""
     fault_harness.create(case.server, topic, 1, 3)
     case.peer.call('subscribe', topic, topic, 1, 'classic')
+
     for first in itertools.count(0, 20):
         case.peer.call('produce', topic, first, 20, 'none', 'plain')
         case.assert_same_records(case.peer.call('read', first + 20), printed_records(0, first + 20))
         if first == 40:
             break
+
         leader = clients.admin(case.server).list_topics(topic, timeout=30).topics[topic].partitions[0].leader
         broker = str(leader if first == 0 else fault_harness.coordinator(case.server, topic))
+
         fault_harness.run_ctl(case, case.data_dir, 'broker', 'kill', broker)
         fault_harness.run_ctl(case, case.data_dir, 'broker', 'start', broker)
         fault_harness.await_healthy(case, case.data_dir)
+
     case.peer.call('leave')
 
 

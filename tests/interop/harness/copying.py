@@ -73,6 +73,7 @@ def records(bootstrap, topic, partitions, isolation='read_uncommitted'):
     """Yields all messages of the topic. By default, it also shows duplicates that an aborted transaction would hide."""
     with Consumer(bootstrap, **{'isolation.level': isolation}) as consumer:
         consumer.assign([TopicPartition(topic, partition, confluent_kafka.OFFSET_BEGINNING) for partition in range(partitions)])
+
         unfinished, deadline = set(range(partitions)), time.monotonic() + TIMEOUT
         while unfinished:
             assert time.monotonic() < deadline, f'{topic}: partitions {unfinished} do not end'

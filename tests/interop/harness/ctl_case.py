@@ -24,14 +24,17 @@ class CtlTest(unittest.TestCase):
         ours, theirs = pty.openpty()
         self.addCleanup(os.close, ours)
         os.write(ours, reply.encode() + b'\n')
+
         with subprocess.Popen([CTL, *line.split()], stdin=theirs, stdout=subprocess.DEVNULL, stderr=stderr or theirs) as process:
             os.close(theirs)
+
             shown = b''
             try:
                 while chunk := os.read(ours, 4096):
                     shown += chunk
             except OSError:  # The process has closed the terminal.
                 pass
+
         return process.returncode, shown.decode()
 
 

@@ -70,11 +70,13 @@ class DatabaseServer:
         with open(self.folder / 'log', 'ab') as log:
             self.process = subprocess.Popen([*AS_ORDINARY_USER, *self.command()], stdout=log, stderr=log, cwd=self.folder,
                                             preexec_fn=die_with_parent)
+
         for _ in retries(START_SECONDS):
             with contextlib.suppress(Exception):  # Each client library has its own exceptions.
                 return self.probe()
             if self.process.poll() is not None:
                 break
+
         raise AssertionError((self.folder / 'log').read_text()[-3000:])
 
     def stop(self):

@@ -55,11 +55,13 @@ class Deployment:
         self.upstream = UpstreamWithNetwork()
         self.upstream.buckets['lake'] = {}
         self.account = test.enterContext(aws.Account(str(self.folder / 'account'), '--upstream', self.upstream.url))
+
         key = self.account.client('kms').create_key()['KeyMetadata']['Arn']
         encryption = {**aws.PLAIN['EncryptionInfo'], 'EncryptionAtRest': {'DataVolumeKMSKeyId': key}}
         request = aws.provisioned(StorageMode='TIERED', EncryptionInfo=encryption)
         if security_group:
             request['BrokerNodeGroupInfo']['SecurityGroups'] = [security_group]
+
         self.arn = self.account.create('shop', Provisioned=request)
         self.data_dir, self.account_folder = self.account.data_dir('shop'), self.account.folder
 

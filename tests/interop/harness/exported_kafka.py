@@ -28,17 +28,21 @@ class ApacheKafka:
     def await_ready(self, bootstrap, rows):
         """Waits until every broker is registered and every partition has a leader."""
         client = confluent_admin.AdminClient({'bootstrap.servers': bootstrap, 'log_level': 0})
+
         seen = None
         for _ in retries(TIMEOUT):
             exit_error = self.exit_error()
             assert exit_error is None, exit_error
+
             try:
                 seen = client.list_topics(timeout=2)
             except clients.confluent_kafka.KafkaException:
                 continue
+
             leaders = [partition.leader for topic in seen.topics.values() for partition in topic.partitions.values()]
             if len(seen.brokers) == len(rows['brokers']) and leaders and min(leaders) >= 0:
                 return seen
+
         raise AssertionError(f'Apache Kafka is not ready: {seen and seen.brokers}')
 
     def exit_error(self):

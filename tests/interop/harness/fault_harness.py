@@ -177,21 +177,26 @@ class Load(threading.Thread):
                                    if number not in read or offset not in (None, read[number])][:5]
             except confluent_kafka.KafkaException as error:
                 lost[partition] = str(error)
+
         return lost
 
     def audit(self, case, server):
         """Checks that no send failed and that every record is stored once and in order. Call it after finish()."""
         case.assertEqual((self.left, self.failed[:3]), (0, []))
+
         for partition, offsets in self.acknowledged.items():
             sent = [number for number in range(partition, self.sent, self.partitions) if number not in self.unconfirmed]
             case.assertEqual(set(sent), set(offsets), f'{partition}: not acknowledged')
+
             stored = list(enumerate(numbers(server, self.topic, partition)))
             last = {number: offset for offset, number in stored if number in self.renumbered}
             stored = [(offset, number) for offset, number in stored if last.get(number, offset) == offset]
             case.assertEqual(len(stored), len({number for _, number in stored}), f'{partition}: doubled')
+
             read = {number: offset for offset, number in stored if number not in self.unconfirmed}
             case.assertEqual(set(sent) - set(read), set(), f'{partition}: lost')
             case.assertEqual(list(read), sent, f'{partition}: out of order')
+
             # A record whose response was lost is acknowledged together with the next one, without an offset.
             reported = {number: offset for number, offset in offsets.items() if offset is not None}
             case.assertEqual({number: read[number] for number in reported}, reported, f'{partition}: elsewhere')

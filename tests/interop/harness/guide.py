@@ -29,6 +29,7 @@ def parse(text):
     """Returns (the blocks, the text outside them). Raises ValueError for a block that no test would run."""
     blocks, prose, heading = [], [], ''
     lines = enumerate(text.splitlines(), 1)
+
     for number, line in lines:
         if not line.startswith('```'):
             if re.search(r'```|~~~|<pre|<code|^[ >]*(    |\t)', line):
@@ -36,9 +37,11 @@ def parse(text):
             heading = line.lstrip('# ') if line.startswith('#') else heading
             prose.append(line)
             continue
+
         kind, _, argument = line[3:].partition(': ')
         if kind not in KINDS or bool(argument) != (kind in ('sh example', 'sh not-run')):
             raise ValueError(f'line {number}: unknown kind of block "{line}"; see tests/interop/harness/guide.py')
+
         code = []
         for _, inner in lines:
             if inner == '```':
@@ -46,7 +49,9 @@ def parse(text):
             code.append(inner + '\n')
         else:
             raise ValueError(f'line {number}: the block is not closed')
+
         blocks.append(Block(kind, argument, ''.join(code), heading, number))
+
     return blocks, '\n'.join(prose)
 
 

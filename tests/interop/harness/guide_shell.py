@@ -64,6 +64,7 @@ class Terminal:
         self.folder, self.saved, tools = root / 'work', root / 'environment', root / 'bin'
         self.commands = []
         self.previous_kind = None
+
         for folder in self.folder, tools:
             folder.mkdir()
         for name, words in {
@@ -71,6 +72,7 @@ class Terminal:
                 'kafka-topics.sh': ['java', '-XX:TieredStopAtLevel=1', '-cp', f'{apache_kafka.JARS}/*', 'org.apache.kafka.tools.TopicCommand']}.items():
             (tools / name).write_text(f'#!/bin/sh\nexec {shlex.join(words)} "$@"\n')
             (tools / name).chmod(0o755)
+
         self.environment = {'PATH': f'{tools}:{BIN}:{os.environ["PATH"]}', 'HOME': str(root), 'LANG': 'C.UTF-8'}
 
     def start(self, code, **variables):

@@ -38,6 +38,7 @@ class ConnectServer(Server):
         assert 'connect' in self.ready, self.ready
         request = urllib.request.Request(self.ready['connect'] + path, None if body is None else json.dumps(body).encode(),
                                          {'Content-Type': 'application/json'}, method=method)
+
         try:
             response = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=120)
         except urllib.error.HTTPError as error:

@@ -63,14 +63,17 @@ class MskContract:
 
     def test_2_a_cluster_is_created_with_the_configuration(self):
         self.assertIn('3.9.x.kraft', [item['Version'] for item in self.call('ListKafkaVersions', MaxResults=100)['KafkaVersions']])
+
         created = self.call('CreateCluster', ClusterName='first', Tags={'a': 'b'}, ConfigurationInfo={'Arn': self.configuration, 'Revision': 1},
                             **aws.provisioned(EncryptionInfo={'EncryptionInTransit': {'ClientBroker': 'TLS_PLAINTEXT'}}))
         self.assertEqual(created['State'], 'CREATING')
+
         type(self).arn = self.account.active(created['ClusterArn'])['ClusterArn']
         self.assertEqual(self.call_on_cluster('DescribeClusterV2')['ClusterInfo']['Provisioned']['NumberOfBrokerNodes'], 2)
         self.assertEqual(self.call('ListClusters', ClusterNameFilter='fi')['ClusterInfoList'][0]['ClusterArn'], self.arn)
         self.assertEqual(self.call_on_cluster('GetBootstrapBrokers')['BootstrapBrokerString'].count(':'), 2)
         self.assertEqual(self.setting('broker', '1', 'num.partitions'), '5')
+
         self.call('TagResource', ResourceArn=self.arn, Tags={'c d': 'é+/'})
         self.call('UntagResource', ResourceArn=self.arn, TagKeys=['a', 'no such+key'])
         self.assertEqual(self.call('ListTagsForResource', ResourceArn=self.arn)['Tags'], {'c d': 'é+/'})
@@ -82,9 +85,11 @@ class MskContract:
         self.call_on_cluster('UpdateTopic', TopicName='orders', Configs=configs)
         self.call_on_cluster('UpdateTopic', TopicName='orders', PartitionCount=3)
         self.call_on_cluster('DeleteTopic', TopicName='gone')
+
         self.assertEqual([item['TopicName'] for item in self.call_on_cluster('ListTopics')['Topics']], ['orders'])
         self.assertIn('"retention.ms":"1234567"', text_of(self.call_on_cluster('DescribeTopic', TopicName='orders')['Configs']))
         self.assertEqual(self.setting('topic', 'orders', 'retention.ms'), '1234567')
+
         seen = self.admin().list_topics('orders', 30).topics['orders'].partitions
         self.assertEqual([item['Replicas'] for item in self.call_on_cluster('DescribeTopicPartitions', TopicName='orders')['Partitions']],
                          [seen[number].replicas for number in range(3)])
@@ -94,20 +99,24 @@ class MskContract:
         target = self.call('CreateClusterV2', ClusterName='second', Provisioned=aws.provisioned(**aws.PLAIN))['ClusterArn']
         self.account.active(target)
         self.assertEqual(len(self.call('ListClustersV2', ClusterTypeFilter='PROVISIONED')['ClusterInfoList']), 2)
+
         ends = {'SourceKafkaClusterArn': self.arn, 'TargetKafkaClusterArn': target}
         flow = {'TopicsToReplicate': ['ord.*'], 'StartingPosition': {'Type': 'EARLIEST'}, 'TopicNameConfiguration': {'Type': 'IDENTICAL'}}
         arn = self.call('CreateReplicator', ReplicatorName='copies', ServiceExecutionRoleArn='arn:aws:iam::000000000000:role/any',
                         KafkaClusters=[{'AmazonMskCluster': {'MskClusterArn': item}, 'VpcConfig': {'SubnetIds': SUBNETS}} for item in ends.values()],
                         ReplicationInfoList=[{**ends, 'TargetCompressionType': 'NONE', 'TopicReplication': flow,
                                               'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*']}}])['ReplicatorArn']
+
         until(lambda: self.kafka.list_topics(ClusterArn=target, TopicNameFilter='orders')['Topics'], 'the topic is copied')
         reader = confluent_kafka.Consumer({'bootstrap.servers': self.account.brokers(target), 'group.id': 'none'})
         until(lambda: clients.watermarks(reader, 'orders')[1] == 1, 'its record is copied')
         reader.close()
+
         described = self.call('DescribeReplicator', ReplicatorArn=arn)
         self.assertEqual(described['ReplicatorState'], 'RUNNING')
         self.call('UpdateReplicationInfo', ReplicatorArn=arn, CurrentVersion=described['CurrentVersion'], **ends)
         self.assertNotEqual(self.call('ListReplicators')['Replicators'][0]['CurrentVersion'], described['CurrentVersion'])
+
         self.call('DeleteReplicator', ReplicatorArn=arn)
         self.assertEqual(self.call('DeleteCluster', ClusterArn=target)['State'], 'DELETING')
 
@@ -125,16 +134,20 @@ class MskContract:
     def test_6_updates_keep_the_records(self):
         self.update('UpdateClusterConfiguration', ConfigurationInfo={'Arn': self.configuration, 'Revision': 2})
         self.assertEqual(self.setting('broker', '4', 'num.partitions'), '7')
+
         newer = self.call_on_cluster('GetCompatibleKafkaVersions')['CompatibleKafkaVersions'][0]['TargetVersions'][-1]
         self.assertEqual(self.update('UpdateClusterKafkaVersion', TargetKafkaVersion=newer)['CurrentBrokerSoftwareInfo']['KafkaVersion'], newer)
+
         self.assertEqual(self.update('UpdateMonitoring', EnhancedMonitoring='PER_BROKER')['EnhancedMonitoring'], 'PER_BROKER')
         self.update('UpdateRebalancing', Rebalancing={'Status': 'PAUSED'})
         self.update('UpdateConnectivity', ConnectivityInfo={'VpcConnectivity': {'ClientAuthentication': {'Tls': {'Enabled': True}}}})
         self.update('RebootBroker', BrokerIds=['1'])
+
         listed = self.call_on_cluster('ListClusterOperationsV2', MaxResults=100)['ClusterOperationInfoList']
         self.assertEqual(len(listed), len(self.call_on_cluster('ListClusterOperations', MaxResults=100)['ClusterOperationInfoList']))
         newest = self.call('DescribeClusterOperationV2', ClusterOperationArn=listed[0]['OperationArn'])['ClusterOperationInfo']
         self.assertEqual(newest['OperationType'], 'REBOOT_NODE')
+
         reader = confluent_kafka.Consumer({'bootstrap.servers': self.account.brokers(self.arn), 'group.id': 'none'})
         self.assertEqual(tuple(clients.watermarks(reader, 'orders')), (0, 1))
         reader.close()
@@ -154,13 +167,17 @@ class MskContract:
         policy = json.dumps({'Statement': [{'Effect': 'Allow', 'Principal': {'AWS': '111111111111'}, 'Action': 'kafka:*', 'Resource': self.arn}]})
         version = self.call_on_cluster('PutClusterPolicy', Policy=policy)['CurrentVersion']
         self.assertEqual((version, policy), tuple(map(self.call_on_cluster('GetClusterPolicy').get, ('CurrentVersion', 'Policy'))))
+
         self.call_on_cluster('DeleteClusterPolicy')
         self.assertEqual(aws.expect_error(self.kafka.get_cluster_policy, ClusterArn=self.arn)[0], 404)
+
         arn = self.call('CreateVpcConnection', TargetClusterArn=self.arn, Authentication='TLS', VpcId='vpc-1', ClientSubnets=SUBNETS[:2],
                         SecurityGroups=['sg-1'])['VpcConnectionArn']
         self.assertEqual(self.call_on_cluster('ListClientVpcConnections')['ClientVpcConnections'][0]['VpcConnectionArn'], arn)
+
         self.call_on_cluster('RejectClientVpcConnection', VpcConnectionArn=arn)
         self.assertEqual(self.call('DescribeVpcConnection', Arn=arn)['State'], 'REJECTED')
+
         self.call('DeleteVpcConnection', Arn=arn)
         self.assertFalse(self.call('ListVpcConnections').get('VpcConnections'))
 

@@ -55,11 +55,13 @@ class OwnConnectorsCase(unittest.TestCase):
         os.environ['XDG_CACHE_HOME'] = aws_emulator.cache_home()
         aws.serve(cls)
         cls.account.session.events.unregister('after-call', aws.check_response)  # The emulator's responses are not exact.
+
         cls.server = cls.enterClassContext(ConnectServer(
             '--preset', 'single', '--data-dir', cls.enterClassContext(Folder()), '--config', 'num.partitions=1', *cls.arguments,
             plugins=cls.plugins, variables={**cls.account.root, 'AWS_ENDPOINT_URL': cls.account.endpoint}))
         cls.settings = {'bootstrap.servers': cls.server.bootstrap, 'log_level': 0}
         cls.admin = confluent_kafka.admin.AdminClient(cls.settings)
+
         cls.s3 = cls.account.client('s3', region='us-west-2')  # The default of Confluent's connectors.
         cls.s3.create_bucket(Bucket='lake', CreateBucketConfiguration={'LocationConstraint': 'us-west-2'})
 

@@ -20,6 +20,7 @@ class Peer:
         """Sends a command and returns the words after `ok`."""
         watchdog = threading.Timer(TIMEOUT, self.process.kill)
         watchdog.start()
+
         try:
             print(*args, file=self.process.stdin, flush=True)
             status, *rest = (self.process.stdout.readline() or 'died').split()
@@ -27,6 +28,7 @@ class Peer:
             status, rest = 'died', []
         finally:
             watchdog.cancel()
+
         if status == 'missing':
             raise Unsupported
         if status != 'ok':

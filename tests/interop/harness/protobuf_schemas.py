@@ -28,9 +28,11 @@ class Generator:
         if self.editions:
             features = ['field_presence = IMPLICIT', 'message_encoding = DELIMITED', 'repeated_field_encoding = EXPANDED']
             lines += [f'option features.{feature};' for feature in self.rng.sample(features, self.rng.randrange(3))]
+
         for i in range(3):
             visibility = self.rng.choice(['', 'export', 'local']) if '2024' in self.syntax else ''
             lines.append(f'{visibility} message M{i} {self.body(0)}')
+
         if not self.proto3:
             lines.append('extend M0 { repeated sint32 extra = 5000; }')
         return '\n'.join([*lines, 'service Shop { rpc Get(M0) returns (stream M1) { option deprecated = true; } }'])
@@ -51,6 +53,7 @@ class Generator:
             return f'map<{self.rng.choice(KEYS)}, {self.rng.choice(SCALARS + MESSAGES)}> map{name} = {next(numbers)};'
         if kind == 3:
             return f'oneof choice{name} {{ {" ".join(self.field("", next(numbers)) for _ in range(3))} }}'
+
         labels = ['repeated', 'optional' if self.proto2 else '', '' if self.editions else 'optional']
         return self.field(self.rng.choice(labels), next(numbers))
 

@@ -54,11 +54,13 @@ class RawConnection:
         if source:
             self.socket.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             self.socket.bind(source)
+
         try:
             self.socket.connect(address)
         except OSError:
             self.socket.close()
             raise
+
         if ca_file:
             self.socket = ssl.create_default_context(cafile=ca_file).wrap_socket(self.socket, server_hostname=name or address[0])
         self.input = self.socket.makefile('rb')

@@ -23,6 +23,7 @@ def read_schema():
             del parents[len(match[1]) // 2:]
             parents[-1].append(field)
             parents.append(field.fields)
+
     return messages
 
 

@@ -12,6 +12,7 @@ Batch = collections.namedtuple('Batch', 'base_offset last_offset codec attribute
 def batches_of(path):
     """Returns the complete batches of a segment. A truncated tail ends the list, and a wrong magic byte raises an error."""
     data = pathlib.Path(path).read_bytes()
+
     at, found = 0, []
     while at + HEADER.size <= len(data):
         (base, length, _, magic, _, attributes, last_delta, _, _, producer_id, _, _, count) = \
@@ -22,8 +23,10 @@ def batches_of(path):
             raise AssertionError(f'{path} at {at}: magic {magic}')
         if at + 12 + length > len(data):
             break
+
         found.append(Batch(base, base + last_delta, NAMES[attributes & 7], attributes, producer_id, count, 12 + length))
         at += 12 + length
+
     return found
 
 

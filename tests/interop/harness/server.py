@@ -126,10 +126,12 @@ class Server:
                                         preexec_fn=die_with_parent)
         if self not in ClusterTestResult.servers:
             ClusterTestResult.servers.append(self)
+
         line = self.read_line()
         if line is None:
             self.process.wait(READY_SECONDS)
             raise AssertionError(f'not ready, exit {self.process.returncode}: {self.stderr()}')
+
         self.ready = json.loads(line)
         return self
 
@@ -141,10 +143,12 @@ class Server:
             if left < 0 or not select.select([self.process.stdout], [], [], left)[0]:
                 self.process.kill()
                 raise AssertionError(f'no line within {self.ready_seconds} s: {self.stderr()}')
+
             got = os.read(self.process.stdout.fileno(), 65536)
             if not got:
                 return None
             self.stdout += got
+
         line, self.stdout = self.stdout.split(b'\n', 1)
         return line
 

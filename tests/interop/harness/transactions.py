@@ -20,6 +20,7 @@ def read(server, topic, partition, count, committed=True):
         'bootstrap.servers': server.bootstrap, 'group.id': 'auditor', 'enable.auto.commit': False, 'log_level': 0,
         'enable.partition.eof': True, 'isolation.level': 'read_committed' if committed else 'read_uncommitted'})
     consumer.assign([confluent_kafka.TopicPartition(topic, partition, 0)])
+
     values, deadline = [], time.monotonic() + TIMEOUT
     while len(values) <= count and time.monotonic() < deadline:
         message = consumer.poll(1)
@@ -30,5 +31,6 @@ def read(server, topic, partition, count, committed=True):
                 break
             continue
         values.append(message.value())
+
     consumer.close()
     return values

@@ -74,14 +74,17 @@ class ClientHealth(HealthCase):
         self.server.ctl('topic', 'create', 'orders:3', 'clicks:3')
         self.server.ctl('acl', 'allow', '--principal', 'User:*', '--operation', 'all', '--topic', 'orders')
         self.server.ctl('acl', 'deny', '--principal', 'User:ANONYMOUS', '--operation', 'write', '--topic', 'orders')
+
         shop, tracker = self.write('shop', 'orders'), self.write('tracker', 'clicks')
         denial = self.await_health('shop', 'failing', 'denied')['denial']
         self.assertEqual(denial['cause'], 'acl_denies')
         self.assertIn('TOPIC_AUTHORIZATION_FAILED', shop.errors)
         self.assertRegex(self.server.ctl('clients'), r"(?s)shop +failing \(denied\).*shop is denied Produce requests for 'orders'")
         self.await_health('tracker', 'healthy')
+
         self.server.ctl('acl', 'remove', '--principal', 'User:ANONYMOUS', '--yes')
         self.await_health('shop', 'healthy')
+
         tracker.close()
         self.await_health('tracker', 'disconnected')
 
@@ -90,18 +93,22 @@ class ClientHealth(HealthCase):
         self.server.ctl('topic', 'create', 'lone:1:1')
         leader = json.loads(self.server.ctl('topic', 'describe', 'lone', '-o', 'json'))[0]['partition_details'][0]['leader']
         az = 'abc'[leader - 1]
+
         shop = self.write('shop', 'lone', **{'message.timeout.ms': 2000})
         batch = self.write('batch', 'lone')
         until(lambda: shop.acknowledged and batch.acknowledged, 'records')
         self.await_health('shop', 'healthy')
+
         batch.close()
         self.await_health('batch', 'disconnected')
+
         self.server.ctl('az', 'cut', az)
         health = self.await_health('shop', 'failing', 'no_response')
         self.assertEqual((health['topic'], health['az'], health['broker']), ('lone', az, leader))
         until(lambda: '_MSG_TIMED_OUT' in shop.errors, 'a timeout in the client')
         until(lambda: status(self.folder)['brokers'][leader - 1]['state'] == 'fenced', 'the end of its session')
         self.assertEqual((self.health('shop')['state'], self.health('batch')['state']), ('failing', 'disconnected'))
+
         self.server.ctl('az', 'heal', az)
         self.await_health('shop', 'healthy')
 
@@ -135,11 +142,14 @@ class ClientHealth(HealthCase):
     def test_a_producer_that_finds_the_new_leader_recovers_while_the_az_is_cut(self):
         self.serve()
         self.server.ctl('topic', 'create', 'orders:3:3')
+
         shop = self.write('shop', 'orders', **{'socket.timeout.ms': 4000, 'topic.metadata.refresh.interval.ms': 2000})
         batch = self.write('batch', 'orders')
         until(lambda: shop.acknowledged > 20 and batch.acknowledged > 20, 'records')
+
         self.server.ctl('az', 'cut', 'b')
         until(lambda: self.health('shop').get('cause') == self.health('batch').get('cause') == 'no_response', 'the stall')
+
         batch.close()
         self.await_health('shop', 'healthy')
         self.await_health('batch', 'disconnected')
@@ -200,8 +210,10 @@ class PlannedWork(HealthCase):
         self.server.ctl('topic', 'create', 'orders:6')
         for pair in 'ab', 'bc', 'ac':
             self.server.ctl('link', 'set', *pair, '--latency', '30ms')
+
         shop = self.write('shop', 'orders', pause=0.002, acks=acks)
         until(lambda: shop.acknowledged > 100, 'records')
+
         warnings = self.warnings_during('maintenance')
         self.assertTrue(self.events('replica_truncated'))
         return warnings
@@ -251,12 +263,15 @@ class PlannedWork(HealthCase):
     def test_a_replica_that_was_behind_at_kill_9_is_an_unclean_leader(self):
         killed = Server('--preset', 'ha', '--data-dir', self.folder).start()
         self.addCleanup(killed.log.close)
+
         killed.ctl('topic', 'create', 'pair:1:2', '--config', 'min.insync.replicas=1')
         first, second = json.loads(killed.ctl('topic', 'describe', 'pair', '-o', 'json'))[0]['partition_details'][0]['replicas']
+
         killed.ctl('broker', 'stop', second)
         killed.ctl('produce', 'pair', stdin='lost')
         killed.kill()
         shutil.rmtree(f'{self.folder}/broker-{first}')
+
         self.serve()
         until(lambda: 'unclean_election' in self.server.ctl('events'), 'the election')
 

@@ -71,17 +71,21 @@ class Monitoring(unittest.TestCase):
         for _ in range(300):
             self.assertEqual(produce(self.connection, batch, b'counted'), [0])
         self.assertEqual(len(self.ctl('consume', 'counted').splitlines()), 15000)
+
         self.ctl('group', 'reset', 'late', '--topic', 'counted', '--to-offset', 4000)
         self.assertEqual(until(lambda: [p['value'] for p in json_lines(self.data_dir, 'metrics', 'SumOffsetLag') if p['value'] >= 11000], 'lag'), [11000])
+
         for metric, expected in ('BytesInPerSec', 300 * len(batch)), ('MessagesInPerSec', 15000), ('BytesOutPerSec', 300 * len(batch)):
             until(lambda: total(self.data_dir, metric, '--topic', 'counted') >= expected, metric)
             self.assertEqual(total(self.data_dir, metric, '--topic', 'counted'), expected)
+
         self.assertRegex(self.ctl('top'), r'late +11000')
         self.assertNotIn('ReplicationBytesInPerSec', self.ctl('metrics'))
         self.assertIn('ReplicationBytesInPerSec', self.ctl('metrics', '--level', 'PER_BROKER'))
 
     def test_a_consumer_that_keeps_up_has_no_lag(self):
         self.ctl('topic', 'create', 'kept:1')
+
         batch, offset, until_s = batch_of(10, 10), 0, time.time() + 4
         while time.time() < until_s:  # The group is never more than one batch behind.
             self.assertEqual(produce(self.connection, batch, b'kept'), [0])
@@ -90,6 +94,7 @@ class Monitoring(unittest.TestCase):
                                  + encode_string(b'kept') + struct.pack('>iiq', 1, 0, offset) + encode_string(b''))
             if offset == 10:
                 self.ctl('group', 'reset', 'keeps-up', '--topic', 'kept', '--to-offset', offset)  # This creates the group's coordinator.
+
         lags = [point['value'] for point in json_lines(self.data_dir, 'metrics', 'history', 'SumOffsetLag', '--group', 'keeps-up')]
         self.assertGreater(offset, 400)  # Otherwise one second of records would not count as lag either.
         self.assertLessEqual(statistics.median(lags), 10, lags)
@@ -117,6 +122,7 @@ class Monitoring(unittest.TestCase):
         self.ctl('topic', 'create', 'struck:1', 'spared:1')
         rule = self.ctl('fault-rule', 'add', '--api', 'Produce', '--topic', 'struck', '--error', 'NOT_ENOUGH_REPLICAS', '--every', 3)
         self.ctl('fault-rule', 'add', '--api', 'Produce', '--client-id', 'somebody-else', '--close')
+
         batch = batch_of(1, 1)
         self.assertEqual(produce(self.connection, batch, b'spared'), [0])
         self.assertEqual([produce(self.connection, batch, b'struck', b'spared') for _ in range(6)], [[0, 0], [0, 0], [19, 0]] * 2)
@@ -134,9 +140,11 @@ class Monitoring(unittest.TestCase):
         for api, error in (('FindCoordinator', 'COORDINATOR_NOT_AVAILABLE'), ('OffsetFetch', 'COORDINATOR_LOAD_IN_PROGRESS'),
                            ('ListOffsets', 'NOT_LEADER_OR_FOLLOWER'), ('Fetch', 'NOT_LEADER_OR_FOLLOWER'), ('OffsetCommit', 'OFFSET_METADATA_TOO_LARGE')):
             self.ctl('fault-rule', 'add', '--api', api, '--error', error, '--once', '--client-id', 'rough')
+
         consumer = kafka.KafkaConsumer('rough', bootstrap_servers=self.bootstrap, group_id='rough', client_id='rough', auto_offset_reset='earliest',
                                        enable_auto_commit=False, consumer_timeout_ms=1000 * TIMEOUT)
         self.addCleanup(consumer.close)
+
         self.assertEqual(next(consumer).value, b'x')
         self.assertRaises(kafka.errors.OffsetMetadataTooLargeError, consumer.commit)
         self.assertEqual([entry['triggered'] for entry in json_lines(self.data_dir, 'fault-rule', 'list')[0]], [1] * 5)
@@ -157,25 +165,30 @@ class Monitoring(unittest.TestCase):
         seen = self.start_capture()
         self.ctl('topic', 'create', 'tapped:1')
         self.ctl('user', 'add', 'anna', '--password-stdin', stdin='very-secret\n')
+
         ready = self.server.ready
         producer = confluent_kafka.Producer({'bootstrap.servers': ready['listeners']['scram'], 'security.protocol': 'sasl_ssl', 'ssl.ca.location': ready['ca'],
                                              'sasl.mechanism': 'PLAIN', 'sasl.username': 'anna', 'sasl.password': 'very-secret', 'client.id': 'shop',
                                              'acks': 1})
         producer.produce('tapped', b'y' * 100_000)
         self.assertEqual(producer.flush(TIMEOUT), 0)
+
         by_api = {}
         while 'Produce' not in by_api:
             entry = seen()
             by_api[entry['api']] = entry
+
         self.assertEqual((entry['client_id'], entry['principal'], entry['listener'], entry['topics']), ('shop', 'User:anna', 'SASL_SSL', ['tapped']))
         self.assertEqual((entry['request']['body']['acks'], entry['request']['kept']), (1, 'records_cut'))
         self.assertEqual(entry['request']['body']['topicData'][0]['partitionData'][0]['records']['recordCount'], 1)
         self.assertGreater(entry['request']['size'], 100_000)
         self.assertEqual(by_api['AlterUserScramCredentials']['request']['body'], {})
+
         capture = pathlib.Path(self.data_dir, 'seen.pcap')
         self.ctl('capture', '--pcap', capture)
         self.assertIn(b'yyyy', capture.read_bytes())
         self.assertNotIn(b'very-secret', capture.read_bytes())
+
         shop = until(lambda: [c for c in json_lines(self.data_dir, 'clients')[0] if c['client_id'] == 'shop' and c['findings']], 'a finding')
         self.assertEqual([(c['software'], c['principal'], list(c['findings'])) for c in shop], [('confluent-kafka-python', 'User:anna', ['no_acks_all'])])
 
@@ -207,9 +220,11 @@ class Monitoring(unittest.TestCase):
         self.assertRegex(self.ctl('logs', '--level', 'info'), r'9999.* not served')
         entries = until(lambda: json_lines(self.data_dir, 'logs', '--category', 'net', '--broker', 1, '--grep', 'closed:'), 'the line')
         self.ctl('logs', 'level', 'net', 'info')
+
         with Folder() as bucket:
             self.ctl('logs', 'deliver', bucket)
             self.ctl('logs', 'deliver', '--stop')
+
             files = sorted(pathlib.Path(bucket).rglob('*.gz'))
             self.assertRegex(str(files[0]),
                              r'/AWSLogs/\d{12}/KafkaBrokerLogs/us-east-1/single-[0-9a-f-]{36}-1/\d{4}(-\d\d){3}/Broker-1_\d\d-\d\d_[0-9a-f]{8}\.log\.gz$')
@@ -220,12 +235,14 @@ class Monitoring(unittest.TestCase):
                               ('fault-rule add --api Heartbeat --topic t --close', 'have no topic'), ('fault-rule add --api Vote --close', 'not one of them'),
                               ('alarm add a --metric CpuUser --topic t --above 1', 'has no topic dimension'), ('logs level nobody info', 'categories are')):
             self.assertIn(message, ctl(self.data_dir, *args.split())[2])
+
         with socket.socket(socket.AF_UNIX) as session:
             session.connect(f'{self.data_dir}/control.sock')
             session.sendall(b'{"command":"attach"}\n')
             session.recv(100)
             session.sendall(struct.pack('>i', 40) + b'\xff' * 40)
             self.assertIn(b'cannot read', session.recv(1000))
+
         self.assertRaises(ConnectionRefusedError, socket.create_connection, (self.server.address()[0], 11001))
 
 
@@ -255,14 +272,17 @@ class Restart(unittest.TestCase):
                 ctl_output(folder, 'produce', 'kept', stdin='a\nb\nc\n')
                 ctl_output(folder, 'alarm', 'remove', 'cpu-busy')
                 until(lambda: total(folder, 'MessagesInPerSec') == 3, 'three records')
+
             with Server('--data-dir', folder):
                 self.assertEqual(total(folder, 'MessagesInPerSec'), 3)
                 self.assertEqual(len(json_lines(folder, 'alarm')), 8)
                 self.assertIn('topic=kept', ctl_output(folder, 'logs'))
             self.assertEqual(total(folder, 'MessagesInPerSec'), 3)  # This also works while the cluster is stopped.
+
             settings = pathlib.Path(folder, 'watch.json')
             settings.write_text(broken := settings.read_text().replace('"periods":90', '"periods":"many"'))
             pathlib.Path(folder, 'watch.db').write_bytes(b'garbage' * 1000)
+
             with Server('--data-dir', folder):
                 self.assertIn('watch.json: alarms[3].periods', ctl(folder, 'alarm', 'recommended')[2])
                 self.assertEqual(settings.read_text(), broken)

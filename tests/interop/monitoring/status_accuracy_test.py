@@ -82,12 +82,14 @@ class StatusAccuracy(unittest.TestCase):
             responding = pool.map(responds, [broker['address'] for broker in rows['brokers']])
             observed = {'answer': [broker['id'] for broker, responded in zip(rows['brokers'], responding) if responded],
                         'written': sorted(written.result())}
+
         each = rows['partition_details']
         reported = {'answer': [broker['id'] for broker in rows['brokers'] if broker.get('condition') not in UNRESPONSIVE_STATES],
                     'written': sorted((row['topic'], row['partition']) for row in each if row['state'] in WRITABLE_STATES)}
         if led.result() is not None and rows['health'] != 'no_controller':
             observed['leaders'] = led.result()
             reported['leaders'] = {(row['topic'], row['partition']): row['leader'] for row in each}
+
         return observed, reported, rows
 
     def await_agreement(self, running, fault, written):
@@ -98,13 +100,16 @@ class StatusAccuracy(unittest.TestCase):
                 break
         else:
             self.fail(f'{fault}: clients observe {observed}, status reports {reported}, expected {written} writable partitions')
+
         counts = rows['partitions']
         self.assertEqual(counts['total'], len(TOPICS) * PARTITIONS)
         self.assertEqual(counts['total'] - counts['under_replicated'], counts['healthy'])
+
         refusing = counts['offline'] + counts['under_min_isr'] + counts['writes_wait']
         self.assertEqual(refusing, counts['total'] - written, fault)
         if refusing:
             self.assertIn(rows['health'], ('offline', 'writes_refused'), fault)
+
         _, text, _ = ctl(self.folder, 'status')
         self.assertIn(f'{counts["offline"]} offline', text)
         self.assertIn(f'{counts["under_replicated"]} under-replicated', text)
@@ -115,6 +120,7 @@ class StatusAccuracy(unittest.TestCase):
                 fault_harness.create(running, topic, PARTITIONS, replicas)
             leads = [row['leader'] for row in self.rows()['partition_details'] if row['topic'] == 'single']
             self.assertEqual(sorted(leads), [1, 2, 3])
+
             # `pair` has the cluster's default min.insync.replicas=2, so it rejects writes when either replica is down.
             for faults, written in (
                     ((), 9),
@@ -137,10 +143,12 @@ class StatusAccuracy(unittest.TestCase):
     def test_a_broker_that_cannot_register_without_a_controller_has_its_partitions_offline(self):
         with Server('--preset', 'ha', '--data-dir', self.folder) as running:
             fault_harness.create(running, 'orders', PARTITIONS, 3)
+
             # All controllers keep running, but none can win an election.
             for link in ('ab', 'bc', 'ac'):
                 fault_harness.run_ctl(self, self.folder, 'link', 'set', *link, '--cut')
             self.await_status(lambda rows: not any(row['active'] for row in rows['controllers']))
+
             fault_harness.run_ctl(self, self.folder, 'broker', 'kill', '2')
             with concurrent.futures.ThreadPoolExecutor() as pool:
                 pool.submit(ctl, self.folder, 'broker', 'start', '2')
@@ -150,6 +158,7 @@ class StatusAccuracy(unittest.TestCase):
                     _, text, _ = ctl(self.folder, 'status')
                 finally:
                     fault_harness.run_ctl(self, self.folder, 'link', 'heal')
+
             self.assertGreater(led, 0)
             self.assertIn(f': {led} offline', text)
             self.assertIn('2 of 3 brokers online, 3 of 3 controllers running, no active controller', text)
@@ -166,15 +175,19 @@ class StatusAccuracy(unittest.TestCase):
         """Returns False if the cut lost nothing, so that there was nothing to check."""
         with Server('--preset', 'ha', '--data-dir', self.folder) as running:
             fault_harness.create(running, 'orders', PARTITIONS, 3)
+
             load = fault_harness.Load(running.bootstrap, 'orders', PARTITIONS)
             load.start()
             self.assertTrue(load.await_more(20000), load.failed[:3])
+
             fault_harness.run_ctl(self, self.folder, 'power-loss')
             load.stopped.set()
             load.producer.purge()
+
             fault_harness.run_ctl(self, self.folder, 'heal')
             load.finish()
             fault_harness.await_healthy(self, self.folder)
+
             missing = {partition: len(set(offsets) - set(fault_harness.numbers(running, 'orders', partition)))
                        for partition, offsets in load.acknowledged.items()}
             reported = {row['partition']: row.get('lost_records', 0) for row in self.rows()['partition_details']
@@ -182,13 +195,16 @@ class StatusAccuracy(unittest.TestCase):
             print(f'missing {missing}, reported {reported}', flush=True)
             if not any(missing.values()):
                 return False
+
             for partition, count in missing.items():
                 # Some lost records were committed, but their acknowledgement never arrived.
                 self.assertLessEqual(count, reported[partition], (missing, reported))
             self.assertEqual(self.rows()['health'], 'records_lost')
             self.assertIn('lost that were acknowledged', ctl(self.folder, 'status')[1])
+
             fault_harness.run_ctl(self, self.folder, 'losses', 'dismiss')
             self.assertEqual(self.rows()['health'], 'healthy')
+
         return True
 
 

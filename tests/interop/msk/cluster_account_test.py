@@ -74,11 +74,13 @@ class ClusterAccount(unittest.TestCase):
         system = pathlib.Path('/etc/ssl/certs/ca-certificates.crt')
         environment = {**registries.python_environment(registries.toolchain('aws')), **REAL_AWS, 'JAVA_TOOL_OPTIONS': '-Xmx99m'}
         environment.pop('SSL_CERT_FILE', None)
+
         (self.folder / 'Trust.java').write_text('''class Trust { public static void main(String[] address) throws Exception {
             javax.net.ssl.SSLSocketFactory.getDefault().createSocket(address[0].split(":")[0], 9098).getOutputStream().write(0); }}''')
         done = run_cli('run', '--preset', 'single', '--aws', '--', 'sh', '-c',
                        '"$@" && java -XX:TieredStopAtLevel=1 Trust.java $KAFKA_BOOTSTRAP_SERVERS_IAM', 'sh', sys.executable, '-c', SDK_APPLICATION,
                        env=environment, cwd=self.folder)
+
         caller, authorities = done.stdout.split()
         self.assertEqual(caller, 'arn:aws:iam::000000000000:root')
         self.assertGreater(int(authorities), system.read_text().count('BEGIN') // 2)
@@ -90,22 +92,27 @@ class ClusterAccount(unittest.TestCase):
             client(server, 'iam', before['root']).create_user(UserName='manual')
             client(server, 'sts', before['billing']).assume_role(RoleArn='arn:aws:iam::000000000000:role/checkout', RoleSessionName='test')
             client(server, 'kafka', before['billing']).list_clusters_v2()
+
             with self.assertRaisesRegex(ClientError, 'InvalidClientTokenId'):
                 client(server, 'sts', {'aws_access_key_id': 'made', 'aws_secret_access_key': 'up'}).get_caller_identity()
             self.assertIn('apply does not change IAM', run_cli('apply', '--file', self.file, '--data-dir', self.file).stderr)
+
         self.edit('name: checkout', 'name: cart')
         self.edit('- arn:aws:iam::aws:policy/AmazonMSKReadOnlyAccess', '')
         self.edit('shop-prod', 'shop-test')
+
         for arguments in [self.file], ['--aws', '--data-dir', self.folder / 'moved.data']:
             with Server(*arguments) as server:
                 self.assertEqual(profiles(server)['billing'], before['billing'])
                 iam = client(server, 'iam', before['root'])
                 self.assertEqual([user['UserName'] for user in iam.list_users()['Users']], ['billing', 'manual'])
                 self.assertEqual([role['RoleName'] for role in iam.list_roles()['Roles']], ['cart'])
+
                 cluster, = client(server, 'kafka', before['root']).list_clusters_v2()['ClusterInfoList']
                 self.assertEqual((cluster['ClusterName'], cluster['State']), ('shop-test', 'ACTIVE'))
                 with self.assertRaisesRegex(ClientError, 'not authorized'):
                     client(server, 'kafka', before['billing']).list_clusters_v2()
+
             os.rename(server.ready['data_dir'], self.folder / 'moved.data')
 
     def test_an_iam_client_waits_until_a_starting_cluster_has_its_account(self):

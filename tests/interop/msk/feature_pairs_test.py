@@ -53,15 +53,18 @@ class FeaturePairs(unittest.TestCase):
     def test_every_record_reaches_every_destination_after_each_operation(self):
         self.shop = Deployment(self, BROKER_GROUP)
         self.assert_strangers_are_dropped()
+
         for operation in (self.create, self.restart, self.kill, self.recreate_topic, self.add_partitions, self.clone, self.copy,
                           self.dump_and_apply, self.reencrypt, self.lose_volume, self.remove_broker):
             print(operation.__name__, flush=True)
             operation()
             self.shop.produce()
             self.shop.await_delivery()
+
             # Only records in flight may be repeated. The pipelines commit each batch, so they never start again from the first.
             delivered = self.shop.delivered()
             self.assertEqual([delivered[name].count(0) for name in ('function', 'bucket')], [1, 1])
+
         self.delete()
 
     def assert_strangers_are_dropped(self):
@@ -126,14 +129,17 @@ class FeaturePairs(unittest.TestCase):
         second = Deployment(self)
         second.partitions = self.shop.partitions
         second.enable_services()
+
         document = second.folder / 'shop.yaml'
         document.write_text(self.shop.ctl('dump').replace(str(self.shop.sink), str(second.sink)).replace(self.shop.function.url, second.function.url))
         second.ctl('apply', '-f', document, '--yes')
         ripariumctl('approval', 'grant', second.account.folder, '--yes')
+
         before = self.shop.delivered()
         second.produce()
         second.await_delivery()
         self.assertEqual(self.shop.delivered(), before)
+
         self.assertEqual(second.account.stop(), 0)
 
     def reencrypt(self):

@@ -33,6 +33,7 @@ class FullVolumeTest(unittest.TestCase):
     def write(self, topic, count):
         """Returns how many of `count` records are acknowledged before a volume is full."""
         producer = confluent_kafka.Producer({'bootstrap.servers': self.bootstrap, 'retries': 0, 'log_level': 0})
+
         errors = []
         while errors.count(None) < count:
             producer.produce(topic, VALUE, partition=0, on_delivery=lambda error, _: errors.append(error and error.code()))
@@ -40,6 +41,7 @@ class FullVolumeTest(unittest.TestCase):
             if errors[-1] == KAFKA_STORAGE_ERROR:
                 break
             self.assertLess(len(errors) - errors.count(None), 100, errors[-1])  # A leader may be moving.
+
         return errors.count(None)
 
     def await_full(self, *brokers):

@@ -99,10 +99,12 @@ class BadInput(unittest.TestCase):
     def test_ten_thousand_half_open_connections_block_no_client(self):
         hard_limit = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
         resource.setrlimit(resource.RLIMIT_NOFILE, (hard_limit, hard_limit))
+
         connections = []
         for _ in range(min(10_000, hard_limit - 200)):
             connections.append(socket.create_connection(('127.0.0.1', self.port), 30))
             connections[-1].send(b'GET /v1/clu')
+
         self.assertTrue(self.account.client('kafka').list_clusters()['ClusterInfoList'])
         for connection in connections:
             connection.close()
@@ -125,13 +127,16 @@ class Lifecycle(unittest.TestCase):
             account.kafka.create_topic(ClusterArn=arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
             brokers, now = account.brokers(arn), {'ClusterArn': arn, 'CurrentVersion': account.info(arn)['CurrentVersion']}
             self.assertIsNone(aws.round_trip(brokers, 'orders'))
+
             account.kafka.update_broker_count(**now, TargetNumberOfBrokerNodes=6)
             self.assertIn('UPDATING', expect_error(account.kafka.update_storage, **now, VolumeSizeGB=20)[2])
             account.kill()
+
             with Account(folder) as account:
                 self.assertEqual(account.active(arn)['Provisioned']['NumberOfBrokerNodes'], 6)
                 self.assertEqual(account.kafka.describe_topic(ClusterArn=arn, TopicName='orders')['PartitionCount'], 1)
                 self.assertIsNone(aws.round_trip(brokers, 'orders'))
+
             with self.assertRaises(ConnectionRefusedError):
                 socket.create_connection(brokers.split(',')[0].split(':'))
 
@@ -140,14 +145,17 @@ class Lifecycle(unittest.TestCase):
             with Account(f'{folder}/first') as account:
                 arn = account.create('twice', Provisioned=provisioned(**aws.PLAIN))
                 account.kafka.create_topic(ClusterArn=arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
+
             files = lambda: {path: path.stat().st_mtime_ns for path in pathlib.Path(folder, 'first').rglob('*')}
             before = files()
+
             subprocess.run(['cp', '-a', f'{folder}/first', f'{folder}/copy'], check=True)
             with Account(f'{folder}/copy') as account:
                 account.active(arn)
                 self.assertIsNone(aws.round_trip(account.brokers(arn), 'orders'))
                 account.kafka.delete_cluster(ClusterArn=arn)
                 until(lambda: not os.listdir(f'{folder}/copy/clusters'), 'it is deleted')
+
             self.assertEqual(files(), before)
 
     def test_a_cluster_is_healing_until_a_broker_that_lost_its_volume_is_in_sync_again(self):
@@ -155,11 +163,13 @@ class Lifecycle(unittest.TestCase):
             arn, data = account.create('heals', Provisioned=provisioned(3, **aws.PLAIN)), account.data_dir('heals')
             ctl_output(data, 'topic', 'create', 'orders')
             self.assertTrue(json.loads(ctl_output(data, 'status', '-o', 'json'))['cluster']['automatic_recovery'])
+
             ctl_output(data, 'broker', 'lose-volume', 2, '--yes')
             ctl_output(data, 'broker', 'auto-recovery', 'on', '--delay', '1h')
             until(lambda: account.info(arn).get('StateInfo', {}).get('Code') == 'Riparium.ReplacingBroker', 'the failure is detected')
             self.assertEqual(account.info(arn)['State'], 'HEALING')
             self.assertIn('Broker 2 has failed, and will be replaced', ctl_output(data, 'status'))
+
             ctl_output(data, 'broker', 'auto-recovery', 'on', '--delay', '0s')
             account.active(arn)
             self.assertIsNone(aws.round_trip(account.brokers(arn), 'orders'))
@@ -170,11 +180,14 @@ class Lifecycle(unittest.TestCase):
         with Folder() as folder, Account(folder) as account:
             arn = account.create('less', Serverless=aws.SERVERLESS)
             first = account.brokers(arn, 'SaslIam')
+
             ctl_output(account.data_dir('less'), 'broker', 'kill', 1)
             until(lambda: account.brokers(arn, 'SaslIam') != first, 'another broker is named')
             self.assertEqual(account.info(arn)['State'], 'HEALING')
+
             ctl_output(account.data_dir('less'), 'heal')
             account.active(arn)
+
             for controller in 101, 102:
                 ctl_output(account.data_dir('less'), 'controller', 'kill', controller)
             until(lambda: account.info(arn).get('StateInfo', {}).get('Code') == 'Riparium.NoController', 'the state is reported')
@@ -215,17 +228,21 @@ class Lifecycle(unittest.TestCase):
         with Folder() as folder:
             with Account(folder) as account:
                 arn = account.create('lean', Serverless=aws.SERVERLESS)
+
                 iam = account.client('iam')
                 iam.create_user(UserName='alice')
                 secret = iam.create_access_key(UserName='alice')['AccessKey']['SecretAccessKey']
                 for number in range(60):
                     iam.put_user_policy(UserName='alice', PolicyName=f'p{number}', PolicyDocument=aws.policy(('Allow', '*', 'arn:' + 'x' * 19_000)))
+
             data, store = pathlib.Path(account.data_dir('lean')), json.loads(pathlib.Path(folder, 'account.json').read_text())
             secrets = [secret, store['iam']['sessionKey'], account.root['AWS_SECRET_ACCESS_KEY'], pathlib.Path(folder, 'security/ca.key').read_text()]
             leaks = lambda: [path.name for path in data.rglob('*') if path.is_file() and any(item.encode() in path.read_bytes() for item in secrets)]
             self.assertEqual(leaks(), [])
+
             with Server('--data-dir', data) as alone:
                 self.assertNotIn('IAM logins are refused', alone.stderr())
+
             with Account(folder) as account:
                 account.active(arn)
                 with RawConnection(account.brokers(arn, 'SaslIam'), account.ca_file) as connection:

@@ -36,11 +36,13 @@ class Tutorial(unittest.TestCase):
         self.assertEqual(done.stdout.splitlines(), ['demo: hello', 'demo-serverless: hello'], done.stderr)
         self.assertIn('subnet-0a1b2c3d does not exist in this account, so it is treated as a subnet in use1-az1',
                       str(self.account.call_raw('GetAccount')['notes']))
+
         arn = self.kafka.list_clusters()['ClusterInfoList'][0]['ClusterArn']
         host = self.kafka.list_nodes(ClusterArn=arn)['NodeInfoList'][0]['BrokerNodeInfo']['Endpoints'][0]
         with urllib.request.urlopen(f'http://{host}:11001/metrics', timeout=30) as page:
             self.assertIn(b'kafka_server_', page.read())
         self.assertTrue(self.account.client('logs').filter_log_events(logGroupName='/msk/demo')['events'])
+
         self.assertEqual(self.account.stop(), 0)
         self.assertTrue(list(pathlib.Path(self.account.folder, 'buckets/my-msk-logs/demo').rglob('*.gz')))
 

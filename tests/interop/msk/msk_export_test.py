@@ -19,14 +19,17 @@ class Export(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         aws.serve(cls)
+
         configuration = cls.kafka.create_configuration(Name='own', ServerProperties=b'num.partitions=5')['Arn']
         request = aws.provisioned(ConfigurationInfo={'Arn': configuration, 'Revision': 1}, ClientAuthentication={'Sasl': {'Scram': {'Enabled': True}}})
         request['BrokerNodeGroupInfo']['SecurityGroups'] = ['sg-1']
         cls.arn = cls.account.create('drawn', Provisioned=request, Tags={'on': SPECIAL_CHARACTERS})
+
         cls.kafka.create_topic(ClusterArn=cls.arn, TopicName='orders.v1', PartitionCount=4, ReplicationFactor=2,
                                Configs=base64.b64encode(b'cleanup.policy=compact').decode())
         cls.kafka.batch_associate_scram_secret(ClusterArn=cls.arn, SecretArnList=[cls.account.secret('AmazonMSK_a', 'a', 'kept')])
         ctl_output(cls.account.data_dir('drawn'), 'acl', 'allow', '--principal', 'a', '--operation', 'write', '--topic', 'orders.v1')
+
         cls.serverless = cls.account.create('less', Serverless=aws.SERVERLESS)
 
     def exported(self, tool, arn):

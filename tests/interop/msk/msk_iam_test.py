@@ -56,17 +56,21 @@ class Iam(WithIam, unittest.TestCase):
         role = self.iam.create_role(RoleName='app', AssumeRolePolicyDocument=trust('arn:aws:iam::000000000000:user/bob'))['Role']['Arn']
         managed = self.iam.create_policy(PolicyName='enters', PolicyDocument=policy(('Allow', 'kafka-cluster:Connect', self.arn)))['Policy']['Arn']
         self.iam.attach_role_policy(RoleName='app', PolicyArn=managed)
+
         self.set_policy(('Allow', 'sts:AssumeRole', '*'))
         sts = self.account.client('sts', self.alice)
         self.assertEqual(aws.expect_error(sts.assume_role, RoleArn=role, RoleSessionName='one')[1], 'AccessDenied')
+
         self.iam.update_assume_role_policy(RoleName='app', PolicyDocument=trust('arn:aws:iam::000000000000:user/alice'))
         keys = aws.keys_of(sts.assume_role(RoleArn=role, RoleSessionName='one')['Credentials'])
         self.assertEqual(self.account.client('sts', keys).get_caller_identity()['Arn'], 'arn:aws:sts::000000000000:assumed-role/app/one')
         self.assertTrue(self.connect_with_iam(keys))
         self.assertIsNone(self.connect_with_iam(keys, region='eu-west-1'))
+
         self.assertEqual(aws.expect_error(self.iam.delete_policy, PolicyArn=managed)[1], 'DeleteConflict')
         self.iam.detach_role_policy(RoleName='app', PolicyArn=managed)
         self.assertIsNone(self.connect_with_iam(keys))
+
         brief = aws.keys_of(self.account.client('sts', parameter_validation=False).get_session_token(DurationSeconds=3)['Credentials'])
         connection = self.connect_with_iam(brief)
         until(lambda: connection.metadata() is None, 'the end of its session')
@@ -75,6 +79,7 @@ class Iam(WithIam, unittest.TestCase):
     def test_conditions_know_the_region_the_tags_and_the_external_id(self):
         kafka = self.account.client('kafka', self.alice)
         self.kafka.tag_resource(ResourceArn=self.arn, Tags={'env': 'prod'})
+
         for key, right in ('aws:RequestedRegion', aws.REGION), ('aws:ResourceTag/env', 'prod'):
             for value in right, 'other':
                 statement = {'Effect': 'Allow', 'Action': '*', 'Resource': '*', 'Condition': {'StringEquals': {key: value}}}
@@ -83,12 +88,14 @@ class Iam(WithIam, unittest.TestCase):
                 if value == right:
                     kafka.describe_cluster_v2(ClusterArn=self.arn)
             self.assertEqual(aws.expect_error(kafka.describe_cluster_v2, ClusterArn=self.arn)[0], 403)
+
         role = self.iam.create_role(RoleName='guest', AssumeRolePolicyDocument=json.dumps({'Statement': {
             'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'AWS': 'arn:aws:iam::000000000000:user/alice'},
             'Condition': {'StringEquals': {'sts:ExternalId': 'agreed'}}}}))['Role']['Arn']
         assume = self.account.client('sts', self.alice).assume_role
         self.assertTrue(assume(RoleArn=role, RoleSessionName='one', ExternalId='agreed'))
         self.assertEqual(aws.expect_error(assume, RoleArn=role, RoleSessionName='one', ExternalId='guessed')[0], 403)
+
         statement['Condition'] = {'Bool': {'aws:MultiFactorAuthPresent': 'true'}}
         self.assertIn('MultiFactor', str(self.account.call_raw('CheckPolicy', policy=json.dumps({'Statement': statement}))['advice']))
 
@@ -97,10 +104,12 @@ class Iam(WithIam, unittest.TestCase):
         key = self.account.client('kms').create_key()['KeyMetadata']
         for name in 'open', 'closed':
             self.account.client('secretsmanager').create_secret(Name=name, SecretString=name)
+
         self.set_policy(('Allow', 'secretsmanager:*', 'arn:aws:secretsmanager:*:*:secret:open-??????'), ('Allow', ['iam:*', 'kms:*'], '*'),
                         ('Deny', '*', ['arn:aws:iam::*:user/alice', key['Arn']]))
         self.assertEqual(client('secretsmanager').get_secret_value(SecretId='open')['SecretString'], 'open')
         self.assertTrue(client('iam').list_users()['Users'])
+
         for call, about in ((client('secretsmanager').get_secret_value, {'SecretId': 'closed'}), (client('kms').describe_key, {'KeyId': key['KeyId']}),
                             (client('iam').create_access_key, {'UserName': 'alice'})):
             self.assertEqual(aws.expect_error(call, **about)[0], 403)

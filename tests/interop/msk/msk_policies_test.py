@@ -59,12 +59,15 @@ class Policies(WithIam, unittest.TestCase):
     def setUp(self):
         self.set_policy(('Allow', 'kafka-cluster:*', '*'))
         connection = self.connect_with_iam(self.alice)
+
         connection.response_fields('CreateTopics', 7, 'error_code', name='t', num_partitions=1, replication_factor=2, assignments=[], configs=[],
                                    timeout_ms=30000)
         ids = until(lambda: [item for item in connection.response_fields('Metadata', 12, 'topic_id', topics='t', name='t') if any(item)], 't')
         self.fields = {**DEFAULT_FIELDS, 'topic_id': ids[0]}
+
         self.connection = self.coordinator(connection, 0)
         until(lambda: not any(self.connection.response_fields('OffsetFetch', 2, 'error_code', group_id='t')), 'it has loaded')
+
         keys, lowest, highest = (connection.response_fields('ApiVersions', 0, name) for name in ('api_key', 'min_version', 'max_version'))
         names = {message.key: name.removesuffix('Request') for name, message in schema.MESSAGES.items() if name.endswith('Request')}
         self.versions = {names[key]: range(3 if key == 0 else low, high + 1) for key, low, high in zip(keys, lowest, highest)}
@@ -87,6 +90,7 @@ class Policies(WithIam, unittest.TestCase):
         for action, (kind, probes) in APIS_BY_ACTION.items():
             own = self.arn if kind == 'cluster' else self.arn.replace(':cluster/', f':{kind}/') + '/t'
             name = f'kafka-cluster:{action}'
+
             for statements, refused in (([], True), ([('Allow', name, own + 'x')], True), ([('Allow', '*', '*'), ('Deny', name, own)], True),
                                         ([('Allow', name, own), ('Deny', name, own + 'x')], False)):
                 self.set_policy(('Allow', [f'kafka-cluster:{item}' for item in ('Connect', *APIS_BY_ACTION) if item != action], '*'), *statements,
@@ -115,6 +119,7 @@ class Policies(WithIam, unittest.TestCase):
                                                          **{**self.fields, 'member_id': '', 'generation_id_or_member_epoch': -1}), [0])
         connections = self.connection, self.coordinator(self.connection, 1)
         until(lambda: connections[1].response_fields('InitProducerId', 0, 'error_code', **TRANSACTION, transaction_timeout_ms=1000) == [0], 'a producer')
+
         for connection, (api, action, field) in zip(connections, LISTS):
             for pattern, listed in ('*/other', []), ('*/t', [b't']):
                 self.set_policy(('Allow', 'kafka-cluster:Connect', '*'), ('Allow', f'kafka-cluster:{action}', 'arn:aws:kafka:*:*:' + pattern))

@@ -21,12 +21,15 @@ class RelatedServices(unittest.TestCase):
     def setUpClass(cls):
         aws.serve(cls, '--skip-cooldown')
         client = cls.account.client
+
         cls.key = client('kms').create_key()['KeyMetadata']['Arn']
         client('kms').create_alias(AliasName='alias/msk', TargetKeyId=cls.key)
+
         cls.ca_arn = client('acm-pca').create_certificate_authority(
             CertificateAuthorityType='ROOT', CertificateAuthorityConfiguration={
                 'KeyAlgorithm': 'RSA_2048', 'SigningAlgorithm': 'SHA256WITHRSA', 'Subject': {'CommonName': 'own'}})['CertificateAuthorityArn']
         client('logs').create_log_group(logGroupName='brokers')
+
         cls.arn = cls.account.create('near', Provisioned=aws.provisioned(
             volume=1, EnhancedMonitoring='PER_TOPIC_PER_BROKER', LoggingInfo={'BrokerLogs': {'CloudWatchLogs': {'Enabled': True, 'LogGroup': 'brokers'}}},
             EncryptionInfo={'EncryptionAtRest': {'DataVolumeKMSKeyId': 'alias/msk'}, 'EncryptionInTransit': {'ClientBroker': 'TLS_PLAINTEXT'}},
@@ -51,17 +54,21 @@ class RelatedServices(unittest.TestCase):
         secrets = self.account.client('secretsmanager')
         login = lambda password: json.dumps({'username': 'bob', 'password': password})
         good, bad = (secrets.create_secret(Name=name, KmsKeyId=self.key, SecretString=login('old'))['ARN'] for name in ('AmazonMSK_bob', 'bob'))
+
         left = self.kafka.batch_associate_scram_secret(ClusterArn=self.arn, SecretArnList=[bad, good])['UnprocessedScramSecrets']
         self.assertEqual([(item['SecretArn'], 'AmazonMSK_' in item['ErrorMessage']) for item in left], [(bad, True)])
+
         secrets.put_secret_value(SecretId='AmazonMSK_bob', SecretString=login('new'))
         self.assertEqual(secrets.get_secret_value(SecretId=good)['SecretString'], login('new'))
         self.assertEqual(secrets.get_secret_value(SecretId=good, VersionStage='AWSPREVIOUS')['SecretString'], login('old'))
         self.assertEqual(len(secrets.list_secrets()['SecretList']), 2)
+
         can_log_in = lambda password: aws.round_trip(self.account.brokers(self.arn, 'SaslScram'), 'orders', **{
             'security.protocol': 'SASL_SSL', 'sasl.mechanism': 'SCRAM-SHA-512', 'sasl.username': 'bob', 'sasl.password': password,
             'ssl.ca.location': self.account.ca_file}) is None
         until(lambda: can_log_in('new'), 'the new password holds')
         self.assertFalse(can_log_in('old'))
+
         secrets.delete_secret(SecretId=good)
         until(lambda: not can_log_in('new'), 'the user goes with the secret')
 
@@ -71,12 +78,15 @@ class RelatedServices(unittest.TestCase):
         for name in names + ['kept']:
             secrets.create_secret(Name=name, SecretString=name)
             self.addCleanup(secrets.delete_secret, SecretId=name, ForceDeleteWithoutRecovery=True)
+
         deleted = []
         for page in secrets.get_paginator('list_secrets').paginate(Filters=[{'Key': 'name', 'Values': ['test-', '!test-5']}], PaginationConfig={'PageSize': 2}):
             deleted += [secrets.delete_secret(SecretId=item['ARN'], RecoveryWindowInDays=7)['Name'] for item in page['SecretList']]
         self.assertEqual(deleted, names[:5])
+
         self.assertIn('marked for deletion', expect_error(secrets.get_secret_value, SecretId='test-0')[2])
         self.assertIn('scheduled for deletion', expect_error(secrets.create_secret, Name='test-0')[2])
+
         secrets.restore_secret(SecretId='test-0')
         self.assertEqual(secrets.get_secret_value(SecretId='test-0')['SecretString'], 'test-0')
 
@@ -87,9 +97,11 @@ class RelatedServices(unittest.TestCase):
         self.kafka.create_configuration(Name='reported', ServerProperties=b'zookeeper.session.timeout.ms=9000')
         self.account.client('iam').create_policy(PolicyName='reported', PolicyDocument=json.dumps({'Statement': [
             {'Effect': 'Deny', 'Action': '*', 'Resource': '*', 'Condition': {'StringEquals': {'aws:SourceVpc': 'vpc-1'}}}]}))
+
         request = aws.provisioned(Rebalancing={'Status': 'ACTIVE'}, LoggingInfo={'BrokerLogs': {}, 'AuthorizerLogs': {'S3': {'Enabled': False, 'Bucket': 'b'}}})
         request['BrokerNodeGroupInfo'].update(SecurityGroups=['sg-1'], ZoneIds=['use1-az1'], InstanceType='kafka.none')
         expect_error(self.kafka.create_cluster_v2, ClusterName='reported', Provisioned=request)
+
         warnings = subprocess.check_output([CTL, 'aws', 'warnings', '--account', self.account.folder], text=True)
         for name in 'SortOrder', 'zookeeper.session.timeout.ms', 'rebalancing.status', 'provisioned.brokerNodeGroupInfo.zoneIds':
             self.assertIn(f'{name} has no effect', warnings)
@@ -102,12 +114,15 @@ class RelatedServices(unittest.TestCase):
                     ' broker_node_group_info {\n instance_type = "%s"\n }\n logging_info {\n authorizer_logs {\n'
                     ' cloudwatch_logs {\n enabled = true\n log_group = "denials"\n }\n }\n }\n}\n' % broker_type)
             return subprocess.run([CTL, 'aws', 'import', '-', '--account', self.account.folder, '-o', 'json'], input=text, capture_output=True, text=True)
+
         refused = run('kafka.m9g.large')
         self.assertEqual(refused.returncode, 1)
         self.assertIn('Line 5: Unsupported InstanceType', refused.stderr)
+
         imported = json.loads(run('kafka.m8g.large').stdout)
         self.addCleanup(self.kafka.delete_cluster, ClusterArn=imported['cluster_arn'])
         self.assertRegex(imported['assumptions'][0], '^Line 2: main: cluster_name')
+
         info = self.account.info(imported['cluster_arn'])
         self.assertEqual((info['State'], info['Provisioned']['BrokerNodeGroupInfo']['InstanceType']), ('ACTIVE', 'kafka.m8g.large'))
         self.assertEqual(info['Provisioned']['LoggingInfo']['AuthorizerLogs'], {'CloudWatchLogs': {'Enabled': True, 'LogGroup': 'denials'}})
@@ -128,10 +143,13 @@ class RelatedServices(unittest.TestCase):
                                  capture_output=True, check=True).stdout
         parameters = {'CertificateAuthorityArn': self.ca_arn, 'SigningAlgorithm': 'SHA256WITHRSA', 'Validity': {'Value': 3, 'Type': 'DAYS'}}
         self.assertEqual(expect_error(pca.issue_certificate, Csr=b'no request', **parameters)[1], 'MalformedCSRException')
+
         issued = pca.issue_certificate(Csr=request, **parameters)['CertificateArn']
         (folder / 'app.pem').write_text(pca.get_certificate(CertificateAuthorityArn=self.ca_arn, CertificateArn=issued)['Certificate'])
+
         self.kafka.create_topic(ClusterArn=self.arn, TopicName='own', PartitionCount=1, ReplicationFactor=2)
         ctl_output(self.account.data_dir('near'), 'acl', 'allow', '--principal', 'CN=app', '--operation', 'all', '--topic', 'own')
+
         brokers, tls = self.account.brokers(self.arn, 'Tls'), {'security.protocol': 'SSL', 'ssl.ca.location': self.account.ca_file}
         until(lambda: aws.round_trip(brokers, 'own', **tls) == 'TOPIC_AUTHORIZATION_FAILED', 'others are kept out')
         self.assertIsNone(aws.round_trip(brokers, 'own', **tls, **{'ssl.certificate.location': folder / 'app.pem', 'ssl.key.location': folder / 'app.key'}))
@@ -140,15 +158,19 @@ class RelatedServices(unittest.TestCase):
         cloudwatch, now = self.account.client('cloudwatch'), datetime.datetime.now(datetime.timezone.utc)
         metric = {'Namespace': 'AWS/Kafka', 'MetricName': 'ActiveControllerCount', 'Dimensions': [{'Name': 'Cluster Name', 'Value': 'near'}]}
         times = {'StartTime': now - datetime.timedelta(minutes=5), 'EndTime': now + datetime.timedelta(minutes=5)}
+
         points = until(lambda: cloudwatch.get_metric_statistics(**metric, **times, Period=60, Statistics=['Maximum', 'SampleCount'])['Datapoints'], 'a value')
         self.assertEqual((points[-1]['Maximum'], points[-1]['SampleCount']), (1, 1))
+
         data = cloudwatch.get_metric_data(MetricDataQueries=[{'Id': 'a', 'MetricStat': {'Metric': metric, 'Period': 60, 'Stat': 'Maximum'}}], **times)
         self.assertEqual(data['MetricDataResults'][0]['Values'][0], 1)
         self.assertIn(metric, cloudwatch.list_metrics(MetricName=metric['MetricName'])['Metrics'])
+
         cloudwatch.put_metric_alarm(AlarmName='led', **metric, Period=1, Statistic='Maximum', EvaluationPeriods=1, Threshold=0,
                                     ComparisonOperator='GreaterThanThreshold')
         until(lambda: cloudwatch.describe_alarms(StateValue='ALARM')['MetricAlarms'], 'it rings')
         self.assertIn('led', ctl_output(self.account.data_dir('near'), 'alarm', 'list'))
+
         cloudwatch.delete_alarms(AlarmNames=['led'])
         self.assertFalse(cloudwatch.describe_alarms()['MetricAlarms'])
 
@@ -163,8 +185,10 @@ class RelatedServices(unittest.TestCase):
         scaling.register_scalable_target(**target, MinCapacity=1, MaxCapacity=8)
         scaling.put_scaling_policy(**target, PolicyName='grows', PolicyType='TargetTrackingScaling', TargetTrackingScalingPolicyConfiguration={
             'TargetValue': 2, 'PredefinedMetricSpecification': {'PredefinedMetricType': 'KafkaBrokerStorageUtilization'}})
+
         self.assertEqual(scaling.describe_scaling_policies(ServiceNamespace='kafka')['ScalingPolicies'][0]['PolicyName'], 'grows')
         self.assertEqual(scaling.describe_scalable_targets(ServiceNamespace='kafka')['ScalableTargets'][0]['MaxCapacity'], 8)
+
         size = lambda: self.account.info(self.arn)['Provisioned']['BrokerNodeGroupInfo']['StorageInfo']['EbsStorageInfo']['VolumeSize']
         self.assertEqual(size(), 1)
         self.write(300, bytes(100_000))
@@ -172,6 +196,7 @@ class RelatedServices(unittest.TestCase):
 
     def test_the_cost_uses_only_measured_traffic_and_configured_rates(self):
         self.write(100, bytes(10_000))
+
         # Metrics lag behind writes, so the first estimates may have only the few bytes of earlier tests.
         cost = until(lambda: (estimate := self.account.call_raw('GetCost', clusterArn=self.arn, seconds=60))['bytesIn'] > 10_000 and estimate,
                      'the megabyte is in the metrics')
@@ -179,8 +204,10 @@ class RelatedServices(unittest.TestCase):
         self.assertGreater(cost['express']['total'], 3 * 730 * 0.408)
         self.assertGreater(cost['kinesis']['total'], 730 * 0.04)
         self.assertGreater(cost['serverless']['total'], 730 * 0.75)
+
         kept, written = (line['quantity'] for line in cost['serverless']['lines'][2:4])
         self.assertAlmostEqual(kept / written, 168 / 730)  # One week of retention.
+
         for item, rate in ('kafka.m5.large', 0.5), ('ebs-gib-month', 0), ('cross-az-gb', 0):
             self.account.call_raw('PutRate', item=item, rate=rate)
         self.assertEqual(self.account.call_raw('GetCost', clusterArn=self.arn)['provisioned']['total'], 730)

@@ -62,6 +62,7 @@ class Replicator(unittest.TestCase):
             source, target = (account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('east', 'west'))
             for topic in 'hidden', 'orders', 'payroll':
                 account.kafka.create_topic(ClusterArn=source, TopicName=topic, PartitionCount=1, ReplicationFactor=2)
+
             iam = account.client('iam')
             iam.create_user(UserName='alice')
             alice = aws.keys_of(iam.create_access_key(UserName='alice')['AccessKey'])
@@ -69,17 +70,21 @@ class Replicator(unittest.TestCase):
                 iam.create_role(RoleName=role, AssumeRolePolicyDocument=json.dumps({'Statement': {
                     'Effect': 'Allow', 'Action': 'sts:AssumeRole', 'Principal': {'Service': service},
                     'Condition': {'StringEquals': {'aws:SourceAccount': '000000000000'}}}}))
+
             create = lambda role: replicate(account, 'copies', source, target, role, alice, TopicNameConfiguration={'Type': 'IDENTICAL'})
             iam.put_user_policy(UserName='alice', PolicyName='msk', PolicyDocument=aws.policy(('Allow', 'kafka:*', '*')))
             self.assertIn('iam:PassRole', aws.expect_error(create, 'copier')[2])
+
             iam.put_user_policy(UserName='alice', PolicyName='pass', PolicyDocument=json.dumps({'Statement': {
                 'Effect': 'Allow', 'Action': 'iam:PassRole', 'Resource': '*', 'Condition': {'StringEquals': {'iam:PassedToService': 'kafka.amazonaws.com'}}}}))
             self.assertIn('does not exist', aws.expect_error(create, 'missing')[2])
             self.assertIn('trust policy', aws.expect_error(create, 'lambda')[2])
+
             arn = create('copier')
             reported = lambda: account.kafka.describe_replicator(ReplicatorArn=arn).get('StateInfo', {}).get('Message', '')
             copies = lambda: [topic['TopicName'] for topic in account.kafka.list_topics(ClusterArn=target)['Topics']]
             until(lambda: 'kafka-cluster:Connect' in reported(), 'a role without rights is reported')
+
             iam.put_role_policy(RoleName='copier', PolicyName='own', PolicyDocument=aws.policy(
                 ('Allow', 'kafka-cluster:*', '*'), ('Deny', 'kafka-cluster:ReadData', 'arn:aws:kafka:*/payroll'),
                 ('Deny', 'kafka-cluster:DescribeTopic', 'arn:aws:kafka:*/hidden')))
@@ -91,16 +96,20 @@ class Replicator(unittest.TestCase):
             both = [account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('east', 'west')]
             for name, ends in ('there', both), ('back', both[::-1]):
                 replicate(account, name, *ends, TopicNameConfiguration={'Type': 'IDENTICAL'})
+
             account.kafka.create_topic(ClusterArn=both[0], TopicName='orders', PartitionCount=1, ReplicationFactor=2)
             until(lambda: account.kafka.list_topics(ClusterArn=both[1], TopicNameFilter='orders')['Topics'], 'the copy')
+
             for turn, arn in enumerate((both[0], both[1], both[1], both[0])):
                 setting = b'retention.ms=765432%d' % turn
                 account.kafka.update_topic(ClusterArn=arn, TopicName='orders', Configs=base64.b64encode(setting).decode())
                 until(lambda: all(b'"%s"' % setting.replace(b'=', b'":"') in base64.b64decode(account.kafka.describe_topic(ClusterArn=item,
                                                                                                                            TopicName='orders')['Configs'])
                                   for item in both), setting)
+
             ctl_output(account.data_dir('west'), 'stop')
             self.write(account.brokers(both[0]), 'a', 'b')
+
             cloudwatch = account.client('cloudwatch')
             metric = cloudwatch.list_metrics(Dimensions=[{'Name': 'ReplicatorName', 'Value': 'there'}])['Metrics'][0]
             lags = lambda: cloudwatch.get_metric_statistics(**metric, StartTime=time.time() - 60, EndTime=time.time(), Period=1, Statistics=['Maximum'])
@@ -113,10 +122,12 @@ class Replicator(unittest.TestCase):
             for arn, size in zip(both, (50000, 1000)):
                 account.kafka.create_topic(ClusterArn=arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2, Configs=limit(size))
             self.write(account.brokers(both[0]), 'a', bytes(20000), 'c')
+
             replicate(account, 'stuck', *both, TopicNameConfiguration={'Type': 'IDENTICAL'}, CopyTopicConfigurations=False)
             arn = account.kafka.list_replicators()['Replicators'][0]['ReplicatorArn']
             state_message = lambda: account.kafka.describe_replicator(ReplicatorArn=arn).get('StateInfo', {}).get('Message', '')
             until(lambda: 'orders-0' in state_message(), 'the error is reported')
+
             account.kafka.update_topic(ClusterArn=both[1], TopicName='orders', Configs=limit(50000))
             until(lambda: not state_message(), 'it goes on')
             self.assertEqual(clients.watermarks(self.consumer(account.brokers(both[1]), 'none'), 'orders')[1], 3)
@@ -127,11 +138,14 @@ class Replicator(unittest.TestCase):
             for arn in both:
                 account.kafka.create_topic(ClusterArn=arn, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
             self.assertTrue(account.info(both[0])['Provisioned']['EncryptionInfo']['EncryptionAtRest']['DataVolumeKMSKeyId'].endswith('aws/kafka'))
+
             self.write(account.brokers(both[0]), 'old', 'old')
             replicate(account, 'late', *both, TopicNameConfiguration={'Type': 'IDENTICAL'}, StartingPosition={})
+
             described = lambda: account.kafka.describe_replicator(ReplicatorArn=account.kafka.list_replicators()['Replicators'][0]['ReplicatorArn'])
             until(lambda: described()['ReplicatorState'] == 'RUNNING', 'it runs')
             self.assertEqual(described()['ReplicationInfoList'][0]['TopicReplication']['StartingPosition'], {'Type': 'LATEST'})
+
             self.write(account.brokers(both[0]), 'new')
             copy = self.consumer(account.brokers(both[1]), 'none')
             self.assertEqual(until(lambda: clients.watermarks(copy, 'orders')[1], 'a copy'), 1)
@@ -143,9 +157,11 @@ class Replicator(unittest.TestCase):
             account.kafka.create_topic(ClusterArn=source, TopicName='orders', PartitionCount=1, ReplicationFactor=2,
                                        Configs=base64.b64encode(b'compression.zstd.level=5\nretention.ms=7654321').decode())
             self.assertIsNone(aws.round_trip(account.brokers(source), 'orders'))
+
             replicate(account, 'down', source, target, TopicNameConfiguration={'Type': 'IDENTICAL'})
             until(lambda: account.kafka.list_topics(ClusterArn=target, TopicNameFilter='orders')['Topics'], 'the copy')
             self.assertIn(b'"7654321"', base64.b64decode(account.kafka.describe_topic(ClusterArn=target, TopicName='orders')['Configs']))
+
             copy = self.consumer(account.brokers(target), 'none')
             until(lambda: with_retries(lambda: clients.watermarks(copy, 'orders'))[1] == 1, 'its record')
 
@@ -155,16 +171,20 @@ class Replicator(unittest.TestCase):
             source_brokers, target_brokers, ctl = *map(account.brokers, both), lambda *args: ctl_output(account.data_dir('loses'), *args)
             account.kafka.create_topic(ClusterArn=both[0], TopicName='orders', PartitionCount=1, ReplicationFactor=2)
             replicate(account, 'copies', *both, TopicNameConfiguration={'Type': 'IDENTICAL'})
+
             reader, written = self.consumer(target_brokers, 'none'), []
             for faults, values in ((), [b'a']), ((('kill', 2),), [b'lost'] * 3), ((('kill', 1), ('start', 2)), [b'b', b'c', b'd', b'e']):
                 for fault in faults:
                     ctl('broker', *fault)
+
                 producer = confluent_kafka.Producer({'bootstrap.servers': source_brokers, 'enable.idempotence': True, 'log_level': 0})
                 for value in values:
                     producer.produce('orders', value)
                 self.assertEqual(producer.flush(60), 0)
+
                 written += values
                 until(lambda: with_retries(lambda: clients.watermarks(reader, 'orders'))[1] >= len(written), values)
+
             reader.assign([TopicPartition('orders', 0, 0)])
             self.assertEqual([item.value() for item in reader.consume(len(written), 60)], written)
 
@@ -172,22 +192,27 @@ class Replicator(unittest.TestCase):
         with Folder() as folder:
             account = Account(folder).start()
             self.addCleanup(account.kill)
+
             source, target = (account.create(end, Provisioned=aws.provisioned(**aws.PLAIN)) for end in ('Source', 'Target'))
             source_brokers, target_brokers = account.brokers(source), account.brokers(target)
             account.kafka.create_topic(ClusterArn=source, TopicName='orders', PartitionCount=1, ReplicationFactor=2)
             self.write(source_brokers, 'a', 'b')
             self.write(source_brokers, 'c', 'd')
+
             replicate(account, 'copies', source, target)
             copy = until(lambda: account.kafka.list_topics(ClusterArn=target, TopicNameFilter='Source')['Topics'], 'the copy')[0]['TopicName']
             reader = self.consumer(target_brokers, 'billing')
             until(lambda: with_retries(lambda: clients.watermarks(reader, copy))[1] == 4, 'its records')
+
             until(lambda: '"syncs"' in pathlib.Path(folder, 'account.json').read_text(), 'the offset syncs are saved')
             account.kill()
+
             with self.account(folder) as account:
                 left_out = 'apart', '_confluent-ksql-default_query_A'
                 for group in *left_out, 'billing':
                     consumer = self.consumer(source_brokers, group)
                     with_retries(lambda: consumer.commit(offsets=[TopicPartition('orders', 0, 4)], asynchronous=False))  # "d" is next
+
                 committed = lambda consumer: with_retries(lambda: consumer.committed([TopicPartition(copy, 0)], 60))[0].offset
                 until(lambda: committed(reader) >= 0, 'the group is copied')
                 reader.assign([TopicPartition(copy, 0, committed(reader))])
@@ -198,6 +223,7 @@ class Replicator(unittest.TestCase):
                 account.kafka.update_topic(ClusterArn=source, TopicName='orders', Configs=base64.b64encode(b'retention.ms=7654321').decode())
                 for principal, operation in ('writer', 'write'), ('reader', 'read'):
                     ctl_output(account.data_dir('Source'), 'acl', 'allow', '--principal', principal, '--operation', operation, '--topic', 'orders')
+
                 until(lambda: b'"7654321"' in base64.b64decode(account.kafka.describe_topic(ClusterArn=target, TopicName=copy)['Configs']), 'the setting')
                 acls = until(lambda: 'User:reader' in (listed := ctl_output(account.data_dir('Target'), 'acl', 'list')) and listed, 'the ACL')
                 self.assertEqual((copy in acls, 'User:writer' in acls), (True, False))

@@ -49,12 +49,15 @@ class VersionsTest(unittest.TestCase):
         versions = max_versions(bootstrap)
         self.assertEqual((versions[PRODUCE], versions[FETCH]), (9, 15))
         self.assertFalse({DESCRIBE_QUORUM, CONSUMER_GROUP_HEARTBEAT, SHARE_FETCH} & set(versions))
+
         for version, is_served in (12, True), (13, False):
             with RawConnection(bootstrap) as connection:
                 self.assertEqual(connection.call(3, version, schema.encode('Metadata', version, {})) is not None, is_served)
+
         self.create_topic(admin, 'old', **{DIFFERENCE: '86400000'})
         with self.assertRaisesRegex(confluent_kafka.KafkaException, 'Unknown topic config name'):
             self.create_topic(admin, 'new', **{'compression.zstd.level': '1'})
+
         self.assertIsNone(aws.round_trip(bootstrap, 'old'))
         self.assertIn(':2181', self.account.info(arn)['Provisioned']['ZookeeperConnectString'])
 

@@ -111,10 +111,13 @@ class Terraform(unittest.TestCase):
             original.kafka.batch_associate_scram_secret(ClusterArn=arn, SecretArnList=[original.secret('AmazonMSK_a', 'a', 'old')])
             original.kafka.create_topic(ClusterArn=arn, TopicName='orders', PartitionCount=2, ReplicationFactor=2,
                                         Configs=base64.b64encode(b'cleanup.policy=compact').decode())
+
             export = lambda: original.call_raw('ExportCluster', clusterArn=arn, tool='terraform')['text']
             text = until(lambda: 'aws_kms_key' in (exported := export()) and exported, 'the user is exported')
+
         (self.root / 'export').mkdir()
         (self.root / 'export/main.tf').write_text(text)
+
         self.apply('export', subnets=aws.SUBNETS[:2], security_groups=['sg-00000000000000001'], passwords={'a': 'new'})
         self.assertIn('orders', [topic['TopicName'] for topic in self.account.kafka.list_topics(
             ClusterArn=self.account.kafka.list_clusters_v2()['ClusterInfoList'][0]['ClusterArn'])['Topics']])

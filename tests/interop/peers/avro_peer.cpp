@@ -17,6 +17,7 @@ std::string reads(const serde::Schema& reader, const serde::Schema& writer) {
 
 std::string run(const std::vector<std::string>& words, base::Rng& rng) {
     const auto schema = serde::AvroSchema::parse({.text = words.at(1)}).value();
+
     if (words[0] == "print")
         return schema->canonical_text(false) + '\t' + std::to_string(schema->fingerprint());
     if (words[0] == "sample") return schema->sample(rng, 0).value();
@@ -25,6 +26,7 @@ std::string run(const std::vector<std::string>& words, base::Rng& rng) {
         const auto other = serde::AvroSchema::parse({.text = words.at(2)}).value();
         return reads(*schema, *other) + '\t' + reads(*other, *schema);
     }
+
     const std::string payload = serde::avro::parse_hex(words.at(2)).value();
     serde::ByteReader in(base::as_bytes(payload));
     serde::JsonWriter out(1 << 24);
@@ -37,6 +39,7 @@ std::string run(const std::vector<std::string>& words, base::Rng& rng) {
 int main() {
     std::ios::sync_with_stdio(false);
     base::Rng rng(1);
+
     for (std::string line; std::getline(std::cin, line);) {
         try {
             std::cout << run(base::split(line, '\t'), rng) << '\n';

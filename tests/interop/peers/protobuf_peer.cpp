@@ -21,13 +21,16 @@ std::string respond(const std::vector<std::string>& request) {
                      .value();
         return schema->canonical_text(false);
     }
+
     if (operation == "normalized") return schema->canonical_text(true);
     if (operation == "serialized") return schema->serialized();
+
     const serde::MessageIndex message = schema->find_message(request.at(1)).value();
     static base::Rng rng(1);
     if (operation == "sample") return schema->sample(rng, message).value();
     if (operation == "encode")
         return std::string(base::as_text(schema->encode(request.at(2), message).value()));
+
     serde::ByteReader in(base::as_bytes(request.at(2)));
     serde::JsonWriter out(1 << 24);
     schema->decode(in, out, message);
@@ -42,6 +45,7 @@ int main() {
         std::vector<std::string> request;
         for (const std::string& argument : base::split(line, ','))
             request.emplace_back(base::as_text(base::from_base64(argument).value()));
+
         try {
             const std::string result = respond(request);
             std::cout << '+' << base::to_base64(base::as_bytes(result)) << std::endl;

@@ -18,6 +18,7 @@ def rendered(value):
         return [rendered(item) for item in value]
     if type(value).__module__.startswith('confluent_kafka') and hasattr(value, '__dict__') and not isinstance(value, enum.Enum):
         return rendered(vars(value))
+
     return value
 
 
@@ -27,6 +28,7 @@ def confluent_steps(name):
     acl = admin.ResourceType.TOPIC, f'{name}-acl', admin.ResourcePatternType.LITERAL, 'User:alice', '*', admin.AclOperation.READ, admin.AclPermissionType.ALLOW
     retention = admin.ConfigEntry('retention.ms', '7777777', incremental_operation=admin.AlterConfigOpType.SET)
     scram = admin.ScramCredentialInfo(admin.ScramMechanism.SCRAM_SHA_512, 4097)
+
     return [
         ('cluster_id', r'^\S{22}$', 30),
         ('describe_cluster', "'id':.3"),
@@ -58,6 +60,7 @@ def kafka_python_steps(name):
     admin, extra, partition = kafka.admin, f'{name}-extra', kafka.TopicPartition(name, 0)
     acl = 'User:alice', '*', admin.ACLOperation.READ, admin.ACLPermissionType.ALLOW, admin.ResourcePattern(admin.ResourceType.TOPIC, f'{name}-acl')
     topic = lambda configs=None: [admin.ConfigResource(admin.ConfigResourceType.TOPIC, name, configs)]
+
     return [
         ('api_versions', r"'3':.\[0,"),
         ('get_broker_version_data', 'BrokerVersionData.4', 1),

@@ -72,11 +72,13 @@ class Librdkafka(Client):
         consumer = confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'group.id': group, 'auto.offset.reset': 'earliest',
                                              'enable.auto.offset.store': False, 'log_level': 0, **newer})
         consumer.subscribe([topic])
+
         while not self.leaving.is_set():
             message = consumer.poll(0.1)
             if message and not message.error():
                 consumer.store_offsets(message)
                 self.add_record(format_record(message.key(), message.value(), message.headers()))
+
         consumer.close()
 
     def subscribe(self, topic, group, members, protocol):
@@ -96,16 +98,20 @@ class Librdkafka(Client):
     def copy(self, source, target, group, count):
         producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'transactional.id': group, 'log_level': 0})
         producer.init_transactions(TIMEOUT)
+
         consumer = confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'group.id': group, 'auto.offset.reset': 'earliest',
                                              'enable.auto.commit': False, 'isolation.level': 'read_committed', 'log_level': 0})
         consumer.subscribe([source])
+
         for _ in range(int(count)):
             message = consumer.poll(TIMEOUT)
+
             producer.begin_transaction()
             producer.produce(target, message.value())
             producer.send_offsets_to_transaction(
                 [confluent_kafka.TopicPartition(source, message.partition(), message.offset() + 1)], consumer.consumer_group_metadata(), TIMEOUT)
             producer.commit_transaction(TIMEOUT)
+
         consumer.close()
 
     @property
@@ -146,6 +152,7 @@ class KafkaPython(Client):
             for messages in consumer.poll(100).values():
                 for message in messages:
                     self.add_record(format_record(message.key, message.value, message.headers))
+
         consumer.close()
 
     def subscribe(self, topic, group, members, protocol):
@@ -251,6 +258,7 @@ def main():
               'kafka-python-current': CurrentKafkaPython}[sys.argv[1]](sys.argv[2])
     for line in sys.stdin:
         verb, *arguments = line.split()
+
         try:
             if not hasattr(client, verb):
                 raise Unsupported

@@ -47,15 +47,19 @@ def ksql_python_ng(url):
 def ksqldb_client(url):
     from ksqldb_client import KSqlDBClient
     from ksqldb_client.exceptions import APIError
+
     client = KSqlDBClient(url, timeout_in_seconds=TIMEOUT_SECONDS)
     check.assertEqual(client.info().ksql_server_info.server_status, 'RUNNING')
+
     created, = client.ksql('CREATE STREAM ${name} AS SELECT * FROM numbers;', session_variables={'name': 'typed'})
     check.assertEqual(client.status(created.command_id).status, 'SUCCESS')
     listed, = client.ksql('SHOW STREAMS;', command_sequence_number=created.command_sequence_number)
     check.assertIn('TYPED', [stream.name for stream in listed.streams])
+
     header, row, *_ = client.query("SELECT * FROM totals WHERE id = 'k1';")
     check.assertIn('`N` BIGINT', header.header.schema_)
     check.assertEqual(row.row.columns, ('k1', 1000))
+
     check.assertRaises(APIError, client.ksql, 'DESCRIBE missing;')
 
 

@@ -88,24 +88,30 @@ class Firehose(unittest.TestCase):
         stream = {'DeliveryStreamName': 'cycle'}
         self.create('cycle', Prefix='a/')
         self.assertEqual(expect_error(self.create, 'cycle')[1], 'ResourceInUseException')
+
         change = {**stream, 'CurrentDeliveryStreamVersionId': '1', 'DestinationId': self.describe('cycle')['Destinations'][0]['DestinationId'],
                   'ExtendedS3DestinationUpdate': {'CustomTimeZone': 'Asia/Tokyo'}}
         self.firehose.update_destination(**change)
         self.assertEqual(expect_error(self.firehose.update_destination, **change)[1], 'ConcurrentModificationException')
         described = self.describe('cycle')['Destinations'][0]['ExtendedS3DestinationDescription']
         self.assertEqual([described[key] for key in ('Prefix', 'CustomTimeZone', 'S3BackupMode')], ['a/', 'Asia/Tokyo', 'Disabled'])
+
         self.firehose.tag_delivery_stream(**stream, Tags=[{'Key': key, 'Value': 'v'} for key in 'abc'])
         self.firehose.untag_delivery_stream(**stream, TagKeys=['a'])
         tags = self.firehose.list_tags_for_delivery_stream(**stream, Limit=1)
         self.assertEqual((tags['Tags'], tags['HasMoreTags']), ([{'Key': 'b', 'Value': 'v'}], True))
+
         self.firehose.start_delivery_stream_encryption(**stream)
         self.assertTrue(self.firehose.put_record(**stream, Record={'Data': b'x'})['Encrypted'])
         self.firehose.stop_delivery_stream_encryption(**stream)
         self.assertEqual(self.describe('cycle')['DeliveryStreamEncryptionConfiguration'], {'Status': 'DISABLED'})
+
         self.await_content('cycle', b'x')
         self.assertRegex(*self.upstream.buckets['cycle'], r'^a/\d{4}/\d\d/\d\d/\d\d/cycle-2-\d{4}(-\d\d){5}-[-0-9a-f]{36}$')
+
         self.assertIn('cycle', self.firehose.list_delivery_streams(Limit=100)['DeliveryStreamNames'])
         self.assertEqual(self.account.client('firehose', region='eu-west-1').list_delivery_streams()['DeliveryStreamNames'], [])
+
         self.firehose.delete_delivery_stream(**stream)
         self.assertEqual(expect_error(self.describe, 'cycle')[1], 'ResourceNotFoundException')
 
@@ -144,11 +150,14 @@ class Firehose(unittest.TestCase):
         self.create('unreachable', has_bucket=False, RoleARN=role, Prefix='raw/')
         self.put('unreachable', b'a')
         self.await_problem('unreachable', 'S3.AccessDenied')
+
         allow('s3:PutObject', 'arn:aws:s3:::*/raw/*')
         self.await_problem('unreachable', 'S3.ServiceUnavailable')
+
         self.firehose.update_destination(DeliveryStreamName='unreachable', CurrentDeliveryStreamVersionId='1', DestinationId='destinationId-000000000001',
                                          ExtendedS3DestinationUpdate={'BucketARN': 'arn:aws:s3:::late'})
         self.await_problem('unreachable', 'S3.NoSuchBucket')
+
         self.upstream.buckets['late'] = {}
         self.await_content('late', b'a')
         self.await_problem('unreachable', '')
@@ -158,23 +167,29 @@ class Firehose(unittest.TestCase):
             results = {b'drop': 'Dropped', b'fail': 'ProcessingFailed'}
             return {'records': [{'recordId': record['recordId'], 'result': results.get(data, 'Ok'), 'data': base64.b64encode(data.upper()).decode()}
                                 for record in event['records'] for data in [base64.b64decode(record['data'])]]}
+
         role, allow = self.role('transformer')
         allow('s3:PutObject')
         self.create('upper', RoleARN=role, Prefix='ok/', ErrorOutputPrefix='bad/', ProcessingConfiguration=processors(function_processor('f'), NEWLINE),
                     S3BackupMode='Enabled', S3BackupConfiguration={'RoleARN': role, 'BucketARN': 'arn:aws:s3:::upper', 'Prefix': 'backup/'})
         self.upstream.functions['f'] = upper
+
         self.put('upper', b'a', b'drop', b'fail', b'b')
         self.await_problem('upper', 'Lambda.InvokeAccessDenied')
+
         allow('lambda:InvokeFunction')
         self.await_content('upper', b'A\nB\n', 'ok/')
+
         for data, function, code in (b'crash', lambda _: 1 / 0, 'Lambda.FunctionError'), (b'junk', lambda _: 'junk', 'Lambda.JsonProcessingException'):
             self.upstream.functions['f'] = function
             self.put('upper', data)
             until(lambda: data in self.content('upper', 'backup/'), 'the backup')
             self.await_problem('upper', code)
+
         failures = map(json.loads, self.content('upper', 'bad/processing-failed/').splitlines())
         self.assertEqual([(base64.b64decode(line['rawData']), line['errorCode'], line['attemptsMade']) for line in failures], [
             (b'fail', 'Lambda.ProcessingFailedStatus', 1), (b'crash', 'Lambda.FunctionError', 2), (b'junk', 'Lambda.JsonProcessingException', 2)])
+
         self.upstream.functions['f'] = upper
         self.put('upper', b'c')
         self.await_content('upper', b'A\nB\nC\n', 'ok/')
@@ -191,27 +206,33 @@ class Firehose(unittest.TestCase):
                 for value in values:
                     producer.produce('orders', value, timestamp=1)
                 self.assertEqual(producer.flush(60), 0)
+
             produce(b'before')
             source = {'MSKClusterARN': cluster, 'TopicName': 'orders', 'AuthenticationConfiguration': {'RoleARN': ROLE, 'Connectivity': 'PRIVATE'}}
             self.create('topic', source, has_bucket=False, ProcessingConfiguration=processors(NEWLINE))
             self.create('direct', has_bucket=False)
             self.assertEqual(expect_error(self.put, 'topic', b'x')[1], 'InvalidArgumentException')
+
             produce(b'a', None, b'b')
             self.put('direct', b'c', b'd')
             self.await_problem('topic', 'S3.NoSuchBucket')
             lags = lambda: account.client('cloudwatch').list_metrics(Namespace='AWS/Firehose', MetricName='KafkaOffsetLag')['Metrics']
             self.assertEqual([lag['Dimensions'] for lag in until(lags, 'the lag metric')], [[{'Name': 'DeliveryStreamName', 'Value': 'topic'}]])
+
             account.kill()
             self.upstream.buckets.update(topic={}, direct={})
             self.firehose = account.start().client('firehose')
             self.await_content('direct', b'cd')
             self.await_content('topic', b'a\n\nb\n')
+
             ctl_output(account.data_dir('source'), 'topic', 'delete', 'orders')
             ctl_output(account.data_dir('source'), 'topic', 'create', 'orders:1')
             produce(*'12345')
             self.await_content('topic', b'a\n\nb\n1\n2\n3\n4\n5\n')
+
             account.kafka.delete_cluster(ClusterArn=cluster)
             self.await_problem('topic', 'MSK.ClusterNotFound')
+
             self.firehose.delete_delivery_stream(DeliveryStreamName='direct')
             until(lambda: not any(pathlib.Path(folder, 'firehose').iterdir()), 'the spool is removed')
 
@@ -221,10 +242,12 @@ class Firehose(unittest.TestCase):
         allow('kafka-cluster:Connect')
         allow('kafka-cluster:DescribeTopic')
         allow('kafka-cluster:ReadData')
+
         self.account.kafka.put_cluster_policy(ClusterArn=cluster, Policy=json.dumps({'Version': '2012-10-17', 'Statement': [
             {'Effect': 'Deny', 'Principal': {'AWS': reader}, 'Action': 'kafka-cluster:ReadData', 'Resource': cluster.replace(':cluster/', ':topic/') + '/*'}]}))
         self.create('guarded', {'MSKClusterARN': cluster, 'TopicName': 't', 'AuthenticationConfiguration': {'RoleARN': reader, 'Connectivity': 'PRIVATE'}})
         self.await_problem('guarded', 'MSK.AccessDenied')
+
         iam = self.account.client('iam')
         iam.create_user(UserName='weak')
         may_pass = lambda *roles: iam.put_user_policy(UserName='weak', PolicyName='own', PolicyDocument=policy(
@@ -232,8 +255,10 @@ class Firehose(unittest.TestCase):
         weak = self.account.client('firehose', aws.keys_of(iam.create_access_key(UserName='weak')['AccessKey']))
         change = {'DeliveryStreamName': 'guarded', 'CurrentDeliveryStreamVersionId': '1', 'DestinationId': 'destinationId-000000000001',
                   'ExtendedS3DestinationUpdate': {'RoleARN': writer, 'BucketARN': 'arn:aws:s3:::mine'}}
+
         may_pass(writer)
         self.assertEqual(expect_error(weak.update_destination, **change)[1], 'AccessDeniedException')
+
         may_pass(writer, reader)
         weak.update_destination(**change)
 
@@ -241,16 +266,20 @@ class Firehose(unittest.TestCase):
         def ctl(*words, code=0):
             done = run_cli('firehose', *words, '--account', self.account.folder, code=code)
             return done.stdout + done.stderr
+
         ctl('create', 'cli', '--bucket', 'cli', '--prefix', 'p/', '--buffer-interval', '0s', '--newline')
         self.put('cli', b'a')
         until(lambda: 'Create the bucket' in ctl('describe', 'cli'), 'the fix')
         self.assertIn('0 delivered, 1 failed', ctl('describe', 'cli'))
+
         self.upstream.buckets['cli'] = {}
         self.await_content('cli', b'a\n')
         until(lambda: json.loads(ctl('describe', 'cli', '--output', 'json'))['deliveredRecords'] == 1, 'the count')
         self.assertIn('1 delivered, 0 failed', ctl('describe', 'cli'))
+
         self.assertIn('s3://cli/p/', ctl('list'))
         self.assertIn('no cluster', ctl('create', 'other', '--bucket', 'b', '--cluster', 'none', '--topic', 't', code=1))
+
         ctl('delete', 'cli')
         self.assertIn('firehose list', ctl('describe', 'cli', code=1))
 

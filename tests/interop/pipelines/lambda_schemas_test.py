@@ -65,11 +65,14 @@ class Schemas(MappingTest):
         handler, good = self.handler(), self.frame('AVRO', b'\2')
         invalid = [b'plain', self.frame('AVRO', b'\x80'), self.frame('JSON', b'{}'), self.frame('foreign', b'\2')]
         self.produce(good, *invalid, good)
+
         self.create_with(config(self.registry))
         self.await_problem("is not in Glue's wire format")
         self.await_commit(1)
+
         self.client.update_event_source_mapping(UUID=self.uuid, DestinationConfig=self.destination())
         self.assertEqual([record['offset'] for record in received(handler, 2)], [0, 5])
+
         consumer = self.consumer()
         consumer.assign([confluent_kafka.TopicPartition(f'{self.name}-dlq', 0, 0)])
         for value in invalid:
@@ -97,6 +100,7 @@ class Schemas(MappingTest):
             with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=TIMEOUT) as response:
                 self.produce(json.load(response)['id'].to_bytes(5, 'big') + SEVEN[kind])
         self.produce(b'\0\0\0\0\x63\2')
+
         self.create_with(config(url))
         self.assertEqual([(it['valueSchemaMetadata']['schemaId'], json.loads(base64.b64decode(it['value']))) for it in received(handler, 3)],
                          [(number, {'total': 7}) for number in '123'])

@@ -38,11 +38,13 @@ class Plaintext(MappingTest):
         self.handler(lambda event: (500, 'down'))
         self.produce('a', 'b', 'c')
         self.create()
+
         watch = self.account.client('cloudwatch')
         metric = {'Namespace': 'AWS/Lambda', 'MetricName': 'OffsetLag', 'Dimensions': [{'Name': 'FunctionName', 'Value': self.name}]}
         watch.put_metric_alarm(AlarmName='lag', **metric, Statistic='Maximum', Period=1, EvaluationPeriods=1, Threshold=2,
                                ComparisonOperator='GreaterThanThreshold')
         until(lambda: watch.describe_alarms(StateValue='ALARM')['MetricAlarms'], 'the alarm')
+
         self.assertEqual(watch.list_metrics(**metric)['Metrics'], [metric])
         points = watch.get_metric_statistics(**metric, StartTime=time.time() - 600, EndTime=time.time(), Period=60, Statistics=['Maximum'])
         self.assertEqual(points['Datapoints'][-1]['Maximum'], 3)
@@ -53,18 +55,23 @@ class Plaintext(MappingTest):
                     'FilterCriteria': {'Filters': [{'Pattern': '{"value": ["a"]}'}]}, 'FunctionResponseTypes': ['ReportBatchItemFailures'],
                     'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:sqs:us-east-1:000000000000:failed'}}}
         self.create(Enabled=False, Tags={'a': '1', 'b': '2'}, StartingPosition='AT_TIMESTAMP', StartingPositionTimestamp=1700000000, **settings)
+
         mapping = self.get()
         self.assertEqual({key: mapping[key] for key in settings}, settings)
         self.assertEqual((mapping['State'], mapping['LastProcessingResult'], mapping['StartingPositionTimestamp'].timestamp()),
                          ('Disabled', 'No records processed', 1700000000))
+
         self.client.untag_resource(Resource=mapping['EventSourceMappingArn'], TagKeys=['a'])
         self.client.tag_resource(Resource=mapping['EventSourceMappingArn'], Tags={'c': '3'})
         self.assertEqual(self.client.list_tags(Resource=mapping['EventSourceMappingArn'])['Tags'], {'b': '2', 'c': '3'})
+
         updated = self.client.update_event_source_mapping(UUID=self.uuid, FilterCriteria={}, DestinationConfig={}, ProvisionedPollerConfig={})
         self.assertEqual((updated['BatchSize'], {'FilterCriteria', 'DestinationConfig', 'ProvisionedPollerConfig'} & set(updated)), (7, set()))
+
         listed = self.client.list_event_source_mappings(FunctionName=mapping['FunctionArn'])['EventSourceMappings']
         self.assertEqual([item['UUID'] for item in listed], [self.uuid])
         self.assertEqual(self.account.client('lambda', region='eu-west-1').list_event_source_mappings()['EventSourceMappings'], [])
+
         self.assertEqual(aws.expect_error(self.create)[:2], (409, 'ResourceConflictException'))
         for wrong in ({'FunctionName': 'missing'}, {'Topics': None}, {'StartingPosition': 'AT_TIMESTAMP'}, {'MaximumRecordAgeInSeconds': 5},
                       {'EventSourceArn': self.arn + 'x'}, {'FilterCriteria': {'Filters': [{'Pattern': '{"value": 1}'}]}},
@@ -74,6 +81,7 @@ class Plaintext(MappingTest):
                       {'Topics': ['__riparium_connect_configs']}, {'DestinationConfig': {'OnFailure': {'Destination': 'kafka://_schemas'}}},
                       {'DestinationConfig': {'OnFailure': {'Destination': f'kafka://{self.name}'}}}):
             self.assertEqual(aws.expect_error(self.create, **wrong)[:2], (400, 'InvalidParameterValueException'), wrong)
+
         self.assertEqual(self.client.delete_event_source_mapping(UUID=self.uuid)['State'], 'Deleting')
         self.assertEqual(aws.expect_error(self.get)[:2], (404, 'ResourceNotFoundException'))
 
@@ -82,6 +90,7 @@ class Plaintext(MappingTest):
         self.produce('from a clock that is ahead', timestamp=int(time.time() + 3600) * 1000)
         self.create(StartingPosition='LATEST', Enabled=False)
         self.produce(None, key='k', headers=[('h', b'\x01\xff')], timestamp=1)
+
         self.ctl('mapping', 'enable', self.uuid[:8])
         self.assertEqual(handler.next_event(), {
             'eventSource': 'aws:kafka', 'eventSourceArn': self.arn, 'bootstrapServers': self.brokers,
@@ -106,11 +115,13 @@ class Plaintext(MappingTest):
         self.create(StartingPosition='LATEST')
         self.produce('a')
         self.expect_values(handler, 'a')
+
         self.recreate_topic()
         self.produce(*'bcd', timestamp=1)
         self.expect_values(handler, *'bcd')
         self.await_commit(3)
         self.assertIn('The topic was deleted', self.ctl('mapping', 'describe', self.uuid))
+
         ctl_output(self.account.data_dir('shop'), 'topic', 'alter', self.name, '-p', '2')
         self.produce('e', partition=1, timestamp=1)
         self.expect_values(handler, 'e')
@@ -124,14 +135,17 @@ class Plaintext(MappingTest):
         self.produce('a')
         self.create()
         self.await_commit(1)
+
         # A record follows the first gap, and none follows the second.
         for values, log_start, log_end in ('bcd', 3, 4), ('ef', 6, 6):
             self.disable()
             self.produce(*values)
             ctl_output(self.account.data_dir('shop'), 'topic', 'delete-records', self.name, '-p', '0', '--offset', str(log_start), '--yes')
+
             self.ctl('mapping', 'enable', self.uuid)
             self.await_commit(log_end)
             self.assertIn(f'Offsets {log_start - 2} to {log_start - 1} of {self.name}-0 were deleted', self.ctl('mapping', 'describe', self.uuid))
+
         self.expect_values(handler, *'ad')
         self.assertIn('2 delivered, 4 failed', self.ctl('mapping', 'describe', self.uuid))
 
@@ -159,13 +173,16 @@ class Plaintext(MappingTest):
         self.create()
         self.await_commit(1)
         self.disable()
+
         consumer = kafka.KafkaConsumer(bootstrap_servers=self.brokers, group_id=self.name, enable_auto_commit=False, api_version=(2, 5, 0))
         self.addCleanup(consumer.close)
         partition = kafka.TopicPartition(self.name, 0)
         late = consumer.committed(partition, metadata=True)
+
         self.recreate_topic()
         self.produce('b', 'c')
         consumer.commit({partition: late})
+
         self.ctl('mapping', 'enable', self.uuid)
         self.expect_values(handler, *'abc')
 
@@ -223,11 +240,14 @@ class Plaintext(MappingTest):
         self.produce('a', 'poison', 'b', 'c', key='k')
         self.create(BatchSize=4, MaximumBatchingWindowInSeconds=60, BisectBatchOnFunctionError=True, MaximumRetryAttempts=1, **PROVISIONED,
                     DestinationConfig={'OnFailure': {'Destination': f'kafka://{self.name}-dlq'}})
+
         self.await_problem('on-failure destination')
         self.await_commit(1)
+
         self.create_topic(f'{self.name}-dlq')
         self.await_commit(4)
         self.assertEqual([' '.join(values_of(event)) for event in handler.events.queue], ['a poison b c', 'a poison', 'a', 'poison', 'poison', 'b c'])
+
         key, failure = self.first_failure_record()
         self.assertEqual((key, failure['requestContext']['condition'], failure['requestContext']['approximateInvokeCount']),
                          (b'k', 'RetryAttemptsExhausted', 2))
@@ -239,15 +259,19 @@ class Plaintext(MappingTest):
         self.create(BatchSize=3, MaximumBatchingWindowInSeconds=60, FunctionResponseTypes=['ReportBatchItemFailures'], MaximumRetryAttempts=0, **PROVISIONED)
         self.await_problem('partial batch response is invalid')
         self.assertEqual((self.get()['LastProcessingResult'], self.committed()), ('PROBLEM: Function call failed', 0))
+
         handler.respond = lambda event: (200, json.dumps({'batchItemFailures': [{'itemIdentifier': {'partition': f'{self.name}-0', 'offset': 1}}]}))
         batch = self.await_problem('1 of 1 records')['batches'][-1]
         self.await_commit(1)
+
         kept = json.loads(self.ctl('mapping', 'describe', self.uuid, '--batch', str(batch['id']), '-o', 'json'))
         self.assertEqual(values_of(json.loads(kept['event'])), ['b'])
+
         self.ctl('mapping', 'disable', self.uuid)
         until(lambda: self.get()['State'] == 'Disabled', 'it is disabled')
         handler.respond = lambda event: (500, 'still broken')
         self.assertIn('The function failed', self.ctl('mapping', 'replay', self.uuid, code=1))
+
         handler.respond = lambda event: (200, f'got {values_of(event)}')
         self.assertEqual(self.ctl('mapping', 'replay', self.uuid), "got ['b']\n")
         self.assertEqual(self.committed(), 1)
@@ -280,10 +304,12 @@ class Plaintext(MappingTest):
             self.kafka, self.arn = self.account.kafka, create_cluster(self.account, 'victim', **aws.PLAIN)
             self.brokers = self.account.brokers(self.arn)
             self.setUp()
+
             handler = self.handler()
             self.create()
             self.produce('a')
             handler.next_event()
+
             data = next(pathlib.Path(folder).rglob('broker-1')).parent
             ctl_output(data, 'broker', 'auto-recovery', 'off')
             for broker in data.glob('broker-[0-9]'):
@@ -295,9 +321,11 @@ class Plaintext(MappingTest):
         ctl_output(self.account.data_dir('shop'), 'topic', 'alter', self.name, '--config', 'max.message.bytes=8000000')
         self.create_topic(f'{self.name}-dlq')
         self.produce('x' * 5_000_000, 'small')
+
         self.create()
         self.await_problem('MaximumPayloadSizeExceeded')
         self.assertEqual((self.committed(), handler.events.qsize()), (0, 0))
+
         self.client.update_event_source_mapping(UUID=self.uuid, DestinationConfig={'OnFailure': {'Destination': f'kafka://{self.name}-dlq'}})
         self.assertEqual(values_of(handler.next_event()), ['small'])
         failure = self.first_failure_record()[1]
@@ -307,17 +335,21 @@ class Plaintext(MappingTest):
         marker = pathlib.Path(self.enterContext(Folder()), 'ran')
         with self.assertRaisesRegex(AssertionError, 'AccessDeniedException'):
             self.account.call_raw('PutLocalFunction', name=self.name, command=f'touch {marker}')
+
         self.ctl('function', 'add', self.name, '--command', f'touch {marker}')
         approval = lambda *words: subprocess.run([CTL, 'approval', *words], capture_output=True, text=True, check=True).stdout
         [entry] = [item['id'] for item in json.loads(approval('list', self.account.folder, '-o', 'json')) if str(marker) in item['value']]
         approval('revoke', self.account.folder, entry)
+
         self.produce('a')
         self.create()
         self.await_problem('is not approved')
         self.assertRegex(self.ctl('function', 'list'), f'{self.name} +blocked')
         self.assertFalse(marker.exists())
+
         approval('grant', self.account.folder, entry)
         until(marker.exists, 'the command runs')
+
         self.ctl('function', 'remove', self.name)
         self.await_problem('components install aws-emulator')
 
@@ -342,13 +374,17 @@ class Iam(MappingTest):
         allow = lambda *actions: iam.put_role_policy(RoleName='reader', PolicyName='own', PolicyDocument=aws.policy(('Allow', list(actions), '*')))
         handler = self.handler(lambda event: (200, ''), '--role', role)
         ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='secret\n')
+
         self.create()
         self.await_problem('kafka:DescribeClusterV2')
+
         iam.attach_role_policy(RoleName='reader', PolicyArn='arn:aws:iam::aws:policy/service-role/AWSLambdaMSKExecutionRole')
         self.await_problem('SASL authentication failed')
+
         allow('kafka-cluster:Connect')
         self.await_problem('Cluster failed to authorize Lambda')
         self.assertTrue(handler.events.empty())
+
         allow(*(f'kafka-cluster:{action}' for action in ('Connect', 'DescribeTopic', 'ReadData', 'DescribeGroup', 'AlterGroup')))
         self.assertEqual(values_of(handler.next_event()), ['secret'])
         until(lambda: self.get()['LastProcessingResult'] == 'OK', 'the problem has ended')
@@ -358,10 +394,12 @@ class Iam(MappingTest):
         role = iam.create_role(RoleName='late', AssumeRolePolicyDocument=TRUST)['Role']['Arn']
         iam.attach_role_policy(RoleName='late', PolicyArn='arn:aws:iam::aws:policy/service-role/AWSLambdaMSKExecutionRole')
         handler = self.handler(lambda event: (200, ''), '--role', role)
+
         ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='before\n')
         self.create(StartingPosition='LATEST')
         ctl_output(self.account.data_dir('guarded'), 'produce', self.name, stdin='after\n')
         self.await_problem('SASL authentication failed')
+
         iam.put_role_policy(RoleName='late', PolicyName='own', PolicyDocument=aws.policy(('Allow', 'kafka-cluster:*', '*')))
         self.assertEqual(values_of(handler.next_event()), ['after'])
         self.assertIn('The latest offsets were not known', pathlib.Path(self.account.folder, 'account.json').read_text())

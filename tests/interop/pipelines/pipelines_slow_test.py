@@ -59,11 +59,13 @@ class Pipelines(unittest.TestCase):
         os.environ['XDG_CACHE_HOME'] = aws_emulator.cache_home()
         self.journal = pathlib.Path(self.enterContext(Folder()))
         self.account = self.enterContext(Account(self.enterContext(Folder())))
+
         self.cluster = self.account.create('shop', Provisioned=aws.provisioned(
             3, ClientAuthentication={'Sasl': {'Iam': {'Enabled': True}}, 'Unauthenticated': {'Enabled': True}},
             EncryptionInfo={'EncryptionInTransit': {'ClientBroker': 'TLS_PLAINTEXT', 'InCluster': True}}))
         self.account.kafka.create_topic(ClusterArn=self.cluster, TopicName='orders', PartitionCount=PARTITIONS, ReplicationFactor=3)
         self.account.client('s3').create_bucket(Bucket='lake')
+
         self.producer = confluent_kafka.Producer({'bootstrap.servers': self.account.brokers(self.cluster), 'enable.idempotence': True, 'log_level': 0})
         self.objects = {}
 
@@ -119,32 +121,40 @@ class Pipelines(unittest.TestCase):
     def test_every_record_arrives_in_order_despite_faults(self):
         self.create_mapping()
         self.create_stream(CompressionFormat='GZIP', ProcessingConfiguration={'Enabled': True, 'Processors': [{'Type': 'AppendDelimiterToRecord'}]})
+
         self.produce(0, 25)
         eventually(lambda: self.in_function() and self.in_bucket(), 'both pipelines deliver')
+
         self.produce(25, 50)
         ctl_output(self.account.data_dir('shop'), 'broker', 'kill', 2)
+
         (self.journal / 'hang').touch()
         self.produce(50, 70)
         pid = self.journal / 'pid'
         os.kill(int(eventually(lambda: pid.exists() and pid.read_text(), 'the function hangs')), signal.SIGKILL)
+
         handled = len(self.in_function())
         eventually(lambda: len(self.in_function()) > handled, 'the function runs again')
         self.assertEqual(self.producer.flush(TIMEOUT), 0)
+
         self.produce(70, 90)
         self.assertEqual(self.producer.flush(TIMEOUT), 0)
         self.account.kill()
         self.account.start()
+
         self.produce(90, 100)
         self.assertEqual(self.producer.flush(TIMEOUT), 0)
 
         for name, read in ('the function', self.in_function), ('the bucket', self.in_bucket):
             eventually(lambda: len(set(read())) == RECORDS, f'all records reach {name}')
+
             # A redelivery goes back, but nothing may skip ahead.
             records, last = read(), [-1] * PARTITIONS
             for partition, number in records:
                 self.assertLessEqual(number, last[partition] + 1, f'partition {partition} in {name}')
                 last[partition] = max(last[partition], number)
             print(f'{name}: {len(records) - RECORDS} duplicates')
+
         eventually(lambda: [(status.get('lag'), status['problem']) for status in self.statuses()] == [(0, '')] * 2, 'no lag and no problem')
 
 

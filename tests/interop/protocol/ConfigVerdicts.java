@@ -87,6 +87,7 @@ public class ConfigVerdicts {
             }
             taken.append(fine ? '1' : '0');
         }
+
         System.out.println(String.join("\t", "verdict", where, key, taken));
     }
 
@@ -94,6 +95,7 @@ public class ConfigVerdicts {
         Map<String, String> modes = DynamicBrokerConfig.dynamicConfigUpdateModes();
         TreeMap<String, ConfigDef.ConfigKey> sorted = new TreeMap<>();
         for (ConfigDef.ConfigKey key : keys) sorted.put(key.name, key);
+
         for (ConfigDef.ConfigKey key : sorted.values()) {
             boolean none = key.defaultValue == null || key.defaultValue == ConfigDef.NO_DEFAULT_VALUE;
             String preset = none ? "\\N" : text(ConfigDef.convertToString(key.defaultValue, key.type));

@@ -40,25 +40,32 @@ class Admin(unittest.TestCase):
         self.confluent.create_topics([NewTopic('grows', 2, 1, config={'retention.ms': '1000'})])['grows'].result(60)
         self.has_partitions('grows', 2)
         self.has_config('grows', 'retention.ms', '1000')
+
         self.confluent.create_partitions([NewPartitions('grows', 5)])['grows'].result(60)
         self.has_partitions('grows', 5)
+
         resource = ConfigResource('topic', 'grows', set_config={'cleanup.policy': 'compact'})
         self.confluent.alter_configs([resource])[resource].result(60)
         self.has_config('grows', 'cleanup.policy', 'compact')
         self.has_config('grows', 'retention.ms', '604800000')  # AlterConfigs resets the keys that it omits.
+
         self.confluent.delete_topics(['grows'])['grows'].result(60)
         self.has_partitions('grows', None)
 
     def test_kafka_python_creates_grows_configures_and_deletes_a_topic(self):
         self.python.create_topics([kafka.admin.NewTopic('python', 1, 1, topic_configs={'segment.bytes': '1048576'})])
         self.has_partitions('python', 1)
+
         self.python.create_partitions({'python': kafka.admin.NewPartitions(3)})
         self.has_partitions('python', 3)
+
         self.python.alter_configs([PythonResource(ConfigResourceType.TOPIC, 'python', {'retention.bytes': '5'})])
         self.has_config('python', 'retention.bytes', '5')
+
         described = self.python.describe_configs([PythonResource(ConfigResourceType.TOPIC, 'python')])
         values = {entry[0]: entry[1] for entry in described[0].resources[0][4]}
         self.assertEqual(values['retention.bytes'], '5')
+
         self.python.delete_topics(['python'])
         self.has_partitions('python', None)
 
@@ -94,10 +101,12 @@ class Admin(unittest.TestCase):
         for broker in self.confluent.list_topics(timeout=30).brokers.values():
             resource = ConfigResource('broker', str(broker.id))
             settings = self.confluent.describe_configs([resource])[resource].result(60)
+
             own = f'PLAINTEXT://{broker.host}:{broker.port}'
             actual = {key: settings[key].value for key in ('node.id', 'broker.id', 'process.roles', 'listeners', 'advertised.listeners')}
             self.assertEqual(actual, {'node.id': str(broker.id), 'broker.id': str(broker.id), 'process.roles': 'broker',
                                       'listeners': own, 'advertised.listeners': own})
+
             self.assertTrue(settings['broker.rack'].value)
             self.assertTrue(pathlib.Path(settings['log.dirs'].value).is_dir())
             self.assertIn('@', settings['controller.quorum.voters'].value)
@@ -121,12 +130,15 @@ class Admin(unittest.TestCase):
         for number in range(1000):
             producer.produce(name, b'v', partition=0, timestamp=NOON + number * 10)
         self.assertEqual(producer.flush(30), 0)
+
         consumer = kafka.KafkaConsumer(bootstrap_servers=self.server.bootstrap)
         self.addCleanup(consumer.close)
         where = kafka.TopicPartition(name, 0)
+
         for query, offset in [(0, 0), (NOON, 0), (NOON + 1, 1), (NOON + 4990, 499), (NOON + 9990, 999)]:
             found = consumer.offsets_for_times({where: query})[where]
             self.assertEqual((found.offset, found.timestamp), (offset, NOON + offset * 10), query)
+
         self.assertIsNone(consumer.offsets_for_times({where: NOON + 9991})[where])
         self.assertEqual((consumer.beginning_offsets([where])[where], consumer.end_offsets([where])[where]), (0, 1000))
 
@@ -144,10 +156,12 @@ class Admin(unittest.TestCase):
         producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap})
         producer.produce(name, b'v', partition=0, timestamp=NOON)
         self.assertEqual(producer.flush(30), 0)
+
         consumer = confluent_kafka.Consumer({
             'bootstrap.servers': self.server.bootstrap, 'group.id': 'unused', 'enable.auto.commit': False})
         self.addCleanup(consumer.close)
         consumer.assign([confluent_kafka.TopicPartition(name, 0, 0)])
+
         kind, stamp = consumer.poll(30).timestamp()
         self.assertEqual(kind, confluent_kafka.TIMESTAMP_LOG_APPEND_TIME)
         self.assertGreater(stamp, NOON + 10_000_000_000)

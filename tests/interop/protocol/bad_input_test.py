@@ -87,11 +87,13 @@ class BadInput(unittest.TestCase):
         rng = random.Random(20261121)
         for _ in range(300):
             connection = self.connect(rng.randrange(len(self.server.ready['brokers'])))
+
             data = rng.randbytes(rng.randrange(1, 2000))
             if rng.random() < 0.7:  # Add a valid length prefix.
                 data = frame(data)
             if rng.random() < 0.5:  # Add a plausible request header.
                 data = request(rng.randrange(0, 93), rng.randrange(0, 18), 7, data)
+
             with contextlib.suppress(ConnectionError):
                 connection.sendall(data)
                 connection.shutdown(socket.SHUT_WR)
@@ -163,9 +165,11 @@ class BadInput(unittest.TestCase):
     def test_a_client_that_never_reads_does_not_grow_broker_memory(self):
         clients.create_topic(self.server, 'unread', 1)
         clients.Confluent.produce(self.server, 'unread', [(b'k', b'x' * 100_000, [])] * 200)
+
         topic = struct.pack('>h', 6) + b'unread'
         fetch = request(1, 4, 1, struct.pack('>iiiib', -1, 100, 1, 50_000_000, 0) + struct.pack('>i', 1) + topic
                         + struct.pack('>iiqi', 1, 0, 0, 50_000_000))
+
         connection = self.connect()
         connection.setblocking(False)
         with contextlib.suppress(BlockingIOError):

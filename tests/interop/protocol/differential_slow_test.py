@@ -49,6 +49,7 @@ class Differential(unittest.TestCase):
             addresses = ours.address(), theirs
             for address in addresses:
                 await_coordinators(address)
+
             for scenario in scenarios.ALL:
                 for seed in SEEDS:
                     print(scenario.__name__, 'seed', seed, flush=True)

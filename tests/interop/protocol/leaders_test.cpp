@@ -43,13 +43,16 @@ private:
         const auto& brokers = server_->brokers();
         const auto at = std::ranges::find(brokers, broker, &interop::ServerProcess::Broker::id);
         interop::Connection connection(*at);
+
         for (const wire::MessageType& type : wire::message_types()) {
             if (type.kind != wire::MessageKind::request || type.name != api + "Request") continue;
+
             const auto request = type.make();
             const std::string wrong = support::fill_from_json(*request, version, *support::parse_json(json));
             if (!wrong.empty()) qFatal("%s: %s", api.c_str(), wrong.c_str());
             if (auto response = connection.call(*request, version)) return *response;
         }
+
         qFatal("%s got no response", api.c_str());
     }
     int reassign(const std::vector<int>& replicas) const {
@@ -109,6 +112,7 @@ private slots:
             QStringList{QStringLiteral("--preset"), QStringLiteral("ha")});
         for (const auto& broker : server_->brokers()) ids_.push_back(broker.id);
         QCOMPARE(ids_.size(), std::size_t{3});
+
         const Json response =
             call(ids_[0], "CreateTopics", 7,
                  fmt::format(
@@ -117,6 +121,7 @@ private slots:
                      R"("configs":[]}}]}})",
                      ids_[0], ids_[1]));
         QCOMPARE(int_of(first(response, "topics"), "errorCode"), 0);
+
         QTRY_COMPARE_WITH_TIMEOUT(end(ids_[0]), 0, timeout_ms); // Waits until it is the leader.
         QCOMPARE(produce(ids_[0], 50), 0);
     }

@@ -28,11 +28,13 @@ class Quotas(unittest.TestCase):
             producer.produce('limited', b'x' * 12000)  # The 10 s quota window plus 2 s.
             self.assertEqual(producer.flush(60), 0)
             producer.poll(0.1)
+
             started = time.monotonic()
             producer.produce('limited', b'y')
             self.assertEqual(producer.flush(60), 0)
             if client == 'slow writer':
                 self.assertGreater(time.monotonic() - started, 1)
+
         self.assertGreater(max(throttle_times), 1)
         self.assertFalse(others)
 
@@ -46,15 +48,18 @@ class Quotas(unittest.TestCase):
         clients.create_topic(self.server, 'read')
         for _ in range(5):
             clients.Confluent.produce(self.server, 'read', [(None, b'x' * 12000, [])])
+
         throttle_times = []
         consumer = confluent_kafka.Consumer({'bootstrap.servers': self.server.bootstrap, 'client.id': 'slow reader', 'group.id': 'unused',
                                              'throttle_cb': lambda event: throttle_times.append(event.throttle_time)})
         consumer.assign([confluent_kafka.TopicPartition('read', 0, 0)])
         self.assertEqual(len(consumer.poll(60)), 12000)
+
         deadline = time.monotonic() + 60
         while not throttle_times:
             self.assertLess(time.monotonic(), deadline)
             consumer.poll(0.1)
+
         self.assertLess(throttle_times[0], 30, 'one answer holds what ten seconds allow, or one batch')
         consumer.close()
 

@@ -75,6 +75,7 @@ std::vector<Case> cases() {
     std::vector<Case> all;
     for (const support::Columns& line : support::read_vectors("answers.tsv.gz")) {
         const std::size_t space = line[2].rfind(" v");
+
         Case one;
         one.name = line[0] + '/' + line[1];
         one.api = line[2].substr(0, space);
@@ -83,6 +84,7 @@ std::vector<Case> cases() {
         one.response = *support::parse_json(line[4]);
         all.push_back(std::move(one));
     }
+
     return all;
 }
 
@@ -111,12 +113,14 @@ private:
         if (text.starts_with("@id:")) return ids_.at(text.substr(4));
         if (text == "@v:memberId") return member_id_;
         if (text.starts_with("@bin:")) return base::to_base64(base::as_bytes(text.substr(5)));
+
         if (text.starts_with("@b:")) {
             std::string description = text.substr(3);
             if (const auto at = description.find("@pid"); at != std::string::npos)
                 description.replace(at, 4, producer_id_);
             return base::to_base64(interop::described_batch(description));
         }
+
         return text.starts_with('@') ? "RUN-" + text.substr(1) : text;
     }
     void fill_placeholders(Json& json) const {
@@ -125,6 +129,7 @@ private:
             if (known != values_.end()) return static_cast<void>(json = known->second);
             *text = text_of(*text);
         }
+
         if (auto* array = std::get_if<Json::Array>(&json.value))
             for (Json& element : *array) fill_placeholders(element);
         if (auto* object = std::get_if<Json::Object>(&json.value))
@@ -132,18 +137,22 @@ private:
     }
     std::optional<Json> call(const std::string& api, std::int16_t version, Json request) {
         fill_placeholders(request);
+
         const auto message = request_named(api);
         const std::string wrong = support::fill_from_json(*message, version, request);
         if (!wrong.empty()) qFatal("%s: %s", api.c_str(), wrong.c_str());
+
         if (api == "Produce" && request.object()->at("acks").number()->text == "0") {
             broker_->send(*message, version);
             Json none;
             none.value = std::string("NO ANSWER");
             return none;
         }
+
         const bool is_transaction_api = transaction_apis.contains(api);
         const std::string id = is_transaction_api || group_apis.contains(api) ? id_in(request) : "";
         if (!id.empty()) return coordinator(id, is_transaction_api ? 1 : 0).call(*message, version);
+
         auto response = broker_->call(*message, version);
         if (!response) broker_ = std::make_unique<interop::Connection>(server_->brokers().front());
         return response;
@@ -157,9 +166,11 @@ private:
         const Json found = call_or_abort("FindCoordinator", 3,
                                          R"({"key":")" + id + R"(","keyType":)" + std::to_string(type) + "}");
         const int node = std::stoi(found.object()->at("nodeId").number()->text);
+
         const auto& all = server_->brokers();
         const auto broker = std::ranges::find(all, node, &interop::ServerProcess::Broker::id);
         if (broker == all.end()) qFatal("%s has no coordinator", id.c_str());
+
         auto& connection = coordinators_[node];
         if (!connection) connection = std::make_unique<interop::Connection>(*broker);
         return *connection;
@@ -184,11 +195,13 @@ void RecordedResponsesTest::create(const std::string& name, int partitions, cons
     std::string brokers;
     for (const auto& broker : server_->brokers())
         brokers += (brokers.empty() ? "" : ",") + std::to_string(broker.id);
+
     std::string assignments;
     for (int index = 0; index < partitions; ++index) {
         assignments += (index != 0 ? "," : "") + std::string(R"({"partitionIndex":)") +
                        std::to_string(index) + R"(,"brokerIds":[)" + brokers + "]}";
     }
+
     const Json response = call_or_abort("CreateTopics", 7,
                                         R"({"timeoutMs":5000,"topics":[{"name":"@)" + name +
                                             R"(","numPartitions":-1,"replicationFactor":-1,"assignments":[)" +
@@ -212,12 +225,14 @@ void RecordedResponsesTest::initTestCase() {
     server_ = std::make_unique<interop::ServerProcess>(
         QStringList{QStringLiteral("--preset"), QStringLiteral("ha")});
     broker_ = std::make_unique<interop::Connection>(server_->brokers().front());
+
     const Json versions = call_or_abort("ApiVersions", 0, "{}");
     for (const Json& row : *versions.object()->at("apiKeys").array()) {
         served_apis_.insert(std::string(
             wire::api_name(static_cast<std::int16_t>(std::stoi(row.object()->at("apiKey").number()->text)))));
     }
     served_apis_.insert({"GetTelemetrySubscriptions", "PushTelemetry"}); // Served but not advertised.
+
     create("T1", 3);
     create("T2", 1, R"({"name":"cleanup.policy","value":"compact"})");
     create("T3", 1);
@@ -235,6 +250,7 @@ void RecordedResponsesTest::join_a_group() {
                 member_id_ + R"(","groupInstanceId":null,"protocolType":"consumer",)" +
                 R"("protocols":[{"name":"range","metadata":"@bin:m"}]})");
     };
+
     member_id_ = *join().object()->at("memberId").text();
     QCOMPARE(join().object()->at("generationId").number()->text, std::string("1"));
 }
@@ -242,6 +258,7 @@ void RecordedResponsesTest::join_a_group() {
 void RecordedResponsesTest::prepare(const std::string& section, const std::string& name) {
     if (name == "delete/again")
         call_or_abort("DeleteTopics", 4, R"({"timeoutMs":5000,"topicNames":["@TDEL"]})");
+
     if (section == "produce") {
         const Json given =
             call_or_abort("InitProducerId", 4, R"({"transactionalId":null,"transactionTimeoutMs":60000})");
@@ -249,12 +266,14 @@ void RecordedResponsesTest::prepare(const std::string& section, const std::strin
         produce("T3", "n=2,pid=@pid,seq=0");
         produce("T3", "n=2,pid=@pid,seq=2");
     }
+
     if (section == "fetch") produce("T1", "n=11"); // The acks-0 case wrote one more record.
     if (name == "admin/scram-delete") {
         call_or_abort("AlterUserScramCredentials", 0,
                       R"({"deletions":[],"upsertions":[{"name":"probe-u","mechanism":1,"iterations":4096,)"
                       R"("salt":"@bin:salt","saltedPassword":"@bin:salted"}]})");
     }
+
     if (name == "groups/heartbeat-before-sync") join_a_group();
     if (name == "groups/commit-old-generation") {
         call_or_abort("SyncGroup", 3,
@@ -281,11 +300,13 @@ void RecordedResponsesTest::every_response_matches_kafka() {
     std::set<std::string> begun, skipped;
     std::set<std::size_t> used;
     int compared = 0, wrong = 0;
+
     for (const Case& one : cases()) {
         if (!served_apis_.contains(one.api)) {
             skipped.insert(one.name + " (" + one.api + ")");
             continue;
         }
+
         const std::string section = one.name.substr(0, one.name.find('/'));
         prepare(begun.insert(section).second ? section : "", one.name);
         const auto response = call(one.api, one.version, one.request);
@@ -293,6 +314,7 @@ void RecordedResponsesTest::every_response_matches_kafka() {
             for (const char* name : {"producerId", "producerEpoch"})
                 values_["@v:" + std::string(name)] = response->object()->at(name);
         }
+
         ++compared;
         const auto found_differences =
             response ? interop::differences(one.response, *response)
@@ -303,8 +325,10 @@ void RecordedResponsesTest::every_response_matches_kafka() {
             qWarning("%s %s v%d: %s", one.name.c_str(), one.api.c_str(), one.version, place.c_str());
         }
     }
+
     for (const std::string& name : skipped) qInfo("not served yet: %s", name.c_str());
     qInfo("%d responses compared, %zu not served yet", compared, skipped.size());
+
     QCOMPARE_GT(compared, 60);
     QCOMPARE(wrong, 0);
     for (std::size_t i = 0; i < listed.size(); ++i)

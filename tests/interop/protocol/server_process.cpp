@@ -38,14 +38,17 @@ ServerProcess::ServerProcess(const QStringList& arguments) {
     process_.setChildProcessModifier(
         [] { ::prctl(PR_SET_PDEATHSIG, SIGKILL); }); // The server exits if the test crashes.
     process_.start(executable(), QStringList{QStringLiteral("serve")} + arguments);
+
     while (!process_.canReadLine()) {
         RIPARIUM_ASSERT(process_.waitForReadyRead(ready_ms), "ripariumctl serve becomes ready");
     }
     const auto ready = support::parse_json(process_.readLine().toStdString());
     RIPARIUM_ASSERT(ready && ready->object() != nullptr, "the ready line is JSON");
+
     for (const Json& row : *ready->object()->at("brokers").array()) {
         const std::string address = *row.object()->at("address").text();
         const std::size_t colon = address.rfind(':');
+
         Broker broker;
         broker.id = to_int(row.object()->at("id"));
         broker.host = address.substr(0, colon);
@@ -79,6 +82,7 @@ void Connection::send(const wire::Message& request, std::int16_t version) {
     for (const base::Buffer& part : wire::encode_request(++correlation_, "answers", request, version))
         frame.insert(frame.end(), part.bytes().begin(), part.bytes().end());
     base::store_be(frame.data(), static_cast<std::int32_t>(frame.size() - 4));
+
     for (std::size_t sent = 0; sent < frame.size();) {
         const ssize_t n = ::send(socket_, frame.data() + sent, frame.size() - sent, MSG_NOSIGNAL);
         if (n <= 0) return;
@@ -97,11 +101,14 @@ bool Connection::receive(base::Byte* to, std::size_t size) {
 
 std::optional<Json> Connection::call(const wire::Message& request, std::int16_t version) {
     send(request, version);
+
     base::Byte length[4];
     if (!receive(length, sizeof length)) return std::nullopt;
+
     base::Buffer frame =
         base::Buffer::uninitialised(static_cast<std::size_t>(base::load_be<std::int32_t>(length)));
     if (!receive(frame.writable().data(), frame.size())) return std::nullopt;
+
     auto response = wire::make_response(request.info().key);
     const auto parsed = wire::parse_response(frame, response->info(), version);
     if (!parsed || parsed->correlation_id != correlation_) return std::nullopt;

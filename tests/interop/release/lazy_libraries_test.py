@@ -38,11 +38,14 @@ class Missing(unittest.TestCase):
             server.ctl('topic', 'create', 'orders')
             done = run_cli('workload', 'orders', '--duration', '1s', '-d', self.data, code=1)
             self.assertIn('Install the package librdkafka1', done.stdout + done.stderr)
+
             done = run_cli('schema', 'list', '-b', server.bootstrap, '--schema-registry-url', 'http://127.0.0.1:1', code=None)
             self.assertIn('Install the package libcurl4', done.stderr)
+
             terminal, other = os.openpty()
             self.addCleanup(os.close, terminal)
             self.addCleanup(os.close, other)
+
             shell = subprocess.run([CTL, 'sql', '-d', self.data], stdin=other, stdout=other, stderr=other, timeout=60, check=False)
             self.assertEqual(shell.returncode, 1)
             self.assertIn(b'Install the package libreadline8', os.read(terminal, 4096))

@@ -58,12 +58,15 @@ class Debian13(unittest.TestCase):
     def setUp(self):
         if tuple(map(int, platform.libc_ver()[1].split('.'))) > self.glibc:
             self.skipTest(f'A build of this machine needs a newer glibc than {self.suite} has.')
+
         self.home = Path(self.enterContext(tempfile.TemporaryDirectory()))
         (self.home / 'bin').mkdir()
         for program in 'riparium', 'ripariumctl':
             (self.home / 'bin' / program).symlink_to(f'{INSTALLED}/bin/{program}')
+
         root = bare_root(self.suite)
         self.sandbox = [*sandbox(root, self.home), '--ro-bind', UNPACKED, INSTALLED]
+
         # Other distributions do not have these folders.
         for pattern in 'usr/lib/*/ossl-modules', 'usr/lib/ssl', 'etc/ssl', 'usr/share/zoneinfo':
             for folder in root.glob(pattern):

@@ -63,6 +63,7 @@ class Proof(unittest.TestCase):
         for file, run in zip(files, self.pool.map(run_application, files)):
             with self.subTest(file.name):
                 _, checks, advice = BUGS[file]
+
                 failed = run.select('check', 'failed')
                 self.assertEqual((run.code, [it['name'] for it in failed]), (1, checks), run.text)
                 for check in failed:

@@ -37,15 +37,18 @@ class Browser:
     def call(self, method, **parameters):
         self.process.stdin.write(json.dumps({'id': 1, 'method': method, 'params': parameters, **self.session}).encode() + b'\0')
         self.process.stdin.flush()
+
         while True:
             while b'\0' not in self.unread:
                 chunk = self.process.stdout.read1()
                 assert chunk, 'Chromium has ended.'
                 self.unread += chunk
+
             text, self.unread = self.unread.split(b'\0', 1)
             message = json.loads(text)
             if message.get('method') == 'Network.requestWillBeSent':
                 self.requests.append(message['params']['request']['url'])
+
             if 'id' in message:
                 assert 'result' in message, message
                 return message['result']
@@ -74,29 +77,35 @@ class Report(unittest.TestCase):
 
     def test_it_shows_the_chart_the_faults_the_record_and_the_advice(self):
         browser = self.open_failure('broker-failure', [ROOT / 'resources/examples/scenarios/acks_one.py'])
+
         text_colors = set()
         for scheme, width in ('light', 1100), ('dark', 700):
             browser.call('Emulation.setEmulatedMedia', features=[{'name': 'prefers-color-scheme', 'value': scheme}])
             browser.call('Emulation.setDeviceMetricsOverride', width=width, height=1900, deviceScaleFactor=1, mobile=False)
             if shots := os.environ.get('RIPARIUM_SHOTS'):
                 pathlib.Path(shots, f'report-{scheme}.png').write_bytes(base64.b64decode(browser.call('Page.captureScreenshot')['data']))
+
             self.assertEqual(browser.visible('h1'), ['Scenario report: failed'])
             self.assertEqual(''.join(browser.visible('aside p')).count('Set acks=all'), 1)
             self.assertRegex(browser.visible('aside pre')[0], r'orders, partition \d, offset \d+\nKey: .+\nValue: \{"order_id"')
             self.assertLessEqual({'Lag in records', '0 s', 'broker 1: node killed', 'application: restart'}, {*browser.visible('svg text')})
             self.assertEqual(len(browser.visible('svg .fault')), 7)  # A rule, four links, the broker and the application.
+
             for series in 'input', 'output', 'lag':
                 box = browser.evaluate(f'document.querySelector("polyline.{series}").getBoundingClientRect().toJSON()')
                 self.assertTrue(box['width'] > width / 2 and box['height'] > 10, (series, box))
             text_colors.add(browser.evaluate('getComputedStyle(document.querySelector("svg text")).color'))
+
         self.assertEqual(len(text_colors), 2)
 
     def test_hostile_text_is_only_text(self):
         # The application ignores the hostile order, which is then the first missing record.
         source = (ROOT / 'resources/examples/scenarios/bad_record.py').read_text().replace("order['order_id']", "int(order['order_id'])")
+
         steps = [{'name': HOSTILE, 'run': 'produce orders -K |', 'input': f'{HOSTILE}|{json.dumps({"order_id": HOSTILE})}'},
                  {'name': HOSTILE, 'run': 'bad-record duplicate orders'}, {'wait': '1s'}]
         (self.folder / 'hostile.yaml').write_text(json.dumps({'version': 1, 'description': HOSTILE, 'steps': steps}))
+
         browser = self.open_failure('hostile.yaml', ['-c', source, '--fixed'])
         self.assertEqual(browser.visible('aside pre')[0].count(HOSTILE), 2)
         for selector in 'p', 'td', 'svg text':

@@ -189,26 +189,31 @@ class RunningCluster(ScenarioCase):
     def test_ctrl_c_heals_restores_quotas_and_writes_the_report(self):
         ripariumctl('quota', 'set', '--client-id', 'mine', 'producer_byte_rate=5000', '-d', self.data)
         quotas = self.listing('quota', 'list')
+
         steps = [{'run': 'quota set --client-id mine producer_byte_rate=1 consumer_byte_rate=1'}, {'run': 'disk slow 2'}, {'wait': '10min'}]
         with subprocess.Popen([CTL, 'scenario', 'run', self.file(steps, load=[{'produce': 'orders'}]), '--yes', '-d', self.data], stdout=subprocess.DEVNULL,
                               preexec_fn=die_with_parent, **self.where) as runner:
             until(lambda: self.listing('status')['faults'], 'the disk is slow')
             ripariumctl('quota', 'set', '--user', 'other', 'producer_byte_rate=7000', '-d', self.data)
             runner.send_signal(signal.SIGINT)
+
         self.assertEqual((runner.returncode, self.listing('status')['faults'], self.listing('load-generator', 'list')), (2, [], []))
         self.assertIn('other', str(self.listing('quota', 'list')))
+
         ripariumctl('quota', 'unset', '--user', 'other', 'producer_byte_rate', '-d', self.data)
         until_equal(lambda: self.listing('quota', 'list'), quotas)
         self.assertIn('interrupted', (self.folder / 'scenario-report/report.html').read_text())
 
     def test_the_next_start_restores_the_quotas_of_a_run_whose_cluster_stopped(self):
         self.data = str(self.folder / 'kept')
+
         with Server('--preset', 'single', '--data-dir', self.data) as server:
             server.ctl('topic', 'create', 'orders')
             server.ctl('quota', 'set', '--user', '', 'producer_byte_rate=500000')
             quotas = until(lambda: self.listing('quota', 'list'), 'the quota is set')
             steps = [{'run': 'quota set --user "" producer_byte_rate=900000 consumer_byte_rate=1'}, {'shell': 'ripariumctl stop'}]
             self.run_scenario(self.file(steps, load=[{'produce': 'orders'}]), '--data-dir', self.data, code=2)
+
         with Server('--data-dir', self.data):
             until_equal(lambda: self.listing('quota', 'list'), quotas)
             until(lambda: not os.path.exists(f'{self.data}/replaced-quotas.json'), 'later starts leave the quotas alone')
@@ -246,14 +251,17 @@ class RunningCluster(ScenarioCase):
         document.write_text('name: shop\npreset: ha\nquotas: [{client_id: b, producer_byte_rate: 11}]')
         with Server(document, '--data-dir', self.data) as server:
             server.ctl('quota', 'set', '--client-id', 'b', 'consumer_byte_rate=11')
+
         # The file of a run that was killed during a step with an invalid entity: [[entity, key], former value, replacements].
         left = [[[{'client-id': 'a', 'ip': '::1'}, 'producer_byte_rate'], None, [None]],
                 *([[{'client-id': 'b'}, f'{it}_byte_rate'], 700, [11]] for it in ('producer', 'consumer'))]
         saved = self.folder / 'kept/replaced-quotas.json'
         saved.write_text(json.dumps(left))
         saved.chmod(0o644)
+
         with Server(document, '--data-dir', self.data) as server:
             until(lambda: 'chmod 600' in server.stderr(), 'the start says why it keeps the file')
+
         saved.chmod(0o600)
         with Server(document, '--data-dir', self.data) as server:
             self.assertFalse(saved.exists())
@@ -319,6 +327,7 @@ class RunningCluster(ScenarioCase):
     def test_a_client_that_was_idle_does_not_stand_for_the_application(self):
         bootstrap = self.listing('status')['cluster']['bootstrap']
         os.mkfifo(self.folder / 'input')
+
         with subprocess.Popen(f'exec kcat -b {bootstrap} -Pt invoices <> input', shell=True, **self.where) as other:
             try:
                 until(lambda: 'rdkafka' in str(self.listing('clients')), 'kcat is connected')
@@ -326,6 +335,7 @@ class RunningCluster(ScenarioCase):
                                   'sh', '-c', 'while sleep 0.1; do seq 1000; done > input', code=2)
             finally:
                 other.kill()
+
         self.assertIn('already there: rdkafka', self.last['verdict']['reason'])
 
     def test_a_throttled_client_is_listed_by_its_id_and_is_gone_when_it_has_ended(self):

@@ -61,8 +61,10 @@ class Glue(unittest.TestCase):
             self.assertEqual([self.register(text % wrong) for _ in range(2)], [(2, 'FAILURE')] * 2)
             self.assertEqual(self.glue.get_schema_version(SchemaId=self.schema, SchemaVersionNumber=LATEST)['SchemaDefinition'], text % first)
             self.assertEqual(self.register(text % right), (3, 'AVAILABLE'))
+
             self.assertTrue(self.glue.check_schema_version_validity(DataFormat=kind, SchemaDefinition=text % first)['Valid'])
             self.assertIn('line', self.glue.check_schema_version_validity(DataFormat=kind, SchemaDefinition=text % 'nothing')['Error'])
+
             self.fails('^InvalidInput', self.create, name='invalid', definition=text % 'nothing', kind=kind)
             self.fails('^EntityNotFound', self.glue.get_schema, SchemaId=self.schema)
 
@@ -70,14 +72,18 @@ class Glue(unittest.TestCase):
         self.create(definition=avro(a='string'), Compatibility='NONE')
         self.register(avro(a='int'))
         self.fails('^InvalidInput', self.glue.update_schema, SchemaId=self.schema, Compatibility='BACKWARD_ALL')
+
         self.glue.update_schema(SchemaId=self.schema, Compatibility='BACKWARD_ALL', SchemaVersionNumber={'VersionNumber': 1})
         self.assertEqual(self.register(avro(a='long')), (3, 'FAILURE'))
+
         self.glue.update_schema(SchemaId=self.schema, SchemaVersionNumber=LATEST)
         for versions in '1', '2-3', '4-3', '3-100', '9' * 30:
             self.fails('^InvalidInput', self.glue.delete_schema_versions, SchemaId=self.schema, Versions=versions)
+
         errors = self.glue.delete_schema_versions(SchemaId=self.schema, Versions='3-4')['SchemaVersionErrors']
         self.assertEqual([error['VersionNumber'] for error in errors], [4])
         self.assertEqual(self.register(avro(a='long')), (4, 'AVAILABLE'))
+
         pages = self.glue.get_paginator('list_schema_versions').paginate(SchemaId=self.schema, MaxResults=2)
         self.assertEqual([[version['VersionNumber'] for version in page['Schemas']] for page in pages], [[1, 2], [4]])
 
@@ -91,12 +97,15 @@ class Glue(unittest.TestCase):
     def test_a_version_has_up_to_ten_metadata_pairs(self):
         version, put, query = self.create()['SchemaVersionId'], self.glue.put_schema_version_metadata, self.glue.query_schema_version_metadata
         pair = lambda number: {'SchemaVersionId': version, 'MetadataKeyValue': {'MetadataKey': f'k.{number % 3}', 'MetadataValue': str(number)}}
+
         for number in range(10):
             put(**pair(number))
         self.fails('^AlreadyExists', put, **pair(0))
         self.fails('^ResourceNumberLimitExceeded', put, **pair(10))
+
         self.glue.remove_schema_version_metadata(**pair(4))
         self.fails('^EntityNotFound', self.glue.remove_schema_version_metadata, **pair(4))
+
         [info] = query(SchemaVersionId=version, MetadataList=[{'MetadataKey': 'k.1'}])['MetadataInfoMap'].values()
         self.assertEqual([item['MetadataValue'] for item in (info, *info['OtherMetadataValueList'])], ['7', '1'])
         token = query(SchemaVersionId=version, MaxResults=2)['NextToken']
@@ -104,14 +113,18 @@ class Glue(unittest.TestCase):
 
     def test_a_registry_is_updated_listed_and_deleted_with_its_schemas(self):
         arns = [self.create(name, Tags={'old': '1'})['SchemaArn'] for name in 'abc']
+
         self.glue.update_registry(RegistryId=self.registry, Description='new')
         self.assertEqual(self.glue.get_registry(RegistryId={'RegistryName': self.name})['Description'], 'new')
+
         self.glue.tag_resource(ResourceArn=arns[0], TagsToAdd={'new': '2'})
         self.glue.untag_resource(ResourceArn=arns[0], TagsToRemove=['old'])
         self.assertEqual(self.glue.get_tags(ResourceArn=arns[0])['Tags'], {'new': '2'})
+
         token = self.glue.list_schemas(RegistryId=self.registry, MaxResults=1)['NextToken']
         self.glue.delete_schema(SchemaId={'SchemaArn': arns[0]})
         self.assertEqual([item['SchemaArn'] for item in self.glue.list_schemas(RegistryId=self.registry, NextToken=token)['Schemas']], arns[1:])
+
         self.glue.delete_registry(RegistryId=self.registry)
         self.fails('^EntityNotFound', self.glue.get_schema, SchemaId=self.schema)
         self.fails('Registry is not found', self.create)
@@ -129,16 +142,20 @@ class Glue(unittest.TestCase):
         iam.create_user(UserName='app')
         app = self.account.client('glue', aws.keys_of(iam.create_access_key(UserName='app')['AccessKey']))
         allow = lambda *arns: iam.put_user_policy(UserName='app', PolicyName='p', PolicyDocument=aws.policy(('Allow', 'glue:*', arns)))
+
         allow(own['SchemaArn'])
         self.fails(f'^AccessDenied.*{ARN}registry/{self.name} ', app.get_schema, SchemaId=self.schema)
+
         allow(own['SchemaArn'], own['RegistryArn'])
         app.get_schema(SchemaId=self.schema)
         app.query_schema_version_metadata(SchemaVersionId=own['SchemaVersionId'])
+
         self.fails('^AccessDenied', app.query_schema_version_metadata, SchemaVersionId=secret['SchemaVersionId'])
         self.fails('^InvalidInput', app.get_schema, SchemaId={**self.schema, 'SchemaArn': secret['SchemaArn']})
         self.fails('^AccessDenied', app.create_schema, RegistryId=self.registry, SchemaName='new', DataFormat='AVRO')
         self.fails('^AccessDenied', app.list_schemas)
         self.fails('^AccessDenied', app.get_schema_version, SchemaVersionId=own['SchemaVersionId'])
+
         iam.attach_user_policy(UserName='app', PolicyArn='arn:aws:iam::aws:policy/AWSGlueSchemaRegistryReadonlyAccess')
         app.get_schema_version(SchemaVersionId=own['SchemaVersionId'])
         self.fails('^AccessDenied', app.delete_schema, SchemaId={'SchemaArn': secret['SchemaArn']})
@@ -153,11 +170,13 @@ class Glue(unittest.TestCase):
         reads = {'list_registries': {}, 'get_schema': schema, 'list_schema_versions': schema, 'get_schema_version': version,
                  'query_schema_version_metadata': version, 'get_schema_by_definition': {**schema, 'SchemaDefinition': '{ }'}}
         state = lambda glue: [{**getattr(glue, name)(**parameters), 'ResponseMetadata': None} for name, parameters in reads.items()]
+
         with Folder() as folder, aws.Account(folder) as account:
             glue = account.client('glue')
             glue.create_schema(SchemaName='a', DataFormat='JSON', Compatibility='FULL', Description='kept', SchemaDefinition='{}')
             glue.register_schema_version(**schema, SchemaDefinition='{"type": "string"}')
             glue.put_schema_version_metadata(**version, MetadataKeyValue={'MetadataKey': 'k', 'MetadataValue': 'v'})
+
             before = state(glue)
             account.kill()
             self.assertEqual(state(account.start().client('glue')), before)

@@ -52,10 +52,12 @@ def is_map(field):
 def random_scalar(rng, field):
     def integers(low, high):
         return [0, 1, low, high - 1, rng.randrange(low, high)]
+
     if field.enum_type:
         return rng.choice(field.enum_type.values).number
     if field.type == field.TYPE_BYTES:
         return rng.choice([b'', b'text', b'0x12', rng.randbytes(5)])
+
     reals = [0.0, 0.1, float('-inf'), rng.uniform(-1e30, 1e30)]
     return rng.choice({field.CPPTYPE_INT32: integers(-2**31, 2**31), field.CPPTYPE_INT64: integers(-2**63, 2**63),
                        field.CPPTYPE_UINT32: integers(0, 2**32), field.CPPTYPE_UINT64: integers(0, 2**64),
@@ -66,6 +68,7 @@ def random_scalar(rng, field):
 def fill(rng, message, depth=0):
     kind = message.DESCRIPTOR
     message.SetInParent()
+
     special = {'Timestamp': ['0001-01-01T00:00:00Z', '1969-12-31T23:59:59.5Z', '2026-02-28T01:02:03.000000004Z'],
                'Duration': ['0s', '-0.25s', '-315576000000s'], 'Struct': [{}, {'a': [None, {'b': 1.5}]}],
                'Value': [None, 0, '', False, [], {}], 'ListValue': [[], [1, 'a']], 'FieldMask': ['a.b,c'],
@@ -73,6 +76,7 @@ def fill(rng, message, depth=0):
     if kind.name in special:
         json_format.ParseDict(rng.choice(special[kind.name]), message, descriptor_pool=kind.file.pool)
         return message
+
     for field in [*kind.fields, *kind.file.pool.FindAllExtensions(kind)]:
         value = message.Extensions[field] if field.is_extension else getattr(message, field.name)
         for _ in range(rng.randrange(3) if depth < 3 else 0):
@@ -88,6 +92,7 @@ def fill(rng, message, depth=0):
                 value.append(random_scalar(rng, field))
             else:
                 setattr(message, field.name, random_scalar(rng, field))
+
     return message
 
 
@@ -134,12 +139,14 @@ class ProtobufTest(unittest.TestCase):
             expected = json_format.MessageToDict(message, descriptor_pool=kind.file.pool)
             self.assertEqual(shown, int(expected) if kind.name == 'Int64Value' else expected)
             return
+
         implicit = {field: getattr(message, field.name) for field in kind.fields if not field.has_presence}
         for field, value in {**implicit, **dict(message.ListFields())}.items():
             name = f'[{field.full_name}]' if field.is_extension else field.name
             if not field.is_repeated:
                 self.check_value(field, value, shown.pop(name))
                 continue
+
             elements = shown.pop(name, [])
             self.assertEqual(len(elements), len(value))
             for i, item in enumerate(value):
@@ -147,20 +154,24 @@ class ProtobufTest(unittest.TestCase):
                     self.check_value(field.message_type.fields[1], value[item], elements[item if isinstance(item, str) else json.dumps(item)])
                 else:
                     self.check_value(field, item, elements[i])
+
         self.assertEqual(shown, {})
 
     def test_text_and_descriptors_are_the_same_schema(self):
         for text, files, class_of in self.schemas():
             def described(data):
                 return str(class_of('google.protobuf.FileDescriptorProto').FromString(base64.b64decode(data)))
+
             original = in_base64(files['default'])
             printed = self.call('parse', text, COMMON).decode()
             normalized = self.call('normalized').decode()
+
             from_descriptor = self.call('parse', original, in_base64(files['common.proto'])).decode()
             if 'option map_entry' not in from_descriptor:  # It keeps the entries that precede nested messages.
                 self.assertEqual(from_descriptor, printed)
             self.assertEqual(self.call('normalized').decode(), normalized)
             self.assertEqual(described(self.call('serialized')), described(original))
+
             self.assertEqual(described(in_base64(compile_with_protoc(printed)['default'])), described(original))
             self.call('parse', in_base64(compile_with_protoc(normalized)['default']), COMMON)
             self.assertEqual(self.call('normalized').decode(), normalized)
@@ -168,14 +179,17 @@ class ProtobufTest(unittest.TestCase):
     def test_records_are_read_and_written_like_the_library(self):
         for text, _, class_of in self.schemas():
             self.call('parse', text, COMMON)
+
             for name in ['shop.v1.M0', 'shop.v1.M1', 'shop.v1.M2'] * 4:
                 kind = class_of(name)
                 record = b''.join(fill(self.rng, kind()).SerializeToString() for _ in range(self.rng.randint(1, 2)))
                 message, shown = kind.FromString(record), self.call('decode', name, record)
                 self.check_message(message, json.loads(shown))
+
                 written = self.call('encode', name, shown)
                 self.assertEqual(kind.FromString(written), message)
                 self.assertEqual(len(written), message.ByteSize())
+
             sample = self.call('encode', name, self.call('sample', name))
             self.check_message(kind.FromString(sample), json.loads(self.call('decode', name, sample)))
 

@@ -47,15 +47,18 @@ class Confluent(Case):
         self.ctl(f'context add outside {brokers} {url}')
         self.assertIn('read-only', self.register('--context outside', 's', record(), code=1))
         self.register('-d a', 'shop/s', record(id='int'))
+
         for where in '-d a', '--context outside', url:
             self.assertEqual(json.loads(self.ctl(f'schema get --id 1 {where}')), json.loads(record(id='int')))
             check = f'schema check shop/s - --type avro {where}'
             self.ctl(check, record(id='long'))
             self.assertIn('version 1', self.ctl(check, record(id='string'), code=1))
             self.assertIn('line 2', self.ctl(check, '{\n!', code=1))
+
         self.assertRegex(self.ctl(f'schema config shop/s --compatibility none {url}'), 'NONE +subject')
         self.ctl(f'schema delete shop/s {url}')
         self.assertIn('shop/s (deleted)', self.ctl(f'schema list --deleted {url}'))
+
         self.ctl(f'schema delete shop/s --permanent {url}')
         self.ctl(f'schema get --id 1 {url}', code=1)
 
@@ -63,6 +66,7 @@ class Confluent(Case):
         for name in 'ab':
             self.ctl(f'context add {name} --read-write ' + ' '.join(self.cluster(name)))
         a, b, copy = '--context a', '--context b', 'copy --from a --to b --schemas'
+
         self.register(a, 'gone', '"int"')
         self.ctl(f'schema delete gone --permanent {a}')
         self.register(a, 'z', CURRENCY)
@@ -70,13 +74,17 @@ class Confluent(Case):
             self.register(f'{a} --reference Currency=z', 'orders', record(id=kind, currency='Currency'))
         self.ctl(f'schema delete orders --version 1 {a}')
         self.ctl(f'schema config orders --compatibility FULL {a}')
+
         self.assertEqual([self.ctl(f'{copy} -o json')['schemas'] for _ in range(2)], [3, 0])
+
         self.ctl(f'schema config orders --mode IMPORT --force {b}')  # As after a power failure.
         self.assertIn('left in IMPORT mode', self.ctl(copy))
         for command in 'list', 'list orders --deleted', 'config orders', 'config':
             self.assertEqual(self.ctl(f'schema {command} {a}'), self.ctl(f'schema {command} {b}'))
+
         self.ctl(f'topic create __riparium_connect_configs _confluent-ksql-default__command_topic {a}')
         self.assertIn('No topic', self.ctl('copy --from a --to b --topic _.*', code=1))
+
         self.register(a, 'y', '"long"')
         self.register(a, 'first', '"float"')
         self.register(b, 'other', '"string"')
@@ -89,18 +97,23 @@ class Confluent(Case):
         schemas = ({'subject': 'orders', 'file': 'order.avsc', 'references': [{'name': 'Currency', 'subject': 'currency'}]},
                    {'subject': 'currency', 'schema': CURRENCY, 'compatibility': 'FULL'})
         self.declare(*schemas)
+
         for version, kind in enumerate(('int', 'long'), 1):
             (self.folder / 'order.avsc').write_text(record(id=kind, currency='Currency'))
             self.assertIn(f'version.{version}', self.ctl(apply))
             self.assertIn('No changes', self.ctl(apply))
+
         (self.folder / 'dump.json').write_text(json.dumps(self.ctl('dump --context a -o json')))
         self.assertIn('No changes', self.ctl('apply -f dump.json --prune --context a'))
         self.ctl('compare dump.json shop.json')
+
         (self.folder / 'order.avsc').write_text(record(id='string', currency='Currency'))
         self.assertIn('~ schema orders', self.ctl('compare a shop.json', code=1))
+
         self.declare(*schemas, topics=[{'name': 'never'}])
         self.assertRegex(self.ctl(apply, code=1), r'schemas\[0\].*version 2')
         self.assertNotIn('never', self.ctl('topic list --context a'))
+
         self.declare()
         self.ctl(f'{apply} --prune')
         self.assertEqual(self.ctl('schema list --context a -o json'), [])
@@ -214,6 +227,7 @@ class Safety(Case):
         (self.folder / '.hidden.avsc').write_text(CURRENCY)
         (self.folder / 'keys.json').write_text('{"password": "secret"}')
         os.mkfifo(self.folder / 'pipe.avsc')
+
         for schema, message in (({'file': 'link.avsc'}, 'folder or below'), ({'file': '.hidden.avsc'}, 'hidden'),
                                 ({'file': 'pipe.avsc'}, 'regular file'), ({'file': 'keys.json'}, 'does not look like'),
                                 ({}, 'either a file'), ({'schema': '{\n!'}, 'line 2'),
@@ -262,15 +276,18 @@ class Glue(Case):
         account.client('glue').create_registry(RegistryName='shop')
         arn = account.create('msk', Provisioned=aws.provisioned(**aws.PLAIN))
         self.ctl(f'context add g -b {account.brokers(arn)} --read-write --glue-registry shop --glue-endpoint {account.endpoint}')
+
         self.declare({'subject': 'orders', 'schema': record(id='int'), 'compatibility': 'BACKWARD_TRANSITIVE'})
         self.ctl('apply -f shop.json --context g')
         self.assertIn('No changes', self.ctl('apply -f shop.json --context g'))
+
         second = self.register('--context g -o json', 'orders', record(id='long'))
         self.assertIn('version 1', self.ctl('schema check orders - --type avro --context g', record(id='string'), code=1))
         self.assertIn('FAILURE', self.register('--context g', 'orders', record(id='string'), code=1))
         self.assertEqual([item['version'] for item in self.ctl('schema list orders --context g -o json')], [1, 2])
         for where in '--context g', '-d ' + account.data_dir('msk'):
             self.assertEqual(self.ctl(f'schema get --id {second["guid"]} {where}').strip(), record(id='long'))
+
         self.assertIn('permanently', self.ctl('schema delete orders --context g', code=1))
         self.ctl('schema delete orders --permanent --context g')
         self.assertEqual(self.ctl('schema list --context g -o json'), [])

@@ -74,6 +74,7 @@ class SchemaRegistry(unittest.TestCase):
         server = self.serve('--preset', 'single', '--schema-registry')
         registry = Registry(server)
         registry.register('A')
+
         self.ctl('broker kill 1')
         with concurrent.futures.ThreadPoolExecutor(1) as pool:
             waiting = pool.submit(Registry(server).register, 'B')
@@ -88,9 +89,11 @@ class SchemaRegistry(unittest.TestCase):
         registry.register('A')
         self.assertIn('compact', self.ctl('topic describe _schemas'))
         self.assertTrue(json.loads(self.ctl('status -o json'))['topics'][0]['internal'])
+
         self.ctl('produce _schemas --json', json.dumps({'key': '{"keytype":"SCHEMA"}', 'value': '{"id":7,"sche'}))
         until(lambda: 'offset 2' in self.ctl('status', check=False), 'the report')
         self.assertEqual(registry.register('B')['id'], 8)
+
         self.ctl('topic delete _schemas --yes')
         self.assertEqual(registry.register('C')['id'], 9)
         self.assertEqual(registry.send('GET', '/subjects'), ['C'])
@@ -108,15 +111,19 @@ class SchemaRegistry(unittest.TestCase):
         server = self.serve('--preset', 'single', '--schema-registry', '--listeners', 'scram')
         tls = ssl.create_default_context(cafile=server.ready['ca'])
         alice = Registry(server, tls, 'alice:' + self.ctl('user add alice'))
+
         self.assertEqual(alice.register('A', doc='x' * 200_000)['id'], 1)
         for login in (None, 'alice:wrong', 'alice:', 'nobody:x'):
             self.assertEqual(Registry(server, tls, login).send('GET', '/subjects')['error_code'], 401)
         self.assertRaises((OSError, http.client.HTTPException), Registry(server).send, 'GET', '/subjects')
+
         login = 'alice:' + self.ctl('user password alice')
         self.assertEqual(alice.send('GET', '/subjects')['error_code'], 401)
+
         server.stop()
         alice = Registry(self.serve(), tls, login)
         self.assertEqual(alice.send('GET', '/subjects'), ['A'])
+
         self.ctl('user remove alice --yes')
         self.assertEqual(alice.send('GET', '/subjects')['error_code'], 401)
 
@@ -134,31 +141,39 @@ class SchemaRegistry(unittest.TestCase):
     def test_an_old_avro_schema_with_an_invalid_default_can_be_migrated_and_used(self):
         def note(*more):
             return {'schema': json.dumps({'type': 'record', 'name': 'Note', 'fields': [{'name': 'text', 'type': 'string', 'default': None}, *more]})}
+
         server = self.serve('--preset', 'single', '--schema-registry')
         registry = Registry(server)
         self.assertIn('invalid default', registry.send('POST', '/subjects/notes-value/versions', note())['message'])
+
         registry.send('PUT', '/mode/notes-value', {'mode': 'IMPORT'})
         self.assertEqual(registry.send('POST', '/subjects/notes-value/versions', {**note(), 'id': 41, 'version': 1})['id'], 41)
         registry.send('PUT', '/mode/notes-value', {'mode': 'READWRITE'})
         for path in '/subjects/notes-value', '/subjects/notes-value/versions':  # A serializer does either at its start.
             self.assertEqual(registry.send('POST', path, note())['id'], 41)
+
         self.ctl('topic create notes')
         self.ctl('produce notes --value-subject notes-value', stdin='{"text": "hello"}')
+
         dump = pathlib.Path(self.enterContext(Folder())) / 'dump.yaml'
         dump.write_text(self.ctl('dump'))
         self.assertIn('notes-value', dump.read_text())
         self.ctl(f'apply -f {dump}')
+
         other = self.enterContext(Server('--preset', 'single', '--schema-registry', '--data-dir', self.enterContext(Folder())))
         run_cli('apply', '-f', dump, '-d', other.ready['data_dir'])
         self.assertEqual(Registry(other).send('POST', '/subjects/notes-value', note())['version'], 1)
         self.assertIs(Registry(other).send('GET', '/config/notes-value')['validateNewSchemas'], True)
+
         second = note({'name': 'n', 'type': 'int', 'default': 0})
         self.assertEqual(registry.send('POST', '/subjects/notes-value/versions', second)['error_code'], 42201)
         self.assertEqual(registry.send('PUT', '/config', {'validateNewSchemas': False}), {'validateNewSchemas': False})
+
         self.assertEqual(server.stop(), 0)
         registry = Registry(self.serve())
         self.assertEqual(registry.send('POST', '/subjects/notes-value/versions', second)['id'], 42)
         self.assertEqual(registry.send('POST', '/subjects/notes-value/versions', note({'name': 'm', 'type': 'int'}))['error_code'], 40901)
+
         dump.write_text(self.ctl('dump'))
         run_cli('apply', '-f', dump, '-d', other.ready['data_dir'])
         self.assertEqual(Registry(other).send('GET', '/subjects/notes-value/versions'), [1, 2])

@@ -64,10 +64,12 @@ class Acls(unittest.TestCase):
                          [('group', 'billing', 'describe-configs'), ('group', 'billing', 'read'),
                           ('topic', 'shop-', 'describe-configs'), ('topic', 'shop-', 'read')])
         self.assertRegex(self.ctl('acl', 'list', '--principal', 'eve'), r'User:eve +allow +read +topics that begin with shop- +10.0.0.1')
+
         for principal, host, expected in (('bob', '10.0.0.1', 'yes: allow User:bob'), ('bob', '10.0.0.2', 'no: there are ACLs'),
                                           ('joe', '10.0.0.1', 'no: there are')):
             self.assertIn(expected, self.ctl('acl', 'test', '--principal', principal, '--operation', 'read', '--topic', 'shop-orders', '--host', host))
         self.assertIn('yes: there is no ACL on it', self.ctl('acl', 'test', '--principal', 'joe', '--operation', 'read', '--topic', 'other'))
+
         for principal in ('bob', 'eve'):
             self.ctl('acl', 'remove', '--principal', principal, '--yes')
         self.assertIn('There are no such ACLs', self.ctl('acl', 'list', '--principal', 'bob'))

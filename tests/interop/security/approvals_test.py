@@ -62,17 +62,20 @@ class Approvals(unittest.TestCase):
     def test_alarm_actions_and_log_delivery_wait_for_approval(self):
         foreign_data, mark, logs = self.root / 'theirs.data', self.outside / 'ran', self.outside / 'logs'
         url, received = self.webhook()
+
         with Server('--preset', 'single', '--data-dir', foreign_data):
             ctl_output(foreign_data, 'alarm', 'add', 'foreign', *ALWAYS_IN_ALARM, '--command', f'touch {mark}', '--webhook', url)
             ctl_output(foreign_data, 'logs', 'deliver', logs)
             self.assertEqual(blocked(foreign_data), {})
             until(lambda: mark.exists() and received, 'what the user configured runs')
+
         foreign_data.rename(self.data)
         for name in 'watch.db', 'watch.db-wal', 'watch.db-shm':  # so that the alarm fires again
             (self.data / name).unlink(missing_ok=True)
         mark.unlink()
         shutil.rmtree(logs)
         received.clear()
+
         with Server('--data-dir', self.data) as server:
             ctl_output(self.data, 'alarm', 'add', 'own', *ALWAYS_IN_ALARM, '--periods', 2, '--command', f'touch {self.outside}/own')
             until((self.outside / 'own').exists, 'a later alarm has fired')
@@ -83,6 +86,7 @@ class Approvals(unittest.TestCase):
 
         self.assertEqual(run_ctl('approval', 'grant', self.data, blocked(self.data)['command']['id']).returncode, 0)
         self.assertEqual(set(blocked(self.data)), {'webhook', 'log-folder'})
+
         for path in self.data.glob('watch.db*'):
             path.unlink()
         with Server('--data-dir', self.data):
@@ -92,10 +96,13 @@ class Approvals(unittest.TestCase):
         settings.write_text(settings.read_text().replace(f'touch {mark}', 'true\\u001b[2K'))
         self.assertIn('command', blocked(self.data))
         self.assertIn('true\\x1b[2K', run_ctl('approval', 'list', self.data).stdout)
+
         self.assertIn('--yes', run_ctl('approval', 'grant', self.data).stderr)
         self.assertIn('command', blocked(self.data))
+
         run_ctl('approval', 'grant', self.data, '--yes')
         self.assertEqual(blocked(self.data), {})
+
         run_ctl('approval', 'revoke', self.data)
         self.assertEqual(len(blocked(self.data)), 3)
 
@@ -113,12 +120,15 @@ class Approvals(unittest.TestCase):
         with Server('--preset', 'single', '--data-dir', self.data):
             ctl_output(self.data, 'alarm', 'add', 'foreign', *ALWAYS_IN_ALARM, *actions)
             run_ctl('approval', 'revoke', self.data)
+
             ctl_output(self.data, 'alarm', 'add', 'foreign', '--replace', *ALWAYS_IN_ALARM, '--periods', 2, *actions)
             ctl_output(self.data, 'alarm', 'remove', 'foreign')
             ctl_output(self.data, 'alarm', 'add', 'foreign', *ALWAYS_IN_ALARM, *actions)
             self.assertEqual(set(blocked(self.data)), {'command', 'webhook'})
+
             ctl_output(self.data, 'alarm', 'add', 'foreign', '--replace', *ALWAYS_IN_ALARM, '--command', 'false', *actions[2:])
             self.assertEqual(set(blocked(self.data)), {'webhook'})
+
         self.assertIn('not approved', ctl_output(self.data, 'alarm', 'list'))  # while it is stopped
 
     def test_links_below_an_approved_link_need_their_own_approval(self):
@@ -135,18 +145,23 @@ class Approvals(unittest.TestCase):
         for document in own, foreign:
             document.write_text(json.dumps({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
                                             'listeners': {'reach': 'containers'}}))
+
         (self.root / 'own.data').mkdir()
         self.data.symlink_to(self.root / 'own.data')
+
         run_ctl('serve', foreign, '--reach', 'containers')
         self.assertEqual(set(blocked(own)), {'reach'})
+
         run_ctl('approval', 'grant', own, '--yes')
         self.assertIn('symbolic link', run_ctl('run', '--file', foreign, '--', 'true').stderr)
 
     def test_export_kafka_rejects_settings_and_names_that_a_document_could_not_have(self):
         with Server('--preset', 'single', '--data-dir', self.data):
             pass
+
         nodes = self.data / 'nodes.json'
         original = nodes.read_text()
+
         for change in (lambda content: content['settings'].update({'log.dirs': str(self.outside)}),
                        lambda content: content['settings'].update({'listener.name.a.b=x\nlisteners': 'PLAINTEXT://:9092'}),
                        lambda content: content.update(cluster='x\nmetadata.log.dir=/tmp')):
@@ -159,11 +174,13 @@ class Approvals(unittest.TestCase):
     def test_nothing_is_written_through_an_unapproved_symbolic_link(self):
         with Server('--preset', 'single', '--data-dir', self.data):
             pass
+
         shutil.rmtree(self.data / 'security', ignore_errors=True)
         (self.data / 'security').symlink_to(self.outside)
         for args in ['serve'], ['certificate', 'list'], ['export-kafka'], ['key', 'rotate']:
             self.assertIn('is not approved', run_ctl(*args, '--data-dir', self.data).stderr, args)
         self.assertEqual(os.listdir(self.outside), [])
+
         run_ctl('approval', 'grant', self.data, '--yes')
         with Server('--data-dir', self.data, '--listeners', 'tls'):
             self.assertIn('ca.pem', os.listdir(self.outside))
@@ -171,9 +188,11 @@ class Approvals(unittest.TestCase):
     def test_links_beside_a_document_do_not_redirect_its_writes(self):
         document, victim = self.root / 'demo.riparium', self.outside / 'victim'
         document.write_text(json.dumps({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}]}))
+
         self.data.symlink_to(self.outside)
         self.assertIn('is not approved', run_ctl('serve', document).stderr)
         self.assertEqual((set(blocked(document)), os.listdir(self.outside)), ({'symlink'}, []))
+
         self.data.unlink()
         victim.write_text('precious')
         (self.root / 'demo.riparium.tmp').symlink_to(victim)
@@ -184,10 +203,13 @@ class Approvals(unittest.TestCase):
     def test_a_node_list_chooses_neither_addresses_nor_file_names(self):
         with Server('--preset', 'single', '--data-dir', self.data):
             pass
+
         nodes = self.data / 'nodes.json'
         original = nodes.read_text()
+
         edit_json(nodes, lambda content: content['nodes'][0].update(name='../../outside/x'))
         self.assertIn('name does not match', run_ctl('export-kafka', '--data-dir', self.data).stderr)
+
         nodes.write_text(original)
         edit_json(nodes, lambda content: [node.update(host='0.0.0.0') for node in content['nodes']])
         with Server('--preset', 'single', '--data-dir', self.data) as server:

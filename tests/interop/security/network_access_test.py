@@ -43,19 +43,23 @@ class NetworkAccess(unittest.TestCase):
         with Server('--preset', 'ha', '--data-dir', self.data):
             ctl_output(self.data, 'topic', 'create', 'orders:6')
             self.assertIn('no bridge for containers', ctl(self.data, *switch)[2])
+
             add_interface('docker0', BRIDGE)
             ctl_output(self.data, *switch)
             ctl_output(self.data, 'broker', 'add', 'a')
             before = self.public()
+
         with Server('--data-dir', self.data) as again:
             self.assertEqual(again.ready['public_listeners'], before)
             self.kcat('-Pt', 'orders', stdin='from a container\n')
             self.assertEqual(self.kcat('-G', 'readers', '-c1', '-Xauto.offset.reset=earliest', 'orders'), 'from a container\n')
+
             self.assertEqual({broker['name'] for broker in json.loads(self.kcat('-LJ'))['brokers']},
                              {f'{BRIDGE}:100{broker}2' for broker in (1, 2, 3, 4)})
             for name in (BRIDGE, 'host.docker.internal'):
                 with RawConnection(before['tls'], again.ready['ca'], name) as line:
                     self.assertTrue(line.responds())
+
         ip('link delete docker0')
         with Server('--data-dir', self.data) as without:
             self.assertEqual(self.public(), {})
@@ -72,6 +76,7 @@ class NetworkAccess(unittest.TestCase):
     def test_a_document_opens_ports_beyond_loopback_only_after_approval(self):
         add_interface('eth1', '127.0.169.1')
         self.addCleanup(ip, 'link delete eth1')
+
         document = f'{self.data}/demo.riparium'
         with open(document, 'w') as file:
             json.dump({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
@@ -80,6 +85,7 @@ class NetworkAccess(unittest.TestCase):
         with Server(document) as server:
             self.assertIn('is not approved', server.stderr())
             self.assertEqual(self.public(), {})
+
         ctl_output(f'{self.data}/demo.data', 'approval', 'grant', document, '--yes')
         with Server(document):
             self.assertIn('scram', self.public())
@@ -89,11 +95,14 @@ class NetworkAccess(unittest.TestCase):
         with open(document, 'w') as file:
             json.dump({'version': 1, 'name': 'demo', 'azs': [{'name': 'a', 'brokers': [{'id': 1, 'storage_gib': 1}]}],
                        'listeners': {'reach': 'containers'}}, file)
+
         approved = lambda: [item['approved'] for item in json.loads(ctl_output(data, 'approval', 'list', document, '-o', 'json'))]
         switch = ('listeners', 'plaintext', '--reach', 'containers')
+
         with Server(document):
             self.assertIn('no bridge for containers', ctl(data, *switch)[2])
             self.assertEqual(approved(), [False])
+
             add_interface('docker0', BRIDGE)
             self.addCleanup(ip, 'link delete docker0')
             ctl_output(data, *switch)

@@ -64,6 +64,7 @@ class OtherUser(unittest.TestCase):
                 'add partitions': (37, 0, one + name + struct.pack('>iiib', 2, -1, 5000, 1), 0),
                 'alter configs': (33, 0, one + b'\2' + name + struct.pack('>ib', 0, 1), None),
                 'delete': (20, 1, one + name + struct.pack('>i', 5000), 0)}
+
             found = set()
             with RawConnection(self.relay(uid, address)) as connection:
                 for request, (key, version, body, gap) in requests.items():
@@ -71,9 +72,12 @@ class OtherUser(unittest.TestCase):
                     at = response.index(one, 4) + 4 if gap is None else response.index(name) + len(name) + gap
                     if struct.unpack_from('>h', response, at)[0] == 29:
                         found.add(request)
+
             return found
+
         changes = {'create', 'produce', 'delete records', 'add partitions', 'alter configs', 'delete'}
         everything = changes | {'fetch', 'fetch as a follower'}
+
         with Folder() as folder, Server('--preset', 'single', '--data-dir', folder,
                                         environment={**os.environ, 'XDG_STATE_HOME': temporary_state_dir()}) as server:
             self.assertEqual(denied(OTHER_UID, server.bootstrap, b'.schemas'), {'create'})
@@ -84,6 +88,7 @@ class OtherUser(unittest.TestCase):
                 for address in server.bootstrap, '127.0.0.1:9092':
                     self.assertEqual(denied(OTHER_UID, address, topic.encode()), expected, topic)
                 self.assertEqual(denied(0, server.bootstrap, topic.encode()), set(), topic)
+
                 if expected == everything:
                     for helper in 'connect', 'sql':
                         with as_helper(helper):

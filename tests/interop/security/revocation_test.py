@@ -56,6 +56,7 @@ class NetworkRules(unittest.TestCase):
     def test_a_rule_is_revoked_however_the_request_spells_it(self):
         default = self.vpc.default_group
         described_pair = [{'GroupId': default, 'UserId': '000000000000', 'Description': 'clients'}]
+
         for allowed, revoked in (([permission(9092, LOCAL, OTHER)], permission(9092, LOCAL)),
                                  ([permission(9092, OTHER, default)], permission(9092, default)),
                                  ([permission(9092, LOCAL), permission(9092, default)], permission(9092, default, LOCAL)),

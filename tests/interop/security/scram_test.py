@@ -34,10 +34,12 @@ class Scram(unittest.TestCase):
         errors, done = [], []
         producer = confluent_kafka.Producer({**self.settings(**options), 'message.timeout.ms': 10000, 'error_cb': lambda error: errors.append(str(error))})
         producer.produce(TOPIC, value, on_delivery=lambda error, _: done.append(error))
+
         deadline = time.monotonic() + 15
         while not done and not any('Authentication' in item or 'mechanism' in item for item in errors):
             self.assertLess(time.monotonic(), deadline, errors)
             producer.poll(0.1)
+
         producer.purge()
         return None if done == [None] else errors
 
@@ -71,11 +73,14 @@ class Scram(unittest.TestCase):
         self.assertEqual(self.ctl('user', 'add', 'bob', '--password-stdin', stdin='first\n'), '')
         self.assertIn('User bob already exists', self.ctl('user', 'add', 'bob', expect=1))
         self.assertIsNone(self.write('x', user='bob', password='first'))
+
         self.ctl('user', 'password', 'bob', '--password-stdin', stdin='second\n')
         self.assertIsNone(self.write('x', user='bob', password='second'))
         self.assertIsNotNone(self.write('x', user='bob', password='first'))
+
         users = {user['user']: sorted(user['mechanisms']) for user in json.loads(self.ctl('user', 'list', '-o', 'json'))}
         self.assertEqual(users['bob'], ['SCRAM-SHA-256', 'SCRAM-SHA-512'])
+
         self.ctl('user', 'remove', 'bob')
         self.assertNotIn('bob', self.ctl('user', 'list'))
         self.assertIsNotNone(self.write('x', user='bob', password='second'))

@@ -57,32 +57,41 @@ class Secured(unittest.TestCase):
     def test_every_rejected_connection_is_audited_with_its_cause(self):
         self.serve('scram', *MECHANISMS)
         ctl_output(self.data, 'user', 'add', 'alice')
+
         for user, cause in (('alice', 'password_wrong'), ('mallory', 'user_unknown')):
             self.assertFalse(self.connect().log_in_plain(user, 'guess'))
             await_audit_entry(self.data, cause=cause, principal=f'User:{user}', listener='scram')
+
         ctl_output(self.data, 'user', 'add', 'old', '--mechanism', 'SCRAM-SHA-256')
         self.assertIn('SCRAM-SHA-256', ctl_output(self.data, 'client-config', '--user', 'old'))
         self.assertIn('another name', ctl(self.data, 'user', 'add', '*')[2])
+
         subprocess.run(['kcat', '-qLm3', '-b', self.listeners['scram'], '-Xsecurity.protocol=sasl_ssl', f'-Xssl.ca.location={self.ca_file}',
                         '-Xsasl.mechanism=SCRAM-SHA-512', '-Xsasl.username=old', '-Xsasl.password=any'], capture_output=True, check=False)
         await_audit_entry(self.data, cause='mechanism_other', detail='SCRAM-SHA-256')
+
         self.assertIsNone(self.connect().metadata())
         await_audit_entry(self.data, cause='login_missing')
+
         self.assertFalse(self.connect().log_in(b'GSSAPI'))
         await_audit_entry(self.data, cause='mechanism_off', detail='GSSAPI')
+
         self.assertRaises(ssl.SSLCertVerificationError, self.connect, name='kafka.example')
         await_audit_entry(self.data, cause='broker_name_wrong')
 
     def test_granted_access_is_audited_once_with_its_acl(self):
         self.serve('mtls')
         self.assertIn('--certificate', ctl(self.data, 'client-config')[2])
+
         ctl_output(self.data, 'topic', 'create', 'orders:1')
         ctl_output(self.data, 'certificate', 'issue', '--name', 'CN=app', '--out', self.folder)
         ctl_output(self.data, 'acl', 'allow', '--principal', 'User:CN=app', '--operation', 'write', '--topic', 'ord', '--prefixed')
         ctl_output(self.data, 'client-config', '--for', 'kcat', '--certificate', self.folder / 'app.pem', '--out', self.folder)
+
         subprocess.run(['kcat', '-qF', self.folder / 'kcat.conf', '-Pt', 'orders', '-Xbatch.num.messages=1'], input=b'x\n' * 50, timeout=60, check=True)
         await_audit_entry(self.data, event='access_granted', principal='User:CN=app', mechanism='SSL')
         self.assertEqual(await_audit_entry(self.data, event='access_granted', api='Produce')['acl']['resource']['name'], 'ord')
+
         self.server.stop()
         self.assertEqual(pathlib.Path(self.data, 'audit.jsonl').read_text().count('"Produce"'), 1)
         self.assertEqual(pathlib.Path(self.data, 'audit.jsonl').stat().st_mode & 0o077, 0)
@@ -93,18 +102,22 @@ class Secured(unittest.TestCase):
         self.serve('tls,mtls,scram', *MECHANISMS, '--master-key', str(master), '--log-level', 'trace',
                    '--config', 'delegation.token.secret.key=what-tokens-are-made-of')
         password, token = ctl_output(self.data, 'user', 'add', 'alice'), make_jwt()
+
         self.assertTrue(self.connect().log_in_plain('alice', password))
         self.assertFalse(self.connect().log_in_plain('alice', password + 'typo'))
         self.assertTrue(self.log_in_with_token(token))
         self.assertFalse(self.log_in_with_token(token + b'forged'))
+
         ctl_output(self.data, 'certificate', 'issue', '--name', 'CN=app', '--out', self.folder / 'app')
         ctl_output(self.data, 'client-config', '--user', 'alice', '--password-stdin', '--out', self.folder / 'app', stdin=password)
         await_audit_entry(self.data, cause='password_wrong')
+
         places = {args[0]: ctl_output(self.data, *args).encode() for args in (['events'], ['status', '-o', 'json'])}
         self.server.stop(signal.SIGABRT)
         places['log'] = self.server.stderr().encode()
         ctl_output(self.data, 'export-kafka', '--master-key', master, '--yes')
         places.update({path: path.read_bytes() for path in self.folder.rglob('*') if path.is_file() and path.stat().st_mode & 0o044})
+
         keys = [path.read_bytes().splitlines()[2] for path in pathlib.Path(self.data).glob('security/*.key')]
         self.assertTrue(keys)
         for secret in (password.encode(), token, master.read_bytes().strip(), b'what-tokens-are-made-of', b'PRIVATE KEY', *keys):
@@ -148,10 +161,12 @@ class Secured(unittest.TestCase):
         self.serve('plaintext', *key)
         ctl_output(self.data, 'topic', 'create', 'orders:1')
         self.server.stop()
+
         keyring = pathlib.Path(self.data, 'security/keyring.json')
         away = keyring.rename(self.folder / 'away')
         for args in ((), key):
             self.assertIn('keyring.json with its keys is missing', ctl(self.data, 'serve', *args)[2])
+
         away.rename(keyring)
         self.serve('plaintext', *key)
         self.assertIn('orders', ctl_output(self.data, 'topic', 'list'))
@@ -186,10 +201,12 @@ class Secured(unittest.TestCase):
         ctl_output(self.data, 'topic', 'create', 'orders:3')
         ctl_output(self.data, 'disk', 'full', '3')  # The rolling restart waits for this broker's replicas.
         ctl_output(self.data, 'produce', 'orders', stdin='x')
+
         with subprocess.Popen([CTL, '--data-dir', self.data, 'listeners', 'tls']) as switch:
             until(lambda: ctl(self.data, 'maintenance', 'stop') and switch.poll(), 'the end of the switch')
         self.assertIn('plaintext', status(self.data)['cluster']['listeners'])
         self.assertIn('is unfinished', ctl_output(self.data, 'status'))
+
         ctl_output(self.data, 'heal')
         ctl_output(self.data, 'listeners', 'tls')
         self.assertEqual(list(status(self.data)['cluster']['listeners']), ['tls'])
@@ -200,11 +217,14 @@ class Secured(unittest.TestCase):
         self.assertIn('config set --rolling', ctl(self.data, 'config', 'set', 'cluster', 'auto.create.topics.enable=true')[2])
         self.assertIn('perhaps', ctl(self.data, 'config', 'set', '--rolling', 'auto.create.topics.enable=perhaps')[2])
         self.assertIn('would be fenced', ctl(self.data, 'config', 'set', '--rolling', 'broker.heartbeat.interval.ms=5000')[2])
+
         ctl_output(self.data, 'config', 'set', '--rolling', 'auto.create.topics.enable=true')
         ctl_output(self.data, 'produce', 'first', stdin='x')
+
         self.server.stop()
         self.serve('plaintext')
         ctl_output(self.data, 'produce', 'second', stdin='x')
+
         ctl_output(self.data, 'config', 'unset', '--rolling', 'auto.create.topics.enable')
         self.assertIn('false', ctl_output(self.data, 'config', 'describe', 'broker', '1', 'auto.create.topics.enable'))
 
@@ -245,7 +265,9 @@ class Secured(unittest.TestCase):
         self.ca_file, key = self.create_ca('Acme')
         both = self.folder / 'both.pem'
         both.write_text(self.ca_file.read_text() + key.read_text())
+
         self.assertIn('also contains a private key', ctl(self.data, 'certificate', 'import', both, both)[2])
+
         ctl_output(self.data, 'certificate', 'import', self.ca_file, key)
         for broker in self.listeners['tls'].split(','):
             until(lambda: openssl('s_client', '-connect', broker, '-CAfile', self.ca_file, '-verify_return_error', input=b'').returncode == 0,
@@ -256,11 +278,14 @@ class Secured(unittest.TestCase):
         self.serve('mtls')
         ctl_output(self.data, 'certificate', 'issue', '--name', 'thief', '--out', self.folder)
         ctl_output(self.data, 'certificate', 'revoke', '--name', 'thief')
+
         ctl_output(self.data, 'certificate', 'import', *self.create_ca('Acme'))
         former = next(pathlib.Path(self.data).glob('security/former-ca-*.pem'))
         pathlib.Path(self.data, 'security/ca.key').write_text('cannot sign')
+
         ctl_output(self.data, 'certificate', 'import', former, former.with_suffix('.key'))
         self.assertRegex(ctl_output(self.data, 'certificate', 'list'), 'CN=thief.*revoked')
+
         openssl('s_client', '-tls1_2', '-connect', self.listeners['mtls'], '-cert', self.folder / 'thief.pem', input=b'')
         await_audit_entry(self.data, cause='certificate_revoked', principal='CN=thief')
 
@@ -278,41 +303,50 @@ class Secured(unittest.TestCase):
         self.serve('tls')
         certificate, key = self.create_ca('Elsewhere')
         ctl_output(self.data, 'certificate', 'import', certificate, key, '--broker', '1', '--ca-certificate', certificate)
+
         self.assertIn('broker 1 lacks its address', ctl_output(self.data, 'status'))
         self.assertRaises(ssl.SSLCertVerificationError, self.connect, 'tls')
         await_audit_entry(self.data, cause='broker_address_wrong')
+
         ctl_output(self.data, 'certificate', 'reset', '--broker', '1')
         self.assertTrue(self.connect('tls').responds())
         self.assertEqual([item for item in status(self.data)['problems'] if item['kind'] != 'machine_overloaded'], [])
+
         self.assertRaises(ssl.SSLCertVerificationError, RawConnection, self.listeners['tls'], certificate)
         await_audit_entry(self.data, cause='broker_not_trusted')
 
     def test_an_expired_ca_is_reported_until_it_is_replaced(self):
         self.serve('scram')
+
         certificate, key = self.create_ca('Brief')
         (self.folder / 'index').touch()
         (self.folder / 'conf').write_text('[it]\ndatabase=index\nserial=serial\n[any]\ncommonName=supplied\n[root]\nbasicConstraints=critical,CA:true')
         openssl('ca', '-batch', '-config', 'conf', '-name', 'it', '-policy', 'any', '-extensions', 'root', '-md', 'sha256', '-rand_serial', '-notext',
                 '-outdir', '.', '-ss_cert', certificate, '-cert', certificate, '-keyfile', key, '-out', 'brief',
                 '-enddate', time.strftime('%y%m%d%H%M%SZ', time.gmtime(time.time() + 8)), cwd=self.folder).check_returncode()
+
         ctl_output(self.data, 'certificate', 'import', self.folder / 'brief', key)
         until(lambda: 'CA certificate has expired' in ctl_output(self.data, 'status'), 'its end')
         until(lambda: openssl('s_client', '-connect', self.listeners['scram'], '-CAfile', self.ca_file, '-verify_return_error', input=b'').returncode,
               'a refusal')
         await_audit_entry(self.data, cause='broker_expired')
         until(lambda: 'certificate reset' in ctl(self.data, 'topic', 'list')[2], 'the remedy')
+
         ctl_output(self.data, 'certificate', 'reset')
         self.assertTrue(self.connect().responds())
         self.assertEqual([item for item in status(self.data)['problems'] if item['kind'] != 'machine_overloaded'], [])
 
     def test_an_imported_certificate_works_or_is_rejected(self):
         self.serve('mtls')
+
         for args in (['-newkey', 'rsa:1024'], ['-addext', 'extendedKeyUsage=serverAuth'], ['-addext', 'nameConstraints=permitted;DNS:acme.example']):
             self.assertIn('would be rejected', ctl(self.data, 'certificate', 'import', *self.create_ca('Odd', *args))[2], args)
         client_only = self.create_ca('Client', '-addext', 'extendedKeyUsage=clientAuth')
         self.assertIn('would reject', ctl(self.data, 'certificate', 'import', *client_only, '--broker', '1')[2])
+
         ctl_output(self.data, 'certificate', 'import', *self.create_ca('Listless', '-addext', 'keyUsage=keyCertSign'))
         ctl_output(self.data, 'topic', 'list')
+
         ctl_output(self.data, 'certificate', 'issue', '--name', 'thief', '--out', self.folder)
         ctl_output(self.data, 'certificate', 'revoke', '--name', 'thief')
         openssl('s_client', '-tls1_2', '-connect', self.listeners['mtls'], '-cert', self.folder / 'thief.pem', input=b'')

@@ -73,36 +73,43 @@ class Tls(unittest.TestCase):
     def test_librdkafka_writes_and_reads_with_a_certificate(self):
         self.server_topic('mutual')
         own = {**self.librdkafka, 'ssl.certificate.location': self.client_certificate.certificate, 'ssl.key.location': self.client_certificate.key}
+
         producer = confluent_kafka.Producer(own)
         for value in RECORDS:
             producer.produce('mutual', value, partition=1)
             producer.poll(0)
         self.assertEqual(producer.flush(60), 0)
+
         consumer = confluent_kafka.Consumer({**own, 'group.id': 'mutual', 'auto.offset.reset': 'earliest'})
         consumer.subscribe(['mutual'])
+
         read = []
         while len(read) < len(RECORDS):
             message = consumer.poll(30)
             self.assertIsNotNone(message, f'{len(read)} records, then silence')
             self.assertIsNone(message.error())
             read.append(message.value())
+
         consumer.close()
         self.assertEqual(read, RECORDS)
 
     def test_kafka_python_writes_and_reads(self):
         self.server_topic('pure')
         config = {'bootstrap_servers': self.brokers.split(','), 'security_protocol': 'SSL', 'ssl_cafile': self.ca_file}
+
         producer = kafka.KafkaProducer(**config)
         for value in RECORDS:
             producer.send('pure', value, partition=0)
         producer.flush(60)
         producer.close()
+
         consumer = kafka.KafkaConsumer('pure', auto_offset_reset='earliest', consumer_timeout_ms=20000, **config)
         read = []
         for message in consumer:
             read.append(message.value)
             if len(read) == len(RECORDS):
                 break
+
         consumer.close()
         self.assertEqual(read, RECORDS)
 
@@ -137,9 +144,11 @@ class RequiredCertificates(unittest.TestCase):
                 Server('--preset', 'dev', '--data-dir', data_dir, '--listeners', 'mtls') as server:
             self.assertEqual(list(server.ready['listeners']), ['mtls'])
             self.assertTrue(all(address.endswith(':9094') for address in server.bootstrap.split(',')))
+
             config = {'bootstrap.servers': server.bootstrap, 'security.protocol': 'ssl', 'ssl.ca.location': server.ready['ca']}
             with self.assertRaises(confluent_kafka.KafkaException):
                 confluent_kafka.Producer(config).list_topics(timeout=3)
+
             own = Certificates(data_dir, folder, '/CN=app')
             config.update({'ssl.certificate.location': own.certificate, 'ssl.key.location': own.key})
             self.assertEqual(len(confluent_kafka.Producer(config).list_topics(timeout=30).brokers), 3)
@@ -151,22 +160,26 @@ class NodeCertificates(unittest.TestCase):
             for folder in other, own:
                 with Server('--preset', 'single', '--data-dir', folder, '--listeners', 'mtls'):
                     pass
+
             ca_bundle = ''.join(pathlib.Path(folder, 'security/ca.pem').read_text() for folder in (own, other))
             trusted = pathlib.Path(own, 'security/client-cas.pem')  # As in a cluster that an AWS account manages.
             trusted.touch(0o600)
             trusted.write_text(ca_bundle)
             client = Certificates(other, other, '/CN=app')
+
             with Server('--data-dir', own) as server:
                 def is_served(certificate, key):
                     context = ssl.create_default_context(cafile=server.ready['ca'])
                     context.load_cert_chain(certificate, key)
                     address = first_address(server.ready['listeners']['mtls'])
+
                     try:
                         with context.wrap_socket(socket.create_connection(address, 60), server_hostname=address[0]) as connection:
                             connection.sendall(request(18, 0, 1, b''))
                             return bool(connection.recv(4))
                     except (ConnectionError, ssl.SSLError):
                         return False
+
                 self.assertTrue(is_served(client.certificate, client.key))
                 self.assertTrue(is_served(f'{own}/security/broker-1.pem', f'{own}/security/broker-1.key'))
                 self.assertFalse(is_served(f'{other}/security/broker-1.pem', f'{other}/security/broker-1.key'))

@@ -100,19 +100,24 @@ class SqlCommand(unittest.TestCase):
     def test_the_shell_completes_interrupts_and_remembers(self):
         shell = Shell(self)
         self.assertIn('RUN SCRIPT', shell.type('help\n'))
+
         shell.type('SELECT * FROM orders EMIT CHANGES;\n', until='--from-beginning')
         shell.type('\x03')
         shell.type('unfinished\n', until='-> ')
         shell.type('\x03')
         self.assertIn('error', shell.type('nonsense;\n'))
+
         shell.type('sel\tamo\t\n', until='-> ')
         self.assertIn('5.00', shell.type('FROM ord\t;\n'))
+
         for secret in "password = 'hunter2'", "token = 'hunter2'", "url = 'https://me:hunter2@host'":
             shell.type(f'DEFINE {secret};\n')
         self.assertEqual(shell.leave('exit\n'), 0)
+
         history = pathlib.Path(os.environ['XDG_STATE_HOME'], 'riparium/sql_history')
         self.assertEqual(history.stat().st_mode & 0o777, 0o600)
         self.assertNotIn('hunter2', history.read_text())
+
         shell = Shell(self)
         self.assertIn('5.00', shell.type('\x10\n'))
         self.assertEqual(shell.leave('\x04'), 0)
@@ -164,25 +169,31 @@ class SqlDocuments(unittest.TestCase):
         document = write_document(folder, SCRIPT.replace('(2, 5)', '(2, 5 5)'))
         with Server(document) as server:
             self.assertIn('shop.sql:5:', server.ready['sql_problem'])
+
         write_document(folder)
         with Server(document) as server:
             self.assertNotIn('sql_problem', server.ready)
+
         with Server(document):
             self.assertIn('No changes', run_cli('apply', '-f', document, '--prune').stdout)
             self.assertEqual(len(rows('SHOW QUERIES')), 2)
             self.assertEqual(rows('SELECT id FROM orders'), [{'ID': 1}, {'ID': 2}])
+
             changed = SCRIPT.replace("'100'", "'200'")
             self.assertIn('shop.sql:6:1: LARGE exists', run_cli('apply', '-f', write_document(folder, changed), code=1).stderr)
             write_document(folder, changed.replace('STREAM large', 'OR REPLACE STREAM large'))
             self.assertIn('~ sql LARGE', run_cli('apply', '-f', document).stdout)
+
             dump = pathlib.Path(folder, 'dump.yaml')
             dump.write_text(run_cli('dump').stdout)
             self.assertIn('No changes', run_cli('apply', '-f', dump).stdout)
+
             empty = pathlib.Path(folder, 'empty.yaml')
             empty.write_text('topics: []\nsql: []\n')
             run_cli('apply', '-f', empty, '--prune')
             self.assertEqual([row['NAME'] for row in rows('SHOW STREAMS')], ['KSQL_PROCESSING_LOG'])
             self.assertIn('LARGE', run_cli('topic', 'list').stdout)
+
         self.assertIn('amount > 200', run_cli('run', '-f', dump, '--', CTL, 'sql', '-e', 'SHOW QUERIES').stdout)
 
     def test_enabling_after_a_late_installation_waits_for_the_statements(self):

@@ -59,11 +59,14 @@ class ExactlyOnce(unittest.TestCase):
         self.cluster = self.enterContext(Server('--preset', 'ha'))
         self.config = {'bootstrap.servers': self.cluster.bootstrap, 'log_level': 0}
         self.admin = AdminClient(self.config)
+
         self.victim, self.survivor = (self.enterContext(SqlServer(self.cluster.bootstrap)) for _ in range(2))
         self.victim.execute(STATEMENTS, {'processing.guarantee': 'exactly_once_v2'})
+
         self.consumer = Consumer({**self.config, 'group.id': 'check', 'enable.auto.commit': False, 'isolation.level': 'read_committed'})
         self.addCleanup(self.consumer.close)
         self.consumer.assign([TopicPartition(table, partition, OFFSET_BEGINNING) for table in TABLES for partition in range(PARTITIONS)])
+
         self.updates = collections.defaultdict(list)
         self.newest_ms = {}
 

@@ -23,11 +23,13 @@ class RegistryProxy(http.server.BaseHTTPRequestHandler):
         if self.server.down:
             self.send_error(503)
             return
+
         request = urllib.request.Request(self.server.target + self.path, body or None, {'Content-Type': 'application/json'}, method=self.command)
         try:
             response = urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=TIMEOUT_SECONDS)
         except urllib.error.HTTPError as error:
             response = error
+
         with response:
             self.send_response(response.status)
             self.end_headers()
@@ -93,11 +95,13 @@ class RegistryFormats(unittest.TestCase):
                 sink = f'SINK_{kind}'
                 self.sql.execute(f"""CREATE TABLE {sink} WITH (FORMAT = '{name}')
                                      AS SELECT id, state, SUM(total->cents) AS cents FROM sales GROUP BY id, state;""", EARLIEST)
+
                 record = self.record(sink, 0)
                 for data, expected in (record.key(), {'ID': 'đơn-1', 'STATE': 'PAID'}), (record.value(), {'CENTS': -250}):
                     message = self.python.registered_message(serializers.schema_id(data)) if kind == 'PROTOBUF' else None
                     self.assertEqual(self.python.read(kind, sink, data, message=message), expected)
                 self.assertEqual(self.sql.rows(f"SELECT cents FROM {sink} WHERE id = 'đơn-1' AND state = 'PAID';"), [[-250]])
+
                 self.sql.execute(f'DROP TABLE {sink} DELETE TOPIC;')
                 self.assertEqual([subject for subject in self.python.client().get_subjects() if sink in subject], [])
 
@@ -110,6 +114,7 @@ class RegistryFormats(unittest.TestCase):
                                      ALTER STREAM typed_{name} ADD COLUMN s STRING;
                                      INSERT INTO typed_{name} (s) VALUES ('new');
                                      CREATE STREAM inferred_{name} {options};""")
+
                 self.assertEqual(self.sql.rows(f'SELECT * FROM inferred_{name};'),
                                  [[1.5, '2026-05-04', '12:30:01', '2026-05-04T12:30:01.123', None], [None] * 4 + ['new']])
 
@@ -118,6 +123,7 @@ class RegistryFormats(unittest.TestCase):
         _, *created = self.sql.execute("""CREATE STREAM plain (id STRING) WITH (KAFKA_TOPIC = 'plain', PARTITIONS = 1, VALUE_FORMAT = 'JSON');
                                           CREATE STREAM reader WITH (VALUE_FORMAT = 'JSON') AS SELECT id FROM encoded;
                                           CREATE STREAM writer WITH (VALUE_FORMAT = 'AVRO') AS SELECT id FROM plain;""")
+
         self.proxy.down = True
         try:
             self.produce('encoded', record)
@@ -126,6 +132,7 @@ class RegistryFormats(unittest.TestCase):
                 eventually(lambda: 'schema registry' in str(self.sql.queries()[entity['commandStatus']['queryId']].get('error')), True)
         finally:
             self.proxy.down = False
+
         self.assertEqual(self.record('READER', 0).value().decode(), '{"ID":"đơn-1"}')
         self.assertEqual(self.python.read('AVRO', 'WRITER', self.record('WRITER', 0).value()), {'ID': 'p'})
 

@@ -105,13 +105,16 @@ class SqlHosting(unittest.TestCase):
         password = 'a "quoted" \\ password'
         cluster.ctl('user', 'add', 'ann', '--password-stdin', stdin=password)
         cluster.ctl('certificate', 'issue', '--name', 'CN=app', '--out', str(self.folder))
+
         logins = {'scram': ['--user', 'ann', '--password-stdin'], 'mtls': ['--certificate', str(self.folder / 'app.pem')]}
         for name, login in logins.items():
             with self.subTest(name):
                 file = self.folder / f'{name}.properties'
                 file.write_text(cluster.ctl('client-config', *login, stdin=password))
+
                 self.ctl('context', 'add', name, '--command-config', str(file), '--sql-servers', '1', '--sql-service-id', name)
                 self.assert_refused('read-only', 'sql', '--context', name, '-e', 'SHOW STREAMS;')
+
                 self.ctl('context', 'set', name, '--read-write', '--schema-registry-username', 'ann', stdin=password)
                 script = f"""CREATE STREAM s (n INT) WITH (KAFKA_TOPIC='{name}', VALUE_FORMAT='AVRO', PARTITIONS=1);
                              INSERT INTO s VALUES (4710 + 1); SELECT * FROM s;"""

@@ -39,6 +39,7 @@ class SqlRecovery(unittest.TestCase):
         self.create_stream('l')
         self.create_stream('r')
         self.insert('l', old - 10 * DAY_MS, old, old + 1)
+
         self.addCleanup(self.cluster.execute, 'TERMINATE ALL;')
         self.cluster.execute("""
             CREATE TABLE hours AS SELECT k, COUNT(*) AS n FROM l WINDOW TUMBLING (SIZE 1 HOUR) GROUP BY k;
@@ -46,18 +47,22 @@ class SqlRecovery(unittest.TestCase):
             CREATE STREAM pairs AS SELECT l.k, r.t - l.t AS n FROM l JOIN r WITHIN 1 HOUR ON l.k = r.k;""", EARLIEST)
         for topic in 'HOURS', 'VISITS':
             self.await_output(topic, {1, 2})
+
         changelogs = [f'{query["applicationId"]}-{"join1-this-join-store" if "PAIRS" in name else "aggregate"}-changelog'
                       for name, query in self.cluster.queries().items()]
         until(lambda: all(topic in self.cluster.ctl('topic', 'list', '--internal') for topic in changelogs), 'the changelogs exist')
         until(lambda: all(self.cluster.ctl('consume', topic, '-o', 'json') for topic in changelogs), 'the changelogs are written')
+
         self.set_enabled(False)
         self.set_enabled(True)
+
         self.insert('l', old - 5 * DAY_MS, old + 2)
         self.insert('r', old + 3)
         for topic in 'HOURS', 'VISITS', 'PAIRS':
             self.await_output(topic, {1, 2, 3})
         self.assertEqual(len({json.dumps(json.loads(line)['key']) for line in self.cluster.ctl('consume', 'HOURS', '-o', 'json').splitlines()}), 2,
                          'the late row has opened no window')
+
         for topic in changelogs:
             until_equal(lambda: json.loads(self.cluster.ctl('consume', topic, '-o', 'json').splitlines()[0])['offset'], 1)
 
@@ -65,8 +70,10 @@ class SqlRecovery(unittest.TestCase):
         self.create_stream('e')
         self.addCleanup(self.cluster.execute, 'TERMINATE ALL;')
         self.cluster.execute('CREATE STREAM copy AS SELECT k, t AS n FROM e;')
+
         self.insert('e', 1, 2)
         self.await_output('COPY', {1, 2})
+
         pid = self.cluster.servers()[0]['pid']
         os.kill(pid, signal.SIGSTOP)  # The consumer must see neither a missing topic nor an offset out of range.
         try:
@@ -74,20 +81,24 @@ class SqlRecovery(unittest.TestCase):
             self.cluster.ctl('produce', 'e', stdin='{"t":3}\n{"t":4}\n{"t":5}\n')
         finally:
             os.kill(pid, signal.SIGCONT)
+
         self.await_output('COPY', {1, 2, 3, 4, 5})
 
     def test_rows_that_are_deleted_before_a_query_reads_them_are_logged(self):
         self.create_stream('trimmed')
         self.insert('trimmed', 1)
+
         self.addCleanup(self.cluster.execute, 'TERMINATE ALL;')
         self.cluster.execute("""
             CREATE TABLE newest (k VARCHAR PRIMARY KEY, t BIGINT) WITH (KAFKA_TOPIC='trimmed', VALUE_FORMAT='JSON');
             CREATE TABLE kept AS SELECT k, t AS n FROM newest;""")
         self.await_output('KEPT', {1})
+
         self.set_enabled(False)
         self.cluster.ctl('produce', 'trimmed', '--key', 'a', stdin='{"t":2}\n{"t":3}\n')
         self.cluster.ctl('topic', 'delete-records', 'trimmed', '--partition', '0', '--offset', '2', '--yes')
         self.set_enabled(True)
+
         self.await_output('KEPT', {1, 3})
         until(lambda: 'out of range for partition trimmed-0' in self.cluster.ctl('sql', 'logs'), 'the log has the gap')
 

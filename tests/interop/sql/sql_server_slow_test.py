@@ -64,30 +64,39 @@ class SqlServerTest(unittest.TestCase):
         with self.sql_server() as sql:
             sql.execute(f'{self.events} DROP STREAM events DELETE TOPIC;')
             eventually(lambda: self.topic not in self.admin.list_topics(timeout=60).topics, 'the topic is deleted')
+
             sql.execute(self.events)
             insert(sql, ('before', 0))
+
             counts = start_query(sql, COUNTS, {'processing.guarantee': 'exactly_once_v2'})
             dropped = start_query(sql, 'CREATE TABLE by_value AS SELECT v, COUNT(*) AS n FROM events GROUP BY v;')
             paused = start_query(sql, 'CREATE STREAM copy AS SELECT * FROM events;')
             sql.execute(f'PAUSE {paused};')
+
             with sql.query('SELECT v, COUNT(*) FROM events GROUP BY v EMIT CHANGES;') as push:
                 insert(sql, ('a', 1))
                 self.assertEqual(next(push), [1, 1])
                 await_rows(sql, 'by_value', [[1, 1]])
                 self.assertTrue(self.resources(sql, dropped) and self.resources(sql, push.header['queryId']))
+
                 sql.execute('DROP TABLE by_value;')
                 sql.kill()
+
             sql.start()
             self.assertEqual({name: query['state'] for name, query in sql.queries().items()}, {counts: 'RUNNING', paused: 'PAUSED'})
+
             insert(sql, ('a', 2))
             await_rows(sql, 'counts', [['a', 2]])
             self.assertEqual(sorted(sql.rows('SELECT v FROM events;')), [[0], [1], [2]])
             self.assertEqual(sql.rows('SELECT * FROM copy;'), [])
+
             sql.execute('RESUME ALL;')
             await_rows(sql, 'copy', [['a', 1], ['a', 2]])
+
             sql.execute('CREATE OR REPLACE STREAM copy AS SELECT * FROM events WHERE v > 3;')
             insert(sql, ('a', 3), ('a', 4))
             await_rows(sql, 'copy', [['a', 1], ['a', 2], ['a', 4]])
+
             eventually(lambda: not self.resources(sql, dropped) + self.resources(sql, 'transient'), 'ended queries are cleaned up')
 
     def delete_group(self, group):
@@ -101,14 +110,17 @@ class SqlServerTest(unittest.TestCase):
             query = start_query(sql, COUNTS, {'processing.guarantee': 'exactly_once_v2'})
             self.produce(self.topic, ['{"v": 1}'] * 2)
             await_rows(sql, 'counts', [['k', 2]])
+
             group = sql.queries()[query]['applicationId']
             eventually(lambda: f'{group}-offset-backup-topic' in self.admin.list_topics(timeout=60).topics, 'a backup')
             self.produce(self.topic, ['{"v": 1}'] * 3)
             with sql.query(f"PRINT '{group}-offset-backup-topic' FROM BEGINNING;") as backups:
                 next(row for row in backups if '"offset":5' in row[4])
+
             sql.stop()
             self.delete_group(group)
             self.produce(self.topic, ['{"v": 1}'])
+
             sql.start()
             await_commit(sql, query, 6)
             self.assertEqual(sql.rows('SELECT * FROM counts;'), [['k', 6]])
@@ -117,16 +129,20 @@ class SqlServerTest(unittest.TestCase):
         with self.sql_server() as sql:
             sql.execute(self.events.replace('PARTITIONS=2', 'PARTITIONS=1'))
             insert(sql, ('before', 0))
+
             query = start_query(sql, 'CREATE STREAM copy AS SELECT * FROM events;')
             insert(sql, ('a', 1))
             await_rows(sql, 'copy', [['a', 1]])
+
             sql.stop()
             self.admin.delete_topics([self.topic])[self.topic].result()
             eventually(lambda: self.topic not in self.admin.list_topics(timeout=60).topics, 'the topic is deleted')
             clients.create_topic(self.server, self.topic, 1)
             self.produce(self.topic, (json.dumps({'v': value}) for value in range(3)))
+
             sql.start()
             await_rows(sql, 'copy', [['a', 1], ['k', 0], ['k', 1], ['k', 2]])
+
             sql.execute(f'TERMINATE {query};')
             eventually(lambda: not self.resources(sql, query), 'the backup is deleted')
 
@@ -146,17 +162,22 @@ class SqlServerTest(unittest.TestCase):
             query = start_query(sql, COUNTS)
             insert(sql, ('a', 1))
             await_commit(sql, query, 1)
+
             sql.execute('PAUSE ALL;')
             insert(sql, ('a', 2))
+
             sql.stop()
             shutil.rmtree(sql.state_dir)
             sql.start()
             self.assertEqual(sql.rows('SELECT * FROM counts;'), [['a', 1]])
+
             sql.execute('RESUME ALL;')
             await_rows(sql, 'counts', [['a', 2]])
+
             sql.execute('PAUSE ALL;')
             insert(sql, ('a', 3))
             self.assertEqual(sql.rows('SELECT * FROM counts;'), [['a', 2]])
+
             sql.execute('RESUME ALL;')
             await_rows(sql, 'counts', [['a', 3]])
 
@@ -164,11 +185,13 @@ class SqlServerTest(unittest.TestCase):
         with self.sql_server() as sql:
             sql.execute(self.events)
             query = start_query(sql, 'CREATE STREAM copy AS SELECT * FROM events;')
+
             for _ in range(3):
                 self.assertNotIn('crashed', sql.queries()[query]['error'])
                 sql.kill()
                 sql.start()
             self.assertIn('crashed', sql.queries()[query]['error'])
+
             sql.execute(f'TERMINATE {query}; {COUNTS}')
             self.assertEqual([entry['state'] for entry in sql.queries().values()], ['RUNNING'])
 
@@ -178,15 +201,18 @@ class SqlServerTest(unittest.TestCase):
                 request = {'ksql': f'CREATE TYPE t{number} AS INT;'}
                 results = [pool.submit(sql.rest, '/ksql', request) for sql in (first, second)]
                 self.assertCountEqual([type(result.result()) for result in results], [list, dict])
+
             first.execute(self.events)
             query = start_query(second, COUNTS)
             eventually(lambda: len(first.rest('/clusterStatus')['clusterStatus']) == 2, 'both servers run the query')
+
             expected = [[key, 1] for key in 'abcdefgh']
             insert(first, *expected)
             for sql in first, second:
                 await_rows(sql, 'counts', expected)
                 self.assertEqual([sql.rows(f"SELECT * FROM counts WHERE k = '{key}';")[0] for key, _ in expected], expected)
             self.assertEqual(first.rest(f'/riparium/queries/{query}')['rowsIn'], 8)
+
             await_commit(first, query, 8)
             second.kill()
             self.assertEqual(sorted(first.rows('SELECT * FROM counts;')), expected)
@@ -194,9 +220,11 @@ class SqlServerTest(unittest.TestCase):
     def test_work_continues_after_a_broker_failure(self):
         with self.sql_server() as sql:
             sql.execute(self.events)
+
             leader = self.admin.list_topics(timeout=60).topics[self.command_topic].partitions[0].leader
             ctl_output(self.data_dir, 'broker', 'kill', leader)
             self.addCleanup(ctl_output, self.data_dir, 'broker', 'start', leader)
+
             sql.execute(COUNTS, {'processing.guarantee': 'exactly_once_v2'})
             acknowledgements = sql.rest('/inserts-stream', b'{"target": "events"}' + b'\n{"k": "a", "v": 1}' * 10_000,
                                         {'Accept': 'application/json'})
@@ -209,8 +237,10 @@ class SqlServerTest(unittest.TestCase):
             bad = json.dumps({'ripariumPlanVersion': 3, 'validatedAt': 1, 'statement': 'CREATE NONSENSE;'})
             self.produce(self.command_topic, [bad, b'\xff', None, '[' * 100_000, '{"statement": "DROP STREAM events;"}'])
             sql.execute(COUNTS)
+
             sql.stop()
             sql.start()
+
             insert(sql, ('a', 1))
             await_rows(sql, 'counts', [['a', 1]])
             self.assertIn('Skipped the record at offset 5', sql.stderr())
@@ -230,14 +260,17 @@ class SqlServerTest(unittest.TestCase):
         with self.sql_server({f'ksql.logging.processing.{name}': value for name, value in log.items()}) as sql:
             sql.execute(self.events)
             query = start_query(sql, 'CREATE STREAM ratios AS SELECT k, 1 / v AS ratio FROM events;', EARLIEST)
+
             producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap})
             producer.produce(self.topic, '{"v": 0}', 'k')
             producer.produce(self.topic, '{', 'k')
             self.assertEqual(producer.flush(120), 0)
+
             select = """SELECT logger, message->type, 1 / (time - time), message->deserializationError->recordB64,
                         SUBSTRING(message->recordProcessingError->record, 1, 6) FROM log;"""
             expected = [[f'processing.{query}', 0, None, 'ew==', None], [f'processing.{query}', 1, None, None, '["k",0']]
             eventually(lambda: sorted(sql.rows(select)) == expected, 'both errors')
+
             sql.stop()
             self.assertEqual(sorted(sql.start().rows(select)), expected)
 
@@ -253,13 +286,17 @@ class SqlServerTest(unittest.TestCase):
             topic = f'{self.topic}-deleted'
             sql.execute(f"{self.events} {COUNTS} CREATE STREAM s (v INT) WITH (KAFKA_TOPIC='{topic}', VALUE_FORMAT='JSON', PARTITIONS=1);")
             query = start_query(sql, 'CREATE STREAM copy AS SELECT * FROM s;')
+
             sql.execute('INSERT INTO s VALUES (1);')
             await_rows(sql, 'copy', [[1]])
+
             self.admin.delete_topics([topic])[topic].result()
             eventually(lambda: topic in sql.queries()[query]['error'], 'the error names the topic')
             self.assertEqual(sql.queries()[query]['state'], 'ERROR')
+
             insert(sql, ('a', 1))
             await_rows(sql, 'counts', [['a', 1]])
+
             clients.create_topic(self.server, topic)
             eventually(lambda: sql.queries()[query]['state'] == 'RUNNING', 'the query recovers')
             sql.execute('INSERT INTO s VALUES (2);')
@@ -270,14 +307,17 @@ class SqlServerTest(unittest.TestCase):
             sql.execute(self.events)
             count = 50_000
             self.produce(self.topic, (json.dumps({'v': value}) for value in range(count)))
+
             wide = "SELECT v, LPAD(k, 10000, 'x') FROM events EMIT CHANGES;"  # The result is twice as large as the heap.
             with sql.query(wide, EARLIEST) as stalled, sql.query(wide, EARLIEST) as other:
                 self.assertEqual(sql.rest('/query', {'ksql': wide})['error_code'], 42900)
                 self.assertEqual([next(other)[0] for _ in range(count)], list(range(count)))
                 self.assertLess(sql.rest(f'/riparium/queries/{stalled.header["queryId"]}')['rowsOut'], count / 5)
                 self.assertEqual([next(stalled)[0] for _ in range(count // 5)], list(range(count // 5)))
+
                 sql.rest('/close-query', {'queryId': other.header['queryId']})
                 self.assertEqual(list(other), [])
+
             eventually(lambda: not sql.queries() and not self.resources(sql, 'transient'), 'the disconnect ends the query')
             self.assertEqual(sql.rows('SELECT v FROM events EMIT CHANGES LIMIT 2;', EARLIEST), [[0], [1]])
 
@@ -291,11 +331,14 @@ class SqlServerTest(unittest.TestCase):
                     (40400, '/nothing', None), (40500, '/ksql', None), (40400, '/riparium/queries/X', None)]:
                 with sql.open(path, body) as response:
                     self.assertEqual((response.status, json.load(response)['error_code']), (code // 100, code))
+
             self.assertEqual(sql.rest('/info', headers={'Origin': 'http://example.com'})['error_code'], 40300)
             self.assertNotIn('hunter2', str(sql.execute('SHOW PROPERTIES;')))
+
             error = sql.rest('/ksql', {'ksql': f'{self.events}\n  DESCRIBE event;'})
             self.assertEqual((error['line'], error['column'], error['correctedStatement'].upper(), len(error['entities'])),
                              (2, 12, 'DESCRIBE EVENTS;', 1))
+
             acknowledgements = sql.rest('/inserts-stream', b'{"target": "events"}\n{"v": 1}\n{"v": "x"}\n{"v": 3}',
                                         {'Accept': 'application/json'})
             self.assertEqual([(entry['seq'], entry['status']) for entry in acknowledgements], [(0, 'ok'), (1, 'error')])

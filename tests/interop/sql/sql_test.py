@@ -39,12 +39,14 @@ class StreamingSql(unittest.TestCase):
     def check_that_mistakes_are_explained(self, cluster):
         refusal = cluster.rest('/ksql', {'ksql': "SET 'auto.offset.rest' = 'earliest';"})
         self.assertIn("SET 'auto.offset.reset' = 'earliest'", refusal['correctedStatement'])
+
         cluster.execute("CREATE STREAM numbers (n INT) WITH (KAFKA_TOPIC = 'sensor-data', VALUE_FORMAT = 'KAFKA');")
         with cluster.query('SELECT * FROM numbers;') as result:
             self.assertIn('UNREADABLE_RECORD: 2', result.read_element()['finalMessage'])
         select = 'SELECT message->deserializationError FROM KSQL_PROCESSING_LOG;'
         eventually(lambda: [(error['TARGET'], error['TOPIC'], error['RECORDB64']) for error, in cluster.rows(select)],
                    [('value', 'sensor-data', None)] * 2)
+
         self.assertNotIn('PROCESSING_LOG', cluster.ctl('dump').upper())
         self.assertIn('Kafka Connect is off', cluster.rest('/ksql', {'ksql': 'SHOW CONNECTORS;'})['message'])
 

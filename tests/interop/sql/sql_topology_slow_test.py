@@ -37,11 +37,13 @@ class SqlTopologyTest(unittest.TestCase):
         self.declare('TABLE', 't', 3)
         self.declare('TABLE', 'j', 3, 'JSON')
         self.declare('TABLE', 'f', 2, 'JSON')
+
         for topic in 'j', 'f':
             self.produce(topic, [(f'"{key}"', topic + key) for key in KEYS], timestamp=1)
         pairs = list(zip(KEYS, reversed(KEYS)))
         for topic in 's', 't':
             self.produce(topic, pairs, timestamp=2)
+
         self.sql.execute('CREATE STREAM enriched AS SELECT s.v, j.v FROM s JOIN j ON s.v = j.k;'
                          'CREATE TABLE three AS SELECT t.k, j.v, f.v FROM t JOIN j ON t.k = j.k JOIN f ON t.v = f.k;', EARLIEST)
         self.expect('SELECT * FROM enriched;', [[key, 'j' + key] for key in KEYS])
@@ -59,11 +61,14 @@ class SqlTopologyTest(unittest.TestCase):
         self.declare('STREAM', 'ticks', 1)
         create = ('CREATE OR REPLACE TABLE closed AS SELECT k, COUNT(*) AS n {} FROM ticks '
                   'WINDOW TUMBLING (SIZE 1 SECOND) GROUP BY k EMIT FINAL;')
+
         self.sql.execute(create.format(''), EARLIEST)
         self.produce('ticks', [('a', 'x')] * 2, timestamp=1500)
         self.expect('SELECT n FROM closed;', [[2]])
+
         self.sql.execute(create.format(', COUNT(*) * 10 AS more'), EARLIEST)
         self.expect('SELECT more FROM closed;', [[20]])
+
         self.produce('ticks', [('a', 'x')], timestamp=900_000)
         self.assertEqual(self.sql.rows('SELECT * FROM closed EMIT CHANGES LIMIT 1;'), [['a', 1000, 2000, 2, 20]])
 

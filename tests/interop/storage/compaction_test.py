@@ -67,12 +67,15 @@ class Compaction(unittest.TestCase):
     def test_a_deleted_key_does_not_return_with_a_replica_that_was_offline(self):
         def ctl(*args, **options):
             return ctl_output(self.folder, *args, **options)
+
         settings = ('cleanup.policy=compact', 'segment.ms=1', 'delete.retention.ms=1', 'min.cleanable.dirty.ratio=0.01')
         ctl('topic', 'create', 'away:1:3', *(word for setting in settings for word in ('--config', setting)))
         ctl('produce', 'away', '--key', 'gone', stdin='x')
+
         ctl('broker', 'stop', '3')
         ctl('produce', 'away', '--key', 'gone', '--tombstone')
         until(lambda: ctl('produce', 'away', '--key', 'other', stdin='y') or self.server.stderr().count('away-0: compaction') > 10, 'rounds')
+
         ctl('heal')
         ctl('reassign', 'away', '0', '3')
         records = map(json.loads, ctl('consume', 'away', '-o', 'json').splitlines())
@@ -84,12 +87,14 @@ class Retention(unittest.TestCase):
         with server.Folder() as folder, server.Server('--preset', 'single', '--data-dir', folder, '--config', 'log.retention.check.interval.ms=500') as served:
             ctl_output(folder, 'topic', 'create', 'busy:1', '--config', 'retention.ms=200', '--config', 'segment.ms=200')
             ctl_output(folder, 'disk', 'slow', 1, '--delay', '200ms')
+
             producer = confluent_kafka.Producer({'bootstrap.servers': served.bootstrap, 'linger.ms': 0})
             for _ in range(20_000):
                 producer.produce('busy', b'x')
                 producer.poll(0.001)
                 if (passes := served.stderr().count('busy-0: retention deleted')) >= 4:
                     break
+
             self.assertGreaterEqual(passes, 4)
             self.assertIn('busy-0: retention', ctl_output(folder, 'logs', '--broker', 1))
 

@@ -39,9 +39,11 @@ class Damage(unittest.TestCase):
             ctl_output(self.data, 'topic', 'create', 'orders:1')
             for _ in range(3):
                 ctl_output(self.data, 'produce', 'orders', stdin='x' * 500_000)
+
         with next(self.folder.glob('data/broker-1/orders-0/*.log')).open('r+b') as segment:
             segment.seek(250_000)
             segment.write(b'altered')
+
         with self.serve(*key), subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'orders']) as reader:
             until(lambda: 'cannot read all of orders-0' in ctl_output(self.data, 'status'), 'the problem')
             reader.kill()
@@ -49,11 +51,13 @@ class Damage(unittest.TestCase):
     def test_a_hanging_transaction_is_reported_until_it_is_aborted(self):
         with self.serve() as server:
             ctl_output(self.data, 'topic', 'create', 'paid:1')
+
             producer = confluent_kafka.Producer({'bootstrap.servers': server.bootstrap, 'transactional.id': 'till', 'log_level': 0})
             producer.init_transactions(30)
             producer.begin_transaction()
             producer.produce('paid', b'never')
             self.assertEqual(producer.flush(30), 0)
+
         for folder in self.folder.glob('data/broker-1/__transaction_state-*'):
             shutil.rmtree(folder)
         with self.serve():
@@ -97,8 +101,10 @@ class Damage(unittest.TestCase):
             ctl_output(self.data, 'topic', 'create', 'lone:3:1')
             for partition in '012':
                 ctl_output(self.data, 'produce', 'lone', '--partition', partition, stdin=partition)
+
             ctl_output(self.data, 'broker', 'kill', '2')
             until(lambda: status(self.data)['partitions']['offline'], 'one offline')
+
             code, read, stderr = ctl(self.data, 'consume', 'lone')
             (missing,) = set('012') - set(read.split())
             self.assertIn(f'partition {missing} of lone', stderr)
@@ -109,13 +115,16 @@ class Damage(unittest.TestCase):
             ctl_output(self.data, 'topic', 'create', 'lone:3:1')
             led_by = {row['leader']: row['partition'] for row in json.loads(ctl_output(self.data, 'status', '-o', 'json', '--partitions'))['partition_details']}
             ctl_output(self.data, 'broker', 'kill', '2')
+
             seen = self.folder / 'seen'
             follower = subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'lone', '--follow'], stdout=seen.open('w'), stderr=subprocess.PIPE)
             self.addCleanup(follower.kill)
             until(lambda: ctl_output(self.data, 'produce', 'lone', '--partition', led_by[1], stdin='here') or seen.read_text(), 'the others')
+
             ctl_output(self.data, 'heal')
             ctl_output(self.data, 'produce', 'lone', '--partition', led_by[2], stdin='back')
             until(lambda: 'back' in seen.read_text(), 'the one that is back')
+
             ctl_output(self.data, 'topic', 'delete', 'lone')
             ctl_output(self.data, 'topic', 'create', 'lone:3:1')
             self.assertEqual(follower.wait(60), 1)
@@ -124,15 +133,18 @@ class Damage(unittest.TestCase):
         with self.serve():
             ctl_output(self.data, 'topic', 'create', 'again:1')
             ctl_output(self.data, 'produce', 'again', stdin='old')
+
             follower = subprocess.Popen([CTL, '--data-dir', self.data, 'consume', 'again', '--group', 'g', '--follow'],
                                         stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
             self.addCleanup(follower.kill)
             self.assertEqual(follower.stdout.readline(), 'old\n')
+
             follower.send_signal(signal.SIGSTOP)
             ctl_output(self.data, 'topic', 'delete', 'again')
             ctl_output(self.data, 'topic', 'create', 'again:1')
             ctl_output(self.data, 'produce', 'again', stdin='a\nb')
             follower.send_signal(signal.SIGCONT)
+
             rest, error = follower.communicate(timeout=60)
             self.assertEqual(rest, '')
             self.assertIn('deleted and recreated', error)

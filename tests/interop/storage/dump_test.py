@@ -39,15 +39,19 @@ class Dump(unittest.TestCase):
     @classmethod
     def fill(cls, running):
         records = [(b'k%d' % number, b'value ' * 20, [('h', b'1'), ('n', None)]) for number in range(300)]
+
         for codec in clients.CODECS:
             clients.create_topic(running, f'dump-{codec}', 2, segment_bytes=1048576)
             clients.Confluent.produce(running, f'dump-{codec}', records, codec, enable_idempotence=True)
+
         for _ in range(4):
             clients.Confluent.produce(running, 'dump-none', [(None, os.urandom(400_000), [])])
         clients.Confluent.produce(running, 'dump-none', [(b'k', None, [])])
+
         clients.create_topic(running, 'dump-deleted', 3)
         client = clients.admin(running)
         cls.compact(running, client, records)
+
         client.delete_topics(['dump-deleted'])['dump-deleted'].result(60)
         resource = clients.confluent_kafka.admin.ConfigResource('topic', 'dump-gzip', set_config={'retention.ms': '99'})
         client.alter_configs([resource])[resource].result(60)
@@ -90,12 +94,14 @@ class Dump(unittest.TestCase):
     def test_every_metadata_record_is_decoded(self):
         files = sorted(self.data_dir.glob('*/__cluster_metadata-0/*.log'))
         self.assertTrue(files)
+
         for path in files:
             out = self.check(path, '--cluster-metadata-decoder')
             kinds = set(re.findall(r'"type":"(\w+)"', out))
             self.assertLessEqual({'FEATURE_LEVEL_RECORD', 'REGISTER_BROKER_RECORD', 'TOPIC_RECORD', 'PARTITION_RECORD',
                                   'REMOVE_TOPIC_RECORD', 'CONFIG_RECORD'}, kinds)
             self.assertNotRegex(out, r'(?i)could not|unknown|exception')
+
         for path in sorted(self.data_dir.glob('*/__cluster_metadata-0/*.checkpoint')):
             self.check(path, '--cluster-metadata-decoder')
 

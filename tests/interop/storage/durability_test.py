@@ -112,10 +112,12 @@ class Durability(unittest.TestCase):
     def test_a_cluster_and_offline_operations_exclude_each_other(self):
         key = ('--master-key', str(self.folder / 'master.key'))
         operations = ('key', 're-encrypt', *key), ('decrypt', *key), ('export-kafka',)
+
         server = self.start(*key, preset='single')
         for operation in operations:
             self.assertIn('in use', self.run_and_fail(*operation))
         server.stop()
+
         # Another offline operation holds the first lock. Apache Kafka holds a record lock on a log directory.
         for path, lock in ('.lock', fcntl.flock), ('broker-1/.lock', fcntl.lockf):
             with open(self.data / path, 'w', encoding='ascii') as file:

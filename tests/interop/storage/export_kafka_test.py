@@ -38,29 +38,37 @@ class ExportKafka(unittest.TestCase):
         rows = status(self.folder)
         self.replicas = rows['cluster']['default_replication_factor']
         self.records = [(b'k%d' % number, b'value %d' % number, [('h', b'1')]) for number in range(500)]
+
         self.topic(running, 'orders', 3, retention_ms=-1)
         self.topic(running, 'compacted', 1, cleanup_policy='compact')
         self.topic(running, 'gone', 2)
+
         for partition in range(3):
             clients.Confluent.produce(running, 'orders', self.records, 'zstd', partition, enable_idempotence=True)
         clients.Confluent.produce(running, 'compacted', self.records)
+
         if len(rows['brokers']) > 1:
             self.assertEqual(ctl(self.folder, 'broker', 'kill', '2')[:2], (0, ''))
             self.assertEqual(ctl(self.folder, 'broker', 'start', '2')[:2], (0, ''))
+
         client = clients.admin(running)
         client.delete_topics(['gone'])['gone'].result(60)
         resource = clients.confluent_kafka.admin.ConfigResource('topic', 'orders', set_config={
             'retention.ms': '-1', 'max.message.bytes': '2000000'})
         client.alter_configs([resource])[resource].result(60)
+
         expected = pathlib.Path(self.folder, 'delete.json')
         expected.write_text(json.dumps({'version': 1, 'partitions': [{'topic': 'orders', 'partition': 0, 'offset': 100}]}))
         apache_kafka.tool(running.bootstrap, 'DeleteRecordsCommand', '--offset-json-file', str(expected))
         clients.Confluent.produce(running, 'orders', self.records, 'lz4', 1, acks='all')
+
         if len(rows['brokers']) > 1:
             self.assertEqual(ctl(self.folder, 'reassign', 'compacted', '0', '3,1')[:2], (0, ''))
             self.assertEqual(self.replicas_of('compacted', 0), [3, 1])
+
         self.reader(running).commit(offsets=[self.reads(0, 111), self.reads(1, 123)], asynchronous=False)
         self.assertEqual(self.first_assigned(running.bootstrap, 500), 0)
+
         self.compact(running)
         self.transact(running)
 
@@ -78,6 +86,7 @@ class ExportKafka(unittest.TestCase):
         self.topic(running, 'ledger', 1)
         writer = transactions.producer(running, 'clerk')
         reader = self.reader(running)
+
         for value, offset, end in ((b'paid', 321, writer.commit_transaction), (b'taken back', 400, writer.abort_transaction),
                                    (b'open', 450, writer.flush)):
             writer.begin_transaction()
@@ -120,12 +129,14 @@ class ExportKafka(unittest.TestCase):
         """Checks that a group member resumes from the committed offsets."""
         reader = self.reader(kafka)
         reader.subscribe(['orders'])
+
         first, deadline = {}, time.monotonic() + TIMEOUT
         while len(first) < 3 and time.monotonic() < deadline:
             message = reader.poll(1)
             if message is not None:
                 self.assertIsNone(message.error())
                 first.setdefault(message.partition(), message.offset())
+
         reader.close()
         self.assertEqual(first, {0: 111, 1: 123, 2: 321})
 
@@ -164,6 +175,7 @@ class ExportKafka(unittest.TestCase):
         self.assertEqual(code, 0, error)
         files = [line for line in out.splitlines() if line.endswith('.properties')]
         self.assertEqual(len(files), len(rows['brokers']) + len(rows['controllers']))
+
         logs = Folder()
         self.addCleanup(logs.__exit__)
         self.apache = ApacheKafka(files, logs.path)
@@ -177,25 +189,31 @@ class ExportKafka(unittest.TestCase):
         class Kafka:
             pass
         Kafka.bootstrap = bootstrap
+
         self.assertEqual({name for name in seen.topics if not name.startswith('__')}, {'orders', 'compacted', 'table', 'ledger'})
         if len(rows['brokers']) > 1:
             self.assertEqual(list(seen.topics['compacted'].partitions[0].replicas), [3, 1])
+
         self.assertEqual(clients.Confluent.consume(Kafka, 'orders', 400, 0, 100), self.records[100:])
         self.assertEqual(clients.Confluent.consume(Kafka, 'orders', 1000, 1), self.records * 2)
         self.assertEqual(clients.Confluent.consume(Kafka, 'orders', 500, 2), self.records)
         self.assertEqual(clients.Confluent.consume(Kafka, 'compacted', 500), self.records)
+
         consumer = clients.confluent_kafka.Consumer({'bootstrap.servers': bootstrap, 'group.id': 'unused'})
         low, high = clients.watermarks(consumer, 'orders')
         consumer.close()
         self.assertEqual((low, high), (100, 500), 'deleted records stay deleted')
+
         resource = confluent_admin.ConfigResource('topic', 'orders')
         client = clients.admin(Kafka)  # The client must stay referenced until the result arrives.
         configs = client.describe_configs([resource])[resource].result(30)
         self.assertEqual((configs['retention.ms'].value, configs['max.message.bytes'].value), ('-1', '2000000'))
+
         self.assertEqual(self.topic_ids(bootstrap), self.ids)
         self.assertEqual(compaction.table(self.rows(Kafka)), self.table)
         self.check_transactions(Kafka)
         self.check_groups(Kafka)
+
         clients.Confluent.produce(Kafka, 'compacted', self.records[:5])
         self.assertEqual(self.first_assigned(bootstrap, 5), 500, 'also those whose broker assigns')
         clients.Confluent.produce(Kafka, 'orders', self.records, 'zstd', 2, enable_idempotence=True)
@@ -257,6 +275,7 @@ class ExportKafka(unittest.TestCase):
                              self.enterContext(Folder()))
         self.addCleanup(apache.stop)
         until(lambda: self.assertIsNone(apache.exit_error()) or apache_kafka.is_listening(first_address(running.bootstrap)), 'Kafka listens', TIMEOUT)
+
         app.write()
         app.check()
         until_equal(lambda: app.summary()[:3], ('streams', 'Stable', 1), TIMEOUT)

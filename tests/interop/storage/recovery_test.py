@@ -12,10 +12,12 @@ class Recovery(unittest.TestCase):
         with Folder() as data, Server('--preset', 'single', '--data-dir', data):
             ctl_output(data, 'topic', 'create', 'orders:1')
             ctl_output(data, 'produce', 'orders', stdin='one\ntwo\n')
+
             ctl_output(data, 'broker', 'kill', '1')
             ctl_output(data, 'heal')
             synced = pathlib.Path(data, 'broker-1/recovery-point-offset-checkpoint')
             until(lambda: synced.exists() and 'orders 0 2' in synced.read_text(), 'a sync')
+
             ctl_output(data, 'power-loss', '--yes')
             ctl_output(data, 'heal')
             self.assertEqual(ctl_output(data, 'consume', 'orders').split(), ['one', 'two'])

@@ -68,9 +68,11 @@ class Restart(unittest.TestCase):
         client = clients.admin(running)
         client.create_topics([topic])['orders'].result(30)
         clients.Confluent.produce(running, 'orders', RECORDS, acks='all')
+
         self.assertRegex(ctl(data, 'broker', 'add', 'b', '--storage-gib', '20')[1], r'^broker \d at 127')
         self.assertRegex(ctl(data, 'broker', 'add', 'c', '--storage-gib', '30')[1], r'^broker \d at 127')
         self.assertEqual(ctl(data, 'broker', 'remove', '2')[:2], (0, ''))
+
         alter(running, 'topic', 'orders', 'retention.ms', '123456789')
         alter(running, 'broker', '1', 'log.retention.ms', '987654321')
         alter(running, 'broker', '3', 'log.cleaner.threads', '2')
@@ -80,12 +82,14 @@ class Restart(unittest.TestCase):
         self.assertEqual([(row['id'], row['az'], row['disk_size'] // GIB) for row in rows['brokers']],
                          [(1, 'a', 10), (3, 'c', 10), (4, 'b', 20), (5, 'c', 30)])
         self.assertEqual(addresses(data), before)
+
         await_partitions(data, 6)
         described = clients.admin(running).list_topics(timeout=30)
         self.assertEqual(set(described.brokers), {1, 3, 4, 5})
         for partition in described.topics['orders'].partitions.values():
             self.assertNotIn(2, partition.replicas)
             self.assertIn(partition.leader, partition.replicas)
+
         self.assertEqual(clients.Confluent.consume(running, 'orders', len(RECORDS)), RECORDS)
         self.assertEqual(setting(running, 'topic', 'orders', 'retention.ms'), '123456789')
         self.assertEqual(setting(running, 'broker', '1', 'log.retention.ms'), '987654321')
@@ -98,6 +102,7 @@ class Restart(unittest.TestCase):
             before = addresses(data)
         finally:
             running.kill()
+
         for _ in range(2):  # Once after kill -9 and once after a clean stop.
             with Server(*arguments) as running:
                 self.check(running, data, before)
@@ -118,6 +123,7 @@ class Restart(unittest.TestCase):
         with Server('--preset', 'ha', '--data-dir', data):
             self.assertRegex(ctl(data, 'broker', 'add', 'b')[1], r'^broker \d at 127')
             before = [(row['id'], row['az'], row['address']) for row in status(data)['brokers']]
+
         kept = snapshot(data)
         for arguments, remedy in ((['--preset', 'dev'], 'omit --preset'),
                                   ([str(self.document('shop'))], 'its own data folder')):
@@ -125,10 +131,12 @@ class Restart(unittest.TestCase):
             self.assertIn('holds the cluster ha, not', error)
             self.assertIn(remedy, error)
             self.assertEqual(snapshot(data), kept)
+
         error = refused(str(self.document('ha', azs=HA[:2])), '--data-dir', data)
         self.assertIn(f'holds another cluster called ha than {self.path("ha.riparium")} describes', error)
         self.assertIn(f'move the folder next to it: {self.path("ha.data")}', error)
         self.assertEqual(snapshot(data), kept)
+
         for arguments in ([], ['--preset', 'ha']):
             with Server(*arguments, '--data-dir', data) as running:
                 self.assertEqual([(row['id'], row['az'], row['address']) for row in status(data)['brokers']], before)
@@ -143,6 +151,7 @@ class Restart(unittest.TestCase):
             self.assertIn('Broker 2 has 10 GiB, and storage can only grow', error)
             self.assertEqual(ctl(data, 'broker', 'resize', '2', '--storage-gib', '40')[:2], (0, ''))
             self.assertEqual([row['disk_size'] // GIB for row in status(data)['brokers']], [10, 40, 10])
+
         self.assertEqual(json.loads(document.read_text())['azs'][1]['brokers'], [{'id': 2, 'storage_gib': 40}])
         with Server(str(document)):
             self.assertEqual([row['disk_size'] // GIB for row in status(data)['brokers']], [10, 40, 10])
@@ -150,6 +159,7 @@ class Restart(unittest.TestCase):
     def test_a_kill_while_adding_a_broker_leaves_a_consistent_cluster(self):
         data = self.path('data')
         arguments = ['--preset', 'ha', '--data-dir', data]
+
         for seen in ('nodes.json', 'broker-{}', 'broker-{}/meta.properties'):  # Kill after each file that the operation writes.
             running = Server(*arguments).start()
             try:
@@ -157,12 +167,14 @@ class Restart(unittest.TestCase):
                 new = max(known) + 1
                 path = pathlib.Path(data, seen.format(new))
                 before = path.read_bytes() if path.is_file() else None
+
                 process = subprocess.Popen([CTL, '--data-dir', data, 'broker', 'add', 'b'], stderr=subprocess.DEVNULL)
                 while process.poll() is None and (not path.exists() or (before and path.read_bytes() == before)):
                     os.sched_yield()  # With a pause, the kill would miss the step under test.
             finally:
                 running.kill()
             done = process.wait(20) == 0
+
             with Server(*arguments) as running:
                 now = set(addresses(data))
                 self.assertLessEqual(known, now)
@@ -170,6 +182,7 @@ class Restart(unittest.TestCase):
                 if done:
                     self.assertIn(new, now)
                 self.assertEqual(set(clients.admin(running).list_topics(timeout=30).brokers), now)
+
                 self.assertRegex(ctl(data, 'broker', 'add', 'c')[1], r'^broker \d at 127')
                 self.assertEqual(len(addresses(data)), len(now) + 1)
 
@@ -184,9 +197,11 @@ class Restart(unittest.TestCase):
     def test_a_read_only_document_does_not_prevent_adding_a_broker(self):
         document = self.document('shop')
         text = document.read_text()
+
         blocker = pathlib.Path(f'{document}.tmp')  # The new content would be written here first.
         blocker.mkdir()
         (blocker / 'full').touch()
+
         with Server(str(document)):
             self.assertEqual(ctl(self.path('shop.data'), 'broker', 'add', 'a')[0], 0)
         self.assertEqual(document.read_text(), text)
@@ -196,25 +211,31 @@ class Restart(unittest.TestCase):
     def test_manual_document_edits_apply_but_remove_no_replicas(self):
         document = self.document('shop')
         data = self.path('shop.data')
+
         with Server(str(document)) as running:
             topic = confluent_admin.NewTopic('orders', 3, replication_factor=3)
             client = clients.admin(running)
             client.create_topics([topic])['orders'].result(30)
             clients.Confluent.produce(running, 'orders', RECORDS, acks='all')
             before = addresses(data)
+
         self.document('shop', azs=[HA[1], {'name': 'c', 'brokers': [{'id': 3, 'storage_gib': 50},
                                                                    {'id': 8, 'storage_gib': 10}]}])
         with Server(str(document)) as running:
             found = ' '.join(running.ready['found'])
             self.assertIn('Broker 1 is no longer in the cluster file', found)
             self.assertIn('Broker 8 is new', found)
+
             now = addresses(data)
             self.assertEqual({broker: now[broker] for broker in before}, before)
             self.assertEqual(set(now), {1, 2, 3, 8})
+
             await_partitions(data, 3)
             self.assertEqual(clients.Confluent.consume(running, 'orders', len(RECORDS)), RECORDS)
+
             events = ctl(data, 'events')[1]
             self.assertIn('"startup_finding_reported"', events)
+
         self.assertEqual({broker['id'] for az in json.loads(document.read_text())['azs'] for broker in az['brokers']},
                          {1, 2, 3, 8})
 
@@ -233,17 +254,21 @@ class Restart(unittest.TestCase):
         arguments = ['--preset', 'single', '--data-dir', self.path('data')]
         with Server(*arguments) as running:
             host, port = running.address()
+
         with socket.socket() as taken:
             taken.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
             taken.bind((host, port))
             taken.listen()
+
             refused = subprocess.run([CTL, 'serve', *arguments], capture_output=True, timeout=30, check=False)
             self.assertEqual(refused.returncode, 1)
             self.assertIn(f'{host}:{port}', refused.stderr.decode())
             self.assertIn('--new-addresses', refused.stderr.decode())
+
             with Server(*arguments, '--new-addresses') as running:
                 moved = running.address()
             self.assertNotEqual(moved, (host, port))
+
         with Server(*arguments) as running:
             self.assertEqual(running.address(), moved)
 

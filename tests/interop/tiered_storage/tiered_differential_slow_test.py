@@ -33,6 +33,7 @@ class FirstBatchBroker(Broker):
                 offset, size, epoch, attributes, producer = struct.unpack_from('>qii5xh20xq', tree['records'])
                 tree['first_batch'] = {'offset': offset, 'size': size, 'epoch': epoch, 'attributes': attributes,
                                        'aborted': any(entry['producer_id'] == producer and entry['first_offset'] <= offset for entry in aborted)}
+
         if name == 'timestamp' and tree > YESTERDAY_MS + 24 * HOUR_MS:
             return 'the time of a transaction marker'
         return super().normalized(tree, name)
@@ -50,10 +51,12 @@ def fetch_request(topic, partition, offset, max_wait_ms=500):
 def decoded_metadata(broker, topic):
     """The topic's records in __remote_log_metadata, as Apache Kafka's classes decode them."""
     partitions = len(broker.call('Metadata', 12, {'topics': [{'name': METADATA_TOPIC}]})['topics'][0]['partitions'])
+
     lines = []
     for partition in range(partitions):
         batches = MemoryRecords(values_of(broker.call('Fetch', 12, fetch_request({'topic': METADATA_TOPIC}, partition, 0, 0)), 'records')[0] or b'')
         lines += [f'{partition} {record.value.hex()}\n' for batch in iter(batches.next_batch, None) for record in batch]
+
     done = subprocess.run(apache_kafka.java(apache_kafka.PEERS / 'java-tiered/ReadRemoteLogMetadata.java', str(partitions)), input=''.join(lines),
                           capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stderr
@@ -115,6 +118,7 @@ class TieredDifferential(unittest.TestCase):
     def compare_reads(self):
         end, = values_of(self.both.read('ListOffsets', 11, **self.offset_request(LATEST)), 'offset')
         times = [YESTERDAY_MS + hour * HOUR_MS + delta for hour in range(-1, 13) for delta in (0, 3)]
+
         for timestamp, version in itertools.product(SPECIAL_TIMESTAMPS, range(6, 11)):
             self.compare('ListOffsets', version, **self.offset_request(timestamp))
         for isolation_level in (0, 1):
@@ -123,6 +127,7 @@ class TieredDifferential(unittest.TestCase):
             for offset in range(end + 2):
                 self.compare('Fetch', None, isolation_level=isolation_level,
                              **fetch_request({'topic': self.topic, 'topic_id': self.topic_id}, 0, offset))
+
         self.compare('OffsetForLeaderEpoch', None, topics=[{'topic': self.topic, 'partitions': [{'leader_epoch': 0}]}])
 
     def compare_errors(self, api, version, request):

@@ -26,21 +26,26 @@ class TieredExport(unittest.TestCase):
     def populate(self, server):
         """Builds a history with several leader epochs, replicas that fell behind, deleted records and transactions."""
         create_tiered_topic(server, 'orders')
+
         self.records = []
         for broker in '123':
             server.ctl('broker', 'stop', broker)
             self.records += fill(server, 'orders', 250, first=len(self.records))
             until(lambda: sorted(local_starts(server, 'orders'))[1] >= len(self.records) - 110, 'two replicas offload')
+
             server.ctl('broker', 'start', broker)
             await_offloaded(server, 'orders', len(self.records) - 110)
             admin = clients.admin(server)
             until(lambda: all(len(part.isrs) == 3 for topic in admin.list_topics(timeout=30).topics.values() for part in topic.partitions.values()),
                   'all replicas are in sync')
+
         offsets = self.root / 'offsets.json'
         offsets.write_text('{"version": 1, "partitions": [{"topic": "orders", "partition": 0, "offset": %d}]}' % LOG_START)
         apache_kafka.tool(server.bootstrap, 'DeleteRecordsCommand', '--offset-json-file', str(offsets))
+
         create_tiered_topic(server, 'ledger', local_retention_ms=1000)
         writer = transactions.producer(server, 'clerk')
+
         for value, end in ((b'a', writer.commit_transaction), (b'b', writer.abort_transaction), (b'c', writer.commit_transaction)):
             writer.begin_transaction()
             for _ in range(3):

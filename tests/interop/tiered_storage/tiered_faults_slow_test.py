@@ -65,18 +65,22 @@ class TieredFaults(unittest.TestCase):
     def test_producers_and_tail_consumers_continue_while_the_store_fails_or_hangs(self):
         self.serve()
         create_tiered_topic(self.server, TOPIC)
+
         records = []
         for fault in (['unavailable'], ['slow', '--delay', '60s']):
             self.ctl('remote-store', *fault)
             first = len(records)
             records += fill(self.server, TOPIC, first=first)
+
             if fault == ['unavailable']:
                 until(self.store_fails, 'the problem is shown')
             self.assertTrue(read(self.server, TOPIC, len(records) - first, first) == records[first:])
             self.assertLessEqual(max(local_starts(self.server, TOPIC)), first)
+
             self.ctl('remote-store', 'ok')
             await_offloaded(self.server, TOPIC, first + 240)
             until(lambda: not self.store_fails(), 'the problem is cleared')
+
         self.assertTrue(read(self.server, TOPIC, len(records)) == records)
 
     def test_no_record_is_lost_when_brokers_are_killed_frozen_or_isolated_during_copies(self):
@@ -112,16 +116,20 @@ class TieredFaults(unittest.TestCase):
         create_tiered_topic(self.server, TOPIC)
         records = fill(self.server, TOPIC)
         await_offloaded(self.server, TOPIC)
+
         valid = remote_segments(self.server, TOPIC)[0]
         orphan = shutil.copy(valid, valid.with_name(f'{0:020}-{"Q" * 22}.log'))
+
         self.server.kill()
         self.server.start()
         until(lambda: not orphan.exists(), 'the orphan is removed')
         self.assertTrue(read(self.server, TOPIC, len(records)) == records)
+
         self.ctl('remote-store', 'unavailable')
         self.ctl('topic', 'delete', TOPIC, '--yes')
         self.server.kill()
         self.assertTrue(valid.exists())
+
         self.server.start()
         until(lambda: not self.objects(), 'the topic is removed')
 
@@ -129,15 +137,19 @@ class TieredFaults(unittest.TestCase):
         self.serve(preset='single')
         create_tiered_topic(self.server, TOPIC)
         until(lambda: '__remote_log_metadata' in self.ctl('topic', 'list', '--internal'), 'broker 1 has the only replicas of the metadata')
+
         self.ctl('broker', 'add', 'a')
         self.ctl('reassign', TOPIC, '0', '2')
+
         records = fill(self.server, TOPIC)
         await_offloaded(self.server, TOPIC)
         objects = set(self.objects())
+
         self.ctl('broker', 'stop', '1')
         for folder in pathlib.Path(self.data).glob('broker-1/__remote_log_metadata-*'):
             shutil.rmtree(folder)
         self.ctl('broker', 'start', '1')
+
         records += fill(self.server, TOPIC, first=len(records))
         until(lambda: 'lost committed records' in self.ctl('tiered-storage', 'status'), 'the loss is reported')
         self.assertTrue(read(self.server, TOPIC, len(records)) == records)
@@ -148,14 +160,18 @@ class TieredFaults(unittest.TestCase):
         create_tiered_topic(self.server, TOPIC)
         records = fill(self.server, TOPIC, 600)
         await_offloaded(self.server, TOPIC, 490)
+
         self.ctl('topic', 'alter', TOPIC, '-c', 'retention.bytes=3000000')
         until(lambda: self.first_remote_offset() > 190, 'retention by size')
         self.assertTrue(read(self.server, TOPIC, 290, 310) == records[310:])
+
         self.ctl('topic', 'alter', TOPIC, '-c', 'remote.storage.enable=false', '-c', 'remote.log.delete.on.disable=true')
         until(lambda: not self.objects(), 'disabling')
+
         self.ctl('topic', 'alter', TOPIC, '-c', 'remote.storage.enable=true')
         fill(self.server, TOPIC, first=600)
         await_offloaded(self.server, TOPIC, 840)
+
         self.ctl('topic', 'alter', TOPIC, '-c', 'retention.ms=1')
         await_offloaded(self.server, TOPIC, 950)
         until(lambda: not self.objects(), 'retention by time')

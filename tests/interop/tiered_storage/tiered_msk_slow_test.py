@@ -69,14 +69,17 @@ class TieredMskTest(unittest.TestCase):
         self.create(cluster, 'orders', {'segment.bytes': SEGMENT_BYTES})
         records = fill(cluster, 'orders')
         self.assertIn('disabled in the broker', aws.expect_error(self.alter, cluster, 'orders', TIERED)[2])
+
         update = lambda mode: self.account.kafka.update_storage(
             ClusterArn=cluster.arn, CurrentVersion=self.account.active(cluster.arn)['CurrentVersion'], StorageMode=mode)
         update('TIERED')
         self.assertEqual(self.storage_mode(cluster.arn), 'TIERED')
         self.assertEqual(self.configs(cluster.arn, 'orders')['unclean.leader.election.enable'], 'false')
+
         self.alter(cluster, 'orders', TIERED)
         await_offloaded(cluster, 'orders')
         self.assertTrue(read(cluster, 'orders', len(records)) == records)
+
         self.assertIn('cannot be turned off', aws.expect_error(update, 'LOCAL')[2])
 
     def test_the_minimums_follow_strict_mode(self):
@@ -99,9 +102,11 @@ class TieredMskTest(unittest.TestCase):
         cluster = self.cluster('original')
         ctl_output(cluster.ready['data_dir'], 'tiered-storage', 'enable')
         until(lambda: self.storage_mode(cluster.arn) == 'TIERED', 'the storage mode is TIERED')
+
         self.create(cluster, 'orders', TIERED)
         fill(cluster, 'orders')
         await_offloaded(cluster, 'orders')
+
         for tool in 'terraform', 'cloudformation':
             text = self.account.call_raw('ExportCluster', clusterArn=cluster.arn, tool=tool)['text']
             self.assertNotIn('__remote_log_metadata', text)
@@ -112,10 +117,12 @@ class TieredMskTest(unittest.TestCase):
     def test_delete_cluster_empties_the_remote_store(self):
         cluster, store = self.cluster('shop'), pathlib.Path(self.account.folder, 'segments')
         ctl_output(cluster.ready['data_dir'], 'tiered-storage', 'enable', '--remote-store', str(store))
+
         self.create(cluster, 'orders', TIERED)
         fill(cluster, 'orders')
         await_offloaded(cluster, 'orders')
         self.assertTrue(list(store.rglob('*.log')))
+
         self.account.kafka.delete_cluster(ClusterArn=self.account.active(cluster.arn)['ClusterArn'])
         until(lambda: not self.account.kafka.list_clusters_v2()['ClusterInfoList'], 'the cluster is deleted')
         self.assertEqual(list(store.rglob('*.log')), [])
@@ -126,6 +133,7 @@ class TieredMskTest(unittest.TestCase):
         self.create(source, 'orders', TIERED)
         records = fill(source, 'orders')
         await_offloaded(source, 'orders')
+
         for target, enabled in (tiered, 'true'), (local, 'false'):
             self.account.kafka.create_replicator(
                 ReplicatorName=f'tiered-{enabled}', ServiceExecutionRoleArn='arn:aws:iam::000000000000:role/any',
@@ -136,6 +144,7 @@ class TieredMskTest(unittest.TestCase):
                                       'ConsumerGroupReplication': {'ConsumerGroupsToReplicate': ['.*']}}])
             self.assertEqual(self.configs(target.arn, 'orders')['remote.storage.enable'], enabled)
             self.assertTrue([record[:2] for record in read(target, 'orders', len(records))] == [record[:2] for record in records])
+
         self.alter(source, 'orders', {**DISABLED, 'retention.ms': -1})
         configs = until(lambda: (now := self.configs(tiered.arn, 'orders'))['retention.ms'] == '-1' and now, 'the configs are copied')
         self.assertEqual(configs['remote.storage.enable'], 'true')

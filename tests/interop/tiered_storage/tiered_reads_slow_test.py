@@ -99,6 +99,7 @@ class OneBroker(TieredCase):
             fill(self.server, 'wide', partition=partition)
         for partition in range(40):
             await_offloaded(self.server, 'wide', partition=partition)
+
         for max_bytes in (1 << 20, 50 << 20):
             reader = Reader(self, *(('wide', partition) for partition in range(40)), fetch_max_bytes=max_bytes)
             for partition in range(40):
@@ -107,8 +108,10 @@ class OneBroker(TieredCase):
 
     def test_aborted_records_are_hidden_from_consumers_and_share_groups(self):
         create_tiered_topic(self.server, 'payments', local_retention_bytes=500000)
+
         producer = confluent_kafka.Producer({'bootstrap.servers': self.server.bootstrap, 'transactional.id': 't'})
         producer.init_transactions(60)
+
         for first in (0, 350):  # The first marker ends up in a later remote segment, and the second stays local.
             producer.begin_transaction()
             producer.produce('payments', b'aborted', b'99999', 0)
@@ -116,11 +119,13 @@ class OneBroker(TieredCase):
             fill(self.server, 'payments', first=first)
             producer.abort_transaction(60)
         await_offloaded(self.server, 'payments', 500)
+
         committed = [str(n) for n in range(700)]
         self.assertEqual(Reader(self, ('payments', 0)).read('payments', 700), committed)
         self.assertEqual(Reader(self, ('payments', 0), isolation_level='read_uncommitted').read('payments', 702).count('99999'), 2)
         self.assertEqual(self.consume('payments', '--read-committed'), committed)
         self.assertEqual(self.java('ConsoleConsumer', 'payments', 700, '--from-beginning', '--isolation-level', 'read_committed'), committed)
+
         for group, reset in (('first', 'earliest'), ('recent', 'by_duration:PT1H')):
             apache_kafka.tool(self.server.bootstrap, 'kafka.admin.ConfigCommand', '--alter', '--group', group, '--add-config',
                               f'share.auto.offset.reset={reset},share.isolation.level=read_committed')
@@ -130,9 +135,11 @@ class OneBroker(TieredCase):
         self.offloaded('slow')
         self.set_store('slow', '--delay', '3s')
         self.assertEqual(self.consume('slow', '--max-messages', '5'), KEYS[:5])
+
         self.set_store('slow', '--delay', '700ms')
         self.assertEqual(Reader(self, ('slow', 0)).read('slow'), KEYS)
         self.assertEqual(self.consume('slow', '--group', 'slow'), KEYS)
+
         with Server('--preset', 'single') as target:
             subprocess.run([CTL, 'copy', '--from', self.server.ready['data_dir'], '--to', target.ready['data_dir'], '--topic', 'slow'],
                            capture_output=True, timeout=120, check=True)
@@ -163,20 +170,24 @@ class OneBroker(TieredCase):
         intact = second.read_bytes()
         damages = {'missing': None, 'truncated': intact[:500000], 'swapped': first.read_bytes(),
                    'altered': intact[:500000] + b'altered' + intact[500007:]}
+
         for name, content in damages.items():
             with self.subTest(name):
                 second.unlink(missing_ok=True)
                 if content:
                     second.write_bytes(content)
+
                 reader = Reader(self, ('damaged', 0))
                 reader.poll_until(lambda: reader.errors)
                 self.assertEqual(reader.errors, {'INVALID_MSG' if content else 'UNKNOWN'})
                 until(lambda: second.name in self.server.ctl('status', '-o', 'json', '--partitions'), 'the status names the segment')
                 self.assertIn(second.name, self.server.stderr())
+
                 done = subprocess.run([CTL, 'consume', 'damaged', '--format', '%k\n', '-b', self.server.bootstrap],
                                       capture_output=True, text=True, timeout=120, check=False)
                 self.assertNotEqual(done.returncode, 0)
                 self.assertIn(f'cannot read offset {len(done.stdout.split())} of partition 0', done.stderr)
+
                 second.write_bytes(intact)
                 self.assertEqual(reader.read('damaged'), KEYS)
 

@@ -86,15 +86,19 @@ class TieredReplicationTest(unittest.TestCase):
         self.create([1])
         self.assertEqual(self.produce_sequence(0), (0, 0))
         records = [(b'once', b'', [])] + fill(self.server, TOPIC, 150)
+
         self.assign(2)
         records += fill(self.server, TOPIC, first=150)
         self.await_local_start(2, 350)
+
         self.keep_local_segments()
         first_epoch = next(epoch for epoch in range(20) if self.epoch_end(epoch) == 151)
+
         self.server.ctl('broker', 'add', 'a')
         self.assign(4)
         self.assertGreaterEqual(self.local_start(4), 350)
         self.assert_holds(records)
+
         self.assertEqual(self.epoch_end(first_epoch), 151)
         self.assertEqual(self.produce_sequence(0), (0, 0))
         self.assertEqual(self.produce_sequence(5)[0], OUT_OF_ORDER_SEQUENCE_NUMBER)
@@ -127,15 +131,18 @@ class TieredReplicationTest(unittest.TestCase):
         self.create([1, 2])
         self.server.ctl('topic', 'create', 'plain', '--partitions', '1')
         records = fill(self.server, TOPIC, 10)
+
         self.server.ctl('broker', 'stop', '2')
         self.server.ctl('reassign', 'plain', '0', '1,3')
         records += fill(self.server, TOPIC, first=10)
         self.await_local_start(1, 245)
+
         self.server.ctl('remote-store', 'unavailable')
         self.server.ctl('broker', 'start', '2')
         self.server.ctl('reassign', 'plain', '0', '1,2')
         fill(self.server, 'plain', 10)
         self.assertEqual(self.metadata()[0].isrs, [1])
+
         self.server.ctl('remote-store', 'ok')
         self.await_isr(1, 2)
         self.assign(2)
@@ -156,14 +163,17 @@ class TieredReplicationTest(unittest.TestCase):
         """Elects broker 2 uncleanly after broker 1 has offloaded records that only it had. Returns the surviving records."""
         self.create([1, 2], unclean_leader_election_enable='true')
         records = fill(self.server, TOPIC, 150)
+
         self.server.ctl('broker', 'stop', '2')
         fill(self.server, TOPIC, first=1000)
         self.await_local_start(1, 350)
+
         self.server.ctl('broker', 'kill', '1')
         self.server.ctl('broker', 'start', '2')
         self.await_isr(2)
         records += fill(self.server, TOPIC, new_records, first=2000)
         self.await_local_start(2, len(records) - 105)
+
         self.server.ctl('broker', 'start', '1')
         self.await_isr(1, 2)
         self.assign(1)
@@ -180,24 +190,29 @@ class TieredReplicationTest(unittest.TestCase):
         self.assertEqual(self.produce_sequence(0), (0, 0))
         records = [(b'once', b'', [])] + fill(self.server, TOPIC)
         self.server.ctl('topic', 'alter', TOPIC, '--config', 'remote.storage.enable=true', '--config', 'local.retention.ms=1')
+
         for crash, restart in ((lambda: self.server.ctl('power-loss', '--yes'), lambda: self.server.ctl('heal')),
                                (self.server.kill, self.server.start), (self.server.stop, self.server.start)):
             await_offloaded(self.server, TOPIC, len(records))
             crash()
             restart()
+
             self.await_isr(1, 2, 3)
             self.assert_holds(records)
             self.assertEqual(self.produce_sequence(0), (0, 0))
+
             records += fill(self.server, TOPIC, 20, first=len(records))
 
     def test_a_new_follower_learns_of_deleted_records_and_of_disabling(self):
         self.create([1])
         records = fill(self.server, TOPIC)
         self.await_local_start(1, 245)
+
         self.assertEqual(self.ask_leader(lambda leader: leader.response_fields(
             'DeleteRecords', 1, 'error_code', name=TOPIC, offset=123, timeout_ms=30000)), [0])
         self.assign(2)
         self.assert_holds(records, 123)
+
         self.server.ctl('broker', 'stop', '2')
         self.server.ctl('topic', 'alter', TOPIC, '--config', 'remote.storage.enable=false', '--config', 'remote.log.delete.on.disable=true')
         self.server.ctl('broker', 'start', '2')

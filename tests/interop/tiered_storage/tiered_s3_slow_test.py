@@ -28,13 +28,16 @@ class MinIO(unittest.TestCase):
             self.program = registries.conda('minio-server=2025.01.20') / 'bin/minio'
         except registries.Unreachable as reason:
             registries.skip_or_fail(reason)
+
         os.environ.update(KEYS)
         self.folder = pathlib.Path(self.enterContext(Folder()))
         self.data = str(self.folder / 'data')
+
         with socket.create_server(('127.0.0.1', 0)) as listener:
             self.port = listener.getsockname()[1]
         self.endpoint = f'http://127.0.0.1:{self.port}'
         self.s3 = aws.boto3.client('s3', endpoint_url=self.endpoint)
+
         self.start_minio()
         self.s3.create_bucket(Bucket='logs')
 
@@ -89,16 +92,20 @@ class MinIO(unittest.TestCase):
             create_tiered_topic(server, 'orders', segment_bytes=10 << 20)
             records = fill(server, 'orders', 1200)
             await_offloaded(server, 'orders', 900)
+
             self.minio.send_signal(signal.SIGSTOP)
             records += fill(server, 'orders', 1200, first=1200)
             self.assertLess(max(local_starts(server, 'orders')), 1200)
+
         self.minio.kill()
         self.minio.wait()
         with self.server() as server:
             self.assertTrue(read(server, 'orders', 100, 2300) == records[2300:])
+
             self.start_minio()
             await_offloaded(server, 'orders', 1900)
             self.assertTrue(read(server, 'orders', len(records)) == records)
+
             self.s3.create_multipart_upload(Bucket='logs', Key=self.keys('.log')[0])  # As if a broker had been killed.
             self.assertTrue(self.unfinished_uploads())
             server.ctl('topic', 'delete', 'orders', '--yes')
@@ -106,18 +113,22 @@ class MinIO(unittest.TestCase):
 
     def test_existing_objects_are_encrypted_re_encrypted_and_exported(self):
         master = ('--master-key', self.folder / 'master.key')
+
         with self.server() as server:
             create_tiered_topic(server, 'orders', segment_bytes=10 << 20)
             records = fill(server, 'orders', 1200)
             await_offloaded(server, 'orders', 900)
+
         with self.server(*master) as server:
             records += fill(server, 'orders', 1200, first=1200)
             await_offloaded(server, 'orders', 1900)
         self.assertEqual({self.s3.get_object(Bucket='logs', Key=key)['Body'].read(6) for key in self.keys()}, {b'RIPENC'})
+
         for command in (['rotate'], ['re-encrypt'], ['delete', '1', '--yes']):
             ctl_output(self.data, 'key', *command, *master)
         with self.server(*master) as server:
             self.assertTrue(read(server, 'orders', len(records)) == records)
+
         ctl_output(self.data, 'export-kafka', *master, '--yes')
         self.assertIn(records[0][1], pathlib.Path(self.data, f'broker-1/orders-0/{0:020}.log').read_bytes()[:20000])
 

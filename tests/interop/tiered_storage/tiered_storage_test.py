@@ -130,10 +130,12 @@ class TieredStorage(unittest.TestCase):
             until(lambda: list(self.store.rglob('generation')), 'the generation is stored')
         finally:
             server.kill()
+
         crashed = self.data.rename(self.folder / 'crashed')
         shutil.copytree(crashed, self.data, ignore=shutil.ignore_patterns('*.sock'))
         run('approval', 'grant', self.data, '--yes')
         self.assert_refused('outdated backup', 'serve', '-d', self.data)
+
         shutil.rmtree(self.data)
         with Server('--data-dir', crashed.rename(self.data)):
             pass

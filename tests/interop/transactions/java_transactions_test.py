@@ -36,6 +36,7 @@ class JavaTransactions(unittest.TestCase):
         fault_harness.create(self.server, 'java-input', 1, 3)
         fault_harness.create(self.server, 'java-output', 1, 3)
         clients.Confluent.produce(self.server, 'java-input', [(None, b'%d' % number, []) for number in range(total)])
+
         copy = copier(self.server, 'java-input', 'java-output')
         killed = None
         for line in copy.stdout:
@@ -43,14 +44,18 @@ class JavaTransactions(unittest.TestCase):
             if killed is None and progress.get('consumed', 0) > total // 4:
                 killed = '2'
                 fault_harness.run_ctl(self, self.data_dir, 'broker', 'kill', killed)
+
         self.assertEqual(copy.wait(TIMEOUT), 0, copy.stderr.read()[-3000:])
         copy.stdout.close()
         copy.stderr.close()
+
         self.assertIsNotNone(killed)
         fault_harness.run_ctl(self, self.data_dir, 'broker', 'start', killed)
         fault_harness.await_healthy(self, self.data_dir)
+
         values = read(self.server, 'java-output', 0, total)
         self.assertEqual([int(value) for value in values], list(range(total)))
+
         described = dict(zip(*(line.split() for line in self.transactions(
             'describe', '--transactional-id', 'copy-java-input').splitlines()[:2])))
         self.assertIn('Complete', described['TransactionState'])

@@ -43,14 +43,17 @@ class Copy(threading.Thread):
         consumer = confluent_kafka.Consumer({
             'bootstrap.servers': self.server.bootstrap, 'group.id': f'copy-{self.source}', 'auto.offset.reset': 'earliest',
             'enable.auto.commit': False, 'isolation.level': 'read_committed', 'log_level': 0})
+
         try:
             parts = [confluent_kafka.TopicPartition(self.source, number) for number in range(PARTITIONS)]
             writer = producer(self.server, f'copy-{self.source}')
+
             begin = consumer.committed(parts, timeout=TIMEOUT)
             self.copied = sum(max(0, part.offset) for part in begin)
             for part in begin:
                 part.offset = max(0, part.offset)
             consumer.assign(begin)
+
             while self.copied < self.total and time.monotonic() < deadline:
                 messages = [item for item in consumer.consume(50, 0.2) if not item.error()]
                 if messages:
@@ -62,11 +65,13 @@ class Copy(threading.Thread):
         writer.begin_transaction()
         for message in messages:
             writer.produce(self.target, message.value(), partition=message.partition())
+
         ends = {message.partition(): message.offset() + 1 for message in messages}
         writer.send_offsets_to_transaction(
             [confluent_kafka.TopicPartition(self.source, part, offset) for part, offset in ends.items()],
             consumer.consumer_group_metadata(), TIMEOUT)
         writer.commit_transaction(TIMEOUT)
+
         with self.progress:
             self.copied += len(messages)
             self.progress.notify_all()
@@ -85,6 +90,7 @@ class Transactions(unittest.TestCase):
     def test_committed_records_are_read_and_aborted_ones_are_not(self):
         fault_harness.create(self.server, 'ledger', 1, 3)
         writer = producer(self.server, 'clerk')
+
         for number in range(10):  # The transactions run back to back.
             writer.begin_transaction()
             writer.produce('ledger', b'%d' % number, partition=0)
@@ -93,19 +99,23 @@ class Transactions(unittest.TestCase):
                 writer.abort_transaction(TIMEOUT)
             else:
                 writer.commit_transaction(TIMEOUT)
+
         kept = [b'%d' % number for number in range(10) if number % 3 != 2]
         self.assertEqual(read(self.server, 'ledger', 0, 10), kept)
         self.assertEqual(len(read(self.server, 'ledger', 0, 10, committed=False)), 10)
 
     def test_the_second_producer_fences_the_first(self):
         fault_harness.create(self.server, 'fenced', 1, 3)
+
         first = producer(self.server, 'one')
         first.begin_transaction()
         first.produce('fenced', b'first', partition=0)
         first.flush(TIMEOUT)
+
         second = producer(self.server, 'one')
         with self.assertRaises(confluent_kafka.KafkaException):
             first.commit_transaction(TIMEOUT)
+
         second.begin_transaction()
         second.produce('fenced', b'second', partition=0)
         second.commit_transaction(TIMEOUT)
@@ -127,6 +137,7 @@ class Transactions(unittest.TestCase):
         for partition in range(PARTITIONS):
             records = [(None, b'%d' % number, []) for number in range(each)]
             clients.Confluent.produce(self.server, source, records, partition=partition)
+
         copy = Copy(self, source, target, PARTITIONS * each)
         for broker in rng.sample('123', 3) + [rng.choice('123')]:
             self.assertTrue(copy.await_more(rng.randrange(1000)), copy.failed)
@@ -134,8 +145,10 @@ class Transactions(unittest.TestCase):
             self.assertTrue(copy.await_more(rng.randrange(1000)), copy.failed)
             fault_harness.run_ctl(self, self.data_dir, 'broker', 'start', broker)
             fault_harness.await_healthy(self, self.data_dir)
+
         copy.join(4 * TIMEOUT)
         self.assertEqual(copy.copied, PARTITIONS * each, copy.failed)
+
         for partition in range(PARTITIONS):
             values = read(self.server, target, partition, each)
             self.assertEqual([int(value) for value in values], list(range(each)), f'{copy.starts} starts, {copy.failed}')

@@ -32,15 +32,18 @@ public final class FakeRegistry implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+
         server.createContext("/", exchange -> {
             requests.incrementAndGet();
             authorization = exchange.getRequestHeaders().getFirst("Authorization");
+
             Optional<?> body = respond(exchange.getRequestURI().getPath().split("/"), JSON.readTree(exchange.getRequestBody()));
             exchange.sendResponseHeaders(
                     outages.getAndUpdate(left -> Math.max(0, left - 1)) > 0 ? outageStatus : body.isPresent() ? 200 : 404, 0);
             JSON.writeValue(exchange.getResponseBody(),
                     body.isPresent() ? body.get() : Map.of("error_code", 40403, "message", "Schema not found"));
         });
+
         server.start();
     }
 
@@ -76,6 +79,7 @@ public final class FakeRegistry implements AutoCloseable {
             return schemas.stream().filter(schema -> schema.get("id").asText().equals(path[3])).findAny()
                     .map(schema -> path.length == 5 ? List.of(schema) : schema);
         }
+
         if (path.length == 4) {
             add(path[2], body.get("schemaType").asText(), body.get("schema").asText());
         }

@@ -48,6 +48,7 @@ class HandWrittenSchemasTest {
         Schema schema =
                 SchemaBuilder.struct().field("id", Schema.INT32_SCHEMA).field("state", Schema.OPTIONAL_STRING_SCHEMA).build();
         Converter converter = registry.configure(new AvroConverter(), USE_LATEST);
+
         assertArrayEquals(hex(id, "02020e0278"),
                 converter.fromConnectData("t", schema, new Struct(schema).put("id", 7).put("state", "PAID")));
         assertThrows(DataException.class, () -> converter.fromConnectData("t", schema, new Struct(schema).put("id", 7)));
@@ -79,12 +80,14 @@ class HandWrittenSchemasTest {
                 "{'$schema':'https://json-schema.org/draft/2020-12/schema','required':['n'],'properties':{"
                         + "'n':{'$ref':'count.json'},'next':{'$ref':'#'},'any':{'type':['string','number']},'state':{'enum':['a',null]}}}",
                 "count.json");
+
         Converter converter = registry.configure(new JsonSchemaConverter());
         assertEquals("Struct{n=-1,next={\"n\":2},any=\"x\",state=a}",
                 converter.toConnectData("t", json(id, "{'n':-1,'next':{'n':2},'any':'x','state':'a'}")).value().toString());
         for (String bad : List.of("{}", "{'n':'1'}", "{'n':1.5}", "{'n':1e999999999}", "{'n':1} 2")) {
             assertThrows(DataException.class, () -> converter.toConnectData("t", json(id, bad)));
         }
+
         Converter strict = registry.configure(new JsonSchemaConverter(), "json.fail.invalid.schema=true");
         assertEquals("Struct{n=1}", strict.toConnectData("t", json(id, "{'n':1}")).value().toString());
         assertThrows(DataException.class, () -> strict.toConnectData("t", json(id, "{'n':-1}")));
@@ -109,12 +112,15 @@ class HandWrittenSchemasTest {
                   field { name: "next" number: 2 type: TYPE_MESSAGE type_name: ".Node" }
                   field { name: "note" number: 3 type: TYPE_MESSAGE type_name: ".google.protobuf.StringValue" }
                 }""", FileDescriptorProto.class);
+
         int id = registry.add("t-value", "PROTOBUF", Base64.getEncoder().encodeToString(file.toByteArray()));
         byte[] record = hex(id, "0202" + "08ffffffff0f" + "120412020801" + "1a030a0178");
         Converter converter = registry.configure(new ProtobufConverter(), USE_LATEST);
+
         SchemaAndValue read = converter.toConnectData("t", record);
         assertEquals("Struct{id=4294967295,next=Struct{id=0,next=Struct{id=1}},note=x}", read.value().toString());
         assertArrayEquals(record, converter.fromConnectData("t", read.schema(), read.value()));
+
         assertTrue(assertThrows(DataException.class, () -> registry.configure(new AvroConverter()).toConnectData("t", record))
                 .getCause().getMessage().contains("Use the converter for PROTOBUF"));
     }
@@ -133,6 +139,7 @@ class HandWrittenSchemasTest {
                   }
                   nested_type { name: "Granted" field { name: "by" number: 1 type: TYPE_STRING } }
                 }""", FileDescriptorProto.class);
+
         int id = registry.add("t-value", "PROTOBUF", Base64.getEncoder().encodeToString(file.toByteArray()));
         Converter converter = registry.configure(new ProtobufConverter());
         for (String indexes : new String[]{"040002", "040000"}) { // With and without the entry.

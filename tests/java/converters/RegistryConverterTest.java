@@ -84,6 +84,7 @@ class RegistryConverterTest {
         registry.configure(converter);
         assertAll(samples().stream().map(sample -> () -> {
             assertEquals(sample.value(), comparable(roundTrip(converter, sample.schema(), sample.value())));
+
             Schema schema =
                     SchemaBuilder.struct().optional().field("x", sample.schema()).field("a", ITEM).field("b", ITEM).build();
             Struct read = (Struct) roundTrip(converter, schema,
@@ -101,6 +102,7 @@ class RegistryConverterTest {
                 "value.subject.name.strategy=io.confluent.kafka.serializers.subject.TopicRecordNameStrategy");
         assertEquals(1, ((Struct) roundTrip(converter, ITEM, PEN)).schema().version());
         assertEquals("t-shop.Item", registry.schemas.get(0).get("subject").asText());
+
         registry.requests.set(0);
         roundTrip(converter, ITEM, PEN);
         assertEquals(0, registry.requests.get());
@@ -136,6 +138,7 @@ class RegistryConverterTest {
             assertEquals("Struct{unit_price=3}",
                     roundTrip(converter, schema, new Struct(schema).put("unit-price", 3)).toString());
         }
+
         assertEquals("my_db",
                 new org.apache.avro.Schema.Parser().parse(registry.schemas.get(0).get("schema").asText()).getNamespace());
     }
@@ -169,6 +172,7 @@ class RegistryConverterTest {
                 "latest.cache.ttl.sec=" + seconds);
         registry.add("t-value", "AVRO", "'string'");
         converter.fromConnectData("t", Schema.STRING_SCHEMA, "a");
+
         registry.add("t-value", "AVRO", "'string'");
         Thread.sleep(10);
         assertEquals(expectedId, ByteBuffer.wrap(converter.fromConnectData("t", Schema.STRING_SCHEMA, "a")).getInt(1));

@@ -24,6 +24,7 @@ class AccessTest {
                 from = (InetSocketAddress) client.getLocalSocketAddress();
                 assertEquals(PeerKind.OWNER, PeerKind.of(from, to));
             }
+
             assertEquals(PeerKind.OTHER, PeerKind.of(from, to));
         }
     }
@@ -35,6 +36,7 @@ class AccessTest {
                 server.setSoTimeout(60_000);
                 new ProcessBuilder("prlimit", "--locks=" + helper.getKey() + ":", "setsid", "--fork", "env", "-i", "bash", "-c",
                         "exec 3</dev/tcp/127.0.0.1/" + server.getLocalPort() + "; read -u 3").start();
+
                 try (Socket accepted = server.accept()) {
                     assertEquals(helper.getValue(), PeerKind.of((InetSocketAddress) accepted.getRemoteSocketAddress(),
                             (InetSocketAddress) accepted.getLocalSocketAddress()));
@@ -50,6 +52,7 @@ class AccessTest {
             assertEquals(Optional.empty(), policy.denial(host, null, "none"));
         }
         assertEquals(Optional.empty(), policy.denial("localhost", "http://ui", "cross-site"));
+
         assertTrue(policy.denial("127.0.0.1.example.com:8083", null, "same-origin").isPresent());
         assertTrue(policy.denial("localhost:8083", "http://localhost:3000", null).isPresent());
         assertTrue(policy.denial("localhost:8083", "null", null).isPresent());

@@ -108,6 +108,7 @@ class JdbcSinkTest implements WorkerEnvironment {
         if (row.refused() != null) {
             assertTrue(translate(row.key() + "=" + row.refused()).errors().get(row.key()).contains(row.key()));
         }
+
         if (row.target() != null) {
             assertTrue(translate().get(row.target()).contains(row.byDefault()));
             assertTrue(translate(row.key() + "=" + row.accepted()).get(row.target()).contains(row.result()));

@@ -60,6 +60,7 @@ class KeyTableTest implements WorkerEnvironment {
             String text = Files.readString(Path.of("../../../tests/interop/connect/connect_" + file + "_slow_test.py"));
             Stream.of(text.split("\n    def ")).forEach(method -> methods.add(file + " " + method));
         }
+
         List<String> untested = new ArrayList<>();
         RULES.keys().values().stream().flatMap(List::stream).distinct().forEach(table -> {
             String tests = methods.stream().filter(method -> method.split("\\(", 2)[0].contains(table.replace('-', '_')))
@@ -69,6 +70,7 @@ class KeyTableTest implements WorkerEnvironment {
                     .filter(row -> !tests.contains(("'" + row.key() + "'").replace("*'", "")))
                     .forEach(row -> untested.add(table + ": " + row.key()));
         });
+
         assertEquals(List.of(), untested);
     }
 
@@ -162,6 +164,7 @@ class KeyTableTest implements WorkerEnvironment {
             settings.add(pair[0] + "=" + (pair[0].endsWith(".converter") ? originalClass(value + "Converter") : value));
             if (word.startsWith("!")) refused.add(pair[0]);
         }
+
         var errors = translate(originalClass(words.get(0) + "Connector"), String.join(" ", settings)).errors();
         assertEquals(Set.copyOf(refused), errors.keySet(), errors.toString());
     }

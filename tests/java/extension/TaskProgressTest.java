@@ -14,9 +14,11 @@ class TaskProgressTest {
     void anErrorIsReportedFromItsRepetitionUntilProgress() {
         progress.onError("first", 0);
         assertNull(progress.repeatingError(4_000));
+
         progress.onError("second", 5_000);
         progress.onSample(0, 6_000);
         assertEquals("second", progress.repeatingError(6_000));
+
         progress.onSample(1, 7_000);
         assertNull(progress.repeatingError(7_000));
         assertEquals(7_000, progress.lastRecordMs());

@@ -67,6 +67,7 @@ class TranslatorTest implements WorkerEnvironment {
         Translation translation = translate(MYSQL, "database.server.name=old", "topic.prefix=new", "table.whitelist=a.b",
                 "database.history.producer.ssl.key.password=secret", "snapshot.mode=schema_only",
                 "database.history=io.debezium.relational.history.FileDatabaseHistory");
+
         assertEquals("new", translation.get("topic.prefix"));
         assertEquals("a.b", translation.get("table.include.list"));
         assertEquals("secret", translation.get(HISTORY + "producer.ssl.key.password"));
@@ -133,6 +134,7 @@ class TranslatorTest implements WorkerEnvironment {
     void strictModeChangesNothingAndSaysWhatItWithholds() {
         strict = true;
         autoCreation = false;
+
         Map.of(config(S3), "io.riparium.connect.s3.S3SinkConnector runs instead",
                 config(MYSQL, "database.server.name=a", "tasks.max=2"), "translated to topic.prefix",
                 config(MYSQL), "Added topic.creation.default.partitions",
@@ -140,10 +142,12 @@ class TranslatorTest implements WorkerEnvironment {
                     Translation translation = new Translator(TranslationRules.load(), this).translate(original);
                     Map<String, String> stored = translation.config();
                     String notice = stored.remove(Translation.NOTICES);
+
                     assertTrue(notice.startsWith("Strict mode") && notice.contains(repair), notice);
                     assertEquals(original, stored);
                     assertEquals(Map.of(), translation.errors());
                 });
+
         assertEquals(config("example.Sink"), translate("example.Sink").config());
     }
 
@@ -154,8 +158,10 @@ class TranslatorTest implements WorkerEnvironment {
         String replace = "org.apache.kafka.connect.transforms.ReplaceField$Value";
         String mirror = "org.apache.kafka.connect.mirror.MirrorSourceConnector";
         installed.putAll(Map.of(replace, 4, mirror, 4));
+
         Translation translation = translate(mirror, "topics.blacklist=private", "transforms=t", "transforms.t.type=" + replace,
                 "transforms.t.blacklist=card", "transforms.t.whitelist=id");
+
         assertEquals(List.of("private", "card", "id"),
                 Stream.of("topics.exclude", "transforms.t.exclude", "transforms.t.include").map(translation::get).toList());
         assertEquals(!isStrict, translation.has("key.converter"));

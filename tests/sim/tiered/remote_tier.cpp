@@ -19,12 +19,14 @@ void RemoteTier::write(HostId sender, const tiering::WriteMetadata& step, Comple
             checks_.written(metadata_.back());
         }
     };
+
     const bool ok = !world_.percent(faults.write_failure_percent);
     // A write that has failed, or a retry of one that has succeeded, arrives late.
     if (world_.percent(ok ? faults.write_failure_percent / 4 : 50)) {
         world_.count("late metadata writes");
         world_.after(world_.between({}, ms(1500)), append);
     }
+
     const int incarnation = world_.incarnation(sender);
     world_.after(world_.between(us(100), faults.max_write_delay), [=, this] {
         if (ok) append();
@@ -66,12 +68,14 @@ void RemoteTier::list(HostId sender, const tiering::ListSegments& step, Complete
     const auto read_keys = [this, step](StepResult& result) {
         for (const auto& [id, stored] : store_) {
             if (step.partition && stored.metadata->partition != *step.partition) continue;
+
             tiering::SegmentMetadata& key = result.listed.emplace_back();
             key.partition = stored.metadata->partition;
             key.id = id;
             key.start_offset = stored.metadata->start_offset;
         }
     };
+
     request_store(sender, read_keys, std::move(done));
 }
 

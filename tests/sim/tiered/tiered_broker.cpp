@@ -50,6 +50,7 @@ void TieredBroker::apply_metadata(std::size_t end) {
 TieredBroker::Replica& TieredBroker::refreshed(const Key& key) {
     Replica& replica = replicas_[key];
     const metadata::ClusterImage& image = broker_.image();
+
     if (std::exchange(replica.policy_at, image.last_offset()) != image.last_offset()) {
         replica.partition = {key.first, key.second, image.topic(key.first)->name};
         const auto& configs = image.configs_of(metadata::ConfigResourceType::topic, replica.partition.topic);
@@ -57,6 +58,7 @@ TieredBroker::Replica& TieredBroker::refreshed(const Key& key) {
                           configs.at("remote.log.copy.disable") == "true",
                           std::stoll(configs.at("retention.ms")), std::stoll(configs.at("retention.bytes"))};
     }
+
     replica.view.refresh(cache_.log(replica.partition), lineage_of(broker_.disk_.at(key)));
     return replica;
 }
@@ -74,16 +76,20 @@ void TieredBroker::maintain(const Key& key) {
     DataLog& log = broker_.disk_.at(key);
     const Replica& replica = refreshed(key);
     const Offset high_watermark = broker_.partitions_.at(key).high_watermark;
+
     if (log.log_end() > log.segments().back() + 2 && world_.percent(15) && !remote_.clock_stopped())
         log.roll();
+
     const Offset limit =
         std::min(high_watermark, replica.policy.copies() ? replica.view.deletable_below() : log.log_start());
     while (log.segments().size() > 1 && log.segments()[1] <= limit && world_.percent(offload_percent_)) {
         remote_.checks().deleting_local_segment(key, log);
         log.delete_first_segment();
     }
+
     if (!broker_.leader_of(key) || log.log_start() == log.log_end()) return;
     read(key, log.log_start() + world_.pick(static_cast<int>(log.log_end() - log.log_start())));
+
     // A second unclean election can bring back a lineage that was deleted. The operator then skips the gap.
     const auto gap = replica.view.gap(log.local_log_start());
     if (gap && remote_.checks().unclean() && remote_.clock_stopped() && gap->start > log.log_start()) {
@@ -119,9 +125,11 @@ void TieredBroker::advance_log_start(const Key& key, Offset to) {
 tiering::LeaderState TieredBroker::leader_state(const Key& key) {
     DataLog& log = broker_.disk_.at(key);
     const replica::Leader& leader = *broker_.leader_of(key);
+
     tiering::LeaderState state;
     state.policy = replicas_.at(key).policy;
     state.lineage = lineage_of(log);
+
     const std::vector<Offset>& bases = log.segments();
     for (std::size_t i = 0; i < bases.size(); ++i) {
         const Offset end = i + 1 < bases.size() ? bases[i + 1] : log.log_end();
@@ -129,9 +137,11 @@ tiering::LeaderState TieredBroker::leader_state(const Key& key) {
             end > bases[i] ? log.records()[static_cast<std::size_t>(end.value - 1)] : Record();
         state.segments.push_back({{bases[i], end}, (end - bases[i]) * record_bytes, newest.timestamp_ms});
     }
+
     state.high_watermark = leader.high_watermark();
     state.last_stable_offset = log.stable_end(leader.high_watermark());
     state.low_watermark = leader.low_watermark();
+
     const auto follows = [](const replica::Progress& row) { return row.in_sync && row.log_end; };
     state.all_replicas_follow = std::ranges::all_of(leader.progress(world_.now()), follows);
     state.image_offset = broker_.image().last_offset();
@@ -141,6 +151,7 @@ tiering::LeaderState TieredBroker::leader_state(const Key& key) {
 void TieredBroker::run_task(const Key& key) {
     const replica::Leader* leader = broker_.leader_of(key);
     if (!leader) return;
+
     Replica& replica = refreshed(key);
     const tiering::RemoteLog& remote_log = cache_.log(replica.partition);
     if (!replica.task || replica.task->epoch() != leader->epoch()) {
@@ -148,9 +159,11 @@ void TieredBroker::run_task(const Key& key) {
             replica.partition, leader->epoch(), options_, static_cast<std::uint32_t>(world_.rng.next()));
     }
     if (remote_log.latest_leader_epoch() > leader->epoch()) world_.count("turns of deposed leaders");
+
     const tiering::LeaderState state = leader_state(key);
     const auto step = replica.task->next(state, cache_, replica.view, {world_.now(), remote_.wall_ms()});
     if (!step) return;
+
     remote_.checks().decided(key, broker_.disk_.at(key), state, *step);
     perform(key, *step, [this, key, task = replica.task](StepResult result) {
         task->done(std::move(result), world_.now());
@@ -164,6 +177,7 @@ void TieredBroker::run_deleted_topics() {
                                       [&](const base::TopicId& id) { return image.topic(id) != nullptr; }};
     const auto step = deleted_topics_.next(topics, cache_, {world_.now(), remote_.wall_ms()});
     if (!step) return;
+
     perform({}, *step, [this](StepResult result) {
         deleted_topics_.done(std::move(result), world_.now());
         run_deleted_topics();
@@ -178,6 +192,7 @@ void TieredBroker::perform(const Key& key, const tiering::Step& step, std::funct
             done(std::move(result));
         });
     }
+
     if (const auto* remove = std::get_if<tiering::RemoveSegments>(&step))
         return remote_.remove(host, *remove, done);
     if (const auto* list = std::get_if<tiering::ListSegments>(&step)) return remote_.list(host, *list, done);
@@ -185,9 +200,11 @@ void TieredBroker::perform(const Key& key, const tiering::Step& step, std::funct
         advance_log_start(key, advance->offset);
         return done({});
     }
+
     const tiering::SegmentPtr& segment = std::get<tiering::CopySegment>(step).segment;
     const DataLog& log = broker_.disk_.at(key);
     if (replicas_.at(key).view.find(segment->start_offset)) world_.count("overlapping copies");
+
     ++uploads_;
     remote_.upload(host, {segment, records_below(log.records(), segment->end_offset + 1), log.epochs()},
                    [this, done](StepResult result) {
@@ -202,19 +219,23 @@ void TieredBroker::bootstrap(const Key& key) {
     const replica::Follower& follower = *broker_.partitions_.at(key).follower;
     const LeaderEpoch epoch = follower.epoch();
     const Offset log_end = broker_.disk_.at(key).log_end();
+
     const auto start = std::make_shared<LeaderStart>();
     const auto list_offsets = [=](BrokerHost& leader, const Done& done) {
         if (!leader.leader_of(key) || leader.leader_of(key)->epoch() != epoch)
             return done(kafka::ErrorCode::not_leader_or_follower);
+
         const DataLog& log = leader.disk().at(key);
         *start = {log.log_start(), log.local_log_start(),
                   epoch_at(lineage_of(log).epochs, log.local_log_start() - 1),
                   records_below(log.records(), log.log_start())};
         done(kafka::ErrorCode::none);
     };
+
     broker_.call(follower.leader().value, list_offsets, [=, this](kafka::ErrorCode code) {
         const auto found = broker_.partitions_.find(key);
         if (code != kafka::ErrorCode::none || !caught_up_ || found == broker_.partitions_.end()) return;
+
         const auto& current = found->second.follower;
         if (current && current->epoch() == epoch && broker_.disk_.at(key).log_end() == log_end)
             restart(key, *start);
@@ -230,11 +251,13 @@ void TieredBroker::restart(const Key& key, const LeaderStart& leader) {
         const auto segment = remote_log.find(leader.previous_epoch, leader.local_start - 1);
         const StoredSegment* stored = segment ? remote_.download(segment->id) : nullptr;
         if (!stored) return;
+
         const Offset at = leader.local_start;
         world_.count(at > segment->end_offset ? "follower bootstraps" : "bootstraps inside a segment");
         log.restart(records_below(stored->records, at), stored->epochs,
                     std::min(at, std::max(leader.log_start, stored->epochs.front().start)));
     }
+
     world_.trace(fmt::format("{:>6} {} restarts partition {} with offsets {} to {}", remote_.wall_ms(),
                              broker_.host(), key.second, log.log_start().value, log.log_end().value));
     broker_.partitions_.at(key).high_watermark = log.log_end();

@@ -29,6 +29,7 @@ metadata::ClusterImage::Configs TieredTopics::random_configs(bool may_disable) {
     const auto limit = [&](int max) {
         return std::to_string(expires_ && world_.percent(40) ? 1 + world_.pick(max) : -1);
     };
+
     return {{"remote.storage.enable", flag(!may_disable || world_.percent(60))},
             {"remote.log.copy.disable", flag(may_disable && world_.percent(20))},
             {"remote.log.delete.on.disable", "true"},
@@ -52,8 +53,10 @@ void TieredTopics::inject_faults(Instant until) {
         remote_.faults = {};
         return;
     }
+
     if (world_.percent(8)) impair_remote_tier();
     if (isolates_ && world_.percent(5)) isolate_broker();
+
     for (const auto& [host, controller] : cluster_.controllers) {
         if (!controller->active() || world_.frozen(host)) continue;
         if (world_.percent(5))
@@ -61,8 +64,10 @@ void TieredTopics::inject_faults(Instant until) {
         else if (deletes_topics_ && world_.percent(4))
             create_or_delete_topic(*controller);
     }
+
     for (const auto& [host, broker] : cluster_.brokers)
         if (broker->up() && !world_.frozen(host)) use_leaders(*broker);
+
     world_.after(ms(50), [this, until] { inject_faults(until); });
 }
 
@@ -81,6 +86,7 @@ void TieredTopics::isolate_broker() {
     const HostId isolated = 1 + world_.pick(static_cast<int>(cluster_.brokers.size()));
     const Duration length = world_.between(ms(700), ms(3000));
     world_.trace(fmt::format("{:>6} {} is isolated for {} ms", remote_.wall_ms(), isolated, length / ms(1)));
+
     const auto cut = [&](HostId other) {
         cluster_.network.cut(isolated, other);
         world_.after(length, [this, isolated, other] { cluster_.network.heal(isolated, other); });
@@ -94,10 +100,12 @@ void TieredTopics::reconfigure(ControllerHost& controller) {
     auto& resource = request.resources.emplace_back();
     resource.resource_type = static_cast<std::int8_t>(metadata::ConfigResourceType::topic);
     resource.resource_name = cluster_.topics.begin()->first;
+
     const auto configs = random_configs(disables_);
     world_.trace(fmt::format("{:>6} remote.storage.enable={}", remote_.wall_ms(),
                              configs.at("remote.storage.enable")));
     add_configs(resource.configs, configs);
+
     controller.commit(controller.core().incremental_alter_configs(request).records, [](bool) {});
 }
 
@@ -108,6 +116,7 @@ void TieredTopics::create_or_delete_topic(ControllerHost& controller) {
         return controller.commit(core.create_topics(creation_request(temporary_topic, 1)).records,
                                  [](bool) {});
     }
+
     remote_.checks().topic_deleted(topic->id);
     wire::DeleteTopicsRequest request;
     request.topic_names.emplace_back(temporary_topic);
@@ -119,8 +128,10 @@ void TieredTopics::use_leaders(BrokerHost& broker) {
     for (const auto& [key, log] : broker.disk()) {
         const replica::Leader* leader = broker.leader_of(key);
         if (!leader) continue;
+
         if (broker.image().topic(key.first)->name == temporary_topic)
             broker.append(key, Record(), world_.now() + ms(1000), [](kafka::ErrorCode) {});
+
         const auto committed = static_cast<int>(leader->high_watermark() - log.log_start());
         if (!expires_ || committed <= 0 || !world_.percent(1)) continue;
         world_.count("DeleteRecords");

@@ -52,6 +52,7 @@ Offset TieringChecks::copied_until(const Key& key, const DataLog& log, tiering::
             while (!range.empty() && stored.matches(log, range.start)) range.start += 1;
         }
     }
+
     return range.start;
 }
 
@@ -64,8 +65,10 @@ void TieringChecks::decided(const Key& key, const DataLog& log, const tiering::L
     if (!state.policy.enabled) disabled_at_[key] = std::max(disabled_at_[key], state.image_offset);
     if (const auto* advance = std::get_if<tiering::AdvanceLogStart>(&step))
         check_log_start(key, log, state, advance->offset);
+
     const auto* write = std::get_if<tiering::WriteMetadata>(&step);
     if (!write || !unclean()) return;
+
     for (const tiering::MetadataRecord& record : write->records) {
         const auto* update = std::get_if<tiering::SegmentUpdate>(&record);
         const auto stored = update ? store_.find(update->id) : store_.end();
@@ -81,6 +84,7 @@ void TieringChecks::check_log_start(const Key& key, const DataLog& log, const ti
     // A new leader's high watermark lags, but what its predecessor has copied is committed.
     const Offset committed = copied_until(key, log, {state.high_watermark, log.log_end()});
     const Record& newest = log.records().at(static_cast<std::size_t>(start.value - 1));
+
     if (!policy.enabled && start <= log.local_log_start()) {
         world_.count("log starts moved by disabling");
     } else if (policy.retention_bytes >= 0 && (committed - start) * record_bytes >= policy.retention_bytes) {
@@ -94,6 +98,7 @@ void TieringChecks::check_log_start(const Key& key, const DataLog& log, const ti
         checks_.violate(
             fmt::format("partition {} drops the records below {} too early", key.second, start.value));
     }
+
     records_deleted(key, start);
 }
 
@@ -126,6 +131,7 @@ void TieringChecks::written(const tiering::MetadataRecord& record) {
     const tiering::SegmentPtr before = update ? cache_.log(update->partition).segment(update->id) : nullptr;
     const bool applied = cache_.apply(record).has_value();
     if (!before) return;
+
     const bool finishes = update->state == SegmentState::copy_finished;
     const bool was_finished = before->state == SegmentState::copy_finished;
     if (!applied) {
@@ -133,11 +139,13 @@ void TieringChecks::written(const tiering::MetadataRecord& record) {
         if (!finishes && was_finished) world_.count("aborts of finished copies");
         return;
     }
+
     world_.trace(fmt::format("{:>6} {} moves {} to state {}", cluster_.remote->wall_ms(), update->broker_id,
                              segment_name(*before), static_cast<int>(update->state)));
     if (was_finished) return check_deletion(*before);
     if (update->state == SegmentState::delete_started) world_.count("copies aborted");
     if (!finishes || deleted_topics_.contains(before->partition.topic_id)) return;
+
     world_.count("segments copied");
     const auto stored = store_.find(before->id);
     if (stored == store_.end() || !stored->second.complete)
@@ -166,6 +174,7 @@ void TieringChecks::uploaded(const StoredSegment& segment) {
         world_.count("uploads after their abort");
     else if (!remote.segment(uploaded.id))
         violate(uploaded, "is uploaded before its metadata");
+
     // Only committed records may be copied.
     checks_.consumed(key_of_segment(uploaded), uploaded.start_offset,
                      {segment.records.begin() + uploaded.start_offset.value, segment.records.end()});
@@ -181,12 +190,14 @@ void TieringChecks::audit() {
     const metadata::ClusterImage& image = cluster_.brokers.begin()->second->image();
     for (const auto& [id, stored] : store_)
         if (!is_finished(*stored.metadata)) return violate(*stored.metadata, "is an orphan");
+
     for (const auto& [partition, remote] : cache_.logs()) {
         for (const auto* pending : {&remote.copying(), &remote.deleting()})
             if (!pending->empty()) return violate(*pending->begin()->second, "is still in progress");
         if (!image.topic(partition.topic_id) && !remote.empty())
             return violate(*remote.finished().begin()->second, "outlives its topic");
     }
+
     for (const auto& [name, topic] : image.topics()) {
         for (std::size_t i = 0; i < topic.partitions.size(); ++i) {
             audit_partition({topic.id, static_cast<std::int32_t>(i), name},
@@ -199,17 +210,21 @@ void TieringChecks::audit_partition(const tiering::TopicIdPartition& partition, 
     const Key key{partition.topic_id, partition.partition};
     const DataLog& log = leader.disk().at(key);
     const tiering::TopicPolicy policy = leader.tiered().policy(key);
+
     for (const auto& [position, segment] : cache_.log(partition).finished()) {
         if (!policy.enabled || !holds_live_records(store_.at(segment->id), log))
             return violate(*segment, "is kept although no record of it is needed");
     }
+
     const std::string name = fmt::format("{}-{}", partition.topic, partition.partition);
     if (log.log_start() > expired_below_[key])
         return checks_.violate(fmt::format("{} has lost the records below {}", name, log.log_start().value));
+
     const Offset needed = policy.copies() ? log.segments().back() : log.local_log_start();
     const Offset copied = copied_until(key, log, {log.log_start(), needed});
     if (copied < needed)
         return checks_.violate(fmt::format("offset {} of {} is not in the remote tier", copied.value, name));
+
     for (Offset offset = log.log_start(); offset < needed; offset += 1) {
         if (!leader.tiered().read(key, offset))
             return checks_.violate(fmt::format("offset {} of {} cannot be read", offset.value, name));
@@ -220,10 +235,12 @@ void TieringChecks::audit_partition(const tiering::TopicIdPartition& partition, 
 void TieringChecks::audit_retention(const tiering::RemoteLog::Segments& finished, const DataLog& log,
                                     const tiering::TopicPolicy& policy) {
     if (finished.empty() || !policy.copies()) return;
+
     const SegmentMetadata& oldest = *finished.begin()->second;
     // The sizes of overlapping segments are rounded down, which one more record makes up for.
     const std::int64_t bytes_after = (log.log_end() - (oldest.end_offset + 2)) * record_bytes;
     const std::int64_t age_ms = cluster_.remote->wall_ms() - oldest.max_timestamp_ms;
+
     if ((policy.retention_bytes >= 0 && bytes_after >= policy.retention_bytes) ||
         (policy.retention_ms >= 0 && age_ms >= policy.retention_ms))
         violate(oldest, "outlives its retention");

@@ -53,9 +53,11 @@ void QuorumRunner::install_callbacks() {
             if (event.offset >= Offset(0)) line += fmt::format(" to {}", event.offset.value);
             print(line + fmt::format(", epoch {}", event.epoch.value));
         }
+
         if (ready.high_watermark)
             print(fmt::format("{} {} high watermark {}", clock(), voter.host(), ready.high_watermark->value));
     };
+
     quorums_.on_request = [this](HostId from, HostId to, const raft::Request& request) {
         print_request(from, to, request);
     };
@@ -80,6 +82,7 @@ void QuorumRunner::print_request(HostId from, HostId to, const raft::Request& re
 void QuorumRunner::print_response(HostId from, HostId to, const raft::Response& response,
                                   std::size_t records) {
     const std::string head = fmt::format("{}   {} -> {} ", clock(), from, to);
+
     if (const auto* vote = std::get_if<raft::VoteResponse>(&response)) {
         print(head + (vote->granted ? "granted" : "refused") + code(vote->error) +
               fmt::format(", leader {} epoch {}", vote->leader.value, vote->epoch.value));
@@ -104,10 +107,12 @@ void QuorumRunner::print_response(HostId from, HostId to, const raft::Response& 
 
 std::string QuorumRunner::execute(const std::string& command) {
     out_.clear();
+
     std::istringstream in(command);
     Words words;
     for (std::string word; in >> word;) words.push_back(word);
     if (words.empty()) return "";
+
     if (words[0] == "voters")
         create_voters(words);
     else if (words[0] == "run")
@@ -185,6 +190,7 @@ void QuorumRunner::run_until(const Words& words) {
                    raft::name_of(entry.second->core().role()) == words[2];
         });
     };
+
     if (world_.run_until(world_.now() + sim::ms(10'000), [&] { return !reached(); }))
         print("not within 10 s");
 }
@@ -206,6 +212,7 @@ void QuorumRunner::log(const Words& words) {
         disk.append({{epoch, id, true, nullptr}});
         disk.state.epoch = std::max(disk.state.epoch, epoch);
     }
+
     disk.synced(disk.written.end(), disk.version());
 }
 
@@ -213,13 +220,16 @@ void QuorumRunner::cut(const Words& words, bool heal) {
     const auto apply_link = [&](HostId from, HostId to) {
         heal ? network_.heal(from, to) : network_.cut(from, to);
     };
+
     if (words.size() == 1) { // heal
         for (const auto& [a, va] : quorums_.voters)
             for (const auto& [b, vb] : quorums_.voters) apply_link(a, b);
         return;
     }
+
     const HostId a = std::stoi(words.at(1));
     if (words.size() == 4) return apply_link(a, std::stoi(words.at(3))); // cut 101 > 102
+
     for (const auto& [b, vb] : quorums_.voters) {
         if (b == a || (words.size() == 3 && b != std::stoi(words[2]))) continue;
         apply_link(a, b);
@@ -236,6 +246,7 @@ void QuorumRunner::show() {
                               voter->disk().written.start.value, voter->disk().written.end().value));
             continue;
         }
+
         const raft::Quorum& core = voter->core();
         std::string epochs;
         for (const raft::EpochStart& start : core.log().starts())

@@ -16,6 +16,7 @@ private slots:
         QFETCH(QString, path);
         const std::filesystem::path file = path.toStdString();
         const std::string expected = transcripts::read_text(file);
+
         transcripts::QuorumRunner runner;
         const std::string actual =
             transcripts::replay(expected, [&](const std::string& line) { return runner.execute(line); });

@@ -29,6 +29,7 @@ public:
         const auto id = static_cast<std::int32_t>(1 + rng_.below(3));
         Replica& node = world_.replica(id);
         const std::uint64_t roll = rng_.below(100);
+
         if (roll < 35) {
             world_.fetch(id, static_cast<std::int64_t>(1 + rng_.below(6)));
         } else if (roll < 55) {
@@ -55,6 +56,7 @@ public:
         } else if (!node.up) {
             world_.restart(id);
         }
+
         collect_results();
     }
 
@@ -67,17 +69,21 @@ public:
                 world_.unfence(id);
                 world_.learn(id);
             }
+
             world_.wait(std::chrono::seconds(1));
             for (std::int32_t id = 1; id <= 3; ++id) world_.fetch(id);
             for (std::int32_t id = 1; id <= 3; ++id) world_.accept(id);
             collect_results();
         }
+
         const auto& controller_assignment = world_.controller_assignment();
         if (controller_assignment.leader == base::no_broker) return QStringLiteral("there is no leader");
         if (controller_assignment.isr.size() != 3) return QStringLiteral("the ISR has not grown back");
+
         const Replica& leader = world_.replica(controller_assignment.leader.value);
         if (leader.committed() != leader.log.log_end())
             return QStringLiteral("the high watermark does not advance");
+
         for (const auto& [waiter, record] : acked_) {
             if (record.first >= leader.log.log_end() || leader.log.at(record.first) != record.second)
                 return QString::fromStdString(fmt::format("produce {} was acknowledged and is lost", waiter));
@@ -115,6 +121,7 @@ private:
             if (!node.empty() && answered.code == kafka::ErrorCode::none)
                 acked_.insert({answered.id, node.mapped()});
         }
+
         world_.check();
         std::set<std::int32_t> epochs;
         for (const auto& [id, node] : world_.replicas()) {
@@ -140,18 +147,22 @@ private slots:
         const QByteArray only = qgetenv("RIPARIUM_SEED");
         const std::uint64_t first = only.isEmpty() ? 1 : only.toULongLong();
         const std::uint64_t last = only.isEmpty() ? 150 : first;
+
         std::size_t acked = 0;
         for (std::uint64_t seed = first; seed <= last; ++seed) {
             std::fprintf(stderr, "\rRIPARIUM_SEED=%llu ", static_cast<unsigned long long>(seed));
+
             History history(seed);
             for (int i = 0; i < 400; ++i) history.step();
             const QString violation = history.heal();
             acked += history.acked();
+
             QVERIFY2(violation.isEmpty(),
                      qPrintable(QStringLiteral("RIPARIUM_SEED=%1: %2\n%3")
                                     .arg(seed)
                                     .arg(violation, QString::fromStdString(history.world().picture()))));
         }
+
         QCOMPARE_GT(acked, 0);
     }
 };

@@ -36,6 +36,7 @@ std::string rows(const std::vector<replica::Progress>& progress) {
                 : fmt::format("{} ms ago",
                               std::chrono::duration_cast<milliseconds>(*row.out_of_sync_for).count()));
     }
+
     return text;
 }
 
@@ -44,15 +45,18 @@ public:
     std::string execute(const std::string& line) {
         const auto words = transcripts::words(line);
         if (words.empty()) return "  unknown command\n";
+
         if (words[0] == "partition") {
             const std::int32_t min_isr = std::stoi(option(words, "min.isr").value_or("1"));
             world_ =
                 std::make_unique<World>(transcripts::numbers(words.at(1)), min_isr, std::chrono::seconds(30));
             return world_->picture();
         }
+
         bool known = true;
         const bool picture = run_action(words, known);
         if (!known) return "  unknown command\n";
+
         std::string text = world_->take_events();
         if (words[0] == "progress")
             return rows(world_->replica(number(words)).leader->progress(world_->now()));
@@ -71,6 +75,7 @@ private:
         World& world = *world_;
         const auto id = words.size() > 1 && std::isdigit(words[1][0]) ? number(words) : 0;
         const auto waiter = option(words, "waits");
+
         if (verb == "produce") {
             world.produce(id, number(words, 2), waiter ? std::optional(std::stoull(*waiter)) : std::nullopt);
         } else if (verb == "fetch") {
@@ -116,6 +121,7 @@ private:
             world_->expire(number(words));
         else if (verb != "progress")
             known = false;
+
         return false;
     }
 
@@ -138,6 +144,7 @@ private slots:
         QFETCH(QString, path);
         const std::filesystem::path file = path.toStdString();
         const std::string expected = transcripts::read_text(file);
+
         ReplicaRunner runner;
         const std::string actual =
             transcripts::replay(expected, [&](const std::string& line) { return runner.execute(line); });

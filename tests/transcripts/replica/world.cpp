@@ -85,11 +85,13 @@ World::World(std::vector<std::int32_t> replicas, std::int32_t min_isr, base::Dur
     assignment_.leader = assignment_.replicas.front();
     assignment_.leader_epoch = LeaderEpoch(0);
     assignment_.partition_epoch = 0;
+
     for (const std::int32_t id : replicas) {
         auto& created = replicas_[id] = std::make_unique<Replica>();
         created->id = BrokerId(id);
         active_.set(created->id, created->broker_epoch);
     }
+
     publish_metadata();
     events_.clear();
 }
@@ -117,11 +119,13 @@ void World::elect(std::int32_t leader, std::vector<std::int32_t> isr) {
 
 void World::fence(std::int32_t id) {
     active_.erase(BrokerId(id));
+
     const bool was_leader = assignment_.leader == BrokerId(id);
     if (holds(assignment_.isr, id) && assignment_.isr.size() > 1) {
         std::erase(assignment_.isr, BrokerId(id));
         ++assignment_.partition_epoch;
     }
+
     if (was_leader) {
         BrokerId next = base::no_broker;
         for (const BrokerId node : assignment_.isr) {
@@ -130,10 +134,12 @@ void World::fence(std::int32_t id) {
                 break;
             }
         }
+
         assignment_.leader = next;
         assignment_.leader_epoch = LeaderEpoch(assignment_.leader_epoch.value + 1);
         ++assignment_.partition_epoch;
     }
+
     publish_metadata();
 }
 
@@ -148,6 +154,7 @@ void World::unfence(std::int32_t id) {
 void World::accept(std::int32_t leader) {
     Replica& node = replica(leader);
     if (!node.proposal) return add_event("nothing was proposed");
+
     const replica::Proposal proposal = *std::exchange(node.proposal, std::nullopt);
     ErrorCode code = ErrorCode::none;
     if (proposal.leader_epoch < assignment_.leader_epoch)
@@ -160,14 +167,17 @@ void World::accept(std::int32_t leader) {
             (!epoch || (member.broker_epoch != -1 && member.broker_epoch != *epoch)))
             code = ErrorCode::ineligible_replica;
     }
+
     if (code != ErrorCode::none) {
         add_event(fmt::format("the controller rejects it: {}", text_of(code)));
         if (node.leader) apply(node, node.leader->proposal_failed(proposal.id, code, now()));
         return;
     }
+
     assignment_.isr.clear();
     for (const auto& member : proposal.isr) assignment_.isr.push_back(member.id);
     ++assignment_.partition_epoch;
+
     if (node.leader) apply(node, node.leader->proposal_accepted(proposal.id, assignment_, now()));
     if (node.leader) node.known = node.leader->assignment();
     publish_metadata();
@@ -185,10 +195,12 @@ void World::reassign(std::vector<std::int32_t> replicas) {
     for (const std::int32_t id : replicas) {
         assignment_.replicas.push_back(BrokerId(id));
         if (replicas_.contains(id)) continue;
+
         auto& created = replicas_[id] = std::make_unique<Replica>();
         created->id = BrokerId(id);
         active_.set(created->id, created->broker_epoch);
     }
+
     ++assignment_.partition_epoch;
     publish_metadata();
 }
@@ -196,12 +208,15 @@ void World::reassign(std::vector<std::int32_t> replicas) {
 void World::learn(std::int32_t id) {
     Replica& node = replica(id);
     if (node.known.partition_epoch >= assignment_.partition_epoch) return;
+
     const bool new_epoch = assignment_.leader_epoch > node.known.leader_epoch;
     node.known = assignment_;
+
     if (assignment_.leader == node.id) {
         node.follower.reset();
         if (new_epoch) node.log.begin_epoch(assignment_.leader_epoch);
         if (node.leader) return apply(node, node.leader->update(assignment_, now()));
+
         node.leader.emplace(node.id, assignment_, active_,
                             replica::Leader::Start{.log_start = node.log.log_start(),
                                                    .log_end = node.log.log_end(),
@@ -212,6 +227,7 @@ void World::learn(std::int32_t id) {
         add_event(fmt::format("{} leads: {}", id, node.leader->describe()));
         return;
     }
+
     if (node.leader) {
         node.high_watermark = node.leader->high_watermark();
         replica::Effects effects;
@@ -220,6 +236,7 @@ void World::learn(std::int32_t id) {
         node.proposal.reset();
         apply(node, std::move(effects));
     }
+
     if (assignment_.leader == base::no_broker)
         node.follower.reset();
     else if (new_epoch || !node.follower)
@@ -234,6 +251,7 @@ void World::apply(Replica& node, replica::Effects effects) {
     answered_.insert(answered_.end(), effects.completed.begin(), effects.completed.end());
     if (effects.high_watermark_moved)
         add_event(fmt::format("high watermark {}", node.leader->high_watermark().value));
+
     if (!effects.propose) return;
     std::vector<BrokerId> isr;
     for (const auto& member : effects.propose->isr) isr.push_back(member.id);
@@ -250,10 +268,12 @@ bool World::produce(std::int32_t leader, std::int64_t count, std::optional<repli
         add_event("refused: NOT_LEADER_OR_FOLLOWER");
         return false;
     }
+
     if (waiter && !node.leader->accepts_acks_all()) {
         add_event("refused: NOT_ENOUGH_REPLICAS");
         return false;
     }
+
     for (std::int64_t i = 0; i < count; ++i) node.log.append({node.leader->epoch().value, next_serial_++});
     if (waiter) apply(node, node.leader->wait(*waiter, node.log.log_end(), now() + std::chrono::seconds(30)));
     apply(node, node.leader->written(node.log.log_end(), now()));
@@ -263,11 +283,14 @@ bool World::produce(std::int32_t leader, std::int64_t count, std::optional<repli
 void World::fetch(std::int32_t id, std::int64_t max_records) {
     Replica& node = replica(id);
     if (!node.up || !node.follower) return add_event("not a follower");
+
     Replica& from = replica(node.follower->leader().value);
     if (!from.up) return add_event("no response");
+
     const replica::FetchState request = node.follower->fetch_state(node.log, node.high_watermark);
     replica::LeaderResponse response;
     std::vector<ListLog::Record> records;
+
     if (!from.leader) {
         response.code = ErrorCode::not_leader_or_follower;
     } else if (request.leader_epoch != from.leader->epoch()) {
@@ -276,6 +299,7 @@ void World::fetch(std::int32_t id, std::int64_t max_records) {
     } else {
         response.high_watermark = from.leader->high_watermark();
         response.log_start = from.log.log_start();
+
         const auto diverging = replica::divergence(from.log, request.last_fetched_epoch, request.offset);
         if (request.offset < from.log.log_start() || (!diverging && request.offset > from.log.log_end())) {
             response.code = ErrorCode::offset_out_of_range;
@@ -290,14 +314,17 @@ void World::fetch(std::int32_t id, std::int64_t max_records) {
             response.high_watermark = from.leader->high_watermark();
         }
     }
+
     if (response.code != ErrorCode::none) add_event(text_of(response.code));
     if (response.diverging.known()) {
         add_event(fmt::format("diverging: epoch {} ends at {} in {}", response.diverging.epoch.value,
                               response.diverging.end.value, from.id.value));
     }
+
     const replica::FollowerStep step = node.follower->handle_response(request, response, node.log, now());
     using Do = replica::FollowerStep::Do;
     if (step.what == Do::nothing) return;
+
     if (step.what == Do::truncate) {
         node.log.truncate(step.at);
         add_event(fmt::format("{} truncates its log to {}", id, step.at.value));
@@ -310,6 +337,7 @@ void World::fetch(std::int32_t id, std::int64_t max_records) {
             std::max(node.high_watermark, std::min(response.high_watermark, node.log.log_end()));
         node.log.delete_before(std::min(response.log_start, node.high_watermark));
     }
+
     node.high_watermark = std::clamp(node.high_watermark, node.log.log_start(), node.log.log_end());
     node.follower->succeeded();
 }
@@ -333,11 +361,13 @@ void World::delete_records(std::int32_t leader, std::int64_t before) {
 void World::crash(std::int32_t id, std::optional<std::int64_t> kept) {
     Replica& node = replica(id);
     node.high_watermark = node.committed();
+
     node.up = false;
     node.leader.reset();
     node.follower.reset();
     node.proposal.reset();
     node.known = {};
+
     if (kept) node.log.truncate(Offset(*kept));
     node.high_watermark = std::clamp(node.high_watermark, node.log.log_start(), node.log.log_end());
 }
@@ -361,6 +391,7 @@ std::string World::picture() const {
             if (o == end) break;
             row += o < node->log.log_start() ? "-" : std::to_string(node->log.at(o).epoch);
         }
+
         const char* role = !node->up        ? "down"
                            : node->leader   ? "leader"
                            : node->follower ? "follower"
@@ -368,6 +399,7 @@ std::string World::picture() const {
         const bool in_sync = holds(assignment_.isr, id);
         text += fmt::format("  {} {:<8} {:<7} {}\n", id, role, in_sync ? "in sync" : "out", row);
     }
+
     return text;
 }
 
@@ -375,6 +407,7 @@ void World::check() const {
     for (const auto& [id, node] : replicas_) {
         if (node->leader) node->leader->check_invariants();
         RIPARIUM_ASSERT(node->committed() <= node->log.log_end(), "the high watermark lies within the log");
+
         for (const auto& [other_id, other] : replicas_) {
             const Offset from = std::max(node->log.log_start(), other->log.log_start());
             const Offset to = std::min(node->committed(), other->committed());

@@ -60,9 +60,11 @@ private slots:
         BrokersFixture f;
         f.find<QPushButton>("copyAddress")->click();
         QCOMPARE(QGuiApplication::clipboard()->text(), u"127.10.2.1:9092"_s);
+
         f.find<QPushButton>("addBroker")->click();
         QVERIFY(f.choose(u"Add a broker to AZ c"_s));
         QCOMPARE(rig::columnText(*f.table, 2), u"a|b|c|c|a|b|c"_s);
+
         f.find<QPushButton>("nodeActions")->click();
         QVERIFY(f.choose(u"Configuration"_s));
         QCOMPARE(f.window().navigator().current().page, u"configuration"_s);

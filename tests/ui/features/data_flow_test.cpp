@@ -78,6 +78,7 @@ private slots:
                            .health = {.state = api::ClientState::failing,
                                       .cause = api::ClientCause::denied,
                                       .denial = denial}}};
+
         const ui::FlowGraph graph = ui::buildFlowGraph(inputs);
         QCOMPARE(flowEdges(graph), u"fine>in 1, shop>out"_s);
         QCOMPARE(graph.find(u"producer/shop"_s)->health, ui::FlowHealth::failed);
@@ -104,8 +105,10 @@ private slots:
         inputs.traffic = {flowWrite("shop", "orders")};
         inputs.topics = {{"orders"}};
         for (int i = 0; i < 8; ++i) inputs.topics.push_back({"quiet-" + std::to_string(i)});
+
         ui::FlowGraph few = ui::buildFlowGraph(inputs);
         QCOMPARE(ui::removeUnusedTopics(few), 0);
+
         inputs.topics.push_back({"one-more"});
         ui::FlowGraph many = ui::buildFlowGraph(inputs);
         QCOMPARE(ui::removeUnusedTopics(many), 9);
@@ -157,12 +160,14 @@ private slots:
     void a_sink_connector_shows_what_it_delivers_on_both_sides() {
         auto inputs = flowInputs({flowRead("connector-consumer-sink-0", "in", 90)});
         inputs.groups["connect-sink"].topics["in"] = {3, 0};
+
         api::ConnectorStatus sink{.ref = {"sink"}, .connector_class = "x.HttpSinkConnector"};
         sink.config = {{"http.api.url", "https://hooks"}};
         sink.topics = {"in"};
         sink.consumer_group = "connect-sink";
         sink.records_rate = 12;
         inputs.stages = {ui::connectorStage(sink)};
+
         QCOMPARE(flowEdges(inputs), u"in>sink 12, sink>hooks 12"_s);
     }
     void an_application_that_reads_and_writes_is_one_node_unless_its_client_id_is_a_default() {
@@ -177,6 +182,7 @@ private slots:
                                   flowRead("connector-consumer-sink-1", "in"),
                                   flowRead("connector-consumer-sink-1-0", "in", 9)});
         inputs.groups["connect-sink"].topics["in"] = {};
+
         inputs.stages = {
             ui::connectorStage({.ref = {"sink"},
                                 .connector_class = "x.HttpSinkConnector",
@@ -184,6 +190,7 @@ private slots:
                                 .consumer_group = "connect-sink",
                                 .dead_letter_topic = "out"}),
             ui::connectorStage({.ref = {"sink-1"}})};
+
         QCOMPARE(flowEdges(inputs), u"in>sink 2, in>sink-1 9, sink>hooks:8443, sink>out"_s);
     }
     void a_replicator_has_the_topics_of_its_patterns_at_both_ends() {
@@ -191,6 +198,7 @@ private slots:
         const auto description = *aws::read_response<aws::kafka::DescribeReplicator::Response>(
             *base::parse_object(json.constData()));
         const QStringList topics{u"orders"_s, u"payroll"_s, u"orders2"_s, u"orders-lab-1a15d361.orders"_s};
+
         QCOMPARE(ui::replicatorStage(description, 0, u"arn:cluster/orders-lab/1"_s, topics)->reads,
                  topics.first(2));
         QCOMPARE(ui::replicatorStage(description, 0, u"arn:cluster/staging/2"_s, topics)->writes,
@@ -210,6 +218,7 @@ private slots:
         inputs.stages = {
             ui::sqlQueryStage({.id = "Q_1", .state = "RUNNING", .group = one}, inputs.groups[one]),
             ui::sqlQueryStage({.id = "Q_10", .group = ten, .sink_topics = {"out"}}, {})};
+
         QCOMPARE(flowEdges(inputs), u"Q_10>out, Q_1>out 4, in>Q_1 5, in>Q_10 9"_s);
         QCOMPARE(inputs.stages.front().node.status, u"RUNNING · lag 37"_s);
     }
@@ -238,6 +247,7 @@ private slots:
     void cycles_and_hostile_names_are_laid_out_and_exported() {
         auto inputs = flowInputs({flowWrite("\"];}<a>&\x01\n\xff", "in"), flowWrite("app", "in")});
         inputs.groups["app"] = {.topics = {{"in", {}}}, .clientIds = {"app"}};
+
         const ui::FlowGraph graph = ui::buildFlowGraph(inputs);
         const ui::FlowLayout layout = ui::layOutFlow(graph);
         QCOMPARE(layout.problem, QString());
@@ -245,6 +255,7 @@ private slots:
         QVERIFY(!flowNodesOverlap(layout));
         for (const auto& [key, route] : layout.edges)
             VERIFY_CONTAINS(layout.nodes.at(key.second).adjusted(-3, -3, 3, 3), route.points.last());
+
         QXmlStreamReader svg(ui::flowAsSvg(graph, layout));
         svg.readNextStartElement();
         VERIFY_CONTAINS(svg.readElementText(QXmlStreamReader::IncludeChildElements), u"\"];}<a>&"_s);
@@ -257,11 +268,14 @@ private slots:
                 inputs.traffic->push_back(flowWrite("writer-" + std::to_string(i), "in"));
                 inputs.traffic->push_back(flowRead("reader-" + std::to_string(i), "in"));
             }
+
             const ui::FlowLayout layout = ui::layOutFlow(ui::buildFlowGraph(inputs));
+
             for (const auto& [key, route] : layout.edges) {
                 QVERIFY(!route.label.isNull());
                 VERIFY_CONTAINS(layout.bounds, route.label);
                 for (const auto& [id, box] : layout.nodes) QVERIFY(!box.intersects(route.label));
+
                 for (const auto& [otherKey, other] : layout.edges) {
                     const QPainterPath line =
                         QPainterPathStroker(QPen(Qt::black, 4)).createStroke(other.path());
@@ -281,6 +295,7 @@ private slots:
         QVERIFY(hanging.open(QFile::WriteOnly, QFile::ReadOwner | QFile::ExeOwner));
         hanging.write("#!/bin/sh\nexec tail -f /dev/null\n");
         hanging.close();
+
         const auto graph = ui::buildFlowGraph(flowInputs({flowWrite("a", "in"), flowWrite("b", "in")}));
         for (const QString& program : {u"/missing"_s, u"false"_s, hanging.fileName()}) {
             const ui::FlowLayout layout = ui::layOutFlow(graph, {program, std::chrono::milliseconds(1)});
@@ -295,15 +310,19 @@ private slots:
         ui::ClusterContext& cluster = support::showSampleFlow(f);
         auto* view = f.window().findChild<ui::FlowView*>();
         QTRY_VERIFY(view->graph().find(u"consumer/audit"_s));
+
         QTest::mouseClick(view->viewport(), Qt::LeftButton, {},
                           view->mapFromScene(view->graphLayout().nodes.at(u"consumer/audit"_s).center()));
         QTest::keyClick(view, Qt::Key_Left);
         VERIFY_CONTAINS(view->accessibleDescription(), u"Upstream: billing\nDownstream: audit"_s);
+
         QTest::keyClick(view, Qt::Key_F);
         QTRY_COMPARE(flowEdges(view->graph()),
                      u"billing>invoices 12, checkout>orders 680, invoices>audit 12, orders>billing 655"_s);
+
         QTest::keyClick(view, Qt::Key_Return);
         QCOMPARE(cluster.navigator().current().path, QStringList{u"invoices"_s});
+
         cluster.navigator().back();
         f.find<QPushButton>("traceRecord")->click();
         QCOMPARE(f.window().findChild<ui::TopicPicker*>()->topics(),
@@ -312,12 +331,15 @@ private slots:
     void the_filter_and_the_time_window_change_the_graph() {
         support::WindowFixture f;
         const ui::FlowView& view = playFlowScene(f, "flow");
+
         f.find<QLineEdit>("flowFilter")->setText(u"CHECK"_s);
         QTRY_COMPARE(flowEdges(view.graph()), u"checkout>orders 680"_s);
+
         f.session().traffic.clear();
         f.find<ui::Choice>("flowWindow")->choose(15);
         QCOMPARE(f.session().watched.back().get<api::DescribeTraffic>().window_s, 15);
         QTRY_VERIFY(f.find<ui::EmptyState>("flowEmpty")->isVisible());
+
         f.find<ui::EmptyState>("flowEmpty")->button()->click();
         QTRY_VERIFY(view.isVisible());
     }
@@ -335,9 +357,11 @@ private slots:
         ui::ClusterContext& cluster = support::showSqlFlow(f);
         auto* view = f.window().findChild<ui::FlowView*>();
         QTRY_VERIFY_WITH_TIMEOUT(view->graph().find(u"query/CTAS_REVENUE_2"_s), 30'000);
+
         view->select(u"query/CTAS_REVENUE_2"_s);
         QCOMPARE(view->selected()->health, ui::FlowHealth::failed);
         VERIFY_CONTAINS(view->accessibleDescription(), u"schema registry is unavailable"_s);
+
         QTest::keyClick(view, Qt::Key_Return);
         QCOMPARE(cluster.navigator().current().path, (QStringList{u"query"_s, u"CTAS_REVENUE_2"_s}));
     }

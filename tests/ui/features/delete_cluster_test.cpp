@@ -72,11 +72,13 @@ private slots:
     void cancelling_while_the_cluster_stops_deletes_nothing() {
         support::WindowFixture f;
         ui::ClusterContext& cluster = f.openRunning();
+
         cluster.run(u"cluster.delete"_s);
         f.find<QPushButton>("deleteCluster")->click();
         f.window().findChild<ui::DeleteClusterDialog*>()->reject();
         cluster.bridge().drainNow();
         QCoreApplication::processEvents();
+
         QCOMPARE(f.session().count<api::StopCluster>(), 1);
         QCOMPARE(f.documents.size(), 1U);
     }

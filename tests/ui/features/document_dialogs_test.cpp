@@ -66,19 +66,23 @@ private slots:
         f.lab.acl_read_failure = "The ACLs could not be read.";
         f.run("document.export");
         VERIFY_CONTAINS(f.notes(), u"The ACLs could not be read."_s);
+
         const auto saveAs = [&f](const QString& path) {
             f.press("saveDocument");
             auto* files = f.dialog->findChild<QFileDialog*>();
             emit files->fileSelected(path);
             delete files;
         };
+
         f.migration.saveError = "No space left on device.";
         saveAs(u"lab.yaml"_s);
         QVERIFY(f.dialog->isVisible());
         VERIFY_CONTAINS(f.banner(), u"No space left"_s);
+
         f.migration.saveError.clear();
         saveAs(u"lab.yaml"_s);
         QVERIFY(!f.dialog || !f.dialog->isVisible());
+
         const api::ClusterDocument& saved = f.migration.documents.at(u"lab.yaml"_s);
         QCOMPARE(saved.layout->name, std::string("orders-lab"));
         QCOMPARE(saved.resources.topics->size(), 3U);
@@ -87,6 +91,7 @@ private slots:
     void an_invalid_document_is_located_and_can_be_reloaded() {
         rig::MigrationFixture f;
         f.run("document.apply");
+
         f.part<QLineEdit>("documentPath")->setText(u"shop.yaml"_s);
         QTest::keyClick(f.part<QLineEdit>("documentPath"), Qt::Key_Return);
         support::settle(f);
@@ -94,6 +99,7 @@ private slots:
         VERIFY_STARTS_WITH(f.banner(), u"shop.yaml:12: topics[1].partitions"_s);
         QVERIFY(!f.part("applyDocument")->isEnabled());
         QCOMPARE(f.lab.count<api::PlanResources>(), 0);
+
         f.migration.documents[u"shop.yaml"_s].resources.topics = {{"new", 1, -1, {}, {}}};
         f.press("reload");
         QVERIFY(f.part("applyDocument")->isEnabled());
@@ -106,10 +112,12 @@ private slots:
             readInBackground = QThread::currentThread() != qApp->thread();
             return api::ClusterDocument();
         };
+
         ui::ApplyDialog dialog(f.cluster, port, nullptr);
         dialog.load(u"shop.yaml"_s);
         QTest::keyClick(dialog.findChild<QLineEdit*>(u"documentPath"_s), 'x');
         support::settle(f);
+
         QVERIFY(readInBackground);
         QCOMPARE(f.lab.count<api::PlanResources>(), 0);
     }
@@ -119,10 +127,12 @@ private slots:
         QCOMPARE(changeRows(f), (QStringList{u"Create refunds"_s, u"Keep audit"_s, u"Update orders"_s}));
         VERIFY_CONTAINS(f.column(4).split(u'|'), u"6"_s);
         VERIFY_CONTAINS(f.column(5).split(u'|'), u"12"_s);
+
         f.part("applyDocument")->click();
         const auto sent = f.lab.commands().back().get<api::ApplyResources>();
         QVERIFY(!sent.prune);
         QCOMPARE(sent.confirmed->size(), 3U);
+
         support::settle(f);
         QCOMPARE(changeRows(f), QStringList{u"Keep audit"_s});
         QVERIFY(!f.part("applyDocument")->isEnabled());
@@ -131,10 +141,12 @@ private slots:
         rig::Context context;
         ui::MigrationPort port;
         port.loadDocument = [](const QString&) { return api::ClusterDocument(); };
+
         ui::ApplyDialog dialog(*context.cluster, port, nullptr);
         dialog.show();
         dialog.load(u"shop.yaml"_s);
         QTRY_COMPARE(context.sent<api::PlanResources>().size(), 1U);
+
         api::ResourceChange step;
         step.action = api::ResourceChange::Action::keep;
         step.name = "orders";
@@ -143,6 +155,7 @@ private slots:
         api::PlanResponse plan;
         plan.changes = {step};
         context.answer(context.sent<api::PlanResources>()[0].first, plan);
+
         const auto* notes = dialog.findChild<QPlainTextEdit*>(u"notes"_s);
         QVERIFY(notes->isVisible());
         VERIFY_CONTAINS(notes->toPlainText(), QString::fromStdString(step.note));
@@ -167,14 +180,18 @@ private slots:
         rig::MigrationFixture f;
         f.makeExternal(false, true);
         openApplyDialog(f, -1);
+
         f.press("prune");
         VERIFY_CONTAINS(changeRows(f), u"Delete audit"_s);
+
         f.press("applyDocument");
         VERIFY_CONTAINS(confirmedChanges(f), u"Delete: Topic audit"_s);
         VERIFY_NOT_CONTAINS(confirmedChanges(f), u"orders"_s);
+
         f.find<QLineEdit>("typedName")->setText(u"orders-lab"_s);
         deletionButton(f)->click();
         QCOMPARE(f.lab.count<api::ApplyResources>(), 0);
+
         f.find<QLineEdit>("typedName")->setText(u"audit"_s);
         deletionButton(f)->click();
         support::settle(f);
@@ -188,10 +205,12 @@ private slots:
         for (api::TopicSpec& topic : *f.migration.documents[u"shop.yaml"_s].resources.topics)
             topic.config["retention.ms"] = "1000";
         f.press("reload");
+
         f.press("applyDocument");
         QCOMPARE(f.lab.count<api::ApplyResources>(), 0);
         QCOMPARE(confirmedChanges(f).count(u"retention.ms"_s), 2);
         VERIFY_NOT_CONTAINS(confirmedChanges(f), u"refunds"_s);
+
         f.find<QLineEdit>("typedName")->setText(u"orders-lab"_s);
         QTest::keyClick(f.find<QLineEdit>("typedName"), Qt::Key_Return);
         QCOMPARE(f.lab.count<api::ApplyResources>(), 1);
@@ -200,19 +219,23 @@ private slots:
         rig::MigrationFixture f;
         f.openStaging();
         f.session().acl_read_failure = "DESCRIBE is denied.";
+
         f.run("migration.compare");
         QCOMPARE(changeRows(f), (QStringList{u"Different orders"_s, u"Only on the left audit"_s,
                                              u"Only on the left orders.retry"_s}));
         VERIFY_CONTAINS(f.notes(), u"could not be read from staging: ACLs"_s);
         VERIFY_CONTAINS(f.column(4), u"partitions=3"_s);
+
         f.press("swap");
         f.part<QLineEdit>("filter")->setText(u"AUD"_s);
         QCOMPARE(changeRows(f), QStringList{u"Only on the right audit"_s});
+
         f.press("copyDifferences");
         const QString copied = QGuiApplication::clipboard()->text();
         VERIFY_STARTS_WITH(copied, u"Left: staging."_s);
         VERIFY_CONTAINS(copied, u"Topic audit"_s);
         VERIFY_NOT_CONTAINS(copied, u"Topic orders"_s);
+
         f.dialog->findChild<QButtonGroup*>()->button(static_cast<int>(api::ResourceType::user))->click();
         QCOMPARE(f.placeholder(), u"No differences match the filter"_s);
     }
@@ -238,16 +261,20 @@ private slots:
         rig::MigrationFixture f;
         f.saveContext("live", true);
         f.migration.documents[u"live.yaml"_s].resources.topics = {{"remote", 2, -1, {}, {}}};
+
         f.run("migration.compare");
         QCOMPARE(f.contexts.sessions_opened, 0);
+
         f.part<ui::ClusterPicker>("left")->choose(u"context:live"_s);
         f.part<ui::ClusterPicker>("right")->selectDocument(u"live.yaml"_s);
         support::settle(f);
         QCOMPARE(f.placeholder(), u"Reading live…"_s);
+
         f.contexts.session().connect();
         f.contexts.session().cluster.add_topic("remote", 2, 7);
         QTRY_COMPARE(f.placeholder(), u"No differences"_s);
         VERIFY_CONTAINS(f.notes(), u"live.yaml does not declare them: users, ACLs, quotas"_s);
+
         f.part<ui::ClusterPicker>("right")->selectDocument(u"broken.yaml"_s);
         QCOMPARE(f.placeholder(), u"Reading broken.yaml…"_s);
         QTRY_COMPARE(f.placeholder(), u"Could not read broken.yaml"_s);
@@ -257,13 +284,16 @@ private slots:
         api::ClusterLayout& layout = f.migration.documents[u"big.yaml"_s].layout.emplace(f.cluster.layout());
         layout.azs.at(0).brokers.resize(5);
         layout.azs.at(1).name = "z";
+
         f.run("migration.compare");
         f.part<ui::ClusterPicker>("right")->selectDocument(u"big.yaml"_s);
         QTRY_COMPARE(f.placeholder(), u"Only the brokers differ"_s);
+
         const QString shown = f.part<QPlainTextEdit>("brokerDifferences")->toPlainText();
         VERIFY_CONTAINS(shown, u"Brokers in AZ a: 1 on the left, 5 on the right"_s);
         VERIFY_CONTAINS(shown, u"Brokers in AZ z: 0 on the left, 1 on the right"_s);
         VERIFY_NOT_CONTAINS(shown, u"AZ c"_s);
+
         f.press("copyDifferences");
         VERIFY_CONTAINS(QGuiApplication::clipboard()->text(), u"Brokers in AZ b: 1 on the left, 0"_s);
     }

@@ -20,6 +20,7 @@ struct ExternalMonitoringFixture : support::WindowFixture {
         data[api::DataKind::groups] = {api::Availability::not_authorized, "GROUP_AUTHORIZATION_FAILED", 0, 0};
         session().feed().put(row);
         support::settle(*this);
+
         cluster.go(page);
         support::settle(*this);
     }

@@ -50,10 +50,12 @@ private slots:
     void internal_items_have_readable_names_data() {
         QTest::addColumn<QString>("name");
         QTest::addColumn<QString>("readable");
+
         const QString query = u"_confluent-ksql-riparium_query_CTAS_TOTALS_BY_DAY_3"_s;
         const auto row = [](const QString& name, const QString& readable) {
             QTest::newRow(qPrintable(name)) << name << readable;
         };
+
         row(query, u"SQL query TOTALS_BY_DAY"_s);
         row(query + u"-Aggregate-Materialize-changelog"_s, u"SQL query TOTALS_BY_DAY: changelog"_s);
         row(query + u"-1F2E3D4C-StreamThread-1-consumer"_s, u"SQL query TOTALS_BY_DAY: consumer"_s);
@@ -61,6 +63,7 @@ private slots:
         row(u"__riparium_connect_offsets"_s, u"Connect workers: offsets"_s);
         row(u"__amazon_msk_connect_status_to_s3_0f1e-2"_s, u"MSK Connect workers of to_s3"_s);
         row(u"firehose-to-lake-c2c44c02-dc49-402d-a9f8-a0167be551d3"_s, u"Firehose stream to-lake"_s);
+
         row(u"lambda-orders"_s, u"lambda-orders"_s);
         row(u"__consumer_offsets"_s, u"__consumer_offsets"_s);
         row(u"orders-changelog"_s, u"orders-changelog"_s);

@@ -49,17 +49,21 @@ private slots:
         f.lab.secure();
         beginCloneWithRecords(f);
         VERIFY_CONTAINS(f.notes(), u"SCRAM users"_s);
+
         f.part<QLineEdit>("name")->setText(u"no spaces"_s);
         QVERIFY(!f.part("clone")->isEnabled());
         VERIFY_CONTAINS(f.part<QLineEdit>("name")->accessibleDescription(), u"a space"_s);
+
         f.part<QLineEdit>("name")->setText(u"rehearsal"_s);
         f.part<QLineEdit>("keptFields")->setText(u"order.total"_s);
         f.part<QLineEdit>("masks")->setText(u"email, @key,"_s);
         f.part<QLineEdit>("folder")->setText(f.dir().filePath(u"clone"_s));
         f.press("clone");
+
         const ui::ClusterContext& clone = *f.window().openClusters().clusters().back();
         QCOMPARE(clone.name(), u"rehearsal"_s);
         QCOMPARE(clone.bridge().topics().size(), 3U);
+
         QCOMPARE(f.migration.copies.size(), 1U);
         const support::ScriptedCopy& copy = f.migration.copies.back();
         QCOMPARE(copy.from.context, "live");
@@ -67,6 +71,7 @@ private slots:
         QCOMPARE(copy.options.newest_records.value_or(0), 50);
         QCOMPARE(copy.options.kept_fields, std::vector<std::string>{"order.total"});
         QCOMPARE(copy.options.masks, (std::vector<std::string>{"email", "@key"}));
+
         copy.report(copyProgressIn(api::CopyPhase::finished));
         QCOMPARE(f.window().navigator().current(), (ui::Location{clone.key(), u"home"_s, {}}));
         QCOMPARE(f.lab.count<api::ApplyResources>(), 0);
@@ -74,12 +79,15 @@ private slots:
     void a_cancelled_or_failed_clone_continues_with_the_same_cluster() {
         rig::MigrationFixture f;
         beginCloneWithRecords(f);
+
         f.press("clone");
         f.press("dismiss");
         QVERIFY(f.dialog->isVisible());
         QVERIFY(f.migration.copies.back().stopRequested);
+
         f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
         VERIFY_STARTS_WITH(f.banner(), u"Cancelled"_s);
+
         f.press("clone");
         api::CopyProgress failed = copyProgressIn(api::CopyPhase::failed);
         failed.failure = "READ on orders is denied.";
@@ -87,6 +95,7 @@ private slots:
         VERIFY_CONTAINS(f.banner(), u"READ on orders is denied."_s);
         QCOMPARE(f.migration.copies.size(), 2U);
         QCOMPARE(f.window().openClusters().clusters().size(), 2U);
+
         f.press("openClone");
         QCOMPARE(f.window().currentCluster()->name(), u"orders-lab-clone"_s);
     }
@@ -94,26 +103,34 @@ private slots:
         rig::MigrationFixture f;
         const ui::ClusterContext& staging = f.openStaging();
         f.makeExternal(true, false);
+
         f.run("migration.copy");
         f.press("next");
+
         auto* patterns = f.part<QLineEdit>("patterns");
         patterns->setText(u"orders("_s);
         QVERIFY(!f.part("next")->isEnabled());
         VERIFY_CONTAINS(f.label("problem"), u"regular expression"_s);
+
         patterns->setText(u"order"_s);
         QVERIFY(!f.part("next")->isEnabled());
+
         patterns->setText(u"orders.*"_s);
         QCOMPARE(f.column(0), u"orders|orders.retry"_s);
+
         f.press("next");
         f.press("groups");
         f.part<QSpinBox>("throttle")->setValue(5);
         f.press("next");
+
         const QString prefix = u"ripariumctl copy --from live --to %1 --topic "_s.arg(staging.dataDir());
         const QString flags = u" --groups --throttle 5000000"_s;
         QCOMPARE(f.part<ui::CopyField>("command")->text(), prefix + u"'orders.*'"_s + flags);
+
         QAbstractItemModel* topics = f.dialog->findChild<ui::DataTable*>()->model();
         topics->setData(topics->index(0, 0), Qt::Unchecked, Qt::CheckStateRole);
         QCOMPARE(f.part<ui::CopyField>("command")->text(), prefix + u"'orders\\.retry'"_s + flags);
+
         f.press("next");
         const support::ScriptedCopy& copy = f.migration.copies.at(0);
         QCOMPARE(copy.from.context, "live");
@@ -127,13 +144,16 @@ private slots:
         rig::MigrationFixture f;
         f.saveContext("live", true);
         f.run("migration.copy");
+
         auto* target = f.part<ui::ClusterPicker>("target");
         target->selectCluster(f.cluster);
         QVERIFY(!f.part("next")->isEnabled());
         VERIFY_CONTAINS(f.label("problem"), u"must differ"_s);
+
         target->choose(u"context:live"_s);
         QVERIFY(!f.part("next")->isEnabled());
         VERIFY_STARTS_WITH(f.label("problem"), u"live is read-only"_s);
+
         f.window().activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(&f.window()));
         f.saveContext("live", false);
@@ -144,17 +164,21 @@ private slots:
         rig::MigrationFixture f;
         startCopyToStaging(f);
         QVERIFY(!f.dialog->isModal());
+
         api::CopyProgress retrying = copyProgressIn(api::CopyPhase::copying);
         retrying.retrying = "NOT_LEADER_OR_FOLLOWER";
         f.migration.copies.back().report(retrying);
         VERIFY_CONTAINS(f.label("copyProblem"), u"NOT_LEADER_OR_FOLLOWER"_s);
         VERIFY_STARTS_WITH(f.column(1), u"25"_s);
+
         f.press("stopCopy");
         QVERIFY(f.migration.copies.back().stopRequested);
         QVERIFY(!f.part("resumeCopy")->isEnabled());
+
         f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
         f.press("resumeCopy");
         QCOMPARE(f.migration.copies.size(), 2U);
+
         f.migration.copies.back().report(
             copyProgressIn(api::CopyPhase::finished, api::Verification::differs));
         VERIFY_STARTS_WITH(f.label("status"), u"Verification failed"_s);
@@ -167,13 +191,16 @@ private slots:
         ui::CopyProgressDialog copy(f.migration.port(), request, &f.window());
         f.dialog = &copy;
         copy.show();
+
         f.press("finishCopy");
         QVERIFY(f.migration.copies.back().stopRequested);
         QVERIFY(copy.isCopying());
+
         f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
         QTRY_COMPARE(f.migration.copies.size(), 2U);
         QVERIFY(!f.migration.copies.back().options.follow);
         QVERIFY(f.migration.copies.back().options.verify);
+
         f.migration.copies.back().report(
             copyProgressIn(api::CopyPhase::finished, api::Verification::matches));
         QCOMPARE(f.column(2), u"500"_s);
@@ -186,11 +213,14 @@ private slots:
         ui::CopyProgressDialog copy(f.migration.port(), request, &f.window());
         f.dialog = &copy;
         copy.show();
+
         f.press("finishCopy");
         const int closeX = f.part("dismiss")->x(), stopX = f.part("stopCopy")->x();
+
         f.press("stopCopy");
         f.migration.copies.back().report(copyProgressIn(api::CopyPhase::stopped));
         support::settle(f);
+
         QCOMPARE(f.migration.copies.size(), 1U);
         QCOMPARE(f.part("dismiss")->x(), closeX);
         QCOMPARE(f.part("stopCopy")->x(), stopX);
@@ -202,8 +232,10 @@ private slots:
     }
     void closing_anything_that_a_copy_needs_asks_first() {
         QFETCH(QString, what);
+
         rig::MigrationFixture f;
         ui::ClusterContext& staging = startCopyToStaging(f);
+
         if (what == "dialog"_L1)
             f.dialog->close();
         else if (what == "window"_L1)
@@ -214,6 +246,7 @@ private slots:
         QVERIFY(!f.find<QDialog>("askStop"));
         QVERIFY(f.dialog->isVisible());
         QVERIFY(!f.migration.copies.back().stopRequested);
+
         f.find<QAbstractButton>("stopCopying")->click();
         support::settle(f);
         QVERIFY(f.migration.copies.back().stopRequested);
@@ -228,12 +261,15 @@ private slots:
             f.saveContext(name, readOnly);
             f.window().openClusters().contexts().reload();
         };
+
         save("old", false);
         save("new", false);
         const ui::CopyProgressDialog copy(f.migration.port(), {{}, {}, {{}, "old"}, {{}, "new"}, {}},
                                           &f.window());
+
         save("old", true);
         QVERIFY(!f.migration.copies.back().stopRequested);
+
         save("new", true);
         QVERIFY(f.migration.copies.back().stopRequested);
     }

@@ -104,10 +104,12 @@ private slots:
         const QString path = settings_->dir().filePath(u"exported.yaml"_s);
         shop_->run(u"document.export"_s);
         QVERIFY(press("saveDocument"));
+
         auto* files = qobject_cast<QFileDialog*>(dialog());
         QVERIFY(files);
         emit files->fileSelected(path);
         delete files;
+
         shop_->run(u"migration.compare"_s);
         part<ui::ClusterPicker>("right")->selectDocument(path);
         QTRY_COMPARE_WITH_TIMEOUT(placeholder(), u"No differences"_s, timeoutMs);
@@ -117,6 +119,7 @@ private slots:
         part<QLineEdit>("folder")->setText(settings_->dir().filePath(u"clone"_s));
         QVERIFY(press("copyRecords"));
         part<QSpinBox>("records")->setValue(5);
+
         QVERIFY(press("clone"));
         QTRY_COMPARE_WITH_TIMEOUT(window_->currentCluster()->name(), u"shop-clone"_s, timeoutMs);
         // The count includes the markers of the copier's transactions.
@@ -128,9 +131,11 @@ private slots:
         const ui::ClusterContext* target =
             window_->openDocument(write(u"target.yaml"_s, "name: target\npreset: single\n"), true);
         QVERIFY(target);
+
         shop_->run(u"migration.copy"_s);
         part<ui::ClusterPicker>("target")->selectCluster(*target);
         for (int step = 0; step < 4; ++step) QVERIFY(press("next"));
+
         TRY_VERIFY_CONTAINS_WITH_TIMEOUT(part<QLabel>("status")->text(), u"checksums match for 2"_s,
                                          timeoutMs);
         QTRY_COMPARE_GE_WITH_TIMEOUT(recordsIn(*target, "orders"), 20, timeoutMs);

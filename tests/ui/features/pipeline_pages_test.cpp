@@ -97,11 +97,13 @@ private slots:
         ui::MappingForm form{.topic = u"orders"_s,
                              .function = {ui::FunctionForm::Kind::command, u"f"_s, u"./run"_s, 5}};
         VERIFY_NOT_CONTAINS(createRequests(form, clusterArn_).last().input, "ProvisionedPollerConfig");
+
         form.startingPosition = u"AT_TIMESTAMP"_s;
         form.startingTimeMs = 1500;
         form.windowSeconds = form.retries = 0;
         form.filters = u" {\"value\":[1]}\n\n"_s;
         form.failureDestination = u"s3://failed"_s;
+
         const auto requests = createRequests(form, clusterArn_);
         QCOMPARE(requests.size(), 2);
         QCOMPARE(
@@ -116,6 +118,7 @@ private slots:
             "'ProvisionedPollerConfig': {'MinimumPollers': 1},"
             "'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:s3:::failed'}}}";
         QCOMPARE(sentInput(requests[1]), requestJson(expected));
+
         QCOMPARE(formError(form), QString());
         form.filters = u"{"_s;
         VERIFY_CONTAINS(formError(form), u"not a JSON object"_s);
@@ -128,14 +131,17 @@ private slots:
                             .createBucket = true,
                             .prefix = u"!{timestamp:yyyy}/"_s};
         VERIFY_CONTAINS(formError(form), u"error prefix"_s);
+
         form.errorPrefix = u"e/"_s;
         form.transformation = {ui::FunctionForm::Kind::emulator, u"f"_s};
+
         const auto requests = createRequests(form, clusterArn_);
         QCOMPARE(requests.size(), 2);
         QCOMPARE(requests[0].name.service, "riparium");
         QCOMPARE(requests[0].name.name, "CreateBucket");
         QCOMPARE(sentInput(requests[1]).value("MSKSourceConfiguration"_L1)["ReadFromTimestamp"_L1],
                  QJsonValue(0));
+
         const char* expected =
             "{'BucketARN': 'arn:aws:s3:::b', 'CompressionFormat': 'UNCOMPRESSED',"
             "'Prefix': '!{timestamp:yyyy}/', 'ErrorOutputPrefix': 'e/', 'BufferingHints': {'SizeInMBs': 5, "
@@ -156,9 +162,11 @@ private slots:
                          "'DestinationConfig': {'OnFailure': {'Destination': 'arn:aws:s3:::failed'}}}");
         const auto description = *aws::read_response<aws::lambda::EventSourceMappingConfiguration>(
             *base::parse_object(json.constData()));
+
         ui::MappingForm form = ui::parseMappingForm(description);
         QCOMPARE(settingsError(form), QString());
         VERIFY_EMPTY(updateRequests(form, description));
+
         form.filters = form.failureDestination = QString();
         form.retries = 2;
         QCOMPARE(sentInput(updateRequests(form, description).at(0)),
@@ -178,12 +186,14 @@ private slots:
             "{'ParameterName': 'LambdaArn', 'ParameterValue': "
             "'arn:aws:lambda:eu-west-1:000000000000:function:billing'}]}"
             "]}}}]}}");
+
         f.go(u"pipelines"_s, {u"arn:stream"_s});
         f.find<QPushButton>("editPipeline")->click();
         f.press("editPipeline");
         QCOMPARE(f.window().findChildren<QComboBox*>(u"bucket"_s).size(), 1);
         QCOMPARE(f.dialog()->findChild<QLineEdit*>(u"functionLocation"_s)->text(),
                  u"http://localhost:8080/"_s);
+
         f.dialog()->findChild<QAbstractButton*>(u"newlines"_s)->setChecked(true);
         f.confirm();
         QCOMPARE(f.calls("PutLocalFunction"), 0);
@@ -215,11 +225,13 @@ private slots:
         PipelineWindow f;
         f.go(u"logs"_s);
         QCOMPARE(f.account->operations, QStringList());
+
         f.go(u"pipelines"_s);
         f.relaunch();
         f.open("single", u"other"_s);
         support::settle(f);
         QVERIFY(!f.window().openClusters().account().isOpen());
+
         f.open();
         QTRY_VERIFY(f.window().openClusters().account().isOpen());
     }
@@ -228,11 +240,13 @@ private slots:
         f.go(u"account"_s);
         QCOMPARE(f.find<QToolButton>("health")->text().left(9), u"1 problem"_s);
         QVERIFY(f.shows(u"billing: The function failed"_s));
+
         for (QPushButton* link : f.window().findChildren<QPushButton*>())
             if (link->text().startsWith(u"Show pipeline"_s)) link->click();
         support::settle(f);
         QCOMPARE(f.column("pipelines", 0), u"archive|billing"_s);
         VERIFY_CONTAINS(f.find<QLabel>("pipelineFix")->text(), u"replay it"_s);
+
         f.cluster.bridge().submit(api::StopCluster{});
         support::settle(f);
         VERIFY_EMPTY(ui::PipelineMonitor::of(f.cluster).withProblems());
@@ -244,9 +258,11 @@ private slots:
             QCOMPARE(cell.text, QLatin1StringView(word));
             VERIFY_CONTAINS(cell.toolTip, QLatin1StringView(state));
         }
+
         PipelineWindow f;
         f.go(u"pipelines"_s, {u"arn:mapping"_s});
         QCOMPARE(f.column("pipelines", 3), u"Running|Failing"_s);
+
         const auto* detail = f.window().findChild<ui::DetailPane*>();
         QCOMPARE(detail->accessibleName(), u"billing"_s);
         QCOMPARE(detail->findChild<ui::StatusPill*>()->text(), u"Failing"_s);
@@ -264,15 +280,19 @@ private slots:
     void a_mapping_is_disabled_edited_and_deleted_in_its_region() {
         PipelineWindow f;
         f.go(u"pipelines"_s, {u"arn:mapping"_s});
+
         f.press("togglePipeline");
         QCOMPARE(f.account->lastInputs[u"UpdateEventSourceMapping"_s],
                  requestJson("{'UUID': '6d1f', 'Enabled': false, 'region': 'eu-west-1'}"));
+
         f.press("editFunction");
         f.confirm();
         QCOMPARE(f.sent("PutLocalFunction", "timeoutSeconds"), QJsonValue(30));
+
         f.account->failures[u"DeleteEventSourceMapping"_s] = u"It is in use."_s;
         f.press("deletePipeline");
         QCOMPARE(f.calls("DeleteEventSourceMapping"), 0);
+
         f.confirm();
         QVERIFY(f.shows(u"It is in use."_s));
     }
@@ -280,15 +300,18 @@ private slots:
         PipelineWindow f;
         f.go(u"pipelines"_s);
         f.press("createMapping");
+
         f.dialog()->findChild<QComboBox*>(u"topic"_s)->setEditText(u"orders"_s);
         f.confirm();
         QVERIFY(f.shows(u"Enter the function's name"_s));
+
         f.find<QComboBox>("functionName")->setEditText(u"audit"_s);
         f.find<QLineEdit>("functionLocation")->setText(u"./audit"_s);
         f.account->failures[u"PutLocalFunction"_s] = u"The disk is full."_s;
         f.confirm();
         QVERIFY(f.shows(u"The disk is full."_s));
         QCOMPARE(f.calls("CreateEventSourceMapping"), 0);
+
         f.account->failures.clear();
         f.confirm();
         QVERIFY(!f.dialog());
@@ -306,13 +329,16 @@ private slots:
         PipelineWindow f;
         f.go(u"pipelines"_s, {u"arn:stream"_s});
         QVERIFY(!f.find<QPushButton>("togglePipeline")->isEnabled());
+
         f.press("showObject");
         QCOMPARE(f.sent("ListObjects", "prefix"), QJsonValue(u"clicks/"_s));
         QCOMPARE(f.column("s3Objects", 0), u"late/|archive-1-2026-09-21-10-00-00.gz"_s);
         VERIFY_CONTAINS(f.find<QPlainTextEdit>("objectPreview")->toPlainText(), u"/checkout"_s);
+
         f.press("copyUri");
         QCOMPARE(QGuiApplication::clipboard()->text(),
                  u"s3://archive/clicks/archive-1-2026-09-21-10-00-00.gz"_s);
+
         f.press("folderUp");
         f.press("folderUp");
         QCOMPARE(f.column("s3Objects", 0), u"archive"_s);
@@ -320,18 +346,23 @@ private slots:
     void the_emulator_is_installed_on_first_use_only_with_consent() {
         PipelineWindow f;
         f.setEmulator("{'state': 'NOT_INSTALLED'}");
+
         f.go(u"pipelines"_s);
         f.press("createStream");
         QVERIFY(f.shows(u"MIT"_s));
         QVERIFY(f.shows(u"to download"_s));
         QCOMPARE(f.calls("InstallComponent"), 0);
+
         f.confirm();
         f.setEmulator("{'state': 'NOT_INSTALLED', 'error': 'The checksum is wrong.'}");
         QVERIFY(f.shows(u"The checksum is wrong."_s));
+
         f.confirm();
         QCOMPARE(f.calls("InstallComponent"), 2);
+
         f.setEmulator("{'state': 'INSTALLING', 'fraction': 0.4}");
         QCOMPARE(f.dialog()->findChild<QProgressBar*>()->value(), 40);
+
         f.setEmulator("{}");
         QVERIFY(f.shows(u"Create a Firehose stream"_s));
         QCOMPARE(f.calls("CancelComponentInstall"), 0);
@@ -348,9 +379,11 @@ private slots:
     void a_component_that_the_cluster_runs_shows_the_same_memory_as_the_status_bar() {
         PipelineWindow f;
         f.setEmulator("{'name': 'sql', 'state': 'INSTALLED'}");
+
         f.cluster.run(u"preferences.components"_s);
         support::settle(f);
         QTRY_COMPARE(f.column("components", 3), u"Installed"_s);
+
         f.session().add_sample_sql();
         support::settle(f);
         QCOMPARE(f.column("components", 3), u"Running"_s);
@@ -361,10 +394,12 @@ private slots:
     void components_are_managed_without_a_cluster() {
         support::WindowFixture f;
         support::scriptEmulator(*f.account, "{}");
+
         f.window().findChild<QAction*>(u"app.preferences"_s)->trigger();
         f.find<QDialog>("preferences")->findChild<QTabWidget*>()->setCurrentIndex(1);
         QTRY_VERIFY(f.find<QPushButton>("removeComponent")->isEnabled());
         QVERIFY(!f.find<QPushButton>("showComponentLog")->isEnabled());
+
         f.find<QPushButton>("removeComponent")->click();
         f.find<QPushButton>("submit")->click();
         TRY_VERIFY_CONTAINS(f.account->operations, u"RemoveComponent"_s);
@@ -372,13 +407,16 @@ private slots:
     void a_running_component_shows_its_usage_and_its_log() {
         PipelineWindow f;
         f.setEmulator("{'process': {'state': 'RUNNING', 'memoryBytes': 88080384, 'cpuCores': 0.5}}");
+
         f.window().currentCluster()->run(u"preferences.components"_s);
         support::settle(f);
         QTRY_VERIFY(f.shows(u"MiB, 0.5 core"_s) && f.shows(u"aws-emulator 84"_s));
+
         f.press("changeUpstream");
         f.find<QLineEdit>("upstreamUrl")->setText(u"http://localhost:4566"_s);
         f.confirm();
         QCOMPARE(f.sent("PutUpstream", "url"), QJsonValue(u"http://localhost:4566"_s));
+
         f.press("showComponentLog");
         VERIFY_ENDS_WITH(f.find<QPlainTextEdit>("componentLog")->toPlainText(), u"PUT /archive 200"_s);
     }

@@ -17,17 +17,21 @@ private slots:
         QCoreApplication::setOrganizationName(QStringLiteral("Riparium"));
         QSettings::setDefaultFormat(QSettings::IniFormat);
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, settings.path());
+
         const api::Event denied{QDateTime::currentMSecsSinceEpoch() - 3'600'000, api::AccessRefused{}};
         for (const std::size_t expected : {1U, 0U}) {
             rig::Cluster opened;
             ui::Refusals refusals(*opened.bridge);
+
             opened.session->next = {.full = true, .events = {denied}};
             opened.bridge->drainNow();
             QCOMPARE(refusals.all().size(), expected);
+
             refusals.clear();
             opened.session->next.events = {denied};
             opened.bridge->drainNow();
             QCOMPARE(refusals.all().size(), 1U);
+
             const ui::History& history = ui::History::of(*opened.bridge);
             QVERIFY(history.isReplayed(0));
             QVERIFY(!history.isReplayed(1));

@@ -40,6 +40,7 @@ struct SchemasFixture : support::WindowFixture {
         script.schemas.add_samples();
         context ? script.set_schema_registry({api::SchemaRegistryRow::Kind::glue, "shop"})
                 : script.set_schema_registry();
+
         cluster.go(u"schemas"_s, {u"orders-value"_s});
         settle();
     }
@@ -87,6 +88,7 @@ private slots:
         SchemasFixture f;
         f.find<QTabWidget>("subjectTabs")->setCurrentIndex(1);
         VERIFY_CONTAINS(f.text("schemaDiff"), u"-       \"type\": \"int\"\n+       \"type\": \"long\""_s);
+
         f.find<QTabWidget>("subjectTabs")->setCurrentIndex(2);
         for (const QString& path : {u"shop.Money/1"_s, u"orders-value/2"_s}) {
             f.settle();
@@ -135,9 +137,11 @@ private slots:
         SchemasFixture f;
         f.chooseDeletion(0);
         QCOMPARE(f.script.count<api::DeleteSchema>(), 0);
+
         f.click(rig::button(f.window(), u"Soft-delete"_s));
         QVERIFY(f.script.schemas.subjects["orders-value"].back().deleted);
         QCOMPARE(f.find<ui::Choice>("schemaVersion")->number(), 1);
+
         f.chooseDeletion(4);
         f.click(rig::button(f.window(), u"Delete permanently"_s));
         VERIFY_NOT_CONTAINS(f.script.schemas.subjects, "orders-value");
@@ -147,10 +151,12 @@ private slots:
         api::Context context = support::sample_context("payments");
         context.production = context.read_only = true;
         SchemasFixture f(&context);
+
         for (const char* name : {"registerSchema", "deleteSchema", "subjectSettings"})
             QVERIFY2(!f.find<QWidget>(name)->isEnabled(), name);
         for (const char* name : {"enableSchemaRegistry", "showDeletedSchemas", "globalSchemaSettings"})
             QVERIFY2(!f.find<QWidget>(name)->isVisible(), name);
+
         f.contexts.session().external.read_only = false;
         f.contexts.session().publish();
         f.settle();
@@ -171,6 +177,7 @@ private slots:
         ui::SchemaTopicsTab tab(*it.cluster, nullptr);
         tab.setVersions({{.subject = "empty-value", .version = 4, .id = 7}});
         tab.show();
+
         it.answer(it.sent<api::ScanRecords>().back().first,
                   rig::page({rig::record(0, 0, {}, std::string("\0\0\0\0\7x", 6))}, true));
         const ui::DataTable& table = *tab.findChild<ui::DataTable*>();
@@ -182,9 +189,11 @@ private slots:
         SchemasFixture f;
         f.click("enableSchemaRegistry");
         QVERIFY(!f.find<QWidget>("subjects")->isVisible());
+
         f.click(rig::button(f.window(), u"Enable Schema Registry"_s));
         QCOMPARE(f.find<QWidget>("enableSchemaRegistry")->parentWidget()->findChild<ui::CopyField*>()->text(),
                  u"http://127.10.1.1:8081"_s);
+
         const int before = ui::currentProblemCount(f.cluster);
         f.script.set_schema_registry(
             {.kind = api::SchemaRegistryRow::Kind::confluent, .problem = "Port in use."});
@@ -203,6 +212,7 @@ private slots:
         SchemasFixture f;
         const QWidget& dialog = *ui::promptDeleteTopic(f.cluster, rig::topic("_schemas"), nullptr);
         QVERIFY(dialog.findChild<QLineEdit*>());
+
         const auto endangers = [](const char* topic, std::optional<std::string> policy) {
             return api::endangers_schemas(
                 {{api::ConfigResource::topic, topic}, {{"cleanup.policy", policy}}});
@@ -215,9 +225,11 @@ private slots:
     void a_context_keeps_the_registry_secret_until_the_kind_changes() {
         api::Context context{.properties = {{"schema.registry.url", "https://r:8081"}},
                              .secret_keys = {"schema.registry.basic.auth.user.info"}};
+
         ui::ContextForm form = ui::formOf(context);
         VERIFY_EMPTY(form.extra);
         QCOMPARE(ui::contextOf(form, context), context);
+
         form.providers = {ui::schemaRegistrySettings().providers.back()};
         form.values[{"glue.registry.name"}] = u"shop"_s;
         context = ui::contextOf(form, context);
@@ -227,11 +239,13 @@ private slots:
     void a_client_uses_its_password_or_else_its_certificate_for_the_registry() {
         api::ClusterRow row;
         row.security.authority_file = "/ca.pem";
+
         for (const bool basic : {true, false}) {
             row.features.edit<api::SchemaRegistryRow>() = {
                 .kind = api::SchemaRegistryRow::Kind::confluent, .url = "https://r", .basic_auth = basic};
             api::ClientAccess access{.certificate = "/app.pem", .user = "ann", .password = "pw"};
             access.registry = api::registry_access(row, access);
+
             const auto text =
                 QString::fromStdString(api::client_config(api::ClientLanguage::java, access).text);
             VERIFY_CONTAINS(text, u"schema.registry.ssl.truststore.location=/ca.pem"_s);

@@ -51,17 +51,21 @@ private slots:
     void searches_the_checked_topics_and_opens_a_match() {
         SearchPageFixture it;
         it.topics->model()->setData(it.topics->model()->index(1, 0), Qt::Unchecked, Qt::CheckStateRole);
+
         it.search(u"4711"_s);
         QCOMPARE(it.lastScan().topic, "audit");
         QCOMPARE(it.lastScan().contains, "4711");
+
         it.respond(rig::page({rig::record(0, 7, "a", "saw 4711")}, true));
         QCOMPARE(it.lastScan().topic, "orders");
         QCOMPARE(it.lastScan().contains, "4711");
+
         it.respond(rig::page({rig::record(3, 12'345, "b", "order 4711")}, true));
         QCOMPARE(it.sent<api::ScanRecords>().size(), 2U);
         QCOMPARE(rig::columnText(*it.hits, 0), u"audit|orders"_s);
         QCOMPARE(rig::columnText(*it.hits, 2), u"7|12345"_s);
         QCOMPARE(rig::columnText(*it.hits, 5), u"saw 4711|order 4711"_s);
+
         it.hits->selectRow(1);
         QTest::keyClick(it.hits, Qt::Key_Return);
         QCOMPARE(it.navigator.current().path, (QStringList{u"orders"_s, u"records"_s, u"3"_s, u"12345"_s}));
@@ -71,8 +75,10 @@ private slots:
         it.search(u"x"_s);
         it.respond(rig::page({rig::record(0, 1, "k", "x")}, false));
         QVERIFY(it.view.findChild<QProgressBar*>(u"searchProgress"_s)->isVisible());
+
         rig::button(it.view, u"Stop"_s)->click();
         QCOMPARE(it.sent<api::CancelScan>().at(0).second.scan, it.sent<api::ScanRecords>().at(0).first);
+
         it.respond(rig::page({rig::record(0, 2, "k", "x")}, true));
         QCOMPARE(it.sent<api::ScanRecords>().size(), 1U);
         QCOMPARE(rig::columnText(*it.hits, 2), u"1"_s);
@@ -81,11 +87,13 @@ private slots:
     void reports_failed_and_limited_topics_and_continues() {
         SearchPageFixture it;
         it.search(u"x"_s);
+
         it.respond(api::Failed{kafka::ErrorCode::leader_not_available, "No leader."});
         api::RecordsResponse limited = rig::page({rig::record(0, 1, "k", "x")}, true);
         limited.next = {{0, 2}};
         it.respond(limited);
         it.respond(rig::page({}, true));
+
         const QString message = it.view.findChild<ui::Banner*>()->message();
         VERIFY_CONTAINS(message, u"Could not search audit: No leader"_s);
         VERIFY_CONTAINS(message, u"more matches in empty."_s);

@@ -18,8 +18,10 @@ private slots:
         ui::SqlResultModel model;
         model.start({{"N", "BIGINT"}});
         model.append({{{"100"}}, {{"9"}}, {{"10"}}});
+
         model.sort(1, Qt::DescendingOrder);
         const QPersistentModelIndex nine = model.index(2, 1);
+
         model.append(std::vector(ui::SqlResultModel::max_rows - 2, api::SqlResultRow{{"null"}}));
         QCOMPARE(model.rowCount(), 10'000);
         QCOMPARE(model.tabSeparated(0), u"10"_s);
@@ -48,12 +50,14 @@ private slots:
         const std::string a = R"("a")", b = R"("b")";
         model.append(
             {{{a, "60", "1"}}, {{a, "0", "2"}}, {{b, "0", "5"}}, {{a, "60", "-3"}}, {{b, "0"}, true}});
+
         const ui::SqlChartData chart = ui::sqlChartData(model, ui::suggestSqlChart(model.columns()));
         QVERIFY(chart.isTime);
         QCOMPARE(chart.lines.size(), 1);
         QVERIFY(!chart.truncated);
         QCOMPARE(chart.lines[u"a"_s], (QList<QPointF>{{0, 2}, {60, -3}}));
         QCOMPARE(ui::sqlChartData(model, {0, 2}).bars, (QMap<QString, double>{{u"a"_s, -3}}));
+
         model.append(std::vector(600, api::SqlResultRow{{a, "0", "1"}}));
         QCOMPARE(ui::sqlChartData(model, {-1, 2}).lines.first().size(), ui::SqlChartData::max_points);
     }
@@ -61,26 +65,36 @@ private slots:
         using Cause = ui::SqlVerdict::Cause;
         api::SqlDiagnosticsResponse query{.state = "RUNNING", .offset_reset = "latest"};
         const auto cause = [&query] { return ui::sqlVerdict(query).cause; };
+
         QCOMPARE(cause(), Cause::starting);
+
         query.inputs = {{"orders", 0, 5, 5, 5, 5}};
         QCOMPARE(cause(), Cause::empty_input);
+
         query.inputs[0].end_offset = 15;
         QCOMPARE(cause(), Cause::reading);
+
         query.inputs[0].log_start_offset = 0;
         QCOMPARE(cause(), Cause::started_at_end);
+
         query.rows_in = 10;
         query.drops = {{"LATE", 1, ""}, {"FILTERED", 4, ""}};
         VERIFY_ENDS_WITH(ui::sqlVerdict(query).title, u"WHERE");
+
         query.emit_final = true;
         query.tasks = {{0, 1000, 60'000}, {1, 0, {}}, {2, 110'000, 120'000}};
         QCOMPARE(cause(), Cause::window_open);
         VERIFY_CONTAINS(ui::sqlVerdict(query).advice, u"partition 2");
+
         query.drops[1].count = 10;
         QCOMPARE(cause(), Cause::dropped);
+
         query.rows_out = 1;
         QCOMPARE(cause(), Cause::emitting);
+
         query.state = "PAUSED";
         QCOMPARE(cause(), Cause::paused);
+
         query.state = "ERROR";
         QCOMPARE(cause(), Cause::failed);
     }

@@ -55,11 +55,14 @@ private slots:
     void the_wizard_needs_a_complete_store_and_keeps_it_across_presets_and_undo() {
         ui::NewClusterDialog dialog(10);
         dialog.draft().setName(u"tiered-wizard-test"_s);
+
         press(dialog, u"Tiered storage"_s);
         press(dialog, u"Refuse writes on a full volume"_s);
         QCOMPARE(dialog.clusterLayout().tiered_storage, api::RemoteStoreConfig());
+
         field<QComboBox>(dialog, u"Remote store"_s)->setCurrentIndex(1);
         VERIFY_CONTAINS(dialog.findChild<QPushButton*>(u"create"_s)->toolTip(), u"absolute path");
+
         dialog.draft().addBroker(0);
         field<QComboBox>(dialog, u"Remote store"_s)->setCurrentIndex(2);
         field<QLineEdit>(dialog, u"Bucket"_s)->setText(u"archive/kafka"_s);
@@ -67,6 +70,7 @@ private slots:
         press(dialog, u"Single broker"_s);
         QCOMPARE(dialog.clusterLayout().tiered_storage, api::RemoteStoreConfig{"s3://archive/kafka"});
         QVERIFY(dialog.clusterLayout().enforce_volume_size);
+
         press(dialog, u"Tiered storage"_s);
         QVERIFY(!dialog.clusterLayout().tiered_storage);
     }
@@ -75,23 +79,28 @@ private slots:
         rig::Context it;
         ui::StoragePage page(*it.cluster);
         page.show();
+
         press(page, u"Enable tiered storage"_s);
         const QPointer dialog = page.findChild<QDialog*>();
         const auto fail = [&](const char* why) {
             it.answer(it.sent<api::EnableTieredStorage>().back().first,
                       api::Failed{kafka::ErrorCode::invalid_request, why});
         };
+
         press(*dialog, u"Enable"_s);
         fail("The folder is read-only.");
         QVERIFY(shows(*dialog, u"read-only"_s));
+
         press(*dialog, u"Enable"_s);
         api::ClusterRow row = it.cluster->bridge().cluster();
         row.layout->tiered_storage.emplace();
         row.maintenance = api::MaintenanceProgress{.done = 2, .total = 6};
         it.session->next.cluster = row;
         it.drain();
+
         QVERIFY(!dialog || !dialog->isVisible());
         QVERIFY(shows(page, u"2 of 6"_s));
+
         fail("Broker 2 did not start.");
         QVERIFY(shows(page, u"Broker 2 did not start"_s));
     }
@@ -100,6 +109,7 @@ private slots:
         support::WindowFixture f;
         ui::ClusterContext& cluster = support::showTieredCluster(f, u"storage"_s);
         ui::CreateTopicDialog dialog(cluster);
+
         press(dialog, u"Tiered storage"_s);
         press(dialog, u"Tier within seconds"_s);
         const decltype(api::CreateTopic::configs) expected{{"remote.storage.enable", "true"},
@@ -107,6 +117,7 @@ private slots:
                                                            {"segment.ms", "5000"},
                                                            {"segment.bytes", "1048576"}};
         QCOMPARE(dialog.command().configs, expected);
+
         field<QComboBox>(dialog, u"Cleanup policy"_s)->setCurrentIndex(1);
         QCOMPARE(dialog.command().configs.size(), 1U);
     }
@@ -115,9 +126,11 @@ private slots:
         support::WindowFixture f;
         support::showTieredCluster(f, u"topic"_s, {u"orders"_s, u"storage"_s});
         press(f.window(), u"Enable tiering…"_s);
+
         f.find<QComboBox>("local.retention.ms")->setEditText(u"soon"_s);
         press(f.window(), u"Enable tiering"_s);
         VERIFY_EMPTY(lastChanges(f));
+
         f.find<QComboBox>("local.retention.ms")->setEditText(u"1 min"_s);
         press(f.window(), u"Enable tiering"_s);
         QCOMPARE(lastChanges(f),
@@ -127,9 +140,11 @@ private slots:
     void disabling_says_how_many_records_are_lost_and_waits_for_confirmation() {
         support::WindowFixture f;
         support::showTieredCluster(f, u"topic"_s, {u"clicks"_s, u"storage"_s});
+
         press(f.window(), u"Disable tiering…"_s);
         QVERIFY(shows(*f.find<QDialog>("confirmDeletion"), ui::format::number(2'300'000)));
         VERIFY_EMPTY(lastChanges(f));
+
         press(f.window(), u"Delete remote data"_s);
         QTRY_COMPARE_WITH_TIMEOUT(
             lastChanges(f),
@@ -139,11 +154,13 @@ private slots:
     void disabling_gives_no_count_while_a_partition_is_offline() {
         support::WindowFixture f;
         ui::ClusterContext& cluster = support::showTieredCluster(f, u"topic"_s, {u"clicks"_s, u"storage"_s});
+
         api::PartitionRow row = cluster.bridge().partitions().at({"clicks", 0});
         row.leader = -1;
         row.remote.reset();
         f.session().feed().put(row);
         cluster.bridge().drainNow();
+
         press(f.window(), u"Disable tiering…"_s);
         QVERIFY(shows(*f.find<QDialog>("confirmDeletion"), u"cannot be undone"_s));
         QVERIFY(!shows(*f.find<QDialog>("confirmDeletion"), u"will be lost"_s));
@@ -155,11 +172,13 @@ private slots:
             it.session->next.cluster = it.cluster->bridge().cluster();
             it.session->next.cluster->external.emplace().read_only = false;
             it.drain();
+
             ui::StorageTab tab(*it.cluster, u"orders"_s);
             press(tab, u"Disable tiering…"_s);
             api::ConfigResponse config;
             if (isKafka) config.entries.emplace_back().name = "remote.log.delete.on.disable";
             it.answer(it.sent<api::DescribeConfig>().at(0).first, config);
+
             press(tab, u"Delete remote data"_s);
             const Changes changes = it.sent<api::AlterConfig>().at(0).second.changes;
             QCOMPARE(changes.contains("remote.log.delete.on.disable"), isKafka);
@@ -170,18 +189,22 @@ private slots:
     void partitions_show_their_tiers_and_faults_and_lead_to_their_segments() {
         support::WindowFixture f;
         ui::ClusterContext& cluster = support::showTieredCluster(f, u"topic"_s, {u"clicks"_s, u"storage"_s});
+
         ui::DataTable& table = *rig::tableNamed(f.window(), u"Tiers by partition"_s);
         QCOMPARE(table.model()->index(1, 1).data().toString(),
                  u"Remote: 0 – 949999, local: 650000 – 999999"_s);
         QCOMPARE(rig::columnText(table, 6), u"Up to date|Up to date|Copying|Copying"_s);
+
         for (const ui::ActionInfo& action : ui::allFaults(cluster))
             if (action.id == u"fault.unavailable.remote_store") action.run(&cluster, &f.window());
         QTRY_VERIFY_WITH_TIMEOUT(rig::columnText(table, 6).startsWith(u"Store failing"), 30'000);
         QVERIFY(shows(*f.window().findChild<ui::StorageTab*>(), u"injected fault"_s));
+
         table.selectRow(2);
         QTest::keyClick(&table, Qt::Key_Return);
         QTRY_COMPARE_WITH_TIMEOUT(rig::columnText(*rig::tableNamed(f.window(), u"Segments"_s), 4),
                                   u"remote only|local and remote|active"_s, 30'000);
+
         const auto readsSelectedPartition = [](const api::Command& it) {
             return it.is<api::ReadLogFiles>() && it.get_if<api::ReadLogFiles>()->partition == 2;
         };
@@ -191,11 +214,13 @@ private slots:
     void a_full_volume_shows_on_the_storage_page() {
         support::WindowFixture f;
         ui::ClusterContext& cluster = support::showTieredCluster(f, u"storage"_s);
+
         api::BrokerRow broker = cluster.bridge().brokers().at({2});
         broker.disk_used = broker.disk_size;
         broker.volume_full = true;
         f.session().feed().put(broker);
         support::settle(f);
+
         const ui::DataTable& table = *rig::tableNamed(f.window(), u"Volumes"_s);
         QTRY_COMPARE(rig::columnText(table, 1), u"Full: writes are refused|Has space|Has space"_s);
         VERIFY_STARTS_WITH(rig::columnText(table, 4).section(u'|', 0, 0), u"100"_s);
@@ -205,10 +230,13 @@ private slots:
         support::WindowFixture f;
         ui::ClusterContext& cluster = support::showTieredCluster(f, u"storage"_s);
         auto* box = f.find<QCheckBox>("enforceVolumeSize");
+
         box->click();
         QVERIFY(!box->isChecked());
+
         cluster.bridge().drainNow();
         QVERIFY(box->isChecked());
+
         const api::Problem full{.kind = api::ProblemKind::volume_full,
                                 .node = api::NodeRef{api::NodeKind::broker, 2}};
         ui::applyRemedy(cluster, full, ui::textOf(full, cluster.bridge().rows(), 0).links.at(0), &f.window());

@@ -35,6 +35,7 @@ private slots:
         ConsumedTopics it;
         ui::ConsumersTab tab(*it.cluster, u"orders"_s);
         tab.show();
+
         const api::Group uncommitted{
             "new",
             "Stable",
@@ -45,11 +46,13 @@ private slots:
         const api::Group other{"other", "Empty", "classic", "", {}, {{"empty", 0, 1'000}}};
         it.answer(it.sent<api::DescribeGroups>().back().first,
                   api::GroupsResponse{{it.billing, uncommitted, other}});
+
         ui::DataTable* table = rig::tableNamed(tab, u"Consumer groups"_s);
         QCOMPARE(rig::columnText(*table, 0), u"billing|new"_s);
         QCOMPARE(rig::columnText(*table, 1), u"Empty|Stable"_s);
         QCOMPARE(rig::columnText(*table, 2), u"0|1"_s);
         QCOMPARE(rig::columnText(*table, 4), u"3\u202f000|—"_s);
+
         table->selectRow(1);
         QTest::keyClick(table, Qt::Key_Return);
         QCOMPARE(it.navigator.current().page, u"group"_s);
@@ -61,12 +64,15 @@ private slots:
         ui::DataTable* table = rig::tableNamed(dialog, u"Before and after"_s);
         rig::bringToFront(dialog, table);
         QPushButton* reset = rig::button(dialog, u"Reset offsets"_s);
+
         rig::button(dialog, u"Select none"_s)->click();
         QVERIFY(!reset->isEnabled());
+
         table->setCurrentIndex(table->model()->index(4, 2));
         QTest::keyClick(table, Qt::Key_Space);
         table->model()->setData(table->model()->index(5, 0), Qt::Checked, Qt::CheckStateRole);
         QCOMPARE(rig::columnText(*table, 3), u"—|—|—|—|1000|1000"_s);
+
         reset->click();
         const std::vector<api::GroupOffset> expected{{"orders", 1, 1'000}, {"orders", 2, 1'000}};
         QCOMPARE(it.sent<api::ResetGroup>().at(0).second.offsets, expected);

@@ -80,6 +80,7 @@ class ScenariosAndLabsTest : public QObject {
             }
             return all.contains(QString::fromUtf8(wanted));
         });
+
         if (!found) qWarning() << all;
         return found;
     }
@@ -110,6 +111,7 @@ class ScenariosAndLabsTest : public QObject {
             !submit(api::CreateTopic{"orders", 3, 3, {}}) ||
             !eventually([&] { return cluster->bridge().topics().contains({"orders"}); }))
             return false;
+
         cluster->go(u"scenarios"_s,
                     {write(name + u".yaml"_s,
                            "version: 1\nload: [{produce: orders}, {consume: orders}]\nsteps: " + steps)});
@@ -161,6 +163,7 @@ private slots:
         QVERIFY(press("runScenario"));
         QVERIFY(shows("touch ran"));
         QVERIFY(!QFile::exists(dir_.filePath(u"ran"_s)));
+
         QVERIFY(press("approveFile"));
         QVERIFY(shows("Failed: Totals"));
         QVERIFY(shows("code 7"));
@@ -168,6 +171,7 @@ private slots:
         QVERIFY(QFile::exists(dir_.filePath(u"ran"_s)));
         QCOMPARE(verdict(), u"Failed"_s);
         QCOMPARE(support::inaccessibleControls(*window_), QStringList());
+
         write(u"failing.yaml"_s, "version: 1\nsteps: [{wait: soon}]");
         QVERIFY(press("runScenario"));
         QVERIFY(shows("failing.yaml:2"));
@@ -178,18 +182,22 @@ private slots:
         QVERIFY(press("runScenario"));
         QVERIFY(press("approveFile"));
         QVERIFY(shows("Step 2 of 2"));
+
         rebuildWindow();
         QTRY_COMPARE(window_->currentCluster()->bridge().faults().size(), 1U);
+
         QVERIFY(press("stopScenario"));
         QVERIFY(hasReport());
         QCOMPARE(verdict(), u"Invalid"_s);
         QTRY_VERIFY(window_->currentCluster()->bridge().faults().empty());
+
         QVERIFY(press("saveFaults"));
         QVERIFY(shows("No fault was injected"));
     }
 
     void saved_faults_run_on_a_temporary_cluster() {
         QVERIFY(openScenario(u"manual"_s, "[]"));
+
         const auto& faults = window_->currentCluster()->bridge().faults();
         QVERIFY(submit(
             api::SetLink{api::outside, "a", {.latency_ms = 2, .loss = 0.001, .bandwidth = 9'000'000}}));
@@ -197,16 +205,20 @@ private slots:
             api::AddRule{{.topic = "orders", .close = api::FaultRule::Close::after_handling, .amount = 3}}));
         QTRY_COMPARE(faults.size(), 3U);
         const api::FaultKey rule = faults.rbegin()->first;
+
         // The time until the broker is fenced becomes the wait in which the rule triggers.
         QVERIFY(submit(api::FreezeNode{{.id = 2}}));
         const auto& partitions = window_->currentCluster()->bridge().partitions();
         QVERIFY(eventually([&] { return partitions.begin()->second.isr.size() == 2; }));
+
         QVERIFY(submit(api::LiftFault{rule}));
         QTRY_VERIFY(!faults.contains(rule));
+
         QVERIFY(press("saveFaults"));
         const QString file = dir_.filePath(u"saved.yaml"_s);
         emit window_->findChild<QFileDialog*>()->fileSelected(file);
         QVERIFY(shows("saved.yaml"));
+
         const QString output = shell(
             u"ripariumctl document validate %1 && ripariumctl scenario run %1 --yes --report %1.report"_s.arg(
                 file));
@@ -232,6 +244,7 @@ private slots:
             {900'000, api::MaintenanceChanged{api::MaintenanceStep::started, {}}},
             {920'000, api::MaintenanceChanged{api::MaintenanceStep::finished, {}}},
             {921'000, api::FaultStarted{first}}};
+
         QCOMPARE(ui::recordedFaultSteps(events, *api::preset("ha"), 0, 925'000).join(u'|').remove(u'"'),
                  u"run: az cut b|wait: 2.5s|run: power-loss --yes|wait: 40s|"
                  u"run: az heal b|wait: 1s|run: heal|wait: 30s|"
@@ -254,28 +267,36 @@ private slots:
         QVERIFY(press("welcomeLabs"));
         QVERIFY(startLab(file));
         QCOMPARE(support::inaccessibleControls(*window_), QStringList());
+
         QVERIFY(press("labChoice"));
         QVERIFY(press("labHint"));
         QVERIFY(shows("A clue"));
+
         rebuildWindow();
         QVERIFY(shows("Your answer: Wrong"));
+
         QVERIFY(press("labTerminal"));
         shell(QApplication::clipboard()->text() + u" && ripariumctl topic create one"_s);
         QVERIFY(shows("4242"));
         QVERIFY(shows("Not quite"));
         QVERIFY(shows("The reason"));
+
         QVERIFY(press("labLeave"));
         VERIFY_EMPTY(window_->openClusters().clusters());
         QVERIFY(eventually([&] { return !ui::CtlProcess::of(window_->openClusters()).isRunning(); }));
+
         window_->navigator().go({QString(), u"labs"_s, {file}});
         QVERIFY(shows("Steps done: 1 of 2"));
         QVERIFY(press("startLab", file));
         QVERIFY(shows("Create two"));
+
         QVERIFY(press("labShow"));
         QVERIFY(shows("ripariumctl topic create two"));
+
         QVERIFY(press("labNext"));
         QVERIFY(press("labChoice"));
         QVERIFY(shows("You were right"));
+
         QVERIFY(press("labNext"));
         QVERIFY(shows("Correct answers: 1 of 1"));
         QVERIFY(shows("Finished, 1 of 1 correct"));
@@ -284,15 +305,19 @@ private slots:
 
     void a_lab_can_be_left_while_its_card_is_resized() {
         QVERIFY(startLab(write(u"resized.yaml"_s, small_lab)));
+
         const QPointer<QWidget> card = ui::labDockOf(*window_);
         QWindow* handle = window_->windowHandle();
         const QPoint separator = card->mapTo(window_.get(), QPoint(-1, 200));
         const int width = card->width();
+
         QTest::mousePress(handle, Qt::LeftButton, {}, separator);
         QTest::mouseMove(handle, separator + QPoint(5, 0));
         QVERIFY(eventually([&] { return card->width() != width; }));
+
         QVERIFY(press("labLeave"));
         QVERIFY(eventually([&] { return !card; }));
+
         QTest::mouseMove(handle, separator - QPoint(40, 0));
         QTest::mouseRelease(handle, Qt::LeftButton, {}, separator - QPoint(40, 0));
         QVERIFY(eventually([&] { return window_->centralWidget()->width() == window_->width(); }));

@@ -20,11 +20,13 @@ AccountLink::~AccountLink() {
 QString AccountLink::open() {
     if (call_) return {};
     if (!port_.open) return tr("No AWS account is available in this window.");
+
     auto made = port_.open([this](const AccountHostRequest& request) {
         QMetaObject::invokeMethod(
             this, [this, request] { emit hostRequested(request); }, Qt::QueuedConnection);
     });
     if (!made) return QString::fromStdString(made.error().detail);
+
     call_ = std::move(*made);
     emit opened();
     return {};
@@ -40,7 +42,9 @@ void AccountLink::send(aws::AnyRequest request, QObject* context,
         };
         QMetaObject::invokeMethod(this, here, Qt::QueuedConnection);
     };
+
     if (const QString why = open(); !why.isEmpty()) return deliver(false, {{"message", why.toStdString()}});
+
     if (!request.region.empty()) request.input["region"] = request.region;
     call_(std::string(request.name.service), std::string(request.name.name), base::json_text(request.input),
           [deliver](bool ok, const std::string& json) {
@@ -57,6 +61,7 @@ void AccountLink::setEndpointEnabled(bool enabled, QObject* context, std::functi
         if (port_.storeEndpointEnabled) port_.storeEndpointEnabled(enabled);
         if (alive) done(QString::fromStdString(*response.endpoint));
     };
+
     call(aws::riparium::PutEndpoint{enabled}, this, changed,
          [alive, failed = std::move(failed)](const QString& why) {
              if (alive) failed(why);
@@ -71,6 +76,7 @@ void AccountLink::adopt(const QString& document, const QString& dataDir, QObject
         if (failed) QMetaObject::invokeMethod(context, [failed, why] { failed(why); }, Qt::QueuedConnection);
         return;
     }
+
     const auto adopted = [done = std::move(done)](const aws::riparium::ClusterReference& cluster) {
         if (done) done(QString::fromStdString(*cluster.cluster_arn));
     };

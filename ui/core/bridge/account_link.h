@@ -50,11 +50,13 @@ public:
               const std::string& region = {}) {
         aws::AnyRequest erased(request);
         if (!region.empty()) erased.region = region;
+
         const auto read = [done = std::move(done), failed](const base::JsonObject& json) {
             const auto response = aws::read_response<typename Request::Response>(json);
             if (response && done) done(*response);
             if (!response && failed) failed(QString::fromStdString(response.error().detail));
         };
+
         send(std::move(erased), context, read, failed);
     }
     /// Adds the cluster to the account unless it is already there. `done` receives its ARN.

@@ -21,11 +21,13 @@ GroupLags& GroupLags::of(SessionBridge& bridge) {
 GroupLags::GroupLags(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
     timer_.setSingleShot(true);
     connect(&timer_, &QTimer::timeout, this, [this] { update(QDateTime::currentMSecsSinceEpoch()); });
+
     connect(&bridge, &SessionBridge::reset, this, [this] {
         seriesByGroup_.clear();
         commitRates_ = {};
         lastUpdateMs_ = 0;
     });
+
     connect(&bridge, &SessionBridge::groupsChanged, this, [this] {
         commitRates_.sample(bridge_.groups(), QDateTime::currentMSecsSinceEpoch());
         updateSoon();
@@ -80,6 +82,7 @@ const GroupLags::Line* GroupLags::find(const std::string& group) const {
 std::optional<qint64> GroupLags::trend(const Line& line) {
     if (line.size() < 4 || line.back().timeMs - line.front().timeMs < min_trend_series_ms)
         return std::nullopt;
+
     // Commits are periodic, so comparing single points would show false trends.
     const auto half = std::ssize(line) / 2;
     const auto mean = [](auto from, auto to) {
@@ -87,6 +90,7 @@ std::optional<qint64> GroupLags::trend(const Line& line) {
                                          [](qint64 all, const LagPoint& point) { return all + point.lag; });
         return sum / std::max<qint64>(1, to - from);
     };
+
     return mean(line.end() - half, line.end()) - mean(line.begin(), line.begin() + half);
 }
 

@@ -22,17 +22,20 @@ Health::Health(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
     connect(&timer_, &QTimer::timeout, this, [this] {
         if (dirty_) refresh();
     });
+
     const auto soon = [this] {
         dirty_ = true;
         if (!timer_.isActive()) QMetaObject::invokeMethod(this, [this] { refresh(); }, Qt::QueuedConnection);
         if (!timer_.isActive()) timer_.start();
     };
+
     connect(&bridge_, &SessionBridge::clusterChanged, this, [this, soon] {
         // A start or stop is displayed immediately, so the summary must not lag behind it.
         const bool running = bridge_.cluster().state == api::ClusterState::running;
         if (running != (summary_.verdict != api::Verdict::not_running)) return refresh();
         soon();
     });
+
     connect(&bridge_, &SessionBridge::azsChanged, this, soon);
     connect(&bridge_, &SessionBridge::brokersChanged, this, soon);
     connect(&bridge_, &SessionBridge::controllersChanged, this, soon);
@@ -40,9 +43,11 @@ Health::Health(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
     connect(&bridge_, &SessionBridge::faultsChanged, this, soon);
     connect(&bridge_, &SessionBridge::reset, this, soon);
     connect(&bridge_, &SessionBridge::reset, this, [this] { polling_ = false; });
+
     auto* clientTimer = new QTimer(this);
     connect(clientTimer, &QTimer::timeout, this, &Health::pollClients);
     clientTimer->start(2s);
+
     refresh();
 }
 

@@ -59,9 +59,11 @@ History::History(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
     timer_.setSingleShot(true);
     timer_.setInterval(0);
     connect(&timer_, &QTimer::timeout, this, &History::record);
+
     const auto soon = [this] { drainTimeMs(); };
     connect(&bridge_, &SessionBridge::eventsArrived, this, &History::onEvents);
     connect(&bridge_, &SessionBridge::reset, this, [this] { pendingChangedKeys_.clear(); });
+
     connect(&bridge_, &SessionBridge::clusterChanged, this, soon);
     connect(&bridge_, &SessionBridge::azsChanged, this, soon);
     connect(&bridge_, &SessionBridge::brokersChanged, this, soon);
@@ -75,6 +77,7 @@ History::History(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
                 pendingRemovedKeys_.insert(pendingRemovedKeys_.end(), gone.begin(), gone.end());
                 soon();
             });
+
     baseSnapshot_ = lastRecordedRows_ = bridge_.rows();
     baseMs_ = lastFrameMs_ = QDateTime::currentMSecsSinceEpoch();
 }
@@ -94,9 +97,11 @@ qint64 History::receivedMs(quint64 number) const {
 
 void History::onEvents(const std::vector<api::Event>& events, quint64 dropped) {
     dropped_ += dropped;
+
     for (const api::Event& event : events) {
         events_.push_back(event);
         receivedAt_.push_back(bridge_.isFullBatch() && event.time_ms < baseMs_ ? 0 : drainTimeMs());
+
         if (const auto* moved = std::get_if<api::LeaderChanged>(&event.body))
             leaderChanges_[{moved->topic, moved->partition}] = event;
         if (const auto* gone = std::get_if<api::TopicDeleted>(&event.body)) {
@@ -104,11 +109,13 @@ void History::onEvents(const std::vector<api::Event>& events, quint64 dropped) {
                           [&](const auto& entry) { return entry.first.topic == gone->topic; });
         }
     }
+
     while (events_.size() > max_events) {
         events_.pop_front();
         receivedAt_.pop_front();
         ++firstEventNumber_;
     }
+
     emit appended(static_cast<int>(events.size()));
 }
 
@@ -129,10 +136,12 @@ bool History::changed(Frame& frame) const {
         frame.cluster = now.cluster;
         any = true;
     }
+
     any = collectChangedRows(now.azs, lastRecordedRows_.azs, frame.azs) || any;
     any = collectChangedRows(now.brokers, lastRecordedRows_.brokers, frame.brokers) || any;
     any = collectChangedRows(now.controllers, lastRecordedRows_.controllers, frame.controllers) || any;
     any = collectChangedRows(now.links, lastRecordedRows_.links, frame.links) || any;
+
     const bool sameFaults = std::equal(now.faults.begin(), now.faults.end(), lastRecordedRows_.faults.begin(),
                                        lastRecordedRows_.faults.end(),
                                        [](const auto& a, const auto& b) { return a.first == b.first; });
@@ -141,6 +150,7 @@ bool History::changed(Frame& frame) const {
         for (const auto& [key, fault] : now.faults) frame.faults.push_back(fault);
         any = true;
     }
+
     if (pendingChangedKeys_.size() > now.partitions.size() / 8) {
         collectChangedPartitions(now.partitions, lastRecordedRows_.partitions, frame.partitions);
     } else {
@@ -152,8 +162,10 @@ bool History::changed(Frame& frame) const {
                 frame.partitions.push_back(row->second);
         }
     }
+
     for (const api::PartitionKey& key : pendingRemovedKeys_)
         if (!now.partitions.contains(key)) frame.gonePartitions.push_back(key);
+
     return any || !frame.partitions.empty() || !frame.gonePartitions.empty();
 }
 
@@ -161,10 +173,12 @@ void History::record() {
     Frame frame;
     frame.timeMs = drainTimeMs();
     currentDrainMs_ = 0;
+
     const bool any = changed(frame);
     pendingChangedKeys_.clear();
     pendingRemovedKeys_.clear();
     if (!any) return;
+
     lastFrameMs_ = frame.timeMs;
     apply(frame, lastRecordedRows_);
     recordedRows_ += frame.rows();
@@ -184,12 +198,15 @@ void History::pruneOldFrames() {
 
 void History::apply(const Frame& frame, api::RowStore& rows) {
     if (frame.cluster) rows.cluster = *frame.cluster;
+
     for (const api::AzRow& row : frame.azs) rows.azs[row.name] = row;
     for (const api::BrokerRow& row : frame.brokers) rows.brokers[{row.id}] = row;
     for (const api::ControllerRow& row : frame.controllers) rows.controllers[{row.id}] = row;
     for (const api::LinkRow& row : frame.links) rows.links[row.key] = row;
+
     if (frame.faultsReplaced) rows.faults.clear();
     for (const api::FaultRow& row : frame.faults) rows.faults[row.key] = row;
+
     for (const api::PartitionKey& key : frame.gonePartitions) rows.partitions.erase(key);
     for (const api::PartitionRow& row : frame.partitions) rows.partitions[row.key] = row;
 }

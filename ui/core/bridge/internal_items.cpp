@@ -22,6 +22,7 @@ const std::vector<NamePattern>& namePatterns() {
     const auto entry = [](const QString& pattern, const char* text) {
         return NamePattern{QRegularExpression(QRegularExpression::anchoredPattern(pattern)), text};
     };
+
     // The ID of a persistent query, such as CTAS_TOTALS_3, has the name of its output.
     static const QString sql = u"_confluent-ksql-.*?"_s, query = sql + uR"(query_(?:C[A-Z]+_)?(.+?)_\d+)"_s;
     static const std::vector<NamePattern> patterns{
@@ -44,6 +45,7 @@ const std::vector<NamePattern>& namePatterns() {
         entry(u"__riparium_copy"_s, QT_TRANSLATE_NOOP("ui::InternalItems", "Copy: checkpoints")),
         entry(u"__riparium_apply"_s, QT_TRANSLATE_NOOP("ui::InternalItems", "Apply document: progress")),
     };
+
     return patterns;
 }
 
@@ -85,7 +87,9 @@ std::map<api::BrokerKey, api::BrokerRow> shownBrokers(const api::RowStore& rows)
     auto brokers = rows.brokers;
     if (std::ranges::none_of(rows.topics, [](const auto& topic) { return isTopicHidden(topic.first.name); }))
         return brokers;
+
     for (auto& [key, broker] : brokers) broker.leaders = broker.replicas = 0;
+
     for (const auto& [key, partition] : rows.partitions) {
         if (isTopicHidden(key.topic)) continue;
         for (const std::int32_t id : partition.replicas) {
@@ -95,6 +99,7 @@ std::map<api::BrokerKey, api::BrokerRow> shownBrokers(const api::RowStore& rows)
             }
         }
     }
+
     return brokers;
 }
 
@@ -102,13 +107,16 @@ QString readableName(std::string_view name) {
     constexpr std::size_t max_topic_name = 249; // A longer ID is not ours, and would make matching slow.
     const QString text = qt(name);
     if (name.size() > max_topic_name || !api::is_internal_client(name)) return text;
+
     for (const NamePattern& entry : namePatterns()) {
         const QRegularExpressionMatch match = entry.pattern.match(text);
         if (!match.hasMatch()) continue;
+
         const QString readable = InternalItems::tr(entry.text);
         if (match.lastCapturedIndex() == 2) return readable.arg(match.captured(1), match.captured(2));
         return match.lastCapturedIndex() == 1 ? readable.arg(match.captured(1)) : readable;
     }
+
     return text;
 }
 

@@ -42,16 +42,20 @@ void LagHistory::record(const std::vector<api::PartitionKey>& changed) {
 void LagHistory::record(const api::PartitionRow& row) {
     if (row.observed_ms <= 0) return;
     latestMs_ = std::max<qint64>(latestMs_, row.observed_ms);
+
     const bool lags = std::any_of(row.progress.begin(), row.progress.end(),
                                   [](const api::ReplicaProgress& progress) { return progress.lag > 0; });
     const auto known = partitions_.find(row.key);
     if (!lags && known == partitions_.end()) return;
     if (known == partitions_.end() && partitions_.size() >= max_partitions) return;
+
     TrackedPartition& followed = partitions_[row.key];
     if (lags) followed.lastLagMs = row.observed_ms;
+
     for (const api::ReplicaProgress& progress : row.progress) {
         if (progress.lag < 0) continue; // The leader does not know the lag yet.
         std::deque<LagPoint>& line = followed.byBroker[progress.broker];
+
         // Only changes are reported. Repeat the old value so that the chart shows a step, not a slope.
         const qint64 until = row.observed_ms - min_sample_interval_ms;
         if (!line.empty() && line.back().lag != progress.lag && line.back().timeMs < until)
@@ -60,6 +64,7 @@ void LagHistory::record(const api::PartitionRow& row) {
             line.back().lag = progress.lag;
         else
             line.push_back({row.observed_ms, progress.lag});
+
         // Keep one point before the window, so that the line starts at the left edge.
         while (line.size() > 2 && line[1].timeMs < row.observed_ms - window_ms) line.pop_front();
     }

@@ -15,11 +15,13 @@ void runInPool(Work work, QObject* context, Done done) {
     using Result = std::invoke_result_t<Work>;
     const auto promise = std::make_shared<QPromise<Result>>();
     auto* watcher = new QFutureWatcher<Result>(context);
+
     QObject::connect(watcher, &QFutureWatcherBase::finished, context, [watcher, done = std::move(done)] {
         watcher->deleteLater();
         done(watcher->result());
     });
     watcher->setFuture(promise->future());
+
     promise->start();
     QThreadPool::globalInstance()->start([promise, work = std::move(work)] {
         promise->addResult(work());

@@ -67,8 +67,10 @@ SessionBridge::SessionBridge(std::unique_ptr<api::Session> session, QObject* par
         emit partitionsChanged({}, {});
         emit groupsChanged();
     });
+
     timer_.setSingleShot(true);
     connect(&timer_, &QTimer::timeout, this, &SessionBridge::drainNow);
+
     // This callback runs on engine threads and only posts an event to the UI thread.
     session_->set_wake(
         [this] { QMetaObject::invokeMethod(this, &SessionBridge::wake, Qt::QueuedConnection); });
@@ -130,6 +132,7 @@ void SessionBridge::wake() {
 void SessionBridge::drainNow() {
     api::Batch batch = session_->drain();
     fullBatch_ = batch.full;
+
     if (batch.full) {
         // Keep the cluster row, which every full batch replaces.
         api::RowStore empty;
@@ -137,6 +140,7 @@ void SessionBridge::drainNow() {
         rows_ = std::move(empty);
         emit reset();
     }
+
     const auto topics = keysOf(batch.topics, topicKey);
     const auto partitions = keysOf(batch.partitions, partitionKey);
     const bool brokersMoved = !batch.brokers.empty() || !batch.removed_brokers.empty();
@@ -144,6 +148,7 @@ void SessionBridge::drainNow() {
     const bool applicationsMoved = !batch.load_generators.empty() || !batch.removed_load_generators.empty();
     const bool groupsMoved = !batch.groups.empty() || !batch.removed_groups.empty();
     const bool controllersMoved = !batch.controllers.empty() || !batch.removed_controllers.empty();
+
     if (batch.cluster) rows_.cluster = std::move(*batch.cluster);
     for (api::AzRow& row : batch.azs) rows_.azs.insert_or_assign(row.name, row);
     merge(rows_.brokers, batch.brokers, batch.removed_brokers, brokerKey);

@@ -17,10 +17,13 @@ CodeEdit::CodeEdit(Mode mode, const QString& accessibleName, QWidget* parent)
     setFont(style::font(style::Text::mono));
     setTabChangesFocus(true);
     if (mode != Mode::edit) setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+
     gutter_->setProperty("ground", u"none"_s);
     gutter_->installEventFilter(this);
+
     connect(this, &QPlainTextEdit::blockCountChanged, this, &CodeEdit::placeGutter);
     connect(this, &QPlainTextEdit::updateRequest, gutter_, [this] { gutter_->update(); });
+
     // Qt does not wrap the text again if the margin is first set during a resize.
     placeGutter();
 }
@@ -38,9 +41,11 @@ void CodeEdit::markError(int line, int byteColumn) {
     error_ = {};
     viewport()->update();
     if (line <= 0 || !block.isValid()) return setExtraSelections({});
+
     const auto column = QString::fromUtf8(block.text().toUtf8().left(std::max(1, byteColumn) - 1)).size();
     error_ = QTextCursor(block);
     error_.setPosition(block.position() + std::min(static_cast<int>(column), block.length() - 1));
+
     QTextEdit::ExtraSelection mark{error_, {}};
     mark.cursor.movePosition(error_.atBlockEnd() ? QTextCursor::PreviousCharacter
                                                  : QTextCursor::NextCharacter,
@@ -77,9 +82,11 @@ void CodeEdit::paintEvent(QPaintEvent* event) {
 bool CodeEdit::eventFilter(QObject* watched, QEvent* event) {
     if (watched != gutter_ || event->type() != QEvent::Paint)
         return QPlainTextEdit::eventFilter(watched, event);
+
     QPainter painter(gutter_);
     painter.setFont(font());
     painter.setPen(style::colors().textMuted);
+
     forVisibleLines([&](const QTextBlock& block, const QRectF& area) {
         const QRectF cell(0, area.top(), gutter_->width() - 8, fontMetrics().height());
         if (cell.bottom() <= gutter_->height())

@@ -19,14 +19,17 @@ using namespace std::chrono_literals;
 
 CopyField::CopyField(const QString& what, Lines lines, QWidget* parent) : QFrame(parent) {
     setProperty("card", u"code"_s);
+
     button_ = new QPushButton(this);
     button_->setToolTip(tr("Copy the %1").arg(what));
     button_->setAccessibleName(button_->toolTip());
+
     QWidget* text = nullptr;
     if (lines == Lines::one) {
         text = lineEdit_ = new QLineEdit(this);
         lineEdit_->setReadOnly(true);
         style::setKind(button_, "quiet"_L1);
+
         // A small font lets three bootstrap addresses fit beside the cluster diagram.
         QFont small = style::font(style::Text::mono);
         small.setPointSizeF(style::font(style::Text::caption).pointSizeF() * 0.97);
@@ -38,11 +41,14 @@ CopyField::CopyField(const QString& what, Lines lines, QWidget* parent) : QFrame
         textEdit_->setLineWrapMode(QPlainTextEdit::NoWrap);
         textEdit_->setTabChangesFocus(true);
     }
+
     text->setAccessibleName(what);
+
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(2, 4, 4, 4);
     row->addWidget(text, 1);
     row->addWidget(button_, 0, lines == Lines::one ? Qt::AlignVCenter : Qt::AlignTop);
+
     connect(button_, &QPushButton::clicked, this, &CopyField::copy);
     connect(&style::Theme::instance(), &style::Theme::changed, this, &CopyField::updateButton);
     updateButton();

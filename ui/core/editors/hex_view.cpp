@@ -77,12 +77,14 @@ QSize HexView::sizeHint() const {
 QString HexView::line(qint64 index) const {
     const qint64 from = index * perLine;
     if (from >= size()) return {};
+
     QString hex, text;
     for (qint64 i = from; i < std::min<qint64>(from + perLine, size()); ++i) {
         if (i == from + perLine / 2) hex += QLatin1Char(' ');
         hex += hexOf(bytes_.data()[i]) + QLatin1Char(' ');
         text += printable(bytes_.data()[i]);
     }
+
     return QStringLiteral("%1  %2 |%3|").arg(from, offsetDigits(), 16, QLatin1Char('0')).arg(hex, text);
 }
 
@@ -120,12 +122,15 @@ QString HexView::selectedText() const {
 
 bool HexView::find(base::Bytes wanted) {
     if (wanted.empty() || bytes_.empty()) return false;
+
     const base::Byte* const begin = bytes_.data();
     const base::Byte* const end = begin + size();
     const auto [from, to] = selection();
+
     const base::Byte* at = std::search(begin + std::min(to, size()), end, wanted.begin(), wanted.end());
     if (at == end) at = std::search(begin, end, wanted.begin(), wanted.end());
     if (at == end) return false;
+
     select(at - begin, at - begin + static_cast<qint64>(wanted.size()));
     return true;
 }
@@ -159,20 +164,25 @@ void HexView::paintLine(QPainter& painter, const Geometry& g, qint64 index, int 
     const int baseline = y + (g.lineHeight + metrics.ascent() - metrics.descent()) / 2;
     const qint64 from = index * perLine;
     const auto [selectedFrom, selectedTo] = selection();
+
     painter.setPen(c.textFaint);
     painter.drawText(margin, baseline, QStringLiteral("%1").arg(from, offsetDigits(), 16, QLatin1Char('0')));
+
     for (int i = 0; i < perLine && from + i < size(); ++i) {
         const base::Byte byte = bytes_.data()[from + i];
         const int hexX = g.hexAt + hexColumn(i) * g.charWidth;
         const int textX = g.textAt + i * g.charWidth;
+
         if (from + i >= selectedFrom && from + i < selectedTo) {
             painter.fillRect(hexX - g.charWidth / 2, y, g.charWidth * 3, g.lineHeight, c.accentTint);
             painter.fillRect(textX, y, g.charWidth, g.lineHeight, c.accentTint);
         }
+
         painter.setPen(byte == 0 ? c.textFaint : c.text);
         painter.drawText(hexX, baseline, hexOf(byte));
         painter.setPen(printable(byte) == QChar(0x00b7) ? c.textFaint : c.text);
         painter.drawText(textX, baseline, printable(byte));
+
         if (from + i == cursor_ && hasFocus()) {
             painter.setPen(c.accentLine);
             painter.drawRect(hexX - 2, y, g.charWidth * 2 + 3, g.lineHeight - 1);
@@ -184,12 +194,14 @@ void HexView::paintEvent(QPaintEvent* event) {
     QPainter painter(viewport());
     painter.fillRect(event->rect(), style::colors().surface);
     painter.setFont(font());
+
     if (bytes_.empty()) {
         painter.setPen(style::colors().textMuted);
         painter.drawText(viewport()->rect().adjusted(margin, margin, -margin, -margin),
                          tr("There are no bytes."));
         return;
     }
+
     painter.translate(-horizontalScrollBar()->value(), 0);
     const Geometry g = geometry();
     const qint64 first = verticalScrollBar()->value();
@@ -200,10 +212,12 @@ void HexView::paintEvent(QPaintEvent* event) {
 
 qint64 HexView::byteAt(const QPoint& point) const {
     if (bytes_.empty()) return -1;
+
     const Geometry g = geometry();
     const int x = point.x() + horizontalScrollBar()->value();
     const qint64 lineIndex =
         std::clamp<qint64>(verticalScrollBar()->value() + point.y() / g.lineHeight, 0, lineCount() - 1);
+
     int column = 0;
     if (x >= g.textAt - g.charWidth) {
         column = (x - g.textAt) / g.charWidth;
@@ -211,6 +225,7 @@ qint64 HexView::byteAt(const QPoint& point) const {
         while (column + 1 < perLine && x >= g.hexAt + hexColumn(column + 1) * g.charWidth - g.charWidth / 2)
             ++column;
     }
+
     return std::min<qint64>(lineIndex * perLine + std::clamp(column, 0, perLine - 1), size() - 1);
 }
 
@@ -245,9 +260,11 @@ void HexView::ensureVisible(qint64 at) {
 void HexView::keyPressEvent(QKeyEvent* event) {
     const bool extend = event->modifiers() & Qt::ShiftModifier;
     const qint64 page = qint64{perLine} * verticalScrollBar()->pageStep();
+
     if (event->matches(QKeySequence::SelectAll)) return select(0, size());
     if (event->key() == Qt::Key_C && (event->modifiers() & Qt::ControlModifier))
         return QApplication::clipboard()->setText(extend ? selectedText() : selectedHex());
+
     switch (event->key()) {
     case Qt::Key_Left:
         return moveCursor(cursor_ - 1, extend);

@@ -22,35 +22,43 @@ PairTable::PairTable(const QString& title, const QString& keyTitle, bool nullabl
     : QWidget(parent), nullable_(nullable) {
     auto* caption = new QLabel(title, this);
     style::styleLabel(caption, style::Text::caption, style::Tone::muted);
+
     addButton_ = new QPushButton(tr("+ Add"), this);
     style::setKind(addButton_, "link"_L1);
     addButton_->setAccessibleName(tr("Add to %1").arg(title));
+
     const int columnCount = (nullable ? nullColumn : valueColumn) + 1;
     table_ = new QTableWidget(0, columnCount, this);
     table_->setAccessibleName(title);
     table_->setHorizontalHeaderLabels(QStringList{keyTitle, tr("Value"), tr("Null")}.mid(0, columnCount));
+
     table_->verticalHeader()->hide();
     table_->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 14);
     table_->horizontalHeader()->setStretchLastSection(!nullable);
     table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     table_->horizontalHeader()->setSectionResizeMode(valueColumn, QHeaderView::Stretch);
     if (nullable) table_->setColumnWidth(nullColumn, fontMetrics().horizontalAdvance(tr("Null")) + 28);
+
     table_->setFrameShape(QFrame::NoFrame);
     table_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     table_->setMinimumWidth(fontMetrics().averageCharWidth() * 24);
+
     table_->setTabKeyNavigation(false);
     table_->setToolTip(tr("Double-click or press F2 to edit. Press Del to remove the row."));
     table_->installEventFilter(this);
+
     auto* head = new QHBoxLayout;
     head->setContentsMargins(0, 0, 0, 0);
     head->addWidget(caption);
     head->addStretch();
     head->addWidget(addButton_);
+
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(2);
     column->addLayout(head);
     column->addWidget(table_);
+
     connect(addButton_, &QPushButton::clicked, this, &PairTable::add);
     connect(table_, &QTableWidget::itemChanged, this, &PairTable::changed);
     fit();
@@ -61,12 +69,14 @@ void PairTable::addLine(const Pair& pair) {
     const QSignalBlocker quiet(table_);
     const int row = table_->rowCount();
     table_->insertRow(row);
+
     auto* key = new QTableWidgetItem(pair.key);
     auto* value = new QTableWidgetItem(pair.value.value_or(QString()));
     key->setFont(style::font(style::Text::mono));
     value->setFont(style::font(style::Text::mono));
     table_->setItem(row, keyColumn, key);
     table_->setItem(row, valueColumn, value);
+
     if (nullable_) {
         auto* null = new QTableWidgetItem;
         null->setFlags(Qt::ItemIsEnabled | Qt::ItemIsUserCheckable | Qt::ItemIsSelectable);
@@ -74,6 +84,7 @@ void PairTable::addLine(const Pair& pair) {
         null->setToolTip(tr("The value is null"));
         table_->setItem(row, nullColumn, null);
     }
+
     fit();
 }
 
@@ -101,6 +112,7 @@ void PairTable::fit() {
     // A header that was never shown is unpolished and would report too small a height.
     table_->ensurePolished();
     table_->horizontalHeader()->ensurePolished();
+
     // Hide the table if it has no rows. More than four rows scroll.
     const int rows = table_->rowCount();
     table_->setVisible(rows > 0);

@@ -39,13 +39,17 @@ std::optional<qint64> TimeEdit::parse(const QString& typed, const QDateTime& now
     static const QRegularExpression form(
         u"^(?:(\\d{4})-(\\d{1,2})-(\\d{1,2}))?(?:(?:^|[ T])(\\d{1,2}):(\\d{2})"
         "(?::(\\d{2})(?:[.,](\\d{1,3}))?)?)? ?(Z|UTC|[+-]\\d{2}:?\\d{2})?$"_s);
+
     const QString text = typed.simplified();
     if (number.match(text).hasMatch()) return text.toLongLong();
+
     const QRegularExpressionMatch match = form.match(text);
     const bool dated = !match.captured(1).isEmpty(), timed = !match.captured(4).isEmpty();
     if (!match.hasMatch() || (!dated && !timed)) return std::nullopt;
+
     const auto zone = zoneOf(match.captured(8));
     if (!zone) return std::nullopt;
+
     const auto part = [&](int index) { return match.captured(index).toInt(); };
     const QDate day = dated ? QDate(part(1), part(2), part(3)) : now.toTimeZone(*zone).date();
     const QTime time =

@@ -19,6 +19,7 @@ void CheckedRows::setChecked(const std::vector<RowKey>& keys, bool checked) {
         else
             toggledKeys_.insert(key);
     }
+
     if (rowCount() > 0)
         emit dataChanged(index(0, firstColumn), index(rowCount() - 1, firstColumn), {Qt::CheckStateRole});
     emit checksChanged();
@@ -39,9 +40,11 @@ void CheckedRows::checkOnly(const std::vector<RowKey>& keys) {
 void CheckedRows::toggleOnSpace(QAbstractItemView& view) {
     auto* space = new QShortcut(Qt::Key_Space, &view);
     space->setContext(Qt::WidgetShortcut);
+
     connect(space, &QShortcut::activated, this, [this, &view] {
         QModelIndexList rows = view.selectionModel()->selectedRows();
         if (rows.isEmpty() && view.currentIndex().isValid()) rows << view.currentIndex();
+
         std::vector<RowKey> keys;
         for (const QModelIndex& row : std::as_const(rows)) keys.push_back(rowKeyAt(row));
         if (!keys.empty()) setChecked(keys, !isChecked(keys.front()));

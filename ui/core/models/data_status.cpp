@@ -51,6 +51,7 @@ QString refusalText(api::DataKind kind, const api::DataStatus& status) {
             .arg(dataKindName(kind), qt(status.detail))
             .trimmed();
     }
+
     if (status.availability == api::Availability::not_authorized) {
         return DataStatusText::tr("%1: not authorized. %2")
             .arg(dataKindName(kind), qt(status.detail))
@@ -106,12 +107,14 @@ DataAge dataAge(const api::ExternalRow& external, const std::vector<api::DataKin
         const auto found = external.data.find(kind);
         if (found == external.data.end()) continue;
         if (kind == api::DataKind::quorum && external.uses_zookeeper) continue;
+
         const api::DataStatus& status = found->second;
         if (const QString refusal = refusalText(kind, status); !refusal.isEmpty()) {
             age.missing << dataKindName(kind);
             age.details << refusal;
             continue;
         }
+
         QStringList parts;
         if (status.observed_ms > 0) {
             if (age.observedMs == 0 || status.observed_ms < age.observedMs)
@@ -119,12 +122,15 @@ DataAge dataAge(const api::ExternalRow& external, const std::vector<api::DataKin
             age.isStale |= isPollOverdue(status, nowMs);
             parts << format::relativeTime(status.observed_ms, nowMs);
         }
+
         if (status.availability == api::Availability::failing) {
             age.isStale = true;
             parts << qt(status.detail);
         }
+
         if (!parts.isEmpty()) age.details << dataKindName(kind) + u": "_s + parts.join(u". "_s);
     }
+
     return age;
 }
 

@@ -116,10 +116,12 @@ struct EventFormatter {
                           .arg(event.to)
                           .arg(event.epoch);
         }
+
         return reason.isEmpty() ? message : EventText::tr("%1: %2").arg(message, reason);
     }
     static QString leaderLost(const api::LeaderChanged& event) {
         const QString name = partitionName(event);
+
         if (event.from < 0) return EventText::tr("%1 has no leader").arg(name);
         if (event.reason == api::LeaderChangeReason::broker_shutdown) {
             return EventText::tr(
@@ -138,6 +140,7 @@ struct EventFormatter {
              : event.after.size() > event.before.size() ? EventText::tr("ISR of %1 grew from %2 to %3")
                                                         : EventText::tr("ISR of %1 changed from %2 to %3"))
                 .arg(partitionName(event), brokerList(event.before), brokerList(event.after));
+
         return reason.isEmpty() ? message : EventText::tr("%1: %2").arg(message, reason);
     }
     QString operator()(const api::ReplicaTruncated& event) const {
@@ -196,6 +199,7 @@ struct EventFormatter {
     }
     QString operator()(const api::BrokerRecovery& event) const {
         const QString broker = QString::number(event.broker), delay = format::durationMs(event.delay_ms);
+
         switch (event.step) {
         case api::RecoveryStep::detected:
             return EventText::tr("Automatic recovery: broker %1 has failed, and is replaced after %2")
@@ -381,6 +385,7 @@ QString eventMessage(const api::Event& event) {
 QString findingMessage(const api::Finding& finding) {
     const int id = finding.broker;
     const int replicas = static_cast<int>(finding.replicas);
+
     switch (finding.kind) {
     case api::FindingKind::broker_kept:
         return EventText::tr("Broker %1 is no longer in the cluster file but holds %n replica(s), so it was "
@@ -492,6 +497,7 @@ QString faultMessage(const api::FaultRow& fault) {
 QString undoFaultText(const api::FaultRow& fault) {
     QString node = fault.node ? nodeName(*fault.node) : QString();
     if (!node.isEmpty()) node[0] = node[0].toLower(); // The name appears inside a phrase.
+
     switch (fault.kind) {
     case api::FaultKind::node_killed:
     case api::FaultKind::node_stopped:

@@ -101,6 +101,7 @@ bool hadAssignment(const api::GroupRebalanced& event) {
 
 QString rebalanceReason(const api::GroupRebalanced& event) {
     constexpr int named = 2;
+
     QStringList reasons;
     int more = 0;
     for (const api::RebalanceParticipant& part : event.members) {
@@ -110,6 +111,7 @@ QString rebalanceReason(const api::GroupRebalanced& event) {
         else
             ++more;
     }
+
     if (reasons.isEmpty()) return GroupText::tr("topics have changed");
     if (more > 0)
         reasons << (more == 1 ? GroupText::tr("1 more change") : GroupText::tr("%1 more changes").arg(more));
@@ -119,6 +121,7 @@ QString rebalanceReason(const api::GroupRebalanced& event) {
 QString rebalanceMessage(const api::GroupRebalanced& event) {
     const QString group = readableName(event.group);
     const QString reason = rebalanceReason(event);
+
     QString message;
     if (event.assignor.empty())
         message = GroupText::tr("Group %1 is now empty").arg(group);
@@ -128,6 +131,7 @@ QString rebalanceMessage(const api::GroupRebalanced& event) {
         message = GroupText::tr("Group %1 started consuming").arg(group);
     else
         message = GroupText::tr("Group %1 rebalanced in %2").arg(group, format::durationMs(event.pause_ms));
+
     return GroupText::tr("%1: %2").arg(message, reason);
 }
 

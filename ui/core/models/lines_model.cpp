@@ -66,11 +66,13 @@ void LinesModel::removeGone(const std::vector<Line>& lines) {
 void LinesModel::set(std::vector<Line> lines) {
     if (lines_.empty() || lines.empty()) {
         if (lines_.empty() && lines.empty()) return;
+
         beginResetModel();
         lines_ = std::move(lines);
         endResetModel();
         return;
     }
+
     removeGone(lines);
     for (std::size_t i = 0; i < lines.size(); ++i) {
         const int row = static_cast<int>(i);
@@ -79,6 +81,7 @@ void LinesModel::set(std::vector<Line> lines) {
             std::move(lines.begin() + row, lines.end(), std::back_inserter(lines_));
             return endInsertRows();
         }
+
         if (lines_[i].key != lines[i].key) {
             beginInsertRows({}, row, row);
             lines_.insert(lines_.begin() + row, std::move(lines[i]));
@@ -88,6 +91,7 @@ void LinesModel::set(std::vector<Line> lines) {
             emit dataChanged(index(row, firstColumn), index(row, columnCount() - 1));
         }
     }
+
     if (lines_.size() == lines.size()) return;
     // Rows that moved were inserted above; remove their old copies.
     beginRemoveRows({}, static_cast<int>(lines.size()), rowCount() - 1);
@@ -110,8 +114,10 @@ QVariant LinesModel::alignment(int column) const {
 
 QVariant LinesModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) return {};
+
     const Line& line = lines_[static_cast<std::size_t>(index.row())];
     const LineCell& cell = line[columns_.at(static_cast<std::size_t>(index.column())).id];
+
     switch (role) {
     case Qt::DisplayRole:
         return cell.text;

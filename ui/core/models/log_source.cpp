@@ -33,6 +33,7 @@ api::LogsResponse LogSource::read(const api::ReadLogs& request) const {
                (text.isEmpty() ||
                 QString::fromStdString(line.node + ' ' + line.text).contains(text, Qt::CaseInsensitive));
     };
+
     const std::lock_guard lock(mutex_);
     api::LogsResponse response{{}, lastId_};
     for (auto it = lines_.rbegin(); it != lines_.rend(); ++it) {
@@ -40,6 +41,7 @@ api::LogsResponse LogSource::read(const api::ReadLogs& request) const {
         if (id <= request.after || std::ssize(response.events) == request.limit) break;
         if (matches(line)) response.events.push_back(*it);
     }
+
     std::ranges::reverse(response.events);
     return response;
 }

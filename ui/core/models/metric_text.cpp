@@ -30,6 +30,7 @@ QString metricText(metrics::Unit unit, double value) {
     const QString plain = std::fabs(value) < 100 ? QString::number(std::round(value * 1000) / 1000, 'g', 3)
                           : std::fabs(value) < 100'000 ? format::number(qRound64(value))
                                                        : format::shortNumber(value);
+
     switch (unit) {
     case bytes:
         return format::bytes(qRound64(value));
@@ -78,6 +79,7 @@ QString conditionText(const api::Alarm& alarm) {
         what += u" (%1)"_s.arg(only);
     if (alarm.statistic != api::Statistic::average)
         what.prepend(statisticLabels().value(static_cast<int>(alarm.statistic)) + u' ');
+
     return MetricText::tr("%1 %2 %3 for %4")
         .arg(what, qt(base::name_of_enum(metrics::comparison_words, alarm.comparison)),
              metricText(alarm.what.metric, alarm.threshold),
@@ -90,6 +92,7 @@ QString alarmMessage(const api::AlarmChanged& event) {
     if (!event.value && event.state == api::AlarmState::ok)
         return MetricText::tr("Alarm %1 is OK: %2 has no data").arg(qt(event.name), qt(event.series.metric));
     if (!event.value) return MetricText::tr("Alarm %1 has insufficient data").arg(qt(event.name));
+
     const QString name = seriesName(event.series),
                   what = qt(event.series.metric) + (name.isEmpty() ? QString() : u" (%1)"_s.arg(name));
     return (event.state == api::AlarmState::alarm ? MetricText::tr("Alarm %1: %2 is %3")
@@ -103,11 +106,13 @@ QString ruleText(const api::FaultRule& rule) {
     if (!rule.topic.empty()) which = MetricText::tr("%1 of %2").arg(which, qt(rule.topic));
     if (!rule.client.empty()) which = MetricText::tr("%1 from client %2").arg(which, qt(rule.client));
     if (rule.broker != 0) which = MetricText::tr("%1 at broker %2").arg(which).arg(rule.broker);
+
     QStringList what;
     if (rule.delay_ms > 0) what << MetricText::tr("%1 delay").arg(format::durationMs(rule.delay_ms));
     if (rule.error != kafka::ErrorCode::none) what << qt(kafka::name(rule.error));
     if (rule.close == api::FaultRule::Close::before_handling) what << MetricText::tr("connection closed");
     if (rule.close == api::FaultRule::Close::after_handling) what << MetricText::tr("response dropped");
+
     if (rule.when == percent) {
         what << format::percent(rule.amount / 100.0);
     } else if (rule.amount == 1) {
@@ -116,6 +121,7 @@ QString ruleText(const api::FaultRule& rule) {
         what << (rule.when == every ? MetricText::tr("one in %1") : MetricText::tr("number %1 only"))
                     .arg(rule.amount);
     }
+
     return which + u": "_s + what.join(u", "_s);
 }
 

@@ -102,6 +102,7 @@ QString stateDetail(const api::PartitionRow& row, const api::RowStore& rows, con
     const PartitionState state = api::state_of(row, reach);
     const auto inSync = row.isr.size();
     const auto all = row.replicas.size();
+
     switch (state) {
     case PartitionState::healthy:
         return row.adding.empty() && row.removing.empty() ? QString() : PartitionText::tr("being reassigned");
@@ -127,6 +128,7 @@ QString stateDetail(const api::PartitionRow& row, const api::RowStore& rows, con
     case PartitionState::offline:
         break;
     }
+
     if (row.leader >= 0) return leaderText(row, rows);
     if (all == 1) {
         const auto status = api::diagnose_node(rows, {api::NodeKind::broker, row.replicas.front()});

@@ -72,11 +72,13 @@ void describeNetworkProblem(const api::Problem& problem, qint64 nowMs, ProblemTe
                                     : Problems::tr("injected %1").arg(when);
         return;
     }
+
     api::FaultRow fault;
     fault.kind = api::FaultKind::link;
     fault.az = problem.az;
     fault.to_az = problem.to_az;
     fault.link = problem.link;
+
     out.title = faultMessage(fault);
     if (!when.isEmpty()) out.detail = Problems::tr("injected %1").arg(when);
 }
@@ -84,6 +86,7 @@ void describeNetworkProblem(const api::Problem& problem, qint64 nowMs, ProblemTe
 void describeNodeProblem(const api::Problem& problem, qint64 nowMs, ProblemText& out) {
     const QString when = timeAgoText(problem.since_ms, nowMs);
     const QString node = problem.node ? nodeName(*problem.node) : QString();
+
     switch (problem.kind) {
     case ProblemKind::disk_full:
         out.title = Problems::tr("The disk of %1 is full").arg(node);
@@ -102,6 +105,7 @@ void describeNodeProblem(const api::Problem& problem, qint64 nowMs, ProblemText&
         if (out.detail.isEmpty())
             out.detail = Problems::tr("it cannot write, or its heartbeats do not reach the controller");
     }
+
     QStringList parts;
     if (problem.fault) parts << Problems::tr("injected");
     if (!when.isEmpty()) parts << when;
@@ -123,6 +127,7 @@ void describeVolumeProblem(const api::Problem& problem, const api::ClusterRow& c
                 : Problems::tr(
                       "increase storage or reduce retention; unlike MSK, the broker keeps accepting records");
     }
+
     if (cluster.external) return;
     out.links.push_back({Problems::tr("Grow storage…"), Remedy::grow_storage, {}});
     out.links.push_back({Problems::tr("Show storage"), Remedy::storage, {}});
@@ -143,6 +148,7 @@ void describeRemoteStoreProblem(const api::Problem& problem, ProblemText& out) {
         out.detail = Problems::tr(
             "writes continue and uncopied segments stay on the brokers, but remote reads can fail");
     }
+
     if (!problem.fault && !problem.detail.empty()) out.detail += u" · "_s + qt(problem.detail);
     out.links.push_back({Problems::tr("Show storage"), Remedy::storage, {}});
 }
@@ -161,6 +167,7 @@ void describeQuorumProblem(const api::Problem& problem, ProblemText& out) {
                       .arg(problem.total);
         return;
     }
+
     out.title = Problems::tr("Losing one more controller would break the quorum");
     out.detail = Problems::tr("%1 of %2 controllers are online").arg(problem.alive).arg(problem.total);
 }
@@ -170,6 +177,7 @@ void describePartitionProblem(const api::Problem& problem, qint64 nowMs, Problem
     const QString which = partitionSetText(set);
     const bool single = set.count == 1;
     const QString causes = causesText(problem.causes, nowMs);
+
     QStringList detail;
     switch (problem.kind) {
     case ProblemKind::partitions_offline:
@@ -217,8 +225,10 @@ void describePartitionProblem(const api::Problem& problem, qint64 nowMs, Problem
         detail << (single ? Problems::tr("%1 is at min ISR").arg(which)
                           : Problems::tr("%1 are at min ISR").arg(which));
     }
+
     if (!causes.isEmpty() && problem.kind != ProblemKind::at_min_isr) detail.prepend(causes);
     out.detail = detail.join(u" · "_s);
+
     if (problem.kind == ProblemKind::at_min_isr && problem.node) {
         out.links.push_back(
             {Problems::tr("What if broker %1 fails?").arg(problem.node->id), Remedy::what_if, {}});
@@ -240,6 +250,7 @@ void describeDataLoss(const api::Problem& problem, qint64 nowMs, ProblemText& ou
     }
     if (problem.partitions.count > named.size())
         named << Problems::tr("%1 more").arg(partitionCountText(problem.partitions.count - named.size()));
+
     const QString records = recordCountText(problem.records);
     QStringList detail{Problems::tr("in %1").arg(named.join(u", "_s))};
     if (problem.kind == ProblemKind::records_lost) {
@@ -252,8 +263,10 @@ void describeDataLoss(const api::Problem& problem, qint64 nowMs, ProblemText& ou
         detail << Problems::tr("the leader changed before they were replicated; they were not acknowledged "
                                "to acks=all producers");
     }
+
     if (const QString when = timeAgoText(problem.since_ms, nowMs); !when.isEmpty()) detail << when;
     out.detail = detail.join(u" · "_s);
+
     out.links.push_back(showPartitionsLink(problem));
     out.links.push_back({Problems::tr("Dismiss"), Remedy::dismiss, {}});
 }
@@ -263,6 +276,7 @@ void describeCertificateProblem(const api::Problem& problem, ProblemText& out) {
                                        : Problems::tr("The CA certificate");
     const QString when =
         QDateTime::fromMSecsSinceEpoch(problem.since_ms.value_or(0)).toString(u"yyyy-MM-dd HH:mm"_s);
+
     if (problem.kind == ProblemKind::certificate_misplaced) {
         out.title = Problems::tr("%1 was issued for another address").arg(whose);
         out.detail = Problems::tr("clients that verify host names reject this broker");
@@ -272,6 +286,7 @@ void describeCertificateProblem(const api::Problem& problem, ProblemText& out) {
                         .arg(whose);
         out.detail = Problems::tr("new TLS connections fail from %1").arg(when);
     }
+
     out.links.push_back({Problems::tr("Show certificates"), Remedy::certificates, {}});
 }
 
@@ -285,6 +300,7 @@ void describeCorruptLog(const api::Problem& problem, ProblemText& out) {
                            "leader; see the Log for the file name")
             : Problems::tr(
                   "its groups or transactions are unavailable until an intact replica becomes leader");
+
     out.links.push_back(showPartitionsLink(problem));
 }
 
@@ -332,6 +348,7 @@ ProblemText clientProblemText(const api::Problem& problem) {
     ProblemText out{title.arg(clientTitle(problem.client->name.id), text.cause),
                     text.remedy,
                     {{Problems::tr("Show client"), Remedy::client, {}}}};
+
     if (problem.total > 0)
         out.detail += u" · "_s + Problems::tr("More unhealthy clients: %1").arg(problem.total);
     if (health.denial) out.links.push_back({Problems::tr("Show denied requests"), Remedy::denied, {}});
@@ -354,6 +371,7 @@ ClientHealthText textOf(const api::ClientHealth& health) {
         break;
     case api::ClientCause::denied: {
         if (!health.denial) break;
+
         api::AccessRefused denial = *health.denial;
         // The caller names the client, so the message names only who it is to the broker.
         denial.client_id.clear();
@@ -434,12 +452,14 @@ QString causesText(const std::vector<api::NodeDiagnosis>& causes, qint64 nowMs) 
             parts << u"…"_s;
             break;
         }
+
         const bool dated = cause.condition != api::NodeCondition::behind && cause.since_ms;
         QString text = Problems::tr("broker %1 %2")
                            .arg(QString::number(cause.node.id), nodeConditionLabel(cause.condition));
         if (dated) text += u' ' + timeAgoText(cause.since_ms, nowMs);
         parts << text;
     }
+
     return parts.join(u", "_s);
 }
 
@@ -449,6 +469,7 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
         if (const auto fault = rows.faults.find(*problem.fault); fault != rows.faults.end())
             out.links.push_back({undoFaultText(fault->second), Remedy::undo_fault, problem.fault});
     }
+
     switch (problem.kind) {
     case ProblemKind::client_unhealthy:
         return clientProblemText(problem);
@@ -518,6 +539,7 @@ ProblemText textOf(const api::Problem& problem, const api::RowStore& rows, qint6
         out.links.push_back({Problems::tr("Show keys"), Remedy::keys, {}});
         break;
     }
+
     if (problem.kind != ProblemKind::at_min_isr)
         out.detail = capitalised(out.detail); // The at_min_isr detail starts with a topic name.
     return out;
@@ -533,6 +555,7 @@ QString lossText(const api::Loss& loss) {
 QString undoText(const api::WhatIf& whatIf, bool power) {
     const std::int64_t alone = whatIf.without_survivor();
     if (!power) return Problems::tr("You can undo this at any time in the Problems tab.");
+
     if (alone == 0) {
         return Problems::tr("Undoing the fault restores power. Acknowledged records are safe because other "
                             "in-sync replicas have them.");
@@ -547,14 +570,17 @@ QString undoText(const api::WhatIf& whatIf, bool power) {
 QStringList predictionLines(const api::WhatIf& whatIf) {
     using api::Outcome;
     QStringList lines;
+
     const auto add = [&](Outcome outcome, const QString& one, const QString& many) {
         const std::int64_t all = whatIf.count(outcome);
         if (all == 0) return;
+
         lines << (all == 1 ? one : many).arg(partitionCountText(all, whatIf.count_internal(outcome)));
         const std::int64_t already = all - whatIf.count(outcome, true);
         if (already > 0 && outcome <= Outcome::writes_refused)
             lines.back() += Problems::tr(" (%1 already)").arg(format::number(already));
     };
+
     add(Outcome::offline, Problems::tr("%1 goes offline"), Problems::tr("%1 go offline"));
     add(Outcome::writes_refused, Problems::tr("%1 refuses writes"), Problems::tr("%1 refuse writes"));
     add(Outcome::stalled, Problems::tr("%1 stalls: acks=all writes wait until a controller is back"),
@@ -567,6 +593,7 @@ QStringList predictionLines(const api::WhatIf& whatIf) {
         Problems::tr("%1 stay available with one replica fewer"));
     add(Outcome::untouched, Problems::tr("%1 is unaffected"), Problems::tr("%1 are unaffected"));
     if (whatIf.partitions.empty()) lines << Problems::tr("There are no partitions yet");
+
     if (whatIf.quorum() == api::QuorumOutcome::unknown) {
         const QString cause = whatIf.controllers_needed == 0
                                   ? Problems::tr("the cluster does not report its controllers")
@@ -579,6 +606,7 @@ QStringList predictionLines(const api::WhatIf& whatIf) {
     const QString count = Problems::tr("%1 controllers left, %2 needed")
                               .arg(whatIf.controllers_left)
                               .arg(whatIf.controllers_needed);
+
     lines << (whatIf.quorum() == api::QuorumOutcome::lost
                   ? Problems::tr("The metadata quorum is lost, so elections stop: %1").arg(count)
               : whatIf.active_controller_lost

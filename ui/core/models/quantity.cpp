@@ -72,20 +72,25 @@ std::optional<qint64> parseQuantity(Quantity kind, const QString& text) {
     if (kind != Quantity::number && (plain.compare(QLatin1String("unlimited"), Qt::CaseInsensitive) == 0 ||
                                      plain.compare(unlimitedText(), Qt::CaseInsensitive) == 0))
         return -1;
+
     static const QRegularExpression form(QStringLiteral("^(-?[0-9][0-9 ]*)(?:[.]([0-9]+))? *([\\p{L}/]*)$"));
     const auto match = form.match(plain);
     if (!match.hasMatch()) return std::nullopt;
+
     QString whole = match.captured(1);
     whole.remove(QLatin1Char(' '));
     bool ok = false;
     const qint64 number = whole.toLongLong(&ok);
     if (!ok) return std::nullopt;
+
     const QString fraction = match.captured(2);
     const QString name = match.captured(3);
     if (name.isEmpty()) return fraction.isEmpty() ? std::optional(number) : std::nullopt;
+
     const Unit* unit = kind == Quantity::number ? nullptr : findUnitByName(kind, name);
     if (!unit || number < 0 || number > std::numeric_limits<qint64>::max() / unit->factor - 1)
         return std::nullopt;
+
     const double part = fraction.isEmpty() ? 0.0 : (QStringLiteral("0.") + fraction).toDouble();
     return number * unit->factor + std::llround(part * static_cast<double>(unit->factor));
 }
@@ -93,14 +98,17 @@ std::optional<qint64> parseQuantity(Quantity kind, const QString& text) {
 QString quantityText(Quantity kind, qint64 value) {
     if (kind == Quantity::number) return QString::number(value);
     if (value < 0) return unlimitedText();
+
     const bool time = kind == Quantity::duration;
     const std::span<const Unit> units = unitsOf(kind);
+
     // Use the largest unit that is exact. Weeks are parsed but not displayed, because "14 days" is clearer.
     const Unit* best = &units[0];
     for (std::size_t i = 1; i < units.size() - (time ? 1 : 0); ++i) {
         const qint64 divisor = !time || i >= 3 ? 2 : 1; // Allow values such as 1.5 for hours, days and sizes.
         if (value >= units[i].factor && value % (units[i].factor / divisor) == 0) best = &units[i];
     }
+
     const qint64 whole = value / best->factor;
     const bool half = value % best->factor != 0;
     const bool oneDay = time && whole == 1 && !half && best == &durations[4];

@@ -12,10 +12,12 @@ namespace {
 std::size_t utf8SequenceLengthAt(base::Bytes bytes, std::size_t at) {
     const base::Byte lead = bytes[at];
     if (lead < 0x80) return 1;
+
     const std::size_t size = lead >= 0xf0 ? 4 : lead >= 0xe0 ? 3 : 2;
     if (lead < 0xc2 || lead > 0xf4 || at + size > bytes.size()) return 0;
     for (std::size_t i = 1; i < size; ++i)
         if ((bytes[at + i] & 0xc0) != 0x80) return 0;
+
     const base::Byte second = bytes[at + 1];
     const bool bad = (lead == 0xe0 && second < 0xa0) || (lead == 0xed && second > 0x9f) ||
                      (lead == 0xf0 && second < 0x90) || (lead == 0xf4 && second > 0x8f);
@@ -49,6 +51,7 @@ base::JsonArray headersOf(const api::Record& record) {
                       header.value ? base::Bytes(*header.value) : base::Bytes{});
         headers.push_back(std::move(entry));
     }
+
     return headers;
 }
 
@@ -92,16 +95,20 @@ QString cellText(base::Bytes bytes, std::size_t limit) {
         if (back < head.size() && head[head.size() - 1 - back] >= 0xc0)
             head = head.first(head.size() - 1 - back);
     }
+
     if (!isText(head)) return hexText(bytes, std::min<std::size_t>(limit, 48));
+
     QString text = QString::fromUtf8(asQByteArray(head));
     for (QChar& c : text) {
         // Few fonts have control pictures for these characters, and they are very common in text.
         if (c == u'\n' || c == QChar::LineSeparator || c == QChar::ParagraphSeparator) c = u'↵';
         if (c == u'\r' || c == u'\t') c = u' ';
+
         if (c.unicode() == 0x7f) c = QChar(0x2421);
         // Control Pictures block.
         if (c.unicode() < 0x20) c = QChar(static_cast<char16_t>(0x2400 + c.unicode()));
     }
+
     if (head.size() < bytes.size()) text += QStringLiteral("…");
     return text;
 }
@@ -120,6 +127,7 @@ std::optional<std::vector<base::Byte>> parseHex(const QString& text) {
 QByteArray recordAsJsonLine(const api::Record& record, const DecodedJson& decoded) {
     base::JsonObject object;
     QByteArray verbatim; // Parsing would drop duplicate members and round the numbers.
+
     const auto put = [&](const QByteArray& name, const std::optional<base::Buffer>& part,
                          const QByteArray& json) {
         if (json.isEmpty()) return putBytesField(object, name.toStdString(), !part, bytesOf(part));
@@ -127,6 +135,7 @@ QByteArray recordAsJsonLine(const api::Record& record, const DecodedJson& decode
                     asQByteArray(bytesOf(part)).toBase64() + '"';
         verbatim += ",\"" + name + "Checksum\":\"" + exportChecksum(part, json) + '"';
     };
+
     object["headers"] = headersOf(record);
     put("key", record.key, decoded.key);
     object["offset"] = record.offset;
@@ -134,6 +143,7 @@ QByteArray recordAsJsonLine(const api::Record& record, const DecodedJson& decode
     object["timestamp"] = record.timestamp_ms;
     object["timestampType"] = record.log_append_time ? "LogAppendTime" : "CreateTime";
     put("value", record.value, decoded.value);
+
     return QByteArray::fromStdString(base::json_text(std::move(object))).chopped(1) + verbatim + "}\n";
 }
 
@@ -152,6 +162,7 @@ QByteArray recordAsCsvLine(const api::Record& record, const DecodedJson& decoded
     }
     line += ',' + csvBytes(record.key, decoded.key) + ',' + csvBytes(record.value, decoded.value) + ',';
     if (!record.headers.empty()) line += csvField(QString::fromStdString(base::json_text(headersOf(record))));
+
     line += ',' + (decoded.key.isEmpty() ? QByteArray() : asQByteArray(bytesOf(record.key)).toBase64());
     line += ',' + (decoded.value.isEmpty() ? QByteArray() : asQByteArray(bytesOf(record.value)).toBase64());
     line += ',' + exportChecksum(record.key, decoded.key) + ',' + exportChecksum(record.value, decoded.value);
@@ -178,6 +189,7 @@ api::ProduceRecord toProduceRecord(const api::Record& record, const std::string&
         if (!part) return std::nullopt;
         return std::vector<base::Byte>(part->bytes().begin(), part->bytes().end());
     };
+
     api::ProduceRecord draft;
     draft.topic = topic;
     draft.key = copy(record.key);

@@ -79,14 +79,17 @@ QString ReplicaChip::shortText() const {
 QString ReplicaChip::message() const {
     QStringList words{azName.isEmpty() ? Chips::tr("broker %1").arg(broker)
                                        : Chips::tr("broker %1 in AZ %2").arg(broker).arg(azName)};
+
     if (leader) words << Chips::tr("leader");
     if (preferred) words << Chips::tr("preferred leader");
     if (!leader || !online) words << role();
+
     if (kind() == Kind::catching_up && lag > 0)
         words << Chips::tr("%1 records behind").arg(format::number(lag));
     if (kind() == Kind::catching_up && lag < 0) words << Chips::tr("has not fetched from the leader yet");
     if (kind() == Kind::catching_up && behindMs > 0)
         words << Chips::tr("for %1").arg(format::durationMs(behindMs));
+
     if (adding) words << Chips::tr("being added");
     if (removing) words << Chips::tr("being removed");
     return words.join(u", "_s);
@@ -103,11 +106,13 @@ QList<ReplicaChip> chipsOf(const api::PartitionRow& row,
         chip.inSync = contains(row.isr, id);
         chip.adding = contains(row.adding, id);
         chip.removing = contains(row.removing, id);
+
         if (const auto found = brokers.find({id}); found != brokers.end()) {
             chip.az = style::azIndex(found->second.az);
             chip.azName = QString::fromStdString(found->second.az);
         }
         chip.online = api::replica_state(row, id, reach) != api::ReplicaState::offline;
+
         if (chip.leader) chip.logEnd = row.log_end_offset;
         for (const api::ReplicaProgress& progress : row.progress) {
             if (progress.broker != id) continue;
@@ -115,8 +120,10 @@ QList<ReplicaChip> chipsOf(const api::PartitionRow& row,
             chip.behindMs = progress.behind_ms;
             if (!chip.leader) chip.logEnd = progress.log_end_offset;
         }
+
         list << chip;
     }
+
     return list;
 }
 

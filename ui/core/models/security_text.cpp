@@ -381,12 +381,14 @@ static QString rawDenialMessage(const api::AccessRefused& denial) {
                    .arg(subjectText, attemptedAccessText(denial)) +
                (denial.detail.empty() ? QString() : u"; "_s + qt(denial.detail));
     }
+
     if (denial.cause == api::RefusalCause::acl_denies) {
         const QString message =
             SecurityText::tr("%1 may not %2").arg(subjectText, attemptedAccessText(denial));
         return denial.acl ? SecurityText::tr("%1: denied by the ACL “%2”").arg(message, aclText(*denial.acl))
                           : message;
     }
+
     if (denial.cause == api::RefusalCause::policy_missing) {
         return SecurityText::tr("%1 may not %2: no policy allows %3")
             .arg(subjectText, attemptedAccessText(denial), qt(denial.detail));
@@ -397,6 +399,7 @@ static QString rawDenialMessage(const api::AccessRefused& denial) {
     }
     if (denial.cause == api::RefusalCause::security_group)
         return SecurityText::tr("%1 may not connect: %2").arg(subjectText, qt(denial.detail));
+
     return denial.cause < api::RefusalCause::login_missing
                ? connectionDenialMessage(denial, subjectText)
                : authenticationFailureMessage(denial, subjectText);

@@ -28,16 +28,19 @@ NameValidation validateTopicName(const QString& name, const std::map<api::TopicK
     if (name.isEmpty()) return invalidName({});
     if (name == QLatin1String(".") || name == QLatin1String(".."))
         return invalidName(TopicRules::tr("A topic cannot be named “.” or “..”."));
+
     if (const auto found = foreign.match(name); found.hasMatch()) {
         const QString character = found.captured().trimmed();
         if (character.isEmpty()) return invalidName(TopicRules::tr("A name cannot contain spaces."));
         return invalidName(
             TopicRules::tr("“%1” is not allowed: use letters, digits, “.”, “_” and “-”.").arg(character));
     }
+
     if (name.size() > 249) {
         return invalidName(
             TopicRules::tr("A name has at most 249 characters; this one has %1.").arg(name.size()));
     }
+
     const std::string plain = name.toStdString();
     if (topics.contains({plain}))
         return invalidName(TopicRules::tr("A topic with this name already exists."));
@@ -49,6 +52,7 @@ NameValidation validateTopicName(const QString& name, const std::map<api::TopicK
                     .arg(QString::fromStdString(key.name)));
         }
     }
+
     if (name.contains(QLatin1Char('.')) && name.contains(QLatin1Char('_'))) {
         return {NameValidation::Kind::warning,
                 TopicRules::tr("Mixing “.” and “_” makes collisions in metric names likely.")};

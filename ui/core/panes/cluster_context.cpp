@@ -73,6 +73,7 @@ bool ClusterContext::isLocked() const {
 
 void ClusterContext::unlock(std::function<void(const QString&)> then) {
     if (!isLocked()) return then({});
+
     const api::MasterKeyLocation place = bridge_->cluster().security.at_rest->master;
     const auto use = [this, place, then](const QString& secret, const QString& failure) {
         if (!failure.isEmpty())
@@ -83,6 +84,7 @@ void ClusterContext::unlock(std::function<void(const QString&)> then) {
                             then(failed ? failureMessage(*failed) : QString());
                         });
     };
+
     if (!place.file.empty()) return use({}, {});
     if (place.entry.empty() || !keyring_.read)
         return then(tr("The cluster is encrypted, and its master key is not available."));

@@ -30,6 +30,7 @@ QString ConfirmDeletion::impactText(const api::Impact& impact) {
 
 QString ConfirmDeletion::countedText(const api::Impact& impact) {
     const int count = static_cast<int>(impact.count);
+
     switch (impact.risk) {
     case api::Risk::unspecified:
         break;

@@ -79,6 +79,7 @@ QPushButton* DialogFrame::addButton(const QString& text, const char* name, std::
                                     QDialogButtonBox::ButtonRole role) {
     QPushButton* button = withName(new QPushButton(text, footer_), name);
     connect(button, &QPushButton::clicked, this, std::move(pressed));
+
     if (role == QDialogButtonBox::HelpRole || role == QDialogButtonBox::ResetRole) {
         auto* line = footer_->layout()->findChild<QHBoxLayout*>();
         line->insertWidget(line->indexOf(status_), button);
@@ -107,11 +108,14 @@ void DialogFrame::setEnterButton(QPushButton* button) {
 void DialogFrame::requireTypedName(const QString& name, const QString& prompt) {
     QLabel* label = addText(prompt);
     style::styleLabel(label, style::Text::strong);
+
     QLineEdit* field = withName(new QLineEdit(this), "typedName");
     field->setAccessibleName(prompt);
     body_->addWidget(field);
+
     connect(field, &QLineEdit::textChanged, this, &DialogFrame::validate);
     addRule([field, name] { return field->text() == name ? QString() : tr("Type the name first."); });
+
     setEnterButton(submit_);
     field->setFocus();
 }
@@ -142,10 +146,12 @@ void DialogFrame::validate() {
 
 void DialogFrame::submit() {
     if (isBusy()) return;
+
     commitOpenEditor(*this);
     const FormLayout::Problem problem = firstProblem(true);
     showError({});
     if (problem.message.isEmpty()) return act_();
+
     if (!problem.field) return;
     for (QTabWidget* tabs : findChildren<QTabWidget*>()) {
         for (int index = 0; index < tabs->count(); ++index)
@@ -218,22 +224,26 @@ void DialogFrame::completeLayout() {
     bool stretches = false;
     for (int index = 0; index < body_->count(); ++index) stretches = stretches || body_->stretch(index) > 0;
     if (!stretches && !body_->expandingDirections().testFlag(Qt::Vertical)) body_->addStretch();
+
     // Changing the parent moves the buttons to the end of the tab order.
     const QPointer<QWidget> focus = focusWidget();
     QList<QAbstractButton*> hidden = buttons_->buttons();
     hidden.removeIf([](const QWidget* it) {
         return !it->isHidden() || !it->testAttribute(Qt::WA_WState_ExplicitShowHide);
     });
+
     footer_->setParent(nullptr);
     body_->addWidget(footer_);
     ensurePolished();
     // QDialogButtonBox shows all its buttons when its style is set again.
     for (QWidget* button : hidden) button->hide();
+
     // Enter presses an auto-default button that has the focus. The submit button can become dangerous later.
     for (QPushButton* button : findChildren<QPushButton*>())
         button->setAutoDefault(button != submit_ && button->property("kind") != u"danger"_s);
     setEnterButton(enterButton_);
     validate();
+
     QWidget* first = nextInFocusChain();
     while (first != this && !(first->focusPolicy() & Qt::TabFocus && first->isVisibleTo(this)))
         first = first->nextInFocusChain();
@@ -241,6 +251,7 @@ void DialogFrame::completeLayout() {
         focus->setFocus();
     else if (qobject_cast<QPushButton*>(first) || (submit_ && !enterButton_ && forms_.empty()))
         (enterButton_ ? enterButton_ : dismiss_)->setFocus();
+
     if (!testAttribute(Qt::WA_Resized))
         resizeInCharacters(std::clamp(sizeHint().width() / fontMetrics().averageCharWidth() + 1, 72, 96));
     resize(size().expandedTo({minimumSizeHint().width(), 0}));
@@ -282,6 +293,7 @@ DialogFrame* confirmAction(ClusterContext& cluster, QWidget* owner, const QStrin
                            std::function<void()> then) {
     auto* dialog = new DialogFrame(title, consequences, owner->window());
     if (!owner->isWindow()) QObject::connect(owner, &QObject::destroyed, dialog, &QDialog::reject);
+
     dialog->openWithAction(
         cluster, actionText,
         [dialog, then = std::move(then)] {

@@ -64,6 +64,7 @@ void promptSavePath(QWidget* context, const QString& title, const QString& propo
     dialog->setNameFilters(filters);
     if (filters.size() == 1) dialog->setDefaultSuffix(QFileInfo(proposal).suffix());
     dialog->selectFile(proposal);
+
     QObject::connect(
         dialog, &QFileDialog::fileSelected, context,
         [dialog, then = std::move(then)](const QString& path) { then(path, dialog->selectedNameFilter()); });

@@ -25,6 +25,7 @@ void Page::takeFocus() {
         for (QTabBar* tabs : findChildren<QTabBar*>()) candidates << tabs;
         for (QAbstractItemView* view : findChildren<QAbstractItemView*>())
             if (!qobject_cast<QHeaderView*>(view)) candidates << view;
+
         const auto top = [this](const QWidget* widget) { return widget->mapTo(this, QPoint()).y(); };
         for (QWidget* candidate : std::as_const(candidates)) {
             const bool usable = candidate->window() == window() && candidate->isVisibleTo(this) &&
@@ -32,6 +33,7 @@ void Page::takeFocus() {
             if (usable && (target == this || top(candidate) < top(target))) target = candidate;
         }
     }
+
     // With any other reason, an item view would make its first row current, which opens that row's details.
     target->setFocus(Qt::MouseFocusReason);
 }

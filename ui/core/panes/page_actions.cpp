@@ -32,6 +32,7 @@ QStringList resourceNamesOfType(const ClusterContext& cluster, ResourceType subj
             if (!isGroupHidden(key.id)) names << QString::fromStdString(key.id);
         return names;
     }
+
     for (const auto& [key, row] : cluster.bridge().topics())
         if (!row.internal) names << QString::fromStdString(key.name);
     return names;
@@ -39,20 +40,25 @@ QStringList resourceNamesOfType(const ClusterContext& cluster, ResourceType subj
 
 void pressWhenEnabled(QAbstractButton* button, const Navigator& navigator) {
     if (button->isEnabled()) return button->click();
+
     auto* timer = new QTimer(button);
     const auto cancel = [timer] {
         timer->stop();
         timer->deleteLater();
     };
+
     // After a navigation, the same button may apply to another topic or group.
     QObject::connect(&navigator, &Navigator::moved, timer, cancel);
+
     QObject::connect(timer, &QTimer::timeout, button, [button, cancel, deadline = QDeadlineTimer(2s)] {
         if (!button->isEnabled() && !deadline.hasExpired()) return;
+
         cancel();
         if (button->isEnabled()) return button->click();
         showMessageBox(button->window(), button->text().remove(u'…'),
                        PageActions::tr("This action is not available now."), button->toolTip());
     });
+
     timer->start(50ms);
 }
 
@@ -86,13 +92,16 @@ void withSelectedResource(ClusterContext& cluster, QWidget* window, ResourceType
     const Location here = cluster.navigator().current();
     if (here.cluster == cluster.key() && here.page == resourcePageId(subject) && !here.path.isEmpty())
         return then(here.path.front());
+
     const QStringList names = resourceNamesOfType(cluster, subject);
     if (names.isEmpty()) return;
     if (names.size() == 1) return then(names.front());
+
     auto* dialog = new DialogFrame(QString(title).remove(u'…'), {}, window);
     QComboBox* choice = dialog->form().add(subject == ResourceType::topic ? PageActions::tr("Topic")
                                                                           : PageActions::tr("Consumer group"),
                                            new Choice({}, Choice::numbered(names), dialog));
+
     withName(dialog, "chooseSubject")->openWithAction(cluster, PageActions::tr("Continue"), [=] {
         dialog->accept();
         then(choice->currentText());
@@ -105,6 +114,7 @@ ActionInfo resourceAction(ResourceType subject, const QString& id, const QString
     action.disabledReason = [subject](const ClusterContext* cluster) {
         return noResourceReason(*cluster, subject);
     };
+
     action.run = [=](ClusterContext* cluster, QWidget* window) {
         withSelectedResource(*cluster, window, subject, title, [=](const QString& name) {
             openTarget(*cluster, window, {resourcePageId(subject), QStringList{name} + path, button});

@@ -139,6 +139,7 @@ void submitOrShowError(ClusterContext& cluster, api::Command command, Banner* ba
 void saveAs(QWidget* context, const QString& proposal, const QByteArray& content, bool isPrivate) {
     static QDir folder; // The last folder used.
     const QString suffix = QFileInfo(proposal).suffix();
+
     promptSavePath(
         context, PageParts::tr("Export"), folder.absoluteFilePath(QString(proposal).replace(u'/', u'-')),
         {u"%1 (*.%2)"_s.arg(suffix.toUpper(), suffix)},

@@ -16,21 +16,26 @@ Poller::Poller(ClusterContext& cluster, QWidget& page, QueryFactory makeQuery)
     pollTimer_.setInterval(2000);
     connect(&pollTimer_, &QTimer::timeout, this, &Poller::poll);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &Poller::onClusterChanged);
+
     overdueTimer_.setSingleShot(true);
     overdueTimer_.setInterval(3000);
     connect(&overdueTimer_, &QTimer::timeout, this, &Poller::showStaleWarning);
+
     page.installEventFilter(this);
 }
 
 void Poller::poll() {
     pollTimer_.stop();
     if (!page_.isVisible() || !(pollWhileStopped_ || cluster_.isRunning())) return;
+
     auto query = makeQuery_();
     if (!query) return;
+
     const int number = ++requestSequence_;
     if (!overdueTimer_.isActive()) overdueTimer_.start();
     cluster_.bridge().submit(std::move(*query), this, [this, number](const api::ResponseBody& response) {
         if (number != requestSequence_) return;
+
         overdueTimer_.stop();
         pollTimer_.start();
         onResponse(response);
@@ -44,9 +49,11 @@ void Poller::onResponse(const api::ResponseBody& response) {
         emit failed();
         return;
     }
+
     errorMessage_.clear();
     hasResponse_ = true;
     lastResponseAt_ = QDateTime::currentDateTime();
+
     if (staleDataBanner_) staleDataBanner_->hide();
     emit responseReceived(response);
 }

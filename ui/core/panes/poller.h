@@ -28,6 +28,7 @@ public:
                     if (const auto* response = body.get_if<Response>()) target = response->*field;
                     changed();
                 });
+
         connect(this, &Poller::failed, this, changed);
         connect(this, &Poller::reset, this, [&target, changed] {
             target = {};

@@ -81,6 +81,7 @@ QString securityDisabledReason(const ClusterContext& cluster, bool api::Security
         return readDisabledReason(cluster, api::DataKind::acls);
     if (cluster.isExternal() && part == &Abilities::users)
         return readDisabledReason(cluster, api::DataKind::scram_users);
+
     const bool inactive =
         cluster.state() == api::ClusterState::stopped || cluster.state() == api::ClusterState::failed;
     if (inactive && part == &Abilities::listeners && cluster.bridge().cluster().security.can.listeners)
@@ -89,6 +90,7 @@ QString securityDisabledReason(const ClusterContext& cluster, bool api::Security
         inactive && part == &Abilities::certificates && !row.data_dir_is_temporary &&
         !row.security.authority_file.empty())
         return {};
+
     QString incapable = Reasons::tr("This cluster does not support connection tests.");
     if (part == &Abilities::listeners) {
         incapable = Reasons::tr("The listeners of this cluster cannot be changed from here.");
@@ -105,6 +107,7 @@ QString securityDisabledReason(const ClusterContext& cluster, bool api::Security
                    ? QString()
                    : Reasons::tr("Only a cluster with a data folder of its own can be encrypted here.");
     }
+
     return disabledReason(cluster, cluster.bridge().cluster().security.can.*part, incapable);
 }
 

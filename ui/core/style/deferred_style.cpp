@@ -27,6 +27,7 @@ void restyleBeforeShowing(QWidget& page) {
     const bool stale = page.property(stale_property).toBool();
     page.setProperty(stale_property, false);
     if (!stale) return;
+
     const QWidgetList widgets = styledWidgets(page);
     for (QWidget* widget : widgets) widget->style()->polish(widget);
     for (QWidget* widget : widgets) {
@@ -40,12 +41,14 @@ void restyleBeforeShowing(QWidget& page) {
 SkipHiddenPages::SkipHiddenPages() {
     for (QWidget* page : QApplication::allWidgets()) {
         if (!page->isHidden() || !page->property(stale_property).isValid()) continue;
+
         page->setProperty(stale_property, true);
         for (QWidget* widget : styledWidgets(*page)) {
             // Only the outgoing style can restore the palette and the font that it replaced.
             const bool styled = widget->testAttribute(Qt::WA_StyleSheet);
             if (styled && (widget->testAttribute(Qt::WA_SetPalette) || widget->font().resolveMask() != 0))
                 widget->style()->unpolish(widget);
+
             widget->setAttribute(Qt::WA_WState_Polished, false);
             widget->setAttribute(Qt::WA_SetStyle, true);
             skipped_.emplace_back(widget);

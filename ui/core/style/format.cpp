@@ -27,9 +27,11 @@ QString groupDigits(const QString& digits) {
 // Three significant digits without an exponent: 41.8, 0.312, 486, 1.20 becomes 1.2.
 QString formatThreeDigits(double value) {
     if (value == 0) return u"0"_s;
+
     const double size = std::fabs(value);
     const int decimals = size >= 99.95 ? 0 : size >= 9.995 ? 1 : size >= 0.9995 ? 2 : 3;
     QString text = QString::number(value, 'f', decimals);
+
     if (text.contains(u'.')) {
         while (text.endsWith(u'0')) text.chop(1);
         if (text.endsWith(u'.')) text.chop(1);
@@ -107,10 +109,13 @@ QString percent(double fraction) {
 QString duration(std::int64_t microseconds) {
     if (microseconds < 0) return u"\u2212"_s + duration(-microseconds);
     if (microseconds < 1000) return QString::number(microseconds) + thinSpace + u"µs"_s;
+
     const double ms = static_cast<double>(microseconds) / 1000;
     if (ms < 999.5) return formatThreeDigits(ms) + thinSpace + u"ms"_s;
+
     const double s = ms / 1000;
     if (s < 59.95) return formatThreeDigits(s) + thinSpace + u's';
+
     const auto whole = static_cast<std::int64_t>(std::llround(s));
     if (whole < 3600) return twoUnitText(whole / 60, Format::tr("min"), whole % 60, u"s"_s);
     if (whole < 86400)

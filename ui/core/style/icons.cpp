@@ -17,17 +17,20 @@ QPixmap render(const QString& name, const QColor& color, QSize pixels) {
     const QString key = u"riparium/%1/%2/%3"_s.arg(name, color.name()).arg(pixels.width());
     QPixmap pixmap;
     if (QPixmapCache::find(key, &pixmap)) return pixmap;
+
     QFile file(u":/icons/%1.svg"_s.arg(name));
     if (!file.open(QIODevice::ReadOnly)) return {};
     QByteArray svg = file.readAll();
     svg.replace("currentColor", color.name().toLatin1());
     QSvgRenderer renderer(svg);
+
     pixmap = QPixmap(pixels);
     pixmap.fill(Qt::transparent);
     QPainter painter(&pixmap);
     painter.setRenderHint(QPainter::Antialiasing);
     renderer.render(&painter);
     painter.end();
+
     QPixmapCache::insert(key, pixmap);
     return pixmap;
 }

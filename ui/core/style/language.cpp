@@ -41,11 +41,13 @@ std::vector<Language> languages() {
     for (const QString& file : QDir(u":/i18n"_s).entryList({u"riparium_*.qm"_s}, QDir::Files, QDir::Name)) {
         const QString code = file.section(u'_', 1).section(u'.', 0, 0);
         const QLocale locale(code);
+
         // Qt's native name for English includes a country.
         QString name = locale.language() == QLocale::English ? u"English"_s : locale.nativeLanguageName();
         if (!name.isEmpty()) name[0] = name[0].toUpper();
         all.push_back({code, name});
     }
+
     return all;
 }
 
@@ -74,11 +76,14 @@ void applyLanguage(const QLocale& locale) {
     const auto old =
         QCoreApplication::instance()->findChildren<QTranslator*>(translator_name, Qt::FindDirectChildrenOnly);
     for (QTranslator* words : old) delete words;
+
     activeLocale() = locale;
     QLocale::setDefault(locale);
+
     // English has a file too: it holds the plural forms.
     install(QLocale(QLocale::English), u"riparium"_s, u":/i18n"_s);
     if (locale.language() == QLocale::English || locale.language() == QLocale::C) return;
+
     install(locale, u"qtbase"_s, QLibraryInfo::path(QLibraryInfo::TranslationsPath));
     install(locale, u"riparium"_s, u":/i18n"_s);
 }

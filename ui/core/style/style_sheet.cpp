@@ -193,6 +193,7 @@ QString styleSheet(const Colors& c) {
     QString sheet;
     for (const char* rules : {window_rules, frame_rules, button_rules, field_rules, view_rules})
         sheet += QString::fromUtf8(rules);
+
     // Longer names come first, because "$line" is a prefix of "$lineSoft".
     const std::initializer_list<std::pair<QLatin1StringView, QColor>> roles = {
         {"$warningText"_L1, c.warning.text},
@@ -220,6 +221,7 @@ QString styleSheet(const Colors& c) {
         {"$surface"_L1, c.surface},
         {"$raised"_L1, c.raised},
         {"$track"_L1, c.track}};
+
     for (const auto& [name, color] : roles) sheet.replace(name, color.name());
     return sheet.replace("$mode"_L1, c.dark ? "dark"_L1 : "light"_L1);
 }

@@ -29,11 +29,13 @@ Piece* shapePiece(const QFont& font, const QString& text) {
         for (char16_t c = u'0'; c <= u'9'; ++c)
             advance = std::max(advance, metrics.horizontalAdvance(QChar(c)));
     }
+
     // A symbol from a fallback font can raise the ascent of its line.
     QTextLayout layout(text, font);
     layout.beginLayout();
     const QTextLine line = layout.createLine();
     layout.endLayout();
+
     auto* piece = new Piece{QStaticText(text), advance, (advance - natural) / 2, line.ascent()};
     piece->text.setTextFormat(Qt::PlainText);
     return piece;
@@ -43,10 +45,12 @@ template <class Visit>
 void forEachPiece(const QFont& font, const QString& text, Visit visit) {
     // Never destroyed, because fonts must not outlive the application object.
     static auto& cache = *new QCache<std::pair<QFont, QString>, Piece>(4000);
+
     for (auto from = text.begin(); from != text.end();) {
         const auto to = isAsciiDigit(*from) ? from + 1 : std::find_if(from, text.end(), isAsciiDigit);
         const std::pair key(font, QString(from, to - from));
         if (!cache.contains(key)) cache.insert(key, shapePiece(font, key.second));
+
         visit(*cache.object(key));
         from = to;
     }
@@ -63,10 +67,12 @@ qreal tabularWidth(const QFont& font, const QString& text) {
 void drawTabular(QPainter& painter, const QRectF& rect, Qt::Alignment alignment, const QString& text) {
     const QFont font = painter.font();
     const QFontMetricsF metrics(font);
+
     qreal x = rect.left();
     if (alignment.testFlag(Qt::AlignRight)) x = rect.right() - tabularWidth(font, text);
     if (alignment.testFlag(Qt::AlignHCenter)) x = rect.center().x() - tabularWidth(font, text) / 2;
     const qreal baseline = rect.center().y() + (metrics.ascent() - metrics.descent()) / 2;
+
     forEachPiece(font, text, [&](const Piece& piece) {
         painter.drawStaticText(QPointF(x + piece.inset, baseline - piece.ascent), piece.text);
         x += piece.advance;

@@ -54,16 +54,19 @@ QPalette paletteOf(const Colors& c) {
     p.setColor(QPalette::ButtonText, c.text);
     p.setColor(QPalette::ToolTipBase, c.surface);
     p.setColor(QPalette::ToolTipText, c.text);
+
     p.setColor(QPalette::Highlight, c.accentTint);
     p.setColor(QPalette::HighlightedText, c.text);
     p.setColor(QPalette::Link, c.accent);
     p.setColor(QPalette::LinkVisited, c.accent);
     p.setColor(QPalette::BrightText, c.onPrimary);
+
     p.setColor(QPalette::Light, c.raised);
     p.setColor(QPalette::Midlight, c.lineSoft);
     p.setColor(QPalette::Mid, c.line);
     p.setColor(QPalette::Dark, c.line);
     p.setColor(QPalette::Shadow, c.line);
+
     for (const auto role :
          {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::HighlightedText})
         p.setColor(QPalette::Disabled, role, c.textFaint);
@@ -73,9 +76,11 @@ QPalette paletteOf(const Colors& c) {
 QFont baseFont(const QString& family) {
     static const QFont platform = QGuiApplication::font();
     QFont base = platform;
+
     // Inter is optional: the layout also works with the system's sans-serif font.
     const QString wanted = family.isEmpty() ? u"Inter"_s : family;
     if (QFontDatabase::hasFamily(wanted)) base.setFamily(wanted);
+
     // Respect a large system font. The usual 9 or 10 pt is replaced by the design's 13 px.
     if (base.pointSizeF() < 10.5) base.setPointSizeF(body_px * 72.0 / 96.0);
     base.setHintingPreference(QFont::PreferNoHinting);
@@ -104,10 +109,12 @@ Theme& Theme::instance() {
 void Theme::start(QApplication& app, const QString& family) {
     app_ = &app;
     initQtResources();
+
     const QPalette platform = QGuiApplication::palette();
     platformDark_ =
         platform.color(QPalette::Window).lightness() < platform.color(QPalette::WindowText).lightness();
     mode_ = modeOf(QSettings().value("theme"_L1).toString());
+
     QApplication::setStyle(new PlainTextStyle(u"Fusion"_s));
     QApplication::setFont(baseFont(family));
 #if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
@@ -133,9 +140,11 @@ bool Theme::systemIsDark() const {
 void Theme::apply() {
     const bool dark = mode_ == Mode::dark || (mode_ == Mode::system && systemIsDark());
     if (applied_ && dark == appliedDark_) return;
+
     applied_ = true;
     appliedDark_ = dark;
     setColors(dark ? darkColors() : lightColors());
+
     {
         const SkipHiddenPages skip;
         // When one style sheet replaces another, Qt repolishes every widget once for each of its ancestors
@@ -145,11 +154,13 @@ void Theme::apply() {
         QApplication::setPalette(paletteOf(colors()));
         app_->setStyleSheet(styleSheet(colors()));
     }
+
     emit changed();
 }
 
 static QFont deriveFont(QFont f, Text role) {
     const qreal base = f.pointSizeF();
+
     switch (role) {
     case Text::caption:
         f.setPointSizeF(base * 11.5 / body_px);

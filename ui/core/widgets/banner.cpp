@@ -19,15 +19,19 @@ Banner::Banner(QWidget* parent) : QFrame(parent) {
     message_->setWordWrap(true);
     message_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     message_->setFocusPolicy(Qt::NoFocus);
+
     actionButton_ = new QPushButton(this);
+
     closeButton_ = new QPushButton(this);
     style::setKind(closeButton_, "quiet"_L1);
     closeButton_->setAccessibleName(tr("Dismiss"));
     closeButton_->setToolTip(tr("Dismiss"));
+
     progressBar_ = new QProgressBar(this);
     progressBar_->setRange(0, 0);
     progressBar_->setTextVisible(false);
     progressBar_->setFixedWidth(96);
+
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(14, 8, 8, 8);
     row->setSpacing(12);
@@ -35,6 +39,7 @@ Banner::Banner(QWidget* parent) : QFrame(parent) {
     row->addWidget(message_, 1);
     row->addWidget(actionButton_);
     row->addWidget(closeButton_);
+
     connect(actionButton_, &QPushButton::clicked, this, [this] {
         if (!actionCallback_) return emit triggered();
         hide();
@@ -44,6 +49,7 @@ Banner::Banner(QWidget* parent) : QFrame(parent) {
         hide();
         emit dismissed();
     });
+
     hide();
 }
 
@@ -73,11 +79,13 @@ void Banner::display(const QString& kind, const QString& message, const QString&
     actionCallback_ = {};
     style::setStyleProperty(this, "banner", kind);
     message_->setText(message);
+
     actionButton_->setText(action);
     actionButton_->setVisible(!action.isEmpty());
     closeButton_->setIcon(style::icon(u"close"_s));
     closeButton_->setVisible(!moving);
     progressBar_->setVisible(moving);
+
     setAccessibleName(message);
     show();
 }

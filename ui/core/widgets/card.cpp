@@ -19,15 +19,19 @@ Card::Card(QWidget* parent) : QFrame(parent) {
 Card::Card(const QString& title, QWidget* parent) : Card(parent) {
     header_ = new QHBoxLayout;
     header_->setSpacing(8);
+
     title_ = new QLabel(this);
     style::styleLabel(title_, style::Text::title);
+
     subtitle_ = new ElidedLabel(Qt::ElideRight, this);
     style::styleLabel(subtitle_, style::Text::body, style::Tone::muted);
     subtitle_->hide();
+
     header_->addWidget(title_);
     header_->addWidget(subtitle_);
     header_->addStretch(1);
     body_->addLayout(header_);
+
     setTitle(title);
 }
 

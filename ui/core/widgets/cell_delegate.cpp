@@ -12,6 +12,7 @@ void CellDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
     item.text.clear();
     const QStyle* style = item.widget ? item.widget->style() : QApplication::style();
     style->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
+
     painter->save();
     painter->setClipRect(item.rect);
     paintContent(*painter, item, index);

@@ -19,6 +19,7 @@ Choice::Items Choice::numbered(const QStringList& texts) {
 
 void Choice::setItems(const Items& items) {
     if (items == items_) return;
+
     const QVariant before = currentData();
     {
         const QSignalBlocker quiet(this);
@@ -26,6 +27,7 @@ void Choice::setItems(const Items& items) {
         for (const auto& [text, value] : items_ = items) addItem(text, value);
         choose(before);
     }
+
     if (currentData() != before) emit changed();
 }
 

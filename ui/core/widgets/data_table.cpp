@@ -30,15 +30,19 @@ DataTable::DataTable(const QString& name, QWidget* parent) : QTableView(parent),
     setHorizontalScrollMode(ScrollPerPixel);
     setTabKeyNavigation(false);
     setEditTriggers(NoEditTriggers);
+
     verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 12);
     verticalHeader()->setMinimumSectionSize(fontMetrics().height() + 4);
+
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     horizontalHeader()->setSectionsMovable(true);
     horizontalHeader()->setMinimumSectionSize(36);
+
     setItemDelegate(new PillDelegate(this));
+
     measureTimer_.setSingleShot(true);
     connect(&measureTimer_, &QTimer::timeout, this, &DataTable::measure);
     connect(verticalScrollBar(), &QScrollBar::valueChanged, this, &DataTable::scheduleMeasure);
@@ -50,9 +54,11 @@ void DataTable::setUp(QAbstractItemModel* newModel, bool sortable) {
     QHeaderView* header = horizontalHeader();
     setSortingEnabled(sortable);
     header->setSortIndicatorShown(sortable);
+
     savedColumns_ = header->count();
     columns_.resize(static_cast<std::size_t>(savedColumns_));
     if (!name_.isEmpty()) restoreColumns();
+
     header->viewport()->installEventFilter(this);
     connect(header, &QHeaderView::sectionResized, this, [this](int column, int, int width) {
         if (distributingWidth_) return;
@@ -60,6 +66,7 @@ void DataTable::setUp(QAbstractItemModel* newModel, bool sortable) {
         columns_[static_cast<std::size_t>(column)].user = width;
         distributeWidth();
     });
+
     connect(header, &QHeaderView::sectionCountChanged, this, &DataTable::measureAgain, Qt::QueuedConnection);
     connect(newModel, &QAbstractItemModel::modelReset, this, &DataTable::measureAgain);
     connect(newModel, &QAbstractItemModel::rowsInserted, this, &DataTable::scheduleMeasure);
@@ -81,25 +88,30 @@ void DataTable::measureAgain() {
 
 void DataTable::measure() {
     if (!model() || !isVisible()) return;
+
     nextMeasure_.setRemainingTime(200);
     columns_.resize(static_cast<std::size_t>(horizontalHeader()->count()));
     if (measured_.size() > 10'000) measured_.clear();
+
     const int first = std::max(0, rowAt(0));
     const int screenful = viewport()->height() / verticalHeader()->defaultSectionSize() + 2;
     for (int row = first; row < std::min(model()->rowCount(), first + screenful); ++row) {
         for (int column = 0; column < std::ssize(columns_); ++column)
             if (!isColumnHidden(column)) measureCell(model()->index(row, column));
     }
+
     distributeWidth();
 }
 
 void DataTable::measureCell(const QModelIndex& cell) {
     constexpr qsizetype max_measured_length = 400, max_time_length = 28;
+
     const QString text = cell.data().toString();
     const std::size_t hash = qHashMulti(0, cell.column(), text, cell.data(pillNoteRole).toString());
     // The size that a column's own delegate needs can change while the text does not.
     if (measured_.contains(hash) && !itemDelegateForColumn(cell.column())) return;
     measured_.insert(hash);
+
     const int width = text.size() > max_measured_length
                           ? max_measured_length * fontMetrics().averageCharWidth()
                           : sizeHintForIndex(cell).width() + 2;
@@ -115,14 +127,17 @@ void DataTable::measureCell(const QModelIndex& cell) {
 
 void DataTable::distributeWidth() {
     if (distributingWidth_) return;
+
     const QScopedValueRollback busy(distributingWidth_, true);
     QHeaderView* header = horizontalHeader();
+
     struct Range {
         int column, least, most;
     };
     std::vector<Range> ranges;
     int available = viewport()->width(), wanted = 0;
     const int digit = fontMetrics().horizontalAdvance(u'0');
+
     for (int column = 0; column < static_cast<int>(columns_.size()); ++column) {
         if (isColumnHidden(column)) continue;
         const Column& it = columns_[static_cast<std::size_t>(column)];
@@ -131,6 +146,7 @@ void DataTable::distributeWidth() {
             available -= it.user;
             continue;
         }
+
         const int readable = digit * (column == firstColumn ? 20 : 12); // The first column names the row.
         // The first column names the row, so the last ones scroll out of view before it is cut much.
         const int kept = column == firstColumn ? std::max(readable, viewport()->width() * 2 / 5) : readable;
@@ -139,6 +155,7 @@ void DataTable::distributeWidth() {
         const int least = std::max({title, it.minimum, std::min(it.content, kept)});
         wanted += ranges.emplace_back(Range{column, least, std::max(least, it.content)}).most;
     }
+
     // Finds the largest limit on a column's width at which all columns fit. The stretched one may use twice
     // that.
     const auto widthAt = [this](const Range& it, int limit) {
@@ -149,10 +166,12 @@ void DataTable::distributeWidth() {
         for (const Range& it : ranges) total += widthAt(it, limit);
         return total;
     };
+
     int limit = 0;
     for (int step = 1 << 12; step > 0; step /= 2)
         if (totalAt(limit + step) <= available) limit += step;
     if (limit == 0) limit = 28 * digit; // The table scrolls anyway.
+
     int spare = std::max(0, available - totalAt(limit));
     const bool stretches = std::ranges::count(ranges, stretchColumn_, &Range::column) > 0;
     for (const Range& it : ranges) {
@@ -179,6 +198,7 @@ bool DataTable::eventFilter(QObject* watched, QEvent* event) {
         const QEvent::Type type = event->type();
         headerPressed_ =
             headerPressed_ || type == QEvent::MouseButtonPress || type == QEvent::MouseButtonDblClick;
+
         // The header sorts or moves only after this event, so save later.
         if (type == QEvent::MouseButtonRelease) {
             QTimer::singleShot(0, this, [this] {
@@ -187,6 +207,7 @@ bool DataTable::eventFilter(QObject* watched, QEvent* event) {
             });
         }
     }
+
     return QTableView::eventFilter(watched, event);
 }
 
@@ -194,15 +215,18 @@ bool DataTable::eventFilter(QObject* watched, QEvent* event) {
 void DataTable::saveColumns() const {
     const QHeaderView* header = horizontalHeader();
     const int count = std::min(savedColumns_, static_cast<int>(columns_.size()));
+
     QStringList widths, order;
     for (const Column& column : std::span(columns_).first(static_cast<std::size_t>(count)))
         widths << QString::number(column.user);
     for (int place = 0; place < header->count(); ++place)
         if (const int column = header->logicalIndex(place); column < count) order << QString::number(column);
+
     QSettings settings;
     settings.beginGroup(u"columns/"_s + name_);
     settings.setValue("widths"_L1, widths);
     settings.setValue("order"_L1, order);
+
     if (!isSortingEnabled() || header->sortIndicatorSection() >= count) return;
     settings.setValue("sorted"_L1, header->sortIndicatorSection());
     settings.setValue("descending"_L1, header->sortIndicatorOrder() == Qt::DescendingOrder);
@@ -211,15 +235,18 @@ void DataTable::saveColumns() const {
 void DataTable::restoreColumns() {
     QSettings settings;
     settings.beginGroup(u"columns/"_s + name_);
+
     const QStringList widths = settings.value("widths"_L1).toStringList();
     const QStringList order = settings.value("order"_L1).toStringList();
     if (widths.size() != static_cast<qsizetype>(columns_.size()) || order.size() != widths.size()) return;
+
     QHeaderView* header = horizontalHeader();
     for (int column = 0; column < widths.size(); ++column) {
         const int from = header->visualIndex(order[column].toInt());
         if (from >= 0) header->moveSection(from, column);
         columns_[static_cast<std::size_t>(column)].user = std::max(0, widths[column].toInt());
     }
+
     const int sorted = settings.value("sorted"_L1, -1).toInt();
     if (!isSortingEnabled() || sorted < 0 || sorted >= widths.size()) return;
     header->setSortIndicator(sorted, settings.value("descending"_L1).toBool() ? Qt::DescendingOrder
@@ -228,6 +255,7 @@ void DataTable::restoreColumns() {
 
 QByteArray DataTable::csv() const {
     static const QRegularExpression grouping(u"(?<=\\d)%1(?=\\d)"_s.arg(format::thinSpace));
+
     QByteArray all;
     for (int row = -1; row < model()->rowCount(); ++row) {
         QByteArrayList cells;
@@ -239,8 +267,10 @@ QByteArray DataTable::csv() const {
             if (!isColumnHidden(column))
                 cells << spreadsheetField(text.remove(grouping).replace(format::thinSpace, u' '));
         }
+
         all += cells.join(',') + "\r\n";
     }
+
     return all;
 }
 
@@ -260,6 +290,7 @@ void DataTable::keyPressEvent(QKeyEvent* event) {
         emit rowActivated(currentIndex());
         return;
     }
+
     if (event->matches(QKeySequence::Copy)) return copy();
     if (event->matches(QKeySequence::Delete)) emit deleteRequested();
     QTableView::keyPressEvent(event);

@@ -8,10 +8,12 @@ DetailPane::DetailPane(QWidget* parent)
     : Card(parent), heading_(new QHBoxLayout), name_(new ElidedLabel(Qt::ElideMiddle, this)),
       pill_(new StatusPill(this)), summary_(makeSummary(this)) {
     style::styleLabel(name_, style::Text::title);
+
     heading_->setSpacing(8);
     heading_->addWidget(name_);
     heading_->addWidget(pill_);
     heading_->addWidget(summary_, 1);
+
     body()->setContentsMargins(16, 10, 16, 12);
     body()->addLayout(heading_);
 }

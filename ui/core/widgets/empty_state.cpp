@@ -21,6 +21,7 @@ EmptyState::EmptyState(QWidget* parent) : QWidget(parent) {
     message_ = new QLabel(this);
     button_ = new QPushButton(this);
     secondButton_ = new QPushButton(this);
+
     style::styleLabel(title_, style::Text::title);
     style::styleLabel(message_, style::Text::body, style::Tone::muted);
     for (QLabel* words : {title_, message_}) {
@@ -38,11 +39,13 @@ EmptyState::EmptyState(QWidget* parent) : QWidget(parent) {
     buttons->addWidget(button_);
     buttons->addWidget(secondButton_);
     buttons->addStretch(1);
+
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(8, 16, 8, 16);
     column->setSpacing(8);
     column->addStretch(2);
     column->addWidget(icon_, 0, Qt::AlignHCenter);
+
     // A word-wrapped label needs a known width to compute its height, so it gets its own row.
     for (QLabel* words : {title_, message_}) {
         auto* row = new QHBoxLayout;
@@ -51,6 +54,7 @@ EmptyState::EmptyState(QWidget* parent) : QWidget(parent) {
         row->addStretch();
         column->addLayout(row);
     }
+
     column->addLayout(buttons);
     column->addStretch(3);
 
@@ -59,6 +63,7 @@ EmptyState::EmptyState(QWidget* parent) : QWidget(parent) {
             [this] { run_ ? std::function(run_)() : emit triggered(); });
     connect(secondButton_, &QPushButton::clicked, this,
             [this] { runSecond_ ? std::function(runSecond_)() : emit secondTriggered(); });
+
     for (QPushButton* button : {button_, secondButton_}) button->hide();
     connect(&style::Theme::instance(), &style::Theme::changed, this, &EmptyState::drawIcon);
 }
@@ -75,16 +80,20 @@ void EmptyState::set(const QString& icon, const QString& title, const QString& m
     if (!title.isEmpty() && icon == iconName_ && title == title_->text() && message == message_->text() &&
         action == button_->text() && second == secondButton_->text())
         return;
+
     iconName_ = icon;
     title_->setText(title);
     message_->setText(message);
     message_->setVisible(!message.isEmpty());
+
     button_->setText(action);
     button_->setVisible(!action.isEmpty());
     secondButton_->setText(second);
     secondButton_->setVisible(!second.isEmpty());
+
     setAccessibleName(title);
     setAccessibleDescription(message);
+
     drawIcon();
     fitHeight();
 }
@@ -127,6 +136,7 @@ void EmptyState::fitHeight() {
     const int words = heightOf(title_) + heightOf(message_) + button;
     constexpr int picture = 40 + 2 * 16 + 6 * 8;
     setReducedHeight(compact_ || height() < words + picture);
+
     // If the height is derived from the text, a hidden message would never get its space back.
     const bool fitted = compact_ && !qobject_cast<QStackedWidget*>(parentWidget());
     const bool room = fitted || title_->text().isEmpty() || height() >= words + 14;

@@ -26,13 +26,16 @@ protected:
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setOpacity(isEnabled() ? 1 : 0.6);
+
         const QRectF track(1, height() / 2.0 - 8, 30, 16);
         painter.setPen(hasFocus() ? QPen(c.accentLine, 2) : QPen(Qt::NoPen));
         painter.setBrush(isChecked() ? c.primary : c.textFaint);
         painter.drawRoundedRect(track, 8, 8);
+
         painter.setPen(Qt::NoPen);
         painter.setBrush(isChecked() ? c.onPrimary : c.surface);
         painter.drawEllipse(track.center() + QPointF(isChecked() ? 7 : -7, 0), 6, 6);
+
         painter.setPen(hasFocus() ? c.accent : c.text);
         painter.drawText(rect().adjusted(38, 0, 0, 0), Qt::AlignVCenter, text());
     }
@@ -46,12 +49,14 @@ FeatureSwitch::FeatureSwitch(const QString& label, const char* name, const QStri
     toggle_->setObjectName(QLatin1StringView(name));
     url_->setMinimumWidth(QFontMetrics(style::font(style::Text::mono)).horizontalAdvance(u'0') * 32);
     url_->hide();
+
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(12);
     row->addWidget(toggle_);
     row->addWidget(url_);
     setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
+
     connect(toggle_, &QCheckBox::clicked, this, [this](bool on) { emit requested(!on); });
 }
 

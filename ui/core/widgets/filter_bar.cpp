@@ -44,15 +44,18 @@ void FilterEdit::keyPressEvent(QKeyEvent* event) {
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     const bool usesEnter = qobject_cast<QDialog*>(window()) || receivers(SIGNAL(returnPressed())) > 0;
     if (event->key() != Qt::Key_Down && (!isEnter || usesEnter)) return QLineEdit::keyPressEvent(event);
+
     for (QWidget* next = nextInFocusChain(); next != this; next = next->nextInFocusChain()) {
         auto* list = qobject_cast<QAbstractItemView*>(next);
         if (!list || !list->isVisible() || !parentWidget()->isAncestorOf(list) ||
             list->window() != window() || !(list->focusPolicy() & Qt::TabFocus))
             continue;
+
         if (!list->selectionModel()->hasSelection())
             list->setCurrentIndex(list->model()->index(0, firstColumn));
         return list->setFocus(Qt::TabFocusReason);
     }
+
     QLineEdit::keyPressEvent(event);
 }
 
@@ -75,9 +78,11 @@ QButtonGroup* addSegments(QBoxLayout& row, const QList<std::pair<int, QString>>&
         style::setKind(button, "segment"_L1);
         button->setCheckable(true);
         button->setChecked(id == checked);
+
         group->addButton(button, id);
         row.addWidget(button);
     }
+
     return group;
 }
 

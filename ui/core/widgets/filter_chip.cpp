@@ -48,8 +48,10 @@ QSize FilterChip::sizeHint() const {
 void FilterChip::paintEvent(QPaintEvent*) {
     const style::Colors& c = style::colors();
     const style::StateColors& colors = count_ > 0 ? colors_(key_) : c.neutral;
+
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
+
     const QRectF pill = QRectF(rect()).adjusted(1, 1, -1, -1);
     const bool marked = isChecked() || underMouse() || hasFocus();
     painter.setPen(marked ? QPen(isChecked() ? colors.shape : c.textFaint, isChecked() ? 1.8 : 1)
@@ -57,6 +59,7 @@ void FilterChip::paintEvent(QPaintEvent*) {
     if (hasFocus()) painter.setPen(QPen(c.accentLine, 1.8));
     painter.setBrush(colors.tint);
     painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
+
     painter.setFont(filterFont());
     painter.setPen(colors.text);
     style::drawTabular(painter, pill, Qt::AlignHCenter, caption());

@@ -19,28 +19,36 @@ FormLayout::FormLayout(QWidget* parent) : QFormLayout(parent) {
 
 void FormLayout::addField(const QString& label, QWidget* field, const QWidgetList& beside, bool isWide) {
     Row row{.cell = new QWidget(parentWidget()), .note = new QLabel};
+
     auto* column = new QVBoxLayout(row.cell);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(2);
+
     auto* line = new QHBoxLayout;
     line->setSpacing(8);
     column->addLayout(line);
+
     const QMetaMethod slot = staticMetaObject.method(staticMetaObject.indexOfSlot("onFieldChanged()"));
     for (QWidget* widget : QWidgetList{field} + beside) {
         line->addWidget(widget);
+
         const QMetaObject& type = *widget->metaObject();
         const int own = type.indexOfSignal("changed()");
         const QMetaMethod edited = own >= 0 ? type.method(own) : type.userProperty().notifySignal();
         if (edited.isValid()) connect(widget, edited, this, slot);
     }
+
     if (!beside.isEmpty() && !line->expandingDirections().testFlag(Qt::Horizontal)) line->addStretch();
+
     column->addWidget(row.note);
     row.note->setWordWrap(true);
     row.note->setAlignment(Qt::AlignTop);
     row.note->setFont(style::font(style::Text::caption));
     row.note->hide();
+
     if (field->accessibleName().isEmpty()) field->setAccessibleName(label);
     rows_.push_back(row);
+
     if (isWide) return addRow(row.cell);
     addRow(label, row.cell);
     if (auto* title = qobject_cast<QLabel*>(labelForField(row.cell))) title->setBuddy(field);
@@ -76,6 +84,7 @@ QComboBox* FormLayout::addEditableChoice(const QString& label, const QStringList
     box->setInsertPolicy(QComboBox::NoInsert);
     box->setCompleter(nullptr); // It would turn the new name "order" into "orders".
     box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+
     box->addItems(suggestions);
     box->setCurrentIndex(-1);
     box->lineEdit()->setPlaceholderText(placeholder);
@@ -92,6 +101,7 @@ QLineEdit* FormLayout::addPath(const QString& label, Path kind, const QString& t
                                const QStringList& filters) {
     auto* edit = new QLineEdit(text);
     auto* choose = new QPushButton(tr("Choose…"));
+
     connect(choose, &QPushButton::clicked, edit, [=] {
         auto* dialog =
             new QFileDialog(edit->window(), label, kind == Path::folder ? QDir::homePath() : QString());
@@ -99,6 +109,7 @@ QLineEdit* FormLayout::addPath(const QString& label, Path kind, const QString& t
         dialog->setFileMode(kind == Path::folder ? QFileDialog::Directory : QFileDialog::ExistingFile);
         dialog->setOption(QFileDialog::ShowDirsOnly, kind == Path::folder);
         if (!filters.isEmpty()) dialog->setNameFilters(filters);
+
         connect(dialog, &QFileDialog::fileSelected, edit, [edit](const QString& path) {
             edit->selectAll(); // Unlike setText(), inserting counts as the user's edit.
             edit->insert(path);
@@ -106,6 +117,7 @@ QLineEdit* FormLayout::addPath(const QString& label, Path kind, const QString& t
         });
         dialog->open();
     });
+
     return add(label, edit, {choose});
 }
 
@@ -174,12 +186,15 @@ FormLayout::Problem FormLayout::validate(bool touchAll) {
             const QString broken = row.isVisible && field->isEnabled() ? rule() : QString();
             if (touchAll && !broken.isEmpty()) row.isTouched = true;
             if (!error.isEmpty()) continue;
+
             error = broken;
             style::setStyleProperty(field, "invalid", row.isTouched && !error.isEmpty());
             if (!first.field && !error.isEmpty()) first = {error, field, row.isTouched};
         }
+
         showNote(row, row.isTouched && !error.isEmpty() ? error : row.serverError);
     }
+
     return first;
 }
 

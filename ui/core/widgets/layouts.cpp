@@ -84,6 +84,7 @@ QSplitter* makeSplitter(Qt::Orientation orientation, QWidget* first, int firstSh
     auto* splitter = new QSplitter(orientation, first->parentWidget());
     splitter->setChildrenCollapsible(false);
     splitter->setHandleWidth(8);
+
     splitter->addWidget(first);
     splitter->addWidget(second);
     if (firstShare > 0 && secondShare > 0)

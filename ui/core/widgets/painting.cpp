@@ -29,15 +29,18 @@ void drawCard(QPainter& painter, const QRectF& rect, const QColor& bar, const QC
     const QRectF line = rect.adjusted(0.5, 0.5, -0.5, -0.5);
     QPainterPath shape;
     shape.addRoundedRect(line, 8, 8);
+
     painter.setPen(Qt::NoPen);
     painter.setBrush(c.surface);
     painter.drawPath(shape);
+
     if (bar.isValid()) {
         painter.save();
         painter.setClipPath(shape);
         painter.fillRect(QRectF(rect.left(), rect.top(), 4, rect.height()), bar);
         painter.restore();
     }
+
     painter.setPen(QPen(border.isValid() ? border : c.line, 1));
     painter.setBrush(Qt::NoBrush);
     painter.drawPath(shape);
@@ -56,12 +59,15 @@ qreal drawBadge(QPainter& painter, qreal right, qreal middle, const QString& wor
     const qreal width = badgeWidth(word);
     const qreal height = metrics.height() + 5;
     const QRectF pill(right - width, middle - height / 2, width, height);
+
     painter.setPen(Qt::NoPen);
     painter.setBrush(colors.tint);
     painter.drawRoundedRect(pill, height / 2, height / 2);
+
     painter.setBrush(colors.shape);
     painter.drawEllipse(QPointF(pill.left() + badge_side + badge_dot / 2, middle), badge_dot / 2,
                         badge_dot / 2);
+
     painter.setFont(font);
     painter.setPen(colors.text);
     painter.drawText(pill.adjusted(badge_side + badge_dot + 5, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter,
@@ -74,6 +80,7 @@ void drawMeter(QPainter& painter, const QRectF& rect, double fraction, const QCo
     painter.setPen(Qt::NoPen);
     painter.setBrush(style::colors().track);
     painter.drawRoundedRect(rect, radius, radius);
+
     if (fraction <= 0) return;
     QRectF full = rect;
     full.setWidth(std::clamp(rect.width() * fraction, rect.height(), rect.width()));

@@ -49,9 +49,11 @@ qreal chipWidth(const ReplicaChip& chip, ChipSize size) {
 void drawChip(QPainter& painter, const QRectF& rect, const ReplicaChip& chip, ChipSize size) {
     const style::Colors& c = style::colors();
     const style::AzColors az = colorsOf(chip);
+
     const QRectF line = rect.adjusted(0.75, 0.75, -0.75, -0.75);
     QPainterPath path;
     path.addRoundedRect(line, 5, 5);
+
     QRectF words = rect;
     QColor ink = az.text;
     painter.setBrush(c.surface);
@@ -74,12 +76,14 @@ void drawChip(QPainter& painter, const QRectF& rect, const ReplicaChip& chip, Ch
         break;
     }
     painter.drawPath(path);
+
     if (chip.kind() == ReplicaChip::Kind::catching_up) {
         painter.save();
         painter.setClipPath(path);
         hatchPart(painter, {line.left(), line.top(), hatch_width, line.height()}, az.line);
         painter.restore();
     }
+
     painter.setPen(ink);
     style::drawTabular(painter, words, Qt::AlignHCenter, textOf(chip, size));
 }
@@ -88,13 +92,16 @@ void drawChips(QPainter& painter, const QRectF& rect, const QList<ReplicaChip>& 
     const QFont font = chipFont();
     painter.setFont(font);
     painter.setRenderHint(QPainter::Antialiasing);
+
     qreal full = -chip_gap;
     for (const ReplicaChip& chip : chips) full += chipWidth(chip, ChipSize::full) + chip_gap;
     const ChipSize size = full <= rect.width() ? ChipSize::full : ChipSize::compact;
+
     qreal x = rect.left();
     for (const ReplicaChip& chip : chips) {
         const qreal width = chipWidth(chip, size);
         if (x + width > rect.right() + 1) break;
+
         drawChip(painter, {x, rect.center().y() - height / 2 + 0.5, width, height}, chip, size);
         x += width + chip_gap;
     }
@@ -104,6 +111,7 @@ void drawReplicaCell(QPainter& painter, const QRectF& rect, ReplicaChip::Kind ki
     const style::Colors& c = style::colors();
     const QRectF box = rect.adjusted(0.75, 0.75, -0.75, -0.75);
     const qreal radius = std::min(2.5, rect.width() / 5);
+
     painter.setBrush(Qt::NoBrush);
     switch (kind) {
     case ReplicaChip::Kind::leader:
@@ -126,8 +134,10 @@ void drawReplicaCell(QPainter& painter, const QRectF& rect, ReplicaChip::Kind ki
     case ReplicaChip::Kind::offline:
         break;
     }
+
     painter.setPen(QPen(c.textFaint, 1));
     painter.drawRoundedRect(box, radius, radius);
+
     painter.setPen(QPen(c.textMuted, 1.2));
     const QRectF cross = box.adjusted(2, 2, -2, -2);
     painter.drawLine(cross.topLeft(), cross.bottomRight());

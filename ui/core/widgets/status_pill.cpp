@@ -16,15 +16,19 @@ void PillDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                          const QModelIndex& index) const {
     const auto* colors = index.data(pillRole).value<const style::StateColors*>();
     if (!colors) return QStyledItemDelegate::paint(painter, option, index);
+
     QStyleOptionViewItem item = option;
     initStyleOption(&item, index);
     const QString text = std::exchange(item.text, {});
     item.widget->style()->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);
+
     painter->save();
     painter->setClipRect(item.rect);
     painter->setRenderHint(QPainter::Antialiasing);
+
     QRectF rest = QRectF(item.rect).adjusted(pill_margin + badgeWidth(text), 0, -pill_margin, 0);
     drawBadge(*painter, rest.left(), rest.center().y(), text, *colors);
+
     rest.setLeft(rest.left() + pill_margin);
     painter->setFont(style::font(style::Text::caption));
     painter->setPen(style::colors().textMuted);

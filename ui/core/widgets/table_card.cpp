@@ -38,19 +38,23 @@ TableCard::TableCard(const QString& name, const QString& title, QAbstractItemMod
 
 void TableCard::setUp(const QString& name, const QString& title, QAbstractItemModel& model, int sortColumn) {
     setObjectName(name);
+
     stack_ = new QStackedWidget(this);
     stack_->addWidget(emptyState_ = new EmptyState(stack_));
     stack_->addWidget(table_ = new DataTable(name, stack_));
+
     table_->setAccessibleName(title);
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
     table_->horizontalHeader()->setSortIndicator(sortColumn, Qt::AscendingOrder);
     table_->setUp(&model, true);
+
     // The default order need not be alphabetical, so hide the sort indicator until the user sorts.
     QHeaderView* header = table_->horizontalHeader();
     header->setSortIndicatorShown(header->sortIndicatorSection() != firstColumn ||
                                   header->sortIndicatorOrder() != Qt::AscendingOrder);
     connect(header, &QHeaderView::sortIndicatorChanged, header,
             [header] { header->setSortIndicatorShown(true); });
+
     // Queued, because a receiver may set new rows while the model is still changing.
     connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &TableCard::selectionChanged, Qt::QueuedConnection);
@@ -58,6 +62,7 @@ void TableCard::setUp(const QString& name, const QString& title, QAbstractItemMo
     connect(&model, &QAbstractItemModel::rowsRemoved, this, &TableCard::showTableOrPlaceholder);
     connect(&model, &QAbstractItemModel::modelReset, this, &TableCard::showTableOrPlaceholder);
     connect(&model, &QAbstractItemModel::layoutChanged, this, &TableCard::showTableOrPlaceholder);
+
     body()->setContentsMargins(1, 4, 1, 4);
     body()->addWidget(stack_);
     showTableOrPlaceholder();

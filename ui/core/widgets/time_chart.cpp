@@ -27,8 +27,10 @@ struct TimeChart::Library {
         chart->legend()->hide();
         chart->setBackgroundVisible(false);
         chart->layout()->setContentsMargins(0, 0, 0, 0);
+
         chart->addAxis(x, Qt::AlignBottom);
         chart->addAxis(y, Qt::AlignLeft);
+
         // Hide the library's axes: their labels are rich text documents that are laid out again on every
         // change.
         for (QValueAxis* axis : {x, y}) {
@@ -94,9 +96,11 @@ void TimeChart::setContent(Content content) {
     if (content.timeseries.empty() && content_.timeseries.empty() &&
         content.emptyReason == content_.emptyReason)
         return;
+
     content_ = std::move(content);
     if (std::ranges::count(content_.timeseries, isolatedSeries_, &TimeSeries::name) == 0)
         isolatedSeries_.clear();
+
     QStringList descriptions;
     legendEntryWidth_ = 1;
     for (const TimeSeries& series : content_.timeseries) {
@@ -105,6 +109,7 @@ void TimeChart::setContent(Content content) {
             std::max(legendEntryWidth_,
                      swatch + 12 + captionMetrics().horizontalAdvance(series.name + u": 888 MB/s"_s));
     }
+
     setAccessibleDescription(descriptions.isEmpty() ? content_.emptyReason : descriptions.join(u", "_s));
     redraw();
 }
@@ -195,9 +200,11 @@ void TimeChart::paintEvent(QPaintEvent*) {
         background_ = QPixmap(pixels);
         background_.setDevicePixelRatio(devicePixelRatioF());
         background_.fill(style::colors().window);
+
         QPainter painter(&background_);
         drawBackground(painter);
     }
+
     QPainter painter(this);
     painter.drawPixmap(0, 0, background_);
     drawOverlay(painter);
@@ -208,6 +215,7 @@ void TimeChart::drawBackground(QPainter& painter) {
     painter.setRenderHint(QPainter::Antialiasing);
     drawCard(painter, rect(), {}, hasFocus() ? c.accentLine : QColor());
     painter.setRenderHint(QPainter::Antialiasing, false);
+
     painter.setFont(style::font(style::Text::caption));
     painter.setPen(c.textMuted);
     if (content_.timeseries.empty()) {
@@ -221,27 +229,34 @@ void TimeChart::drawBackground(QPainter& painter) {
             if (isDrawn(series) && std::isfinite(value)) top = std::max(top, value);
     }
     top = roundedAxisMaximum(top, scale_.binary);
+
     const QRectF area = plot();
     for (const double share : {0.0, 0.5, 1.0}) {
         const double y = area.bottom() - share * area.height();
+
         painter.setPen(share > 0 ? c.lineSoft : c.line);
         painter.drawLine(QLineF(area.left(), y, area.right(), y));
         painter.setPen(c.textMuted);
         painter.drawText(QRectF(0, y - 20, area.left() - 6, 40), Qt::AlignRight | Qt::AlignVCenter,
                          share > 0 ? scale_.text(top * share) : u"0"_s);
     }
+
     drawTimeAxis(painter);
+
     if (threshold_) {
         const double y = area.bottom() - area.height() * *threshold_ / top;
         painter.setPen(QPen(c.bad.shape, 1, Qt::DashLine));
         painter.drawLine(QLineF(area.left(), y, area.right(), y));
     }
+
     for (const Mark& mark : content_.marks) {
         const double x = std::min(xOf(mark.time), area.right());
         if (x < area.left()) continue;
+
         painter.fillRect(QRectF(x, area.top(), 1, area.height()), c.line); // No series has this color.
         painter.fillRect(QRectF(x - 2, area.top() - 5, 5, 5), mark.colour);
     }
+
     painter.setRenderHint(QPainter::Antialiasing);
     drawSeries(painter, top);
 }
@@ -249,12 +264,14 @@ void TimeChart::drawBackground(QPainter& painter) {
 void TimeChart::drawTimeAxis(QPainter& painter) const {
     const QRectF area = plot();
     const int room = captionMetrics().horizontalAdvance(u"88:88:88    "_s);
+
     constexpr qint64 hour = 3600, day = 24 * hour;
     qint64 every = 14 * day;
     for (const qint64 round :
          std::initializer_list<qint64>{7 * day, 2 * day, day, 12 * hour, 6 * hour, 2 * hour, hour, 1800, 900,
                                        300, 120, 60, 30, 15, 5, 1})
         if (xOf(static_cast<double>(content_.from + round)) - area.left() >= room) every = round;
+
     const int offset = QDateTime::fromSecsSinceEpoch(until()).offsetFromUtc();
     for (qint64 time = (until() + offset) / every * every - offset; time >= content_.from; time -= every) {
         const QString text = QDateTime::fromSecsSinceEpoch(time, Qt::OffsetFromUTC, offset)
@@ -271,6 +288,7 @@ void TimeChart::drawTimeAxis(QPainter& painter) const {
 
 void TimeChart::drawSeries(QPainter& painter, double top) {
     if (!library_) library_ = std::make_unique<Library>();
+
     constexpr double edge = 2; // Keeps a line at 0 from being clipped.
     const QRectF area = plot(), room = area.adjusted(0, -edge, 0, edge);
     if (library_->chart->plotArea() != room) {
@@ -278,6 +296,7 @@ void TimeChart::drawSeries(QPainter& painter, double top) {
         library_->chart->setPlotArea(room);
         library_->chart->layout()->activate();
     }
+
     std::size_t used = 0;
     for (const TimeSeries& series : content_.timeseries) {
         const std::size_t count = isDrawn(series) ? series.values.size() : 0;
@@ -287,6 +306,7 @@ void TimeChart::drawSeries(QPainter& painter, double top) {
                 const QPointF next(area.left() + area.width() * static_cast<double>(i) /
                                                      static_cast<double>(std::max<std::size_t>(1, count - 1)),
                                    area.bottom() - area.height() * series.values[i] / top);
+
                 const auto level = [&](qsizetype back) {
                     return std::fabs(piece.end()[-back].y() - next.y()) < 0.25;
                 };
@@ -294,7 +314,9 @@ void TimeChart::drawSeries(QPainter& painter, double top) {
                 piece << next;
                 continue;
             }
+
             if (piece.isEmpty()) continue;
+
             // QLineSeries does not support gaps, and hundreds of them are slow.
             painter.setPen(chartSeriesPen(series.colour));
             if (piece.size() == 1) {
@@ -307,13 +329,16 @@ void TimeChart::drawSeries(QPainter& painter, double top) {
                     point = {(point.x() - room.left()) / room.width(),
                              (room.bottom() - point.y()) / room.height()};
                 }
+
                 QLineSeries& line = library_->line(used++);
                 line.setPen(painter.pen());
                 line.replace(piece);
             }
+
             piece.clear();
         }
     }
+
     for (; used < library_->lines.size(); ++used) library_->lines[used]->clear();
     library_->scene.render(&painter, room, room, Qt::IgnoreAspectRatio);
 }
@@ -321,10 +346,12 @@ void TimeChart::drawSeries(QPainter& painter, double top) {
 void TimeChart::drawOverlay(QPainter& painter) const {
     const style::Colors& c = style::colors();
     const QRect head(chartInset, chartInset - 3, width() - 2 * chartInset, fontMetrics().height() + 2);
+
     painter.setFont(style::font(style::Text::strong));
     painter.setPen(c.text);
     painter.drawText(head, Qt::AlignVCenter,
                      painter.fontMetrics().elidedText(title_, Qt::ElideRight, head.width()));
+
     const int left = head.width() - painter.fontMetrics().horizontalAdvance(title_) - chartInset;
     painter.setFont(style::font(style::Text::caption));
     const QFontMetrics small = captionMetrics();
@@ -335,11 +362,13 @@ void TimeChart::drawOverlay(QPainter& painter) const {
         const QRect box = legendOf(i), words = box.adjusted(swatch, 0, 0, 0);
         unnamed += box.isEmpty();
         if (box.isEmpty()) continue;
+
         QPen pen = chartSeriesPen(series.colour);
         pen.setWidth(2);
         if (!isDrawn(series)) pen.setColor(c.track);
         painter.setPen(pen);
         painter.drawLine(box.left(), box.center().y() + 1, box.left() + swatch - 4, box.center().y() + 1);
+
         const QString value = valueOf(series),
                       name = small.elidedText(series.name + u':', Qt::ElideMiddle,
                                               words.width() - small.horizontalAdvance(value + u' ') + 1);
@@ -349,6 +378,7 @@ void TimeChart::drawOverlay(QPainter& painter) const {
         painter.drawText(words.adjusted(small.horizontalAdvance(name + u' '), 0, 8, 0), Qt::AlignVCenter,
                          value);
     }
+
     QString note = unnamed > 0 ? tr("%1 more").arg(unnamed) : note_;
     if (crosshair_ && !content_.timeseries.empty() && *crosshair_ >= content_.from &&
         *crosshair_ <= until()) {
@@ -362,6 +392,7 @@ void TimeChart::drawOverlay(QPainter& painter) const {
         }
         note = format::timeWithDate(*crosshair_ * 1000, QDateTime::currentMSecsSinceEpoch()).chopped(4);
     }
+
     painter.setPen(c.textMuted);
     if (small.horizontalAdvance(note) <= left)
         painter.drawText(head, Qt::AlignRight | Qt::AlignVCenter, note);
@@ -414,6 +445,7 @@ QString TimeChart::toolTipAt(const QPoint& at) const {
     if (content_.timeseries.empty() || at.y() < plot().top() - 8) return toolTip();
     if (at.y() > plot().bottom() + 4)
         return tr("Click a name to isolate its series (Space). Drag over the chart to zoom.");
+
     QStringList lines{format::absoluteTime(crosshair_.value_or(timeAt(at.x())) * 1000)};
     for (const TimeSeries& series : content_.timeseries) lines << series.name + u": "_s + valueOf(series);
     for (const Mark& mark : content_.marks) {

@@ -58,6 +58,7 @@ int WrapLayout::arrange(const QRect& rect, bool place) const {
             width += spacing() + hint.width();
             height = std::max(height, hint.height());
         }
+
         int x = rect.left() + std::max(0, rect.width() - width);
         for (; first < last; ++first) {
             if (items_[first]->isEmpty()) continue;
@@ -65,8 +66,10 @@ int WrapLayout::arrange(const QRect& rect, bool place) const {
             if (place) items_[first]->setGeometry({QPoint(x, y + (height - hint.height()) / 2), hint});
             x += hint.width() + spacing();
         }
+
         y += height + (last < items_.size() ? spacing() : 0);
     }
+
     return y - rect.top();
 }
 

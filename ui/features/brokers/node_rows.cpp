@@ -26,12 +26,14 @@ LineCell nodeStateCell(const api::RowStore& rows, const Row& node) {
     const QString state = isUp && node.frozen                             ? NodeRows::tr("frozen")
                           : isCut && node.state == api::NodeState::online ? NodeRows::tr("unreachable")
                                                                           : displayName(node.state);
+
     bool isVolumeFull = false;
     if constexpr (std::is_same_v<Row, api::BrokerRow>) isVolumeFull = node.volume_full;
     const QString text = node.disk == api::DiskState::full   ? NodeRows::tr("%1, disk full").arg(state)
                          : isVolumeFull                      ? NodeRows::tr("%1, volume full").arg(state)
                          : node.disk == api::DiskState::slow ? NodeRows::tr("%1, slow disk").arg(state)
                                                              : state;
+
     const bool isHealthy = node.state == api::NodeState::online && !node.frozen && !isCut &&
                            node.disk == api::DiskState::ok && !isVolumeFull;
     const bool isImpaired = node.state == api::NodeState::online && !isHealthy;

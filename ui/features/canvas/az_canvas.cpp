@@ -24,18 +24,22 @@ AzColumn::AzColumn(int index, QWidget* parent) : QFrame(parent), index_(index) {
     subnet_ = new FitOrHideLabel(this);
     style::styleLabel(name_, style::Text::title);
     style::styleLabel(subnet_, style::Text::caption, style::Tone::muted);
+
     headerLayout_ = new QHBoxLayout;
     headerLayout_->setSpacing(10);
     headerLayout_->addWidget(name_);
     headerLayout_->addWidget(subnet_);
     headerLayout_->setStretch(1, 1);
+
     cutOffLabel_ = new QLabel(this);
     style::styleLabel(cutOffLabel_, style::Text::caption, style::Tone::bad);
     cutOffLabel_->hide();
     headerLayout_->addWidget(cutOffLabel_);
+
     body_ = new QVBoxLayout;
     body_->setSpacing(10);
     clients_ = new ClientList(this);
+
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(12, 10, 12, 12);
     column->setSpacing(10);
@@ -79,17 +83,21 @@ bool AzColumn::isCut() const {
 
 void AzColumn::paintEvent(QPaintEvent*) {
     const style::AzColors& az = style::azColors(index_);
+
     // Update the label's color for the theme without giving it its own style sheet.
     QPalette words = name_->palette();
     if (words.color(QPalette::WindowText) != az.text) {
         words.setColor(QPalette::WindowText, az.text);
         name_->setPalette(words);
     }
+
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
+
     QPen pen(az.line, isDropTarget_ ? 2 : 1);
     if (isCut()) pen = QPen(style::colors().bad.shape, 1.5);
     if (isDropTarget_ || isCut()) pen.setStyle(Qt::DashLine);
+
     painter.setPen(pen);
     painter.setBrush(az.tint);
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 8, 8);
@@ -100,22 +108,28 @@ AzCanvas::AzCanvas(QWidget* parent) : QWidget(parent) {
     columnsLayout_->setContentsMargins(0, 0, 0, 0);
     columnsLayout_->setSpacing(10);
     links_ = new LinkBand(this);
+
     auto* all = new QVBoxLayout(this);
     all->setContentsMargins(0, 0, 0, 0);
     all->setSpacing(0);
+
     loadGenerators_ = new LoadGeneratorChips(this);
     connect(loadGenerators_, &LoadGeneratorChips::menuRequested, this, &AzCanvas::loadGeneratorMenu);
     connect(loadGenerators_, &LoadGeneratorChips::activated, this, &AzCanvas::loadGeneratorActivated);
+
     all->addWidget(loadGenerators_);
     all->addLayout(columnsLayout_);
+
     all->addLayout(racklessControllers_ = new QHBoxLayout);
     racklessControllers_->setSpacing(10);
     racklessControllers_->addWidget(racklessNote_ =
                                         new QLabel(tr("Kafka does not report\na controller's rack"), this));
     style::styleLabel(racklessNote_, style::Text::caption, style::Tone::muted);
     racklessNote_->hide();
+
     all->addWidget(links_);
     connect(links_, &LinkBand::menuRequested, this, &AzCanvas::linkMenu);
+
     setAccessibleName(tr("Availability zones and their brokers"));
 }
 
@@ -124,20 +138,24 @@ AzColumn* AzCanvas::column(const std::string& az) {
     if (!made) {
         made = new AzColumn(style::azIndex(az), this);
         made->setTitle(QString::fromStdString(az), {});
+
         const auto place = static_cast<int>(std::distance(columns_.begin(), columns_.find(az)));
         columnsLayout_->insertWidget(place, made, 1);
         if (!readOnly_) addButtons(made, az);
     }
+
     return made;
 }
 
 void AzCanvas::addButtons(AzColumn* column, const std::string& az) {
     const QString name = QString::fromStdString(az);
+
     auto* add = new QToolButton(column);
     add->setText(tr("+ Broker"));
     add->setObjectName(u"addBroker."_s + name);
     add->setAccessibleName(tr("Add a broker to AZ %1").arg(name));
     connect(add, &QToolButton::clicked, this, [this, az] { emit addBrokerRequested(az); });
+
     auto* more = new QToolButton(column);
     more->setText(u"⋯"_s);
     more->setObjectName(u"azMenu."_s + name);
@@ -145,8 +163,10 @@ void AzCanvas::addButtons(AzColumn* column, const std::string& az) {
     more->setAccessibleName(more->toolTip());
     connect(more, &QToolButton::clicked, this,
             [this, az, more] { emit azMenu(az, more->mapToGlobal(QPoint(0, more->height()))); });
+
     column->head()->addWidget(add);
     column->head()->addWidget(more);
+
     addButtons_[az] = add;
     setAddDisabledReason(addDisabledReason_);
 }
@@ -193,9 +213,11 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
     isExternal_ = rows.cluster.external.has_value();
     const BrokerMeasurements measured{isBytesInKnown(rows.cluster), isBytesOutKnown(rows.cluster),
                                       isKnown(rows.cluster, api::DataKind::log_sizes), !isExternal_};
+
     for (const auto& [name, az] : rows.azs)
         column(name)->setTitle(QString::fromStdString(name), QString::fromStdString(az.subnet));
     updateCutOffLabels(rows, nowMs);
+
     std::map<std::string, int> brokersInAz;
     for (const auto& [key, row] : shownBrokers(rows)) {
         BrokerCard*& card = brokers_[key.id];
@@ -204,19 +226,23 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
             card->setObjectName(u"broker.%1"_s.arg(key.id));
             connectCard(card, {api::NodeKind::broker, key.id});
         }
+
         // Place brokers above controllers, and sort each kind by id.
         placeCard(card, row.az, brokersInAz[row.az]++);
+
         // An external broker that is down reports nothing. Its last known disk usage is still shown.
         const bool isSilent = isExternal_ && row.state != api::NodeState::online;
         card->setMeasurements(
             isSilent ? BrokerMeasurements{false, false, measured.diskUsed && row.disk_used > 0, false}
                      : measured);
+
         const auto recovery =
             std::ranges::find(rows.cluster.recoveries, key.id, &api::BrokerRecovery::broker);
         card->setRecovery(recovery == rows.cluster.recoveries.end() ? std::nullopt
                                                                     : std::optional(*recovery));
         card->setRow(row, column(row.az)->isCut());
     }
+
     for (const auto& [key, row] : rows.controllers) {
         ControllerCard*& card = controllers_[key.id];
         if (!card) {
@@ -224,6 +250,7 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
             card->setObjectName(u"controller.%1"_s.arg(key.id));
             connectCard(card, {api::NodeKind::controller, key.id});
         }
+
         // Kafka reports no rack for a dedicated controller, which must not take a column from the brokers.
         if (!row.az.empty())
             placeCard(card, row.az, -1);
@@ -231,6 +258,7 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
             racklessControllers_->addWidget(card, 1);
         card->setRow(row, !row.az.empty() && column(row.az)->isCut());
     }
+
     const auto drop = [](auto& cards, const auto& known) {
         std::erase_if(cards, [&](const auto& entry) {
             if (known.contains({entry.first})) return false;
@@ -240,9 +268,11 @@ void AzCanvas::setRows(const api::RowStore& rows, qint64 nowMs) {
     };
     drop(brokers_, rows.brokers);
     drop(controllers_, rows.controllers);
+
     racklessNote_->setVisible(racklessControllers_->count() > 1);
     racklessControllers_->setContentsMargins(0, racklessNote_->isHidden() ? 0 : 10, 0, 0);
     if (isExternal_) hideEmptyColumns(rows);
+
     setReplicas(rows);
     loadGenerators_->setRows(rows, health_);
     links_->setLinks(rows.links);
@@ -253,6 +283,7 @@ void AzCanvas::updateCutOffLabels(const api::RowStore& rows, qint64 nowMs) {
     for (const auto& [name, made] : columns_) {
         const auto az = rows.azs.find(name);
         bool cut = az != rows.azs.end() && az->second.cut;
+
         std::optional<qint64> since;
         for (const auto& [key, fault] : rows.faults) {
             if (fault.kind == api::FaultKind::az_cut && fault.az == name) {
@@ -260,10 +291,12 @@ void AzCanvas::updateCutOffLabels(const api::RowStore& rows, qint64 nowMs) {
                 since = fault.since_ms;
             }
         }
+
         if (!cut) {
             made->setCut({});
             continue;
         }
+
         const qint64 seconds = since ? std::max<qint64>(0, (nowMs - *since) / 1000) : 0;
         made->setCut(since ? tr("cut off %1:%2")
                                  .arg(seconds / 60, 2, 10, QChar(u'0'))
@@ -275,6 +308,7 @@ void AzCanvas::updateCutOffLabels(const api::RowStore& rows, qint64 nowMs) {
 void AzCanvas::setReplicas(const api::RowStore& rows) {
     using Kind = ReplicaChip::Kind;
     const api::Reach reach(rows);
+
     std::map<std::int32_t, BrokerReplicas> all;
     for (const auto& [key, row] : rows.partitions) {
         if (isTopicHidden(key.topic)) continue;
@@ -285,6 +319,7 @@ void AzCanvas::setReplicas(const api::RowStore& rows) {
             if (on.squares.size() < BrokerReplicas::max_squares) on.squares.push_back(kind);
         }
     }
+
     for (const auto& [id, card] : brokers_) card->setReplicas(std::move(all[id]));
 }
 

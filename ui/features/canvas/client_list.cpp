@@ -45,17 +45,21 @@ ClientList::ClientList(QWidget* parent) : QWidget(parent) {
 
 void ClientList::setRows(const api::RowStore& rows, const std::string& az, const Health* health) {
     std::map<std::pair<std::string, std::string>, api::ClientTraffic> clients;
+
     // A broker that is cut off keeps its sockets open, so a connection does not show that requests arrive.
     const api::Reach reach(rows);
     std::set<const api::ClientTraffic*> reachable;
+
     for (const auto& [key, broker] : rows.brokers) {
         if (broker.az != az) continue;
         for (const api::ClientTraffic& use : broker.clients) {
             if (isClientHidden(use.client_id) && !(health && health->unhealthyClient(use.client_id)))
                 continue;
+
             api::ClientTraffic& sum = clients[{use.client_id, use.software}];
             const api::ClientTraffic before = sum;
             if (reach.is_reachable(broker.id)) reachable.insert(&sum);
+
             sum = use;
             sum.connections += before.connections;
             sum.bytes_in_rate += before.bytes_in_rate;
@@ -63,23 +67,28 @@ void ClientList::setRows(const api::RowStore& rows, const std::string& az, const
             sum.bytes_out_rate += before.bytes_out_rate;
         }
     }
+
     std::vector<const api::ClientTraffic*> order;
     for (const auto& [name, client] : clients) order.push_back(&client);
     // Keep name order so that rows are stable, with idle clients last.
     std::ranges::stable_partition(order, [](const auto* client) { return isBusy(*client); });
+
     std::vector<Line> lines;
     for (const api::ClientTraffic* client : order)
         lines.push_back(describe(*client, reachable.contains(client), health));
     std::ranges::stable_sort(lines, std::greater(), [](const Line& line) {
         return std::pair(line.problem == &style::colors().bad, line.problem != nullptr);
     });
+
     if (lines == lines_) return;
     const bool other = std::min(lines.size(), max_lines + 1) != std::min(lines_.size(), max_lines + 1);
     lines_ = std::move(lines);
+
     QStringList words;
     for (const Line& line : lines_) words << line.name + u' ' + line.use;
     setAccessibleName(tr("Clients of AZ %1").arg(QString::fromStdString(az)));
     setAccessibleDescription(words.join(u", "_s));
+
     setVisible(!lines_.empty());
     if (other) updateGeometry();
     update();
@@ -89,18 +98,22 @@ ClientList::Line ClientList::describe(const api::ClientTraffic& client, bool rea
                                       const Health* health) {
     Line line;
     line.name = clientTitle(client.client_id);
+
     const QString records = format::recordRate(client.records_in_rate);
     const QString bytes = format::byteRate(client.bytes_out_rate);
     const QString in = tr("writes %1").arg(records);
     const QString out = tr("reads %1").arg(bytes);
+
     const bool writes = client.bytes_in_rate > 0, reads = client.bytes_out_rate > 0;
     const bool mostlyWrites = writes && client.bytes_in_rate >= client.bytes_out_rate;
     line.use = !writes && !reads ? tr("connected") : mostlyWrites ? in : out;
     line.brief = !writes && !reads ? QString() : mostlyWrites ? records : bytes;
+
     QStringList detail{line.name};
     if (!client.software.empty())
         detail << QString::fromStdString(client.software + ' ' + client.software_version);
     detail << tr("%n connection(s)", nullptr, client.connections);
+
     if (!reachable) {
         line.problem = &style::colors().bad;
         line.use = line.brief = tr("no response");
@@ -110,8 +123,10 @@ ClientList::Line ClientList::describe(const api::ClientTraffic& client, bool rea
         line.use = line.brief = textOf(unhealthy->health).label;
         detail << textOf(unhealthy->health).cause;
     }
+
     if (reachable && writes) detail << in + u", "_s + format::byteRate(client.bytes_in_rate);
     if (reachable && reads) detail << out;
+
     line.detail = detail.join(u'\n');
     return line;
 }
@@ -136,28 +151,34 @@ void ClientList::paintEvent(QPaintEvent*) {
     const style::Colors& c = style::colors();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
+
     const QFont caption = style::font(style::Text::caption);
     const QFontMetricsF metrics(caption);
     painter.setFont(caption);
     painter.setPen(c.textMuted);
     painter.drawText(QRectF(2, 0, width(), captionHeight()), Qt::AlignLeft | Qt::AlignVCenter, tr("Clients"));
+
     const std::size_t shown = std::min(lines_.size(), max_lines);
     for (std::size_t i = 0; i < shown; ++i) {
         const QRectF line = place(i);
         const auto& [name, use, brief, detail, problem] = lines_[i];
+
         painter.setPen(QPen(problem ? problem->shape : c.line, 1));
         painter.setBrush(c.surface);
         painter.drawRoundedRect(line.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+
         const QRectF text = line.adjusted(inset, 0, -inset, 0);
         const qreal wanted = metrics.horizontalAdvance(name) + inset;
         const QString& usageText = wanted + style::tabularWidth(caption, use) <= text.width() ? use : brief;
         painter.setPen(problem ? problem->text : c.textMuted);
         style::drawTabular(painter, text, Qt::AlignRight | Qt::AlignVCenter, usageText);
+
         const qreal left = text.width() - style::tabularWidth(caption, usageText) - inset;
         painter.setPen(c.text);
         painter.drawText(text, Qt::AlignLeft | Qt::AlignVCenter,
                          metrics.elidedText(name, Qt::ElideMiddle, left));
     }
+
     if (lines_.size() <= max_lines) return;
     painter.setPen(c.textMuted);
     painter.drawText(QRectF(2, place(max_lines).top(), width(), captionHeight()), Qt::AlignLeft,
@@ -166,6 +187,7 @@ void ClientList::paintEvent(QPaintEvent*) {
 
 bool ClientList::event(QEvent* event) {
     if (event->type() != QEvent::ToolTip) return QWidget::event(event);
+
     const auto* help = static_cast<QHelpEvent*>(event);
     QString text;
     for (std::size_t i = 0; i < lines_.size(); ++i) {
@@ -177,6 +199,7 @@ bool ClientList::event(QEvent* event) {
         if (!listed && help->pos().y() >= place(max_lines).top())
             text += (text.isEmpty() ? QString() : u"\n"_s) + lines_[i].name + u' ' + lines_[i].use;
     }
+
     if (Qt::mightBeRichText(text)) text = Qt::convertFromPlainText(text); // Clients choose their IDs.
     QToolTip::showText(help->globalPos(), text, this);
     return true;

@@ -55,9 +55,11 @@ void LinkPill::setState(const api::LinkRow* there, const api::LinkRow* back) {
     static const api::LinkRow none;
     const api::LinkRow& f = there ? *there : none;
     const api::LinkRow& r = back ? *back : none;
+
     rate_ = f.bytes_rate + r.bytes_rate;
     cut_ = f.state.cut && r.state.cut;
     impaired_ = !f.state.ok() || !r.state.ok();
+
     const QString a = QString::fromStdString(firstAz_), b = QString::fromStdString(secondAz_);
     QStringList parts;
     if (cut_)
@@ -66,15 +68,18 @@ void LinkPill::setState(const api::LinkRow* there, const api::LinkRow* back) {
         parts << (f.state.cut ? tr("✕ %1 → %2 cut").arg(a, b) : tr("✕ %1 → %2 cut").arg(b, a));
     if (!cut_) {
         parts << format::byteRate(rate_);
+
         const QString one = impairmentsText(f.state), other = impairmentsText(r.state);
         if (!one.isEmpty() && one == other) parts << one;
         if (!one.isEmpty() && one != other) parts << u"%1→%2 %3"_s.arg(a, b, one);
         if (!other.isEmpty() && one != other) parts << u"%1→%2 %3"_s.arg(b, a, other);
     }
+
     const QString caption = parts.join(u" · "_s);
     setAccessibleName(tr("Link between AZ %1 and AZ %2: %3").arg(a, b, caption));
     setToolTip(tr("AZ %1 → AZ %2: %3\nAZ %2 → AZ %1: %4\nClick to cut, slow or heal it")
                    .arg(a, b, format::byteRate(f.bytes_rate), format::byteRate(r.bytes_rate)));
+
     if (caption == caption_) return;
     caption_ = caption;
     updateGeometry();
@@ -89,6 +94,7 @@ void LinkPill::paintEvent(QPaintEvent*) {
     const style::Colors& c = style::colors();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
+
     const QRectF pill = QRectF(rect()).adjusted(1, 1, -1, -1);
     painter.setBrush(underMouse() ? c.raised : c.surface);
     painter.setPen(QPen(hasFocus()  ? c.accentLine
@@ -97,6 +103,7 @@ void LinkPill::paintEvent(QPaintEvent*) {
                                     : c.line,
                         hasFocus() ? 2 : 1));
     painter.drawRoundedRect(pill, pill.height() / 2, pill.height() / 2);
+
     painter.setFont(pillFont());
     painter.setPen(cut_ ? c.bad.text : impaired_ ? c.warning.text : c.text);
     style::drawTabular(painter, pill, Qt::AlignHCenter, caption_);
@@ -130,13 +137,16 @@ void LinkBand::setLinks(const std::map<api::LinkKey, api::LinkRow>& links) {
         const auto found = links.find({from, to});
         return found == links.end() ? nullptr : &found->second;
     };
+
     bool grown = false;
     for (const auto& [key, row] : links) {
         if (key.from_az >= key.to_az) continue;
+
         const bool known = std::any_of(pills_.begin(), pills_.end(), [&](const LinkPill* pill) {
             return pill->a() == key.from_az && pill->b() == key.to_az;
         });
         if (known) continue;
+
         auto* pill = new LinkPill(key.from_az, key.to_az, this);
         connect(pill, &LinkPill::menuRequested, this,
                 [this, pill](const QPoint& at) { emit menuRequested(pill->a(), pill->b(), at); });
@@ -144,6 +154,7 @@ void LinkBand::setLinks(const std::map<api::LinkKey, api::LinkRow>& links) {
         pills_.push_back(pill);
         grown = true;
     }
+
     for (LinkPill* pill : pills_) pill->setState(find(pill->a(), pill->b()), find(pill->b(), pill->a()));
     if (grown) updateGeometry();
     place();
@@ -162,10 +173,12 @@ LinkBand::Arc LinkBand::arcOf(const LinkPill& pill) const {
     const auto centre = [&](const std::string& az, int side) -> qreal {
         const auto found = columnEdges_.find(az);
         if (found == columnEdges_.end()) return 0;
+
         const auto [left, right] = found->second;
         // Long arcs start at the column's center, and short ones nearer the neighboring column.
         return (left + right) / 2.0 + side * (right - left) * (distance(pill) == 1 ? 0.22 : 0.0);
     };
+
     return {centre(pill.a(), 1), centre(pill.b(), -1),
             4.0 + pill_height / 2.0 + arc_depth_step * (distance(pill) - 1)};
 }
@@ -190,6 +203,7 @@ void LinkBand::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setBrush(Qt::NoBrush);
+
     for (const LinkPill* pill : pills_) {
         const Arc arc = arcOf(*pill);
         QPen pen(pill->isCut()        ? c.bad.shape
@@ -200,6 +214,7 @@ void LinkBand::paintEvent(QPaintEvent*) {
         if (pill->rate() < 1 && !pill->isImpaired()) pen.setColor(c.line);
         pen.setCapStyle(Qt::FlatCap);
         painter.setPen(pen);
+
         const qreal bend = std::min(arc.depth, (arc.to - arc.from) / 2);
         QPainterPath path(QPointF(arc.from, 0));
         path.cubicTo(QPointF(arc.from, arc.depth * 0.8), QPointF(arc.from + bend * 0.4, arc.depth),

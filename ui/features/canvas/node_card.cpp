@@ -105,6 +105,7 @@ void BrokerCard::setReplicas(BrokerReplicas replicas) {
 void BrokerCard::describe() {
     const QString name = tr("Broker %1").arg(row_.id);
     setAccessibleName(u"%1, %2"_s.arg(name, stateLabel()));
+
     const QString none(format::none);
     setAccessibleDescription(tr("in %1, out %2, leads %3, replicas %4, %5 catching up, disk %6 of %7")
                                  .arg(cardRateText(rateIf(measured_.bytesIn, row_.bytes_in_rate)),
@@ -113,6 +114,7 @@ void BrokerCard::describe() {
                                       format::number(replicas_.counts[2]),
                                       measured_.diskUsed ? format::bytes(row_.disk_used) : none,
                                       row_.disk_size > 0 ? format::bytes(row_.disk_size) : none));
+
     const QString place =
         measured_.connections ? tr("%1 at %2\n%n connection(s)", nullptr, row_.connections) : tr("%1 at %2");
     setToolTip(place.arg(name, QString::fromStdString(row_.address)) + u'\n' +
@@ -144,12 +146,15 @@ QSize BrokerCard::minimumSizeHint() const {
 void BrokerCard::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
+
     const bool fenced = row_.state == api::NodeState::fenced || isUnreachable();
     const style::AzColors& az = style::azColors(style::azIndex(row_.az));
     drawCard(painter, rect(), az.line, fenced ? style::colors().bad.shape : QColor());
+
     const QRectF inside = QRectF(rect()).adjusted(left_inset, top_inset, -right_inset, -top_inset);
     const qreal line = lineHeight();
     paintCardHeader(painter, QRectF(inside.left(), inside.top(), inside.width(), line));
+
     qreal y = inside.top() + line + row_gap + 2;
     paintTraffic(painter, {inside.left(), y, inside.width(), spark_height}, tr("in"), bytesInSparkline_,
                  rateIf(measured_.bytesIn, row_.bytes_in_rate));
@@ -157,31 +162,38 @@ void BrokerCard::paintEvent(QPaintEvent*) {
     paintTraffic(painter, {inside.left(), y, inside.width(), spark_height}, tr("out"), bytesOutSparkline_,
                  rateIf(measured_.bytesOut, row_.bytes_out_rate));
     y += spark_height + row_gap;
+
     paintCardFooter(painter, {inside.left(), y, inside.width(), line + 12});
     y += line + 12 + 8;
     if (replicas_.total() > 0)
         paintReplicas(painter, {inside.left(), y, inside.width(), inside.bottom() - y});
+
     drawFocus(painter);
 }
 
 void BrokerCard::paintCardHeader(QPainter& painter, const QRectF& rect) {
     const style::Colors& c = style::colors();
     const QFont strong = style::font(style::Text::strong);
+
     QString name = tr("Broker %1").arg(row_.id);
     const auto fits = [&] {
         return QFontMetricsF(strong).horizontalAdvance(name) + 8 + badgeWidth(stateLabel()) <= rect.width();
     };
     if (!fits()) name = QString::number(row_.id); // The state matters more than the word "Broker".
+
     const QString state = fits() ? stateLabel() : QString();
     const qreal badge = drawBadge(painter, rect.right(), rect.center().y(), state,
                                   isUnreachable() ? c.bad : stateColors(row_.state));
+
     painter.setFont(strong);
     painter.setPen(c.text);
     painter.drawText(rect, Qt::AlignLeft | Qt::AlignVCenter, name);
+
     const qreal used = QFontMetricsF(strong).horizontalAdvance(name) + 10;
     const QFont caption = style::font(style::Text::caption);
     const QString address = host(row_.address);
     if (used + QFontMetricsF(caption).horizontalAdvance(address) + badge + 8 > rect.width()) return;
+
     painter.setFont(caption);
     painter.setPen(c.textMuted);
     painter.drawText(rect.adjusted(used, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, address);
@@ -193,17 +205,21 @@ void BrokerCard::paintTraffic(QPainter& painter, const QRectF& rect, const QStri
     const bool online = row_.state == api::NodeState::online && !isUnreachable();
     const QFont caption = style::font(style::Text::caption);
     const QFont body = style::font(style::Text::body);
+
     painter.setFont(caption);
     painter.setPen(c.textMuted);
     painter.drawText(rect, Qt::AlignLeft | Qt::AlignVCenter, name);
+
     painter.setFont(body);
     painter.setPen(online ? c.text : c.textMuted);
     style::drawTabular(painter, rect, Qt::AlignRight, cardRateText(online ? rate : std::nullopt));
+
     const qreal number = style::tabularWidth(body, u"888.8 MB/s"_s);
     const qreal word = std::max(QFontMetricsF(caption).horizontalAdvance(tr("in")),
                                 QFontMetricsF(caption).horizontalAdvance(tr("out")));
     const QRectF place = rect.adjusted(word + 10, 1, -number - 10, -1);
     const QColor color = online ? style::azColors(style::azIndex(row_.az)).line : c.textFaint;
+
     painter.setPen(QPen(c.lineSoft, 1));
     painter.drawLine(QPointF(place.left(), place.bottom() + 0.5),
                      QPointF(place.right(), place.bottom() + 0.5));
@@ -227,25 +243,31 @@ void BrokerCard::paintCardFooter(QPainter& painter, const QRectF& rect) {
     QFont leads = style::font(style::Text::caption);
     leads.setWeight(QFont::Medium);
     const QFont caption = style::font(style::Text::caption);
+
     // The counts are unknown before the first start.
     const bool known = row_.state != api::NodeState::offline || row_.disk_used > 0 || row_.replicas > 0;
     const QString none(format::none);
     const QString first = tr("leads %1").arg(known ? format::number(row_.leaders) : none);
     const QString second = tr("replicas %1").arg(known ? format::number(row_.replicas) : none);
+
     QString disk = diskText(false);
     if (style::tabularWidth(leads, first) + style::tabularWidth(caption, disk) + 10 > rect.width())
         disk = diskText(true);
+
     const qreal firstWidth = style::tabularWidth(leads, first);
     const qreal secondWidth = style::tabularWidth(caption, second);
     const qreal diskWidth = style::tabularWidth(caption, disk);
+
     painter.setFont(leads);
     painter.setPen(c.text);
     style::drawTabular(painter, line, Qt::AlignLeft, first);
+
     painter.setFont(caption);
     painter.setPen(c.textMuted);
     style::drawTabular(painter, line, Qt::AlignRight, disk);
     if (firstWidth + secondWidth + diskWidth + 28 < rect.width())
         style::drawTabular(painter, line.adjusted(firstWidth + 14, 0, 0, 0), Qt::AlignLeft, second);
+
     if (row_.disk_size <= 0) return;
     const double full = api::disk_usage(row_);
     const QColor color = full > 0.95   ? c.bad.shape
@@ -262,6 +284,7 @@ void BrokerCard::paintReplicas(QPainter& painter, const QRectF& rect) {
     const qreal step = square + 4;
     const auto fit = static_cast<std::size_t>(std::max(1.0, std::floor((rect.width() + 4) / step)));
     const auto total = static_cast<std::size_t>(replicas_.total());
+
     if (total <= std::min(fit, BrokerReplicas::max_squares)) {
         qreal x = rect.left();
         for (const Kind kind : replicas_.squares) {
@@ -275,6 +298,7 @@ void BrokerCard::paintReplicas(QPainter& painter, const QRectF& rect) {
         for (int k = 0; k < 4; ++k) {
             const auto count = static_cast<std::size_t>(replicas_.counts[static_cast<std::size_t>(k)]);
             if (count == 0) continue;
+
             std::size_t shown = std::max<std::size_t>(1, (count * fit + total / 2) / total);
             shown = std::min(shown, left);
             left -= shown;
@@ -282,6 +306,7 @@ void BrokerCard::paintReplicas(QPainter& painter, const QRectF& rect) {
                 drawReplicaCell(painter, {x, rect.top(), square, square}, static_cast<Kind>(k), az);
         }
     }
+
     QStringList words;
     const auto add = [&](Kind kind, const QString& mark, const QString& word) {
         const int count = replicas_.counts[static_cast<std::size_t>(kind)];
@@ -291,6 +316,7 @@ void BrokerCard::paintReplicas(QPainter& painter, const QRectF& rect) {
     add(Kind::in_sync, u"□"_s, tr("in sync"));
     add(Kind::catching_up, u"▨"_s, tr("catching up"));
     add(Kind::offline, u"☒"_s, tr("offline"));
+
     const QFont caption = style::font(style::Text::caption);
     painter.setFont(caption);
     painter.setPen(c.textMuted);
@@ -322,6 +348,7 @@ QString ControllerCard::message() const {
     if (row_.frozen) return tr("frozen");
     if (azCutOff_ && row_.state != api::NodeState::offline) return tr("unreachable");
     if (row_.state != api::NodeState::online) return displayName(row_.state);
+
     QStringList parts;
     bool isFollower = false;
     if (row_.active)
@@ -333,6 +360,7 @@ QString ControllerCard::message() const {
         parts << tr("no leader");
     else
         isFollower = true;
+
     if (isFollower)
         parts << tr("follower");
     else if (row_.epoch >= 0)
@@ -353,16 +381,19 @@ QSize ControllerCard::minimumSizeHint() const {
 void ControllerCard::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
+
     const style::Colors& c = style::colors();
     const bool responsive = isResponsive();
     const bool wanted = row_.state != api::NodeState::offline || azCutOff_ || row_.frozen;
     drawCard(painter, rect(), c.controller,
              !responsive && wanted && row_.state != api::NodeState::starting ? c.bad.shape : QColor());
+
     const QFontMetricsF metrics(style::font(style::Text::body));
     const QRectF inside = QRectF(rect()).adjusted(left_inset, top_inset - 1, -right_inset, -top_inset + 1);
     painter.setFont(style::font(style::Text::strong));
     painter.setPen(c.text);
     painter.drawText(inside, Qt::AlignLeft | Qt::AlignTop, tr("Controller %1").arg(row_.id));
+
     painter.setFont(style::font(style::Text::caption));
     const bool active = row_.state == api::NodeState::online && row_.active;
     painter.setPen(active && responsive                                              ? c.ok.text
@@ -371,6 +402,7 @@ void ControllerCard::paintEvent(QPaintEvent*) {
     const QString elided =
         QFontMetricsF(painter.font()).elidedText(message(), Qt::ElideRight, inside.width());
     style::drawTabular(painter, inside.adjusted(0, metrics.height() + 2, 0, 0), Qt::AlignLeft, elided);
+
     drawFocus(painter);
 }
 

@@ -49,6 +49,7 @@ QString ComponentMonitor::usageText() const {
     QStringList parts;
     for (const ComponentStatus& component : components_) {
         if (!component.process.is_set()) continue;
+
         const double cores = *component.process->cpu_cores;
         if (*component.process->state == "RUNNING") {
             parts << tr("%1 %2, %3 core")
@@ -58,6 +59,7 @@ QString ComponentMonitor::usageText() const {
             parts << qt(*component.name) + u": "_s + stateText(component);
         }
     }
+
     return parts.join(u" · "_s);
 }
 
@@ -86,6 +88,7 @@ QString stateText(const ComponentStatus& component) {
         return component.error->empty() ? ComponentMonitor::tr("Not installed")
                                         : ComponentMonitor::tr("Installation failed");
     }
+
     if (!component.process.is_set()) return ComponentMonitor::tr("Installed");
     if (*component.process->state == "RUNNING") return ComponentMonitor::tr("Running");
     if (*component.process->state == "BACKING_OFF") return ComponentMonitor::tr("Waiting to restart");

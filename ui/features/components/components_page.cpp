@@ -67,7 +67,9 @@ ComponentsPage::ComponentsPage(AccountLink& account, ClusterContext* cluster, QW
     remove_ = makeButton(tr("Remove…"), "removeComponent", this, [this] { confirmRemove(); });
     install_ = makePrimaryButton(tr("Install…"), "installSelected", this,
                                  [this] { promptInstall(account_, this, list_->key().name(), {}, {}); });
+
     QVBoxLayout* column = beginTab(this, lineOf({}, {showLog_, remove_, install_}));
+
     list_ = new TableCard(u"components"_s, tr("Components"),
                           {{ComponentColumn::component, tr("Component")},
                            {ComponentColumn::program, tr("Program")},
@@ -78,13 +80,16 @@ ComponentsPage::ComponentsPage(AccountLink& account, ClusterContext* cluster, QW
                            {ComponentColumn::restarts, tr("Restarts"), true}},
                           this);
     column->addWidget(list_, 1);
+
     column->addWidget(summary_ = makeNote({}, this));
     column->addWidget(problem_ = makeNote({}, this, style::Text::body, style::Tone::bad));
     column->addWidget(buildUpstreamCard());
+
     connect(&monitor_, &ComponentMonitor::updated, this, &ComponentsPage::showList);
     if (cluster) connect(&cluster->bridge(), &SessionBridge::clusterChanged, this, &ComponentsPage::showList);
     connect(list_, &TableCard::selectionChanged, this, &ComponentsPage::showSelected);
     connect(&list_->table(), &DataTable::rowActivated, install_, &QPushButton::click);
+
     showList();
 }
 
@@ -110,6 +115,7 @@ void ComponentsPage::showList() {
                                               : api::ServiceStatus()));
     }
     list_->set(std::move(lines));
+
     if (list_->key().isEmpty() && !monitor_.components().empty())
         list_->select(qt(*monitor_.components().front().name));
     if (!monitor_.failure().isEmpty())
@@ -122,11 +128,13 @@ void ComponentsPage::showSelected() {
     const bool installed = it && isInstalled(*it);
     const QString none = it ? QString() : tr("Select a component first.");
     const QString missing = it && !installed ? tr("The component is not installed.") : none;
+
     enableUnless(install_, installed ? tr("The component is already installed.") : none);
     enableUnless(remove_, missing);
     enableUnless(showLog_, !installed                            ? missing
                            : !cluster_ || cluster_->isExternal() ? tr("Open a local cluster to read logs.")
                                                                  : serviceText(*it->name).componentLogs);
+
     summary_->setText(it ? qt(*it->summary) : QString());
     setOptionalText(problem_, it ? componentProblem(*it) : QString());
 }
@@ -140,6 +148,7 @@ void ComponentsPage::confirmRemove() {
             ? consequences
             : tr("Whatever uses the component stops working until you install it again. Its data is kept."),
         this);
+
     dialog->setSubmit(
         tr("Remove"),
         [this, dialog, name] {
@@ -149,6 +158,7 @@ void ComponentsPage::confirmRemove() {
                 done);
         },
         DialogFrame::danger);
+
     connect(dialog, &QDialog::accepted, &monitor_, &ComponentMonitor::refresh);
     dialog->openStandalone();
 }
@@ -161,6 +171,7 @@ void ComponentsPage::loadUpstream() {
                               "forwarded to %1.")
                                .arg(upstream.url.isEmpty() ? QString(awsEmulatorComponent) : upstream.url));
     };
+
     describeUpstream(account_, this, loaded,
                      [this](const QString& why) { enableUnless(changeUpstream_, why); });
 }
@@ -171,15 +182,18 @@ void ComponentsPage::promptUpstream() {
                         tr("Enter the URL of your own LocalStack, Floci or moto. Leave it empty to "
                            "use the component aws-emulator. Buckets and functions are not copied."),
                         this);
+
     QLineEdit* url = dialog->form().addLine(tr("Upstream URL"), upstreamUrl_, u"http://localhost:4566"_s);
     url->setObjectName(u"upstreamUrl"_s);
     connect(dialog, &QDialog::accepted, this, &ComponentsPage::loadUpstream);
+
     dialog->setSubmit(tr("Save"), [this, dialog, url] {
         const DialogFrame::Completion done = dialog->beginWork();
         account_.call(
             aws::riparium::PutUpstream{url->text().trimmed().toStdString()}, dialog,
             [done](const auto&) { done({}); }, done);
     });
+
     dialog->openStandalone();
 }
 

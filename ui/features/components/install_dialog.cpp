@@ -40,20 +40,25 @@ InstallDialog::InstallDialog(AccountLink& account, const QString& component, con
       monitor_(ComponentMonitor::of(account)), component_(component) {
     setObjectName(u"installComponent"_s);
     summary_ = addText({});
+
     program_ = form().add(tr("Program"), new QLabel);
     licence_ = form().add(tr("Licence"), new QLabel);
     licence_->setWordWrap(true);
     size_ = form().add(tr("Size"), new QLabel);
+
     addText(tr("Riparium downloads this version into your cache folder and verifies its "
                "checksums. It needs no root, and you can remove it under Edit > Preferences."),
             style::Tone::muted);
+
     body().addWidget(progress_ = new QProgressBar(this));
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Installation progress"));
     progress_->hide();
+
     withName(setSubmit(tr("Download and install"), [this] { install(); }), "confirmInstall");
     // The user must see the size and the licence first.
     addRule([this] { return size_->text().isEmpty() ? tr("Loading…") : QString(); });
+
     connect(&monitor_, &ComponentMonitor::updated, this, &InstallDialog::showComponent);
     monitor_.refresh();
 }
@@ -61,11 +66,13 @@ InstallDialog::InstallDialog(AccountLink& account, const QString& component, con
 void InstallDialog::install() {
     beginWork();
     requesting_ = true;
+
     const auto responded = [this](const QString& refusal) {
         requesting_ = false;
         refusal_ = refusal;
         monitor_.refresh();
     };
+
     account_.call(
         aws::riparium::InstallComponent{component_.toStdString()}, this,
         [responded](const auto&) { responded({}); }, responded);
@@ -81,18 +88,22 @@ void InstallDialog::reject() {
 
 void InstallDialog::showComponent() {
     if (!isVisible()) return;
+
     const ComponentStatus* it = monitor_.find(component_);
     if (!it) return showError(monitor_.failure());
     if (isInstalled(*it)) return accept();
+
     setOptionalText(summary_, qt(*it->summary));
     program_->setText(qt(*it->program) + u' ' + qt(*it->version));
     licence_->setText(qt(*it->licence));
     size_->setText(tr("%1 to download, %2 on disk")
                        .arg(format::bytes(*it->download_bytes), format::bytes(*it->installed_bytes)));
+
     const bool installing = requesting_ || isInstalling(*it);
     const QString error = refusal_.isEmpty() ? qt(*it->error) : refusal_;
     progress_->setVisible(installing);
     progress_->setValue(qRound(*it->fraction * 100));
+
     if (!installing && !error.isEmpty()) submitButton()->setText(tr("Retry"));
     if (installing)
         beginWork(qt(*it->step));

@@ -53,12 +53,15 @@ void ComponentLogView::showEvent(QShowEvent* event) {
 void ComponentLogView::poll() {
     pollTimer_.stop();
     if (!isVisible() || component_.isEmpty()) return;
+
     const auto show = [this, component = component_](const QStringList& lines, const QString& placeholder) {
         if (component != component_) return;
+
         setPlaceholderText(placeholder);
         setLines(lines);
         if (follow_) pollTimer_.start();
     };
+
     const auto loaded = [this, show](const aws::riparium::ComponentLog& response) {
         QStringList lines;
         for (const auto& line : *response.lines) lines << qt(line);
@@ -66,6 +69,7 @@ void ComponentLogView::poll() {
              lines.isEmpty() ? tr("No output yet. A component starts when it is first used.")
                              : tr("No matching lines"));
     };
+
     account_.call(aws::riparium::GetComponentLog{component_.toStdString()}, this, loaded,
                   [show](const QString& why) { show({}, why); });
 }

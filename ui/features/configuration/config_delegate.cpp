@@ -15,6 +15,7 @@ QWidget* ConfigDelegate::createEditor(QWidget* parent, const QStyleOptionViewIte
         if (line) line->setToolTip(tr("Enter accepts and Esc cancels. Durations and sizes may have units."));
         return line;
     }
+
     auto* combo = new QComboBox(parent);
     combo->addItems(choices);
     return combo;

@@ -32,10 +32,12 @@ enum class ConfigChangeColumn { key, current, edited };
 ConfigEditor::ConfigEditor(ClusterContext& cluster, api::ConfigResource owner, QWidget* parent)
     : QWidget(parent), cluster_(cluster), resource_(std::move(owner)), model_(resource_.kind) {
     filter_.setSourceModel(&model_);
+
     QVBoxLayout* column = resource_.kind == api::ConfigResource::topic ? beginTab(this) : beginColumn(this);
     column->addLayout(buildBar());
     column->addLayout(buildTable(), 1);
     column->addWidget(buildFoot());
+
     connect(&model_, &ConfigModel::changesChanged, this, [this] {
         brokerError_.clear();
         check();
@@ -46,15 +48,18 @@ ConfigEditor::ConfigEditor(ClusterContext& cluster, api::ConfigResource owner, Q
     connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this,
             [this] { // A fault may have blocked validation.
                 if (model_.changes().empty() || saving_) return;
+
                 brokerError_.clear();
                 check();
                 refresh();
             });
     connect(&cluster_.bridge(), &SessionBridge::eventsArrived, this, &ConfigEditor::onEvents);
+
     addSubmitShortcut(*this, [this] {
         // If the typed value was rejected, saving the other changes would silently drop it.
         if (model_.problem().isEmpty()) review();
     });
+
     unavailableReason_ = unavailableReason();
     Drafts::of(cluster_).registerEditor(
         this, u"configuration/%1/%2"_s.arg(static_cast<int>(resource_.kind)).arg(qt(resource_.name)),
@@ -63,6 +68,7 @@ ConfigEditor::ConfigEditor(ClusterContext& cluster, api::ConfigResource owner, Q
             model_.restoreChanges(draft.first);
             filterEdit_->setText(draft.second);
         });
+
     refresh();
 }
 
@@ -72,17 +78,21 @@ QLayout* ConfigEditor::buildBar() {
         filter_.setText(text);
         refresh();
     });
+
     status_ = new ElidedLabel(Qt::ElideRight, this);
     style::styleLabel(status_, style::Text::body, style::Tone::muted);
+
     undoButton_ = makeLinkButton(tr("Undo"), "undoConfiguration", this, [this] {
         if (!undoChanges_) return;
         confirmIfDestructive(*undoChanges_, [this] {
             if (undoChanges_) send(*std::exchange(undoChanges_, std::nullopt), std::nullopt);
         });
     });
+
     discardButton_ =
         makeButton(tr("Discard"), "discardConfiguration", this, [this] { model_.discardChanges(); });
     saveButton_ = makePrimaryButton(tr("Save…"), "saveConfiguration", this, [this] { review(); });
+
     return filterBar(filterEdit_, {}, {status_, undoButton_, discardButton_, saveButton_});
 }
 
@@ -93,16 +103,19 @@ QLayout* ConfigEditor::buildTable() {
     categories_->setProperty("ground", u"none"_s);
     categories_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     categories_->hide(); // Shown once the entries are loaded.
+
     connect(categories_, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* item) {
         if (item) filter_.setChoice(item->data(Qt::UserRole).toInt());
         refresh();
     });
+
     auto* card = new TableCard(u"configuration"_s, tr("Configuration"), filter_, ConfigModel::name, this);
     table_ = &card->table();
     emptyState_ = &card->empty();
     table_->setItemDelegate(new ConfigDelegate(table_));
     table_->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed |
                             QAbstractItemView::AnyKeyPressed);
+
     connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this,
             [this](const QModelIndex& at) {
                 // The keyboard edits in the value column, wherever the row was clicked.
@@ -110,6 +123,7 @@ QLayout* ConfigEditor::buildTable() {
                     table_->setCurrentIndex(at.siblingAtColumn(ConfigModel::value));
                 describeCurrent();
             });
+
     connect(table_, &DataTable::copyRequested, this, [this] {
         const api::ConfigEntry* it = model_.entry(current());
         if (it) {
@@ -117,6 +131,7 @@ QLayout* ConfigEditor::buildTable() {
                 qt(it->name + '=' + model_.effectiveValue(*it).value_or("")));
         }
     });
+
     auto* row = new QHBoxLayout;
     row->addWidget(categories_);
     row->addWidget(card, 1);
@@ -125,19 +140,23 @@ QLayout* ConfigEditor::buildTable() {
 
 QWidget* ConfigEditor::buildFoot() {
     auto* foot = new QWidget(this);
+
     documentation_ = new QLabel(foot);
     documentation_->setWordWrap(true);
     documentation_->setAlignment(Qt::AlignTop);
     documentation_->setMinimumHeight(2 * documentation_->fontMetrics().lineSpacing());
     style::styleLabel(documentation_, style::Text::caption, style::Tone::muted);
+
     valueEditor_ = new ConfigValueEditor(foot);
     connect(valueEditor_, &ConfigValueEditor::defaultChosen, this,
             [this] { model_.resetToDefault(current()); });
     connect(valueEditor_, &ConfigValueEditor::valueChosen, this, [this](const QString& text) {
         model_.setData(current().siblingAtColumn(ConfigModel::value), text, Qt::EditRole);
     });
+
     errorLabel_ = new QLabel(foot);
     errorLabel_->setWordWrap(true);
+
     auto* column = new QVBoxLayout(foot);
     column->setContentsMargins(4, 0, 4, 0);
     column->addWidget(documentation_);
@@ -179,6 +198,7 @@ void ConfigEditor::onAvailabilityChanged() {
 void ConfigEditor::load() {
     unavailableReason_ = unavailableReason();
     if (!unavailableReason_.isEmpty()) return;
+
     cluster_.bridge().submit(api::DescribeConfig{resource_}, this, [this](const api::ResponseBody& response) {
         if (const auto* config = response.get_if<api::ConfigResponse>()) {
             model_.setEntries(config->entries);
@@ -188,6 +208,7 @@ void ConfigEditor::load() {
         } else if (const auto* failed = response.get_if<api::Failed>()) {
             brokerError_ = failureMessage(*failed);
         }
+
         refresh();
         selectPendingKey();
     });
@@ -206,10 +227,12 @@ void ConfigEditor::onEvents(const std::vector<api::Event>& events) {
 void ConfigEditor::check() {
     const int sequence = ++requestSequence_;
     if (model_.changes().empty() || !unavailableReason_.isEmpty()) return;
+
     cluster_.bridge().submit(api::AlterConfig{resource_, model_.changes(), true}, this,
                              [this, sequence](const api::ResponseBody& response) {
                                  const auto* failed = response.get_if<api::Failed>();
                                  if (sequence != requestSequence_ || !failed) return;
+
                                  brokerError_ = failureMessage(*failed);
                                  refresh();
                              });
@@ -219,6 +242,7 @@ void ConfigEditor::send(const ConfigModel::Changes& changes, std::optional<Confi
     ++requestSequence_;
     saving_ = true;
     refresh();
+
     cluster_.bridge().submit(api::AlterConfig{resource_, changes}, this,
                              [this, back = std::move(back)](const api::ResponseBody& response) {
                                  saving_ = false;
@@ -226,6 +250,7 @@ void ConfigEditor::send(const ConfigModel::Changes& changes, std::optional<Confi
                                      brokerError_ = failureMessage(*failed);
                                      return refresh();
                                  }
+
                                  model_.discardChanges();
                                  undoChanges_ = back;
                                  load();
@@ -236,15 +261,18 @@ void ConfigEditor::send(const ConfigModel::Changes& changes, std::optional<Confi
 
 QString ConfigEditor::warning() const {
     if (model_.isEmpty()) return {}; // A restored draft has changes before the entries are loaded.
+
     for (const auto& [name, value] : model_.changes()) {
         if (model_.entry(model_.find(name))->restarts)
             return tr("%1 is read at startup. Saving triggers a rolling restart.").arg(qt(name));
     }
+
     if (resource_.kind != api::ConfigResource::topic) return {};
     const auto wanted = model_.changes().find("min.insync.replicas");
     const auto topic = cluster_.bridge().topics().find({resource_.name});
     if (wanted == model_.changes().end() || !wanted->second || topic == cluster_.bridge().topics().end())
         return {};
+
     const int replicas = topic->second.replication_factor;
     if (qt(*wanted->second).toInt() <= replicas) return {};
     return replicas == 1
@@ -326,11 +354,13 @@ void ConfigEditor::fillCategories() {
     std::set<int> used;
     for (int row = 0; row < model_.rowCount(); ++row)
         used.insert(model_.index(row, firstColumn).data(ConfigModel::categoryRole).toInt());
+
     std::vector<std::pair<int, QString>> wanted{{ConfigFilter::all, tr("All")},
                                                 {ConfigFilter::own, tr("Overrides")}};
     for (const int category : used)
         wanted.emplace_back(category, categoryTitle(static_cast<ConfigCategory>(category)));
     if (categories_->count() == static_cast<int>(wanted.size())) return;
+
     const QSignalBlocker quiet(categories_);
     categories_->clear();
     for (const auto& [id, title] : wanted) {
@@ -338,6 +368,7 @@ void ConfigEditor::fillCategories() {
         item->setData(Qt::UserRole, id);
     }
     categories_->setCurrentRow(0);
+
     const int bar = categories_->style()->pixelMetric(QStyle::PM_ScrollBarExtent, nullptr, categories_);
     categories_->setFixedWidth(categories_->sizeHintForColumn(firstColumn) + bar + 4);
     categories_->show();
@@ -350,8 +381,10 @@ void ConfigEditor::describeCurrent() {
         documentation_->setText(tr("Select a key to see its documentation. Press F2 or type to edit it."));
         return;
     }
+
     QString text = qt(it->documentation);
     if (text.isEmpty()) text = tr("%1 has no description.").arg(qt(it->name));
+
     QString reason = unavailableReason_;
     if (it->read_only) {
         reason = cluster_.isExternal() ? tr("This setting cannot be changed while the broker runs.")
@@ -360,6 +393,7 @@ void ConfigEditor::describeCurrent() {
                      : tr("This setting is derived from the cluster’s topology and listeners.");
         text += u' ' + reason;
     }
+
     documentation_->setText(text);
     valueEditor_->setEntry(*it, model_.effectiveValue(*it), model_.isOverridden(*it), reason);
 }
@@ -382,6 +416,7 @@ void ConfigEditor::showEmptyState() {
 void ConfigEditor::refresh() {
     describeCurrent();
     if (filter_.rowCount() == 0) showEmptyState();
+
     const auto count = static_cast<qint64>(model_.changes().size());
     QString status;
     if (saving_)
@@ -394,11 +429,13 @@ void ConfigEditor::refresh() {
              loadedAt > 0 && cluster_.isExternal())
         status = tr("Read at %1").arg(QDateTime::fromMSecsSinceEpoch(loadedAt).toString(u"HH:mm:ss"_s));
     status_->setText(status);
+
     const QString wrong = model_.problem().isEmpty() ? brokerError_ : model_.problem();
     const QString notice = wrong.isEmpty() ? warning() : wrong;
     errorLabel_->setText(notice);
     errorLabel_->setVisible(!notice.isEmpty() && !model_.isEmpty());
     style::setTone(errorLabel_, wrong.isEmpty() ? style::Tone::warning : style::Tone::bad);
+
     undoButton_->setVisible(undoChanges_ && count == 0 && !saving_);
     discardButton_->setVisible(count > 0);
     refreshSaveButton();

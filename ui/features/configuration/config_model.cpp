@@ -25,6 +25,7 @@ void ConfigModel::setEntries(std::vector<api::ConfigEntry> entries) {
         std::erase_if(entries, [](const api::ConfigEntry& it) { return isPerBrokerKey(it.name); });
     for (api::ConfigEntry& it : entries)
         it.documentation = plainDocumentation(qt(it.documentation)).toStdString();
+
     // Reset the model only if the keys changed, so that selection and scrolling survive a reload.
     const bool same =
         std::ranges::equal(entries, entries_, {}, &api::ConfigEntry::name, &api::ConfigEntry::name);
@@ -35,6 +36,7 @@ void ConfigModel::setEntries(std::vector<api::ConfigEntry> entries) {
         return at == entries_.end() ||
                (change.second ? at->value == change.second : at->source != overrideSource_);
     });
+
     if (!same)
         endResetModel();
     else
@@ -108,12 +110,14 @@ void ConfigModel::change(const QModelIndex& index, std::optional<std::optional<s
 bool ConfigModel::setData(const QModelIndex& index, const QVariant& newValue, int role) {
     const api::ConfigEntry* it = entry(index);
     if (!it || role != Qt::EditRole || index.column() != value || it->read_only) return false;
+
     validationError_ = configValueError(*it, newValue.toString());
     if (!validationError_.isEmpty()) {
         validationError_ = tr("%1: %2").arg(qt(it->name), validationError_);
         emit changesChanged();
         return false;
     }
+
     std::string text = toStoredValue(*it, newValue.toString()).toStdString();
     // Typing the current value does not create an override, even if that value is inherited.
     if (it->value == text)
@@ -164,6 +168,7 @@ QString ConfigModel::toolTipOf(const api::ConfigEntry& it, int column) const {
 QVariant ConfigModel::data(const QModelIndex& index, int role) const {
     const api::ConfigEntry* it = entry(index);
     if (!it) return {};
+
     const int column = index.column();
     const bool isEdited = changes_.contains(it->name);
     switch (role) {
@@ -206,6 +211,7 @@ Qt::ItemFlags ConfigModel::flags(const QModelIndex& index) const {
 
 QVariant ConfigModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal || role != Qt::DisplayRole) return {};
+
     switch (section) {
     case name:
         return tr("Key");
@@ -234,6 +240,7 @@ void ConfigFilter::setChoice(int choice) {
 bool ConfigFilter::filterAcceptsRow(int row, const QModelIndex& parent) const {
     const QModelIndex at = sourceModel()->index(row, ConfigModel::name, parent);
     const bool isEdited = at.data(ConfigModel::editedRole).toBool();
+
     // An override that is being deleted stays visible until the change is saved.
     if (selectedCategory_ == own && !isEdited && !at.data(ConfigModel::overriddenRole).toBool()) return false;
     if (selectedCategory_ == edited && !isEdited) return false;

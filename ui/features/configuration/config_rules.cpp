@@ -133,10 +133,12 @@ struct ValueUnit {
 ValueUnit valueUnitOf(const QString& name) {
     constexpr qint64 second = 1000, minute = 60 * second, hour = 60 * minute;
     const auto ends = [&name](QLatin1StringView end) { return name.endsWith(end); };
+
     if (ends(".ms"_L1) || ends(".millis"_L1)) return {Quantity::duration, 1};
     if (ends(".seconds"_L1) || ends(".secs"_L1)) return {Quantity::duration, second};
     if (ends(".minutes"_L1)) return {Quantity::duration, minute};
     if (ends(".hours"_L1)) return {Quantity::duration, hour};
+
     if (ends(".bytes.per.second"_L1) || ends(".throttled.rate"_L1)) return {Quantity::byteRate, 1};
     if (ends(".bytes"_L1) || ends(".buffer.size"_L1)) return {Quantity::bytes, 1};
     return {};
@@ -218,6 +220,7 @@ QStringList choicesOf(const api::ConfigEntry& entry) {
             policies << qt(*entry.value); // Keep a current value that is not in the list.
         return policies;
     }
+
     if (entry.name == "compression.type")
         return {u"producer"_s, u"uncompressed"_s, u"gzip"_s, u"snappy"_s, u"lz4"_s, u"zstd"_s};
     if (entry.name.ends_with("message.timestamp.type")) return {u"CreateTime"_s, u"LogAppendTime"_s};
@@ -235,12 +238,15 @@ std::optional<QString> unlimitedValueOf(const std::string& name) {
 QString toStoredValue(const api::ConfigEntry& entry, const QString& text) {
     const QString plain = text.trimmed();
     if (!isIntegerType(entry)) return plain;
+
     QString digits = plain;
     bool isBare = false;
     const qint64 bare = digits.remove(u' ').toLongLong(&isBare);
     if (isBare) return QString::number(bare);
+
     if (plain.compare(unlimitedText(), Qt::CaseInsensitive) == 0)
         return unlimitedValueOf(entry.name).value_or(plain);
+
     const ValueUnit measure = valueUnitOf(qt(entry.name));
     const auto number = parseQuantity(measure.kind, plain);
     const bool fits = number && *number >= 0 && *number % measure.unit == 0;
@@ -254,14 +260,17 @@ QString configValueError(const api::ConfigEntry& entry, const QString& text) {
                    ? QString()
                    : ConfigRules::tr("The value must be one of %1.").arg(choices.join(u", "_s));
     }
+
     bool ok = true;
     if (entry.type == doubleType) stored.toDouble(&ok);
     if (!ok) return ConfigRules::tr("The value must be a number.");
+
     if (!isIntegerType(entry)) return {};
     const qint64 number = stored.toLongLong(&ok);
     if (ok && number > maxValueForType(entry))
         return ConfigRules::tr("The maximum is %1.").arg(format::number(maxValueForType(entry)));
     if (ok) return {};
+
     const ValueUnit measure = valueUnitOf(qt(entry.name));
     if (measure.kind == Quantity::duration) {
         return ConfigRules::tr("The value must be a duration, such as “%1”.")
@@ -274,16 +283,21 @@ QString configValueError(const api::ConfigEntry& entry, const QString& text) {
 
 QString readableValueText(const QString& name, const QString& value) {
     constexpr double no_limit = 1e300;
+
     bool ok = false;
     const qint64 stored = value.toLongLong(&ok);
     if (!ok) return value.toDouble() > no_limit ? unlimitedText() : QString();
+
     if (unlimitedValueOf(name.toStdString()) == value) return unlimitedText();
     if (stored == -2 && name.contains("local.retention"_L1)) return ConfigRules::tr("same as retention");
+
     const ValueUnit measure = valueUnitOf(name);
     if (measure.kind == Quantity::number || stored < 0) return {};
     if (stored > std::numeric_limits<qint64>::max() / measure.unit - 1) return unlimitedText();
+
     const qint64 number = stored * measure.unit;
     const QString exact = quantityText(measure.kind, number);
+
     // Approximate a value that has no exact larger unit.
     if (measure.kind == Quantity::bytes && number >= 1024 && exact.endsWith(" B"_L1))
         return u"≈ "_s + format::bytes(number);

@@ -22,10 +22,12 @@ ConfigValueEditor::ConfigValueEditor(QWidget* parent) : QWidget(parent) {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(6);
+
     modeButtons_ =
         addSegments(*row, {{byDefault, tr("Default")}, {infinite, tr("Unlimited")}, {custom, tr("Custom")}},
                     byDefault, this);
     connect(modeButtons_, &QButtonGroup::idClicked, this, &ConfigValueEditor::choose);
+
     lineEdit_ = new QLineEdit(this);
     lineEdit_->setAccessibleName(tr("Value"));
     lineEdit_->setMinimumWidth(14 * fontMetrics().horizontalAdvance(u'0'));
@@ -34,13 +36,17 @@ ConfigValueEditor::ConfigValueEditor(QWidget* parent) : QWidget(parent) {
         lineEdit_->setModified(false);
         if (lineEdit_->text() != initialText_) emit valueChosen(lineEdit_->text());
     });
+
     choices_ = new QComboBox(this);
     choices_->setAccessibleName(tr("Value"));
     connect(choices_, &QComboBox::textActivated, this, &ConfigValueEditor::valueChosen);
+
     defaultLabel_ = makeSummary(this, style::Text::caption);
+
     row->addWidget(lineEdit_, 1);
     row->addWidget(choices_);
     row->addWidget(defaultLabel_, 1);
+
     clear();
 }
 
@@ -55,6 +61,7 @@ void ConfigValueEditor::setEntry(const api::ConfigEntry& entry, const std::optio
     const auto unlimited = unlimitedValueOf(entry.name);
     unlimitedValue_ = unlimited.value_or(QString());
     fillField(entry, value);
+
     const bool isInfinite = own && unlimited && value && qt(*value) == *unlimited;
     modeButtons_->button(!own ? byDefault : isInfinite ? infinite : custom)->setChecked(true);
     for (QAbstractButton* kind : modeButtons_->buttons()) {
@@ -62,6 +69,7 @@ void ConfigValueEditor::setEntry(const api::ConfigEntry& entry, const std::optio
         enableUnless(kind, reason);
     }
     for (QWidget* field : std::initializer_list<QWidget*>{lineEdit_, choices_}) enableUnless(field, reason);
+
     if (!entry.default_value) return defaultLabel_->clear();
     const QString fallsTo = toEditText(entry, *entry.default_value);
     const QString from = entry.default_source == api::ConfigSource::default_value
@@ -75,12 +83,14 @@ void ConfigValueEditor::fillField(const api::ConfigEntry& entry, const std::opti
     const QStringList words = choicesOf(entry);
     lineEdit_->setVisible(words.isEmpty());
     choices_->setVisible(!words.isEmpty());
+
     initialText_ = value ? toEditText(entry, *value) : QString();
     if (words.isEmpty()) {
         // A reload must not overwrite what the user is typing.
         if (!lineEdit_->hasFocus() || !lineEdit_->isModified()) lineEdit_->setText(initialText_);
         return;
     }
+
     choices_->clear();
     choices_->addItems(words);
     choices_->setCurrentText(initialText_);

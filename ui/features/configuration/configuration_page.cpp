@@ -13,14 +13,18 @@ ConfigurationPage::ConfigurationPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster) {
     auto* what = makeSummary(this);
     what->setText(tr("Broker settings. Topic settings are on the topic’s page"));
+
     brokerCombo_ = new Choice(tr("Configuration scope"), {}, this);
     connect(brokerCombo_, &QComboBox::activated, this, [this] {
         const QString broker = brokerCombo_->currentData().toString();
         cluster_.go(u"configuration"_s, broker.isEmpty() ? QStringList() : QStringList{broker});
     });
+
     beginPage(this, tr("Configuration"), {what}, {brokerCombo_})
         ->addWidget(stack_ = new QStackedWidget(this), 1);
+
     connect(&cluster_.bridge(), &SessionBridge::brokersChanged, this, &ConfigurationPage::listBrokers);
+
     listBrokers();
     showResourceEditor({});
 }
@@ -52,6 +56,7 @@ void ConfigurationPage::showResourceEditor(const QString& broker) {
             cluster_, {broker.isEmpty() ? Owner::all_brokers : Owner::broker, broker.toStdString()}, stack_);
         stack_->addWidget(editor);
     }
+
     stack_->setCurrentWidget(editor);
     brokerCombo_->setCurrentIndex(std::max(0, brokerCombo_->findData(broker)));
 }

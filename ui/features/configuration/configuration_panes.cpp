@@ -27,6 +27,7 @@ void addConfigurationPanes(PaneRegistry& registry) {
                           .keywords = u"broker configs, server.properties, settings"_s,
                           .needs = &api::Capabilities::manage_topics,
                           .data = {}}); // The editor shows when it read its entries.
+
     registry.add(ActionSource{[](const ClusterContext& cluster) {
         std::vector<ActionInfo> all;
         for (const auto& [key, row] : cluster.bridge().brokers()) {

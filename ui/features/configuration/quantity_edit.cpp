@@ -11,10 +11,12 @@ QuantityEdit::QuantityEdit(Quantity kind, std::initializer_list<qint64> usual, Q
     : QComboBox(parent), kind_(kind) {
     setEditable(true);
     setInsertPolicy(NoInsert);
+
     for (const qint64 value : usual) addItem(quantityText(kind, value));
     setCurrentIndex(-1);
     clearEditText();
     lineEdit()->setPlaceholderText(tr("cluster default"));
+
     connect(this, &QComboBox::editTextChanged, this, [this] {
         style::setStyleProperty(lineEdit(), "invalid", !isValid());
         emit changed();

@@ -49,6 +49,7 @@ void CauseTab::setConnector(const api::ConnectorStatus& connector) {
     if (connector.ref != connector_.ref) wholeTrace_->setChecked(false);
     connector_ = connector;
     failure_ = connector.failure.value_or(api::ConnectorFailure());
+
     QString cause = qt(failure_.cause);
     if (failure_.task && failure_.record) {
         cause.prepend(tr("Task %1 stopped at %2.").arg(*failure_.task).arg(recordPlace(*failure_.record)) +
@@ -56,22 +57,27 @@ void CauseTab::setConnector(const api::ConnectorStatus& connector) {
     }
     setOptionalText(cause_, cause);
     setOptionalText(fix_, qt(failure_.fix));
+
     const bool hasRecord = failure_.record && connector.type == api::ConnectorType::sink;
     openRecord_->setVisible(hasRecord);
     skip_->setVisible(hasRecord);
     addQueue_->setVisible(hasRecord && !usesDeadLetterQueue(connector));
+
     editKey_->setText(tr("Edit %1…").arg(qt(failure_.config_key)));
     editKey_->setVisible(!failure_.config_key.empty());
     for (QPushButton* button : {addQueue_, skip_, editKey_})
         enableUnless(button, connectorChangeDisabledReason(cluster_));
+
     showTrace();
 }
 
 void CauseTab::showTrace() {
     constexpr qsizetype max_characters = 64'000; // A message can quote a whole record.
+
     const QString whole = qt(failure_.trace).trimmed().replace(u'\t', u"  "_s);
     const bool expanded = wholeTrace_->isChecked();
     setOptionalText(trace_, (expanded ? whole : qt(failure_.root_exception)).left(max_characters));
+
     wholeTrace_->setText(expanded ? tr("Show only the root cause")
                                   : tr("Show the whole stack trace (%n line(s))", nullptr,
                                        static_cast<int>(whole.count(u'\n') + 1)));

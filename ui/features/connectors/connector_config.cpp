@@ -35,6 +35,7 @@ base::Result<api::ConnectProperties> parseConnectorJson(const QByteArray& text, 
                                         .arg(text.left(begin + error.offset).count('\n') + 1)
                                         .arg(error.errorString()));
     }
+
     const QJsonObject settings = root["config"_L1].toObject(root["connectorConfiguration"_L1].toObject(root));
     api::ConnectProperties config;
     for (auto it = settings.begin(); it != settings.end(); ++it) {
@@ -45,6 +46,7 @@ base::Result<api::ConnectProperties> parseConnectorJson(const QByteArray& text, 
         }
         if (!it->isNull()) config[it.key().toStdString()] = it->toVariant().toString().toStdString();
     }
+
     if (const QString name = root["name"_L1].toString(root["connectorName"_L1].toString()); !name.isEmpty())
         config["name"] = name.toStdString();
     return config;
@@ -95,14 +97,17 @@ QString settingOf(const api::ConnectProperties& config, const std::string& key) 
 base::Result<api::ConnectProperties> parseConnectorConfig(const QString& text) {
     const QByteArray bytes = text.toUtf8(), start = bytes.trimmed();
     if (start.startsWith('{')) return parseConnectorJson(bytes, 0, bytes.size());
+
     if (start.startsWith("curl ") || start.startsWith("$ curl ")) {
         // The URL can have braces too, as in ${HOST}.
         const qsizetype begin = bytes.contains("'{") ? bytes.indexOf("'{") + 1 : bytes.indexOf('{');
         const qsizetype end = bytes.lastIndexOf(bytes.contains("}'") ? "}'" : "}") + 1;
         return parseConnectorJson(bytes, std::max<qsizetype>(begin, 0), end);
     }
+
     const auto properties = base::read_properties(bytes.toStdString());
     if (!properties) return properties.error();
+
     api::ConnectProperties config;
     for (const base::Property& it : *properties) config[it.key] = it.value;
     return config;
@@ -140,15 +145,18 @@ api::ConnectProperties withEdits(api::ConnectProperties target, const api::Conne
 
 api::ConnectProperties startingConfig(const api::ConnectPlugin& plugin, const std::string& bootstrap) {
     const auto is = [&](std::string_view part) { return plugin.class_name.find(part) != std::string::npos; };
+
     api::ConnectProperties config{{"connector.class", plugin.class_name}, {"tasks.max", "1"}};
     if (plugin.type == api::ConnectPlugin::Type::sink && !is(".FileStream")) {
         config["key.converter"] = "org.apache.kafka.connect.storage.StringConverter";
         config["value.converter"] = "org.apache.kafka.connect.json.JsonConverter";
         config["value.converter.schemas.enable"] = "false";
     }
+
     if (is(".FileStream")) config["key.converter"] = "org.apache.kafka.connect.storage.StringConverter";
     for (const StartingValue& it : startingValues)
         if (is(it.classPart)) config[it.key] = it.value;
+
     if (bootstrap.empty()) return config;
     if (is(".MySqlConnector")) config["schema.history.internal.kafka.bootstrap.servers"] = bootstrap;
     if (is(".mirror.")) config["target.cluster.bootstrap.servers"] = bootstrap;

@@ -42,6 +42,7 @@ ConnectorDetail::ConnectorDetail(ClusterContext& cluster, QWidget* parent)
 void ConnectorDetail::buildHeader() {
     edit_ = makeButton(tr("Edit…"), "editConnector", this,
                        [this] { ConnectorEditor::edit(cluster_, this, connector_); });
+
     pause_ = makeButton({}, "pauseConnector", this, [this] {
         control(connector_, canResume(connector_) ? Action::resume : Action::pause);
     });
@@ -49,6 +50,7 @@ void ConnectorDetail::buildHeader() {
         control(connector_,
                 connector_.health == api::ConnectorHealth::failed ? Action::restart_failed : Action::restart);
     });
+
     addActions({edit_, pause_, restart_,
                 new MenuButton(tr("More"), "connectorMenu", this, [this](QMenu& menu) { fillMenu(menu); })});
 }
@@ -56,11 +58,13 @@ void ConnectorDetail::buildHeader() {
 void ConnectorDetail::buildTabs() {
     body()->addWidget(tabs_ = makeTabs("connectorTabs", this), 1);
     tabs_->addTab(cause_ = new CauseTab(cluster_, this), tr("Cause"));
+
     const auto addTab = [this](const QString& title) {
         auto* tab = new QWidget(this);
         tabs_->addTab(tab, title);
         return beginTab(tab);
     };
+
     tasks_ = new TableCard(u"connectorTasks"_s, tr("Tasks"),
                            {{ConnectorTaskColumn::task, tr("Task"), true},
                             {ConnectorTaskColumn::health, tr("Health")},
@@ -71,14 +75,18 @@ void ConnectorDetail::buildTabs() {
                            this);
     tasks_->empty().setCompact();
     tasks_->empty().set(u"plug"_s, tr("No tasks"), {}, {});
+
     QVBoxLayout* tasks = addTab(tr("Tasks"));
     tasks->addWidget(notices_ = makeNote("connectorNotices", style::Tone::muted, this));
     tasks->addWidget(tasks_, 1);
+
     config_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::view, tr("Configuration"), this);
     addTab(tr("Configuration"))->addWidget(config_);
+
     tabs_->addTab(offsets_ = new OffsetsTab(cluster_, *banner_, this), tr("Offsets"));
     tabs_->addTab(log_ = new WorkerLogView(cluster_, this), tr("Log"));
     tabs_->addTab(deadLetters_ = new DeadLetterTab(cluster_, this), tr("Dead letter queue"));
+
     connect(cause_, &CauseTab::skipRequested, offsets_, &OffsetsTab::skipFailedRecord);
     connect(offsets_, &OffsetsTab::altered, this, &ConnectorDetail::changed);
 }
@@ -88,14 +96,17 @@ void ConnectorDetail::setConnector(const api::ConnectorStatus& connector) {
     const bool showsCause = connector.failure && (isOther || (!connector_.failure && tasks_->isVisible()));
     connector_ = connector;
     if (isOther) banner_->hide();
+
     setHeading(qt(connector.ref.name), connectorSummary(connector));
     setStatus(displayName(connector.health), stateColors(connector.health));
+
     cause_->setConnector(connector);
     showTasks();
     config_->setCode(connectorConfigText(connector.config, ConfigSyntax::json).trimmed());
     offsets_->setConnector(connector);
     log_->setSource(connector.ref.group, connector.ref.name);
     deadLetters_->setConnector(connector);
+
     const auto offer = [this](QWidget* tab, bool offered) {
         if (tabs_->isTabVisible(tabs_->indexOf(tab)) == offered) return;
         if (tabs_->currentWidget() == tab) tabs_->setCurrentWidget(tasks_->parentWidget());
@@ -104,6 +115,7 @@ void ConnectorDetail::setConnector(const api::ConnectorStatus& connector) {
     offer(cause_, connector.failure.has_value());
     offer(log_, !cluster_.isExternal());
     offer(deadLetters_, connector.type == api::ConnectorType::sink);
+
     if (showsCause) tabs_->setCurrentWidget(cause_);
     updateButtons();
 }
@@ -112,6 +124,7 @@ void ConnectorDetail::showTasks() {
     const QStringList notices = toStringList(connector_.notices);
     setOptionalText(notices_, notices.mid(0, 4).join(u'\n') + (notices.size() > 4 ? u" …"_s : QString()));
     notices_->setToolTip(notices.join(u'\n'));
+
     std::vector<Line> lines;
     for (const api::ConnectorTask& task : connector_.tasks) {
         Line line(task.id);
@@ -121,8 +134,10 @@ void ConnectorDetail::showTasks() {
         line[ConnectorTaskColumn::worker] = {qt(task.worker)};
         line[ConnectorTaskColumn::az] = {qt(task.az)};
         line[ConnectorTaskColumn::records] = countCell(task.records);
+
         lines.push_back(std::move(line));
     }
+
     tasks_->set(std::move(lines));
 }
 
@@ -142,6 +157,7 @@ void ConnectorDetail::fillMenu(QMenu& menu) {
     const auto addChange = [&](const QString& text, const std::function<void()>& run) {
         menu.addAction(text, this, run)->setEnabled(connectorChangeDisabledReason(cluster_).isEmpty());
     };
+
     if (!it.consumer_group.empty()) {
         menu.addAction(tr("Show the consumer group"), this,
                        [this, it] { cluster_.go(u"group"_s, {qt(it.consumer_group)}); });
@@ -156,6 +172,7 @@ void ConnectorDetail::fillMenu(QMenu& menu) {
                   });
     }
     if (it.arn.empty()) addChange(tr("Stop"), [this, it] { control(it, Action::stop); });
+
     menu.addSeparator();
     addChange(tr("Delete…"), [this, it] {
         const QString name = qt(it.ref.name);

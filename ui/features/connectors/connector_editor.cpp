@@ -41,6 +41,7 @@ ConnectorEditor::ConnectorEditor(ClusterContext& cluster, const api::ConnectorSt
     setObjectName(u"connectorEditor"_s);
     body().addWidget(identity_ = buildIdentity());
     buildTabs();
+
     if (draft_->isNew()) {
         body().addWidget(gallery_ = new ConnectorGallery(cluster, *draft_, this), 1);
         connect(gallery_, &ConnectorGallery::chosen, this, &ConnectorEditor::chooseClass);
@@ -50,12 +51,15 @@ ConnectorEditor::ConnectorEditor(ClusterContext& cluster, const api::ConnectorSt
             text_->findChild<QPlainTextEdit*>()->setFocus();
         });
     }
+
     reloadTimer_.setSingleShot(true);
     connect(&reloadTimer_, &QTimer::timeout, draft_, &ConnectorDraft::loadPlugins);
     connect(draft_, &ConnectorDraft::pluginsLoaded, this, &ConnectorEditor::onPluginsLoaded);
+
     body().addWidget(tabs_, 1);
     notices_ = withName(addText({}, style::Tone::muted), "editorNotices");
     status_ = withName(addText({}), "validationStatus");
+
     withName(setSubmit(draft_->isNew() ? tr("Create connector") : tr("Save and restart tasks"),
                        [this] { save(); }),
              "saveConnector");
@@ -70,8 +74,10 @@ ConnectorEditor::ConnectorEditor(ClusterContext& cluster, const api::ConnectorSt
                : draft_->ref().name.empty() ? tr("Enter a name.")
                                             : QString();
     });
+
     connect(draft_, &ConnectorDraft::changed, this, &ConnectorEditor::refresh);
     connect(draft_, &ConnectorDraft::validated, this, &ConnectorEditor::onValidated);
+
     resizeInCharacters(125, 42);
     refresh();
 }
@@ -82,11 +88,14 @@ QWidget* ConnectorEditor::buildIdentity() {
     class_ = makeSummary(identity);
     QPushButton* change =
         makeLinkButton(tr("Change…"), "changeConnectorClass", identity, [this] { setStep(Step::choosing); });
+
     name_ = new QLineEdit(identity);
     name_->setObjectName(u"connectorName"_s);
     name_->setAccessibleName(tr("Name"));
     name_->setMinimumWidth(fontMetrics().averageCharWidth() * 32);
+
     identity->body()->addLayout(lineOf({product_, change, class_}, {new QLabel(tr("Name")), name_}));
+
     connect(name_, &QLineEdit::textEdited, this, [this](const QString& name) {
         draft_->setValue("name", name.trimmed());
         text_->load();
@@ -102,8 +111,10 @@ void ConnectorEditor::buildTabs() {
     tabs_->addTab(text_ = new ConfigTextTab(*draft_, this), tr("Text"));
     if (!cluster_.isExternal())
         tabs_->addTab(new PreviewTab(cluster_, *draft_, existing_, this), tr("Preview"));
+
     connect(text_, &ConfigTextTab::edited, draft_, &ConnectorDraft::showAllErrors);
     connect(text_, &ConfigTextTab::edited, this, &ConnectorEditor::refresh);
+
     connect(tabs_, &QTabWidget::currentChanged, this, [this, wasText = false]() mutable {
         if (std::exchange(wasText, tabs_->currentWidget() == text_)) draft_->validate();
         if (wasText) text_->load();
@@ -138,7 +149,9 @@ void ConnectorEditor::startDraft(const api::ConnectPlugin& plugin) {
     const std::string& className = plugin.class_name;
     setStep(Step::editing);
     name_->setFocus();
+
     if (qt(className) == settingOf(draft_->config(), "connector.class")) return;
+
     api::ConnectProperties config =
         startingConfig(plugin, cluster_.isExternal() ? cluster_.bridge().cluster().bootstrap : std::string());
     if (name_->text().isEmpty() || name_->text() == proposedName_) {
@@ -148,6 +161,7 @@ void ConnectorEditor::startDraft(const api::ConnectPlugin& plugin) {
                             .toLower();
         config["name"] = proposedName_.toStdString();
     }
+
     draft_->setConfig(std::move(config));
     text_->load();
     draft_->validate();
@@ -158,8 +172,10 @@ void ConnectorEditor::showStatus() {
         setOptionalText(status_, text);
         style::setTone(status_, tone);
     };
+
     const QStringList invalid = draft_->invalidKeys();
     const auto isShown = [this](const QString& key) { return draft_->showsErrorsOf(key.toStdString()); };
+
     if (!awaitedClass_.empty()) {
         show(tr("Waiting for Kafka Connect to load %1… %2")
                  .arg(simpleClassName(awaitedClass_), draft_->pluginsFailure()));
@@ -185,17 +201,21 @@ void ConnectorEditor::showStatus() {
 
 void ConnectorEditor::refresh() {
     const bool editing = step_ == Step::editing, choosing = step_ == Step::choosing;
+
     const QString className = settingOf(draft_->config(), "connector.class");
     product_->setText(className.isEmpty() ? tr("Any connector")
                                           : connectorProductName(className.toStdString()));
     class_->setText(className);
     if (const QString name = qt(draft_->ref().name); name != name_->text().trimmed()) name_->setText(name);
+
     if (gallery_) gallery_->setVisible(choosing);
     identity_->setVisible(gallery_ && !choosing);
     for (QWidget* part : QWidgetList{tabs_, submitButton()}) part->setVisible(!choosing);
+
     identity_->setEnabled(editing && text_->isValid());
     tabs_->setEnabled(editing);
     tabs_->tabBar()->setEnabled(text_->isValid());
+
     setOptionalText(notices_, choosing ? QString() : toStringList(draft_->notices()).join(u'\n'));
     showStatus();
     validate();
@@ -208,15 +228,18 @@ void ConnectorEditor::save() {
 
 void ConnectorEditor::onValidated() {
     if (step_ != Step::validating) return;
+
     // Only errors at keys prevent saving, because MSK Connect cannot validate at all.
     const QStringList invalid = draft_->invalidKeys();
     draft_->showAllErrors();
     setStep(invalid.isEmpty() ? Step::saving : Step::editing);
+
     if (!invalid.isEmpty()) {
         tabs_->setCurrentWidget(form_);
         form_->search({});
         return form_->focusKey(invalid.front());
     }
+
     const auto saved = [this](const QString& failure) { onSaved(failure); };
     if (draft_->isNew())
         submitConnectCommand(cluster_, api::PutConnector{draft_->ref(), draft_->config()}, this, saved);

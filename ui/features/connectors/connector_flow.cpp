@@ -47,12 +47,14 @@ QString firstSetting(const api::ConnectorStatus& connector, const char* keys) {
     for (const QString& key : qt(keys).split(u' ', Qt::SkipEmptyParts)) {
         const auto found = connector.config.find(key.toStdString());
         if (found == connector.config.end() || found->second == api::masked_secret) continue;
+
         const QString value = qt(found->second);
         if (!value.contains(u"://"_s)) return value.section(u'@', -1);
         return QUrl(u"//"_s + value.section(u"://"_s, 1).section(u',', 0, 0))
             .adjusted(QUrl::RemoveUserInfo)
             .authority();
     }
+
     return {};
 }
 
@@ -123,6 +125,7 @@ FlowContributor* makeConnectorFlow(FlowSources& sources) {
 FlowStage connectorStage(const api::ConnectorStatus& connector) {
     const bool isSource = connector.type == api::ConnectorType::source;
     const QString name = qt(connector.ref.name);
+
     FlowStage stage;
     stage.node = {
         .id = connectorNodeId(connector),
@@ -138,10 +141,12 @@ FlowStage connectorStage(const api::ConnectorStatus& connector) {
         .page = u"connectors"_s,
         .path = {u"connectors"_s, name, qt(connector.ref.group)}};
     if (connector.type == api::ConnectorType::unknown) stage.node.caption = DataFlow::tr("Connector");
+
     for (const std::string& topic : connector.topics) (isSource ? stage.writes : stage.reads) << qt(topic);
     (isSource ? stage.source : stage.sink) = externalSystemOf(connector, isSource);
     stage.deadLetterTopic = qt(connector.dead_letter_topic);
     stage.recordsRate = connector.records_rate;
+
     stage.groups << qt(connector.consumer_group);
     // The default client IDs are from KIP-411.
     stage.clientIds << u"connector-producer-"_s + name << u"connector-consumer-"_s + name
@@ -153,6 +158,7 @@ FlowStage connectorStage(const api::ConnectorStatus& connector) {
         stage.clientIds << prefix + u"-schemahistory"_s; // Debezium's own clients.
         stage.groups << stage.clientIds.last();
     }
+
     return stage;
 }
 

@@ -42,6 +42,7 @@ QString connectorChangeDisabledReason(const ClusterContext& cluster) {
 QString connectorCreateDisabledReason(const ClusterContext& cluster) {
     using State = api::ConnectRow::State;
     if (const QString reason = connectorChangeDisabledReason(cluster); !reason.isEmpty()) return reason;
+
     const api::ConnectRow& row = cluster.bridge().cluster().features.get<api::ConnectRow>();
     if (row.state == State::off) {
         return cluster.isExternal()
@@ -52,6 +53,7 @@ QString connectorCreateDisabledReason(const ClusterContext& cluster) {
         return ConnectorRequests::tr(
             "Create connectors of MSK Connect with the AWS console, the AWS CLI or Terraform.");
     }
+
     if (row.state == State::running || row.state == State::starting) return {};
     return ConnectorRequests::tr("Kafka Connect is not running. The Connectors page shows the cause.");
 }
@@ -71,11 +73,13 @@ void controlConnector(ClusterContext& cluster, const api::ConnectorStatus& conne
     const auto send = [&](const aws::AnyRequest& request) {
         callKafkaConnect(cluster, request, context, then);
     };
+
     if (isAccountConnector(cluster, connector)) {
         if (action == Action::pause) return send(aws::kafkaconnect::PauseConnector{connector.arn});
         if (action == Action::resume) return send(aws::kafkaconnect::ResumeConnector{connector.arn});
         if (action == Action::remove) return send(aws::kafkaconnect::DeleteConnector{connector.arn});
     }
+
     submitConnectCommand(cluster, api::ControlConnector{connector.ref, action}, context, then);
 }
 
@@ -86,6 +90,7 @@ void updateConnector(ClusterContext& cluster, const api::ConnectorStatus& connec
             cluster, api::PutConnector{.ref = connector.ref, .config = config, .replace = true}, context,
             then);
     }
+
     const auto update = [=, &cluster](const aws::kafkaconnect::DescribeConnector::Response& described) {
         // Only the edits are applied, because the workers' configuration has masks and keys that MSK Connect
         // added.
@@ -97,6 +102,7 @@ void updateConnector(ClusterContext& cluster, const api::ConnectorStatus& connec
         if (*described.connector_state == "PAUSED") request.skip_health_validation = true;
         callKafkaConnect(cluster, request, context, then);
     };
+
     cluster.account().call(aws::kafkaconnect::DescribeConnector{connector.arn}, context, update, then);
 }
 
@@ -107,8 +113,10 @@ void collectRecords(ClusterContext& cluster, LatestRequest& request, api::ScanRe
                    [records, done = std::move(then)](const api::ResponseBody& response) {
                        if (const auto* failed = response.get_if<api::Failed>())
                            return done({}, failureMessage(*failed));
+
                        const auto* page = response.get_if<api::RecordsResponse>();
                        if (!page) return;
+
                        records->insert(records->end(), page->records.begin(), page->records.end());
                        if (page->finished)
                            done(*records, page->failure ? failureMessage(*page->failure) : QString());

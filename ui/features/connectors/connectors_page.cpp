@@ -34,9 +34,11 @@ QString connectorCount(const ClusterContext& cluster) {
 
 void listConnectorItems(ClusterContext& cluster, QObject* context, const PageItemsCallback& done) {
     if (!hasConnect(cluster)) return;
+
     cluster.bridge().submit(api::ListConnectors{}, context, [done](const api::ResponseBody& response) {
         const auto* listed = response.get_if<api::ConnectorsResponse>();
         if (!listed) return;
+
         std::vector<PageItem> items;
         for (const api::ConnectorStatus& it : listed->connectors) {
             items.push_back({qt(it.ref.name),
@@ -51,6 +53,7 @@ void listConnectorItems(ClusterContext& cluster, QObject* context, const PageIte
 
 void addConnectorPanes(PaneRegistry& registry) {
     flowContributors()[20] = makeConnectorFlow;
+
     serviceText(api::ConnectRow::id) = {
         .shortName = u"Connect"_s,
         .unavailable = ConnectorsPage::tr("Kafka Connect is unavailable"),
@@ -62,6 +65,7 @@ void addConnectorPanes(PaneRegistry& registry) {
         .componentLogs = ConnectorsPage::tr("The logs of the workers are on the Connectors page."),
         .componentRemoval = ConnectorsPage::tr("This also deletes all plugins, including those that you "
                                                "added. Connectors and their offsets are kept.")};
+
     registry.add(PaneInfo{.id = u"connectors"_s,
                           .title = ConnectorsPage::tr("Connectors"),
                           .help = "connect.md",
@@ -75,6 +79,7 @@ void addConnectorPanes(PaneRegistry& registry) {
                           .keywords = u"Kafka Connect, MSK Connect, source, sink, CDC, dead letter queue"_s,
                           .data = {},
                           .listItems = listConnectorItems});
+
     ActionInfo create{.id = u"connector.create"_s,
                       .title = ConnectorsPage::tr("Create connector…"),
                       .keywords = u"source, sink, SMT"_s};
@@ -83,6 +88,7 @@ void addConnectorPanes(PaneRegistry& registry) {
     };
     create.run = [](ClusterContext* cluster, QWidget* window) { ConnectorEditor::start(*cluster, window); };
     registry.add(std::move(create));
+
     for (ActionInfo action :
          {pageAction(u"connector.enable"_s, ConnectorsPage::tr("Enable or disable Kafka Connect"), {},
                      {u"connectors"_s, {}, u"enableConnect"_s}),
@@ -104,10 +110,13 @@ ConnectorsPage::ConnectorsPage(ClusterContext& cluster, QWidget* parent) : Page(
     switch_->toggle()->setVisible(!cluster.isExternal());
     connect(switch_, &FeatureSwitch::requested, this,
             [this](bool on) { on ? enable() : submitOrShowError(cluster_, api::EnableConnect{0}, banner_); });
+
     create_ = makePrimaryButton(tr("Create connector…"), "createConnector", this,
                                 [this] { ConnectorEditor::start(cluster_, this); });
+
     QVBoxLayout* column = beginPage(this, tr("Connectors"), {switch_}, {create_});
     column->addWidget(banner_ = new Banner(this));
+
     column->addWidget(tabs_ = makeTabs("connectTabs", this), 1);
     tabs_->setTabBarAutoHide(true);
     tabs_->addTab(connectors_ = new ConnectorsTab(cluster, *switch_, this), tr("Connectors"));
@@ -115,9 +124,11 @@ ConnectorsPage::ConnectorsPage(ClusterContext& cluster, QWidget* parent) : Page(
         tabs_->addTab(new PluginsTab(cluster, *banner_, this), tr("Plugins"));
         tabs_->addTab(new WorkersTab(cluster, *banner_, this), tr("Workers"));
     }
+
     connect(tabs_, &QTabWidget::currentChanged, this, &ConnectorsPage::saveLocation);
     connect(connectors_, &ConnectorsTab::selectionChanged, this, &ConnectorsPage::saveLocation);
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &ConnectorsPage::refresh);
+
     refresh();
 }
 
@@ -136,12 +147,14 @@ void ConnectorsPage::enable() {
             api::EnableConnect{std::max(1, cluster_.layout().features.count(api::connect_workers_setting))},
             banner_);
     };
+
     cluster_.bridge().submit(
         api::ListPluginPackages{}, this, [this, start](const api::ResponseBody& response) {
             const auto* listed = response.get_if<api::PluginPackagesResponse>();
             if (!listed || listed->packages.empty() ||
                 listed->packages.front().state != api::PluginPackage::State::not_installed)
                 return start();
+
             promptPluginInstall(cluster_, this, listed->packages.front(), [this, start] {
                 // Enabled workers start by themselves. EnableConnect would also approve the stored
                 // connectors.
@@ -181,6 +194,7 @@ ServiceSettings kafkaConnectSettings() {
                     "contextConnectTruststore"}},
         .problem =
             ConnectorsPage::tr("Enter the Connect URL with http:// or https://, and without credentials.")};
+
     const ServiceProvider msk{.title = u"MSK Connect"_s,
                               .fields = {{{"msk.connect.region"},
                                           ConnectorsPage::tr("Region"),
@@ -192,6 +206,7 @@ ServiceSettings kafkaConnectSettings() {
                               .problem = ConnectorsPage::tr("Enter the Region of MSK Connect."),
                               .pattern = ".",
                               .usesAws = true};
+
     return {
         .title = u"Kafka Connect"_s,
         .objectName = "contextConnect",

@@ -42,10 +42,12 @@ ConnectorsTab::ConnectorsTab(ClusterContext& cluster, FeatureSwitch& featureSwit
       row_(cluster.bridge().cluster().features.get<api::ConnectRow>()) {
     QVBoxLayout* column = beginTab(this);
     column->addWidget(problem_ = new Banner(this));
+
     auto* card = new Card(this);
     card->body()->addWidget(empty_ = new EmptyState(card));
     empty_->setObjectName(u"connectState"_s);
     column->addWidget(card, 1);
+
     column->addWidget(content_ = new QWidget(this), 1);
     filter_ = new FilterEdit(tr("Filter connectors"), this);
     table_ = new TableCard(u"connectorList"_s, tr("Connectors"),
@@ -59,9 +61,11 @@ ConnectorsTab::ConnectorsTab(ClusterContext& cluster, FeatureSwitch& featureSwit
                            this);
     table_->setFilter(filter_);
     detail_ = new ConnectorDetail(cluster, this);
+
     QVBoxLayout* rows = beginColumn(content_);
     rows->addLayout(filterBar(filter_));
     rows->addWidget(makeSplitter(Qt::Vertical, table_, 1, detail_, 2), 1);
+
     poller_ = new Poller(cluster, *this, [this]() -> std::optional<api::Command> {
         if (!hasConnect(cluster_)) return std::nullopt;
         return api::ListConnectors{};
@@ -72,10 +76,12 @@ ConnectorsTab::ConnectorsTab(ClusterContext& cluster, FeatureSwitch& featureSwit
         showConnectors();
     });
     connect(poller_, &Poller::failed, this, &ConnectorsTab::showState);
+
     connect(detail_, &ConnectorDetail::changed, poller_, &Poller::poll);
     connect(filter_, &QLineEdit::textChanged, this, &ConnectorsTab::showConnectors);
     connect(table_, &TableCard::selectionChanged, this, &ConnectorsTab::showSelected);
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &ConnectorsTab::onClusterChanged);
+
     showState();
 }
 
@@ -95,6 +101,7 @@ void ConnectorsTab::onClusterChanged() {
     else if (before.workers != row_.workers || before.connectors != row_.connectors ||
              before.failing_connectors != row_.failing_connectors)
         poller_->poll();
+
     if (isVisible()) showSelected();
     showState();
 }
@@ -103,6 +110,7 @@ void ConnectorsTab::showConnectors() {
     std::vector<Line> lines;
     for (const api::ConnectorStatus& it : connectors_) lines.push_back(connectorRow(it));
     table_->set(std::move(lines));
+
     if (selected_.name.empty() && !connectors_.empty()) {
         const auto failing = std::ranges::find_if(connectors_, isFailing, &api::ConnectorStatus::health);
         selected_ = (failing == connectors_.end() ? connectors_.front() : *failing).ref;
@@ -110,6 +118,7 @@ void ConnectorsTab::showConnectors() {
     if (table_->key() != RowKey::of(selected_)) table_->select(RowKey::of(selected_));
     table_->ensureSelection();
     shownKey_ = table_->key();
+
     showSelected();
     showState();
 }
@@ -119,8 +128,10 @@ void ConnectorsTab::showSelected() {
     const auto found =
         std::ranges::find_if(connectors_, [&](const auto& it) { return RowKey::of(it.ref) == key; });
     if (found == connectors_.end()) return detail_->hide();
+
     detail_->setConnector(*found);
     detail_->show();
+
     if (std::exchange(shownKey_, key) == key) return;
     selected_ = found->ref;
     emit selectionChanged();
@@ -142,6 +153,7 @@ void ConnectorsTab::showEmptyState() {
     const auto enable = [this] { emit switch_.requested(true); };
     const QString icon = row_.state == State::failed ? u"warning"_s : u"plug"_s;
     const bool local = !cluster_.isExternal();
+
     if (local && cluster_.layout().features.count(api::connect_workers_setting) == 0) {
         switch_.showOff(
             *empty_, icon, tr("Kafka Connect is off"),
@@ -173,6 +185,7 @@ void ConnectorsTab::showEmptyState() {
             connectorCreateDisabledReason(cluster_).isEmpty() ? tr("Create connector…") : QString(),
             [this] { ConnectorEditor::start(cluster_, this); });
     }
+
     if (local && row_.state != State::failed)
         empty_->offerSecond(tr("Browse plugins"), [this] { cluster_.run(u"connector.plugins"_s); });
 }

@@ -56,6 +56,7 @@ void promptDeadLetterQueue(ClusterContext& cluster, QWidget* owner, const api::C
         DeadLetterTab::tr("Sets errors.tolerance=all and restarts the tasks. Records that cannot be "
                           "converted or transformed then go to this topic, with the error in their headers."),
         owner->window());
+
     const QString proposal =
         connector.dead_letter_topic.empty()
             ? qt(connector.ref.name).replace(QRegularExpression(u"[^\\w.-]"_s), u"-"_s) + u".dlq"_s
@@ -63,6 +64,7 @@ void promptDeadLetterQueue(ClusterContext& cluster, QWidget* owner, const api::C
     QLineEdit* topic = dialog->form().addLine(DeadLetterTab::tr("Topic"), proposal);
     // Without a topic, Connect would drop the records silently.
     dialog->form().require(topic, DeadLetterTab::tr("Enter a topic name."));
+
     dialog->openWithAction(cluster, DeadLetterTab::tr("Add queue"), [=, &cluster] {
         const std::string name = topic->text().trimmed().toStdString();
         updateConnector(cluster, connector,
@@ -73,11 +75,13 @@ void promptDeadLetterQueue(ClusterContext& cluster, QWidget* owner, const api::C
 
 DeadLetterTab::DeadLetterTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cluster_(cluster) {
     summary_ = new ElidedLabel(Qt::ElideMiddle, this);
+
     const auto openRecords = [this](const QStringList& place) {
         cluster_.go(u"topic"_s, QStringList{qt(connector_.dead_letter_topic), u"records"_s} + place);
     };
     openTopic_ =
         makeLinkButton(tr("Open the topic"), "openDeadLetterTopic", this, [openRecords] { openRecords({}); });
+
     table_ = new TableCard(u"deadLetters"_s, tr("Dead letter queue"),
                            {{DeadLetterColumn::time, tr("Time")},
                             {DeadLetterColumn::originalRecord, tr("Original record")},
@@ -86,6 +90,7 @@ DeadLetterTab::DeadLetterTab(ClusterContext& cluster, QWidget* parent) : QWidget
                            this);
     table_->empty().setCompact();
     beginTab(this, lineOf({summary_}, {openTopic_}))->addWidget(table_, 1);
+
     connect(&table_->table(), &DataTable::rowActivated, this, [this, openRecords] {
         const auto record = table_->key().as<DeadLetterKey>();
         openRecords(record ? QStringList{format::id(record->partition), format::id(record->offset)}
@@ -102,12 +107,15 @@ void DeadLetterTab::setConnector(const api::ConnectorStatus& connector) {
         loadedRecords_.reset();
         table_->set({});
     }
+
     connector_ = connector;
+
     QStringList parts;
     if (!connector.dead_letter_topic.empty()) parts << qt(connector.dead_letter_topic);
     if (connector.skipped_records > 0)
         parts << tr("%1 skipped since the tasks started").arg(format::number(*connector.skipped_records));
     setOptionalText(summary_, parts.join(u" · "_s));
+
     if (isVisible()) load();
 }
 
@@ -124,9 +132,11 @@ void DeadLetterTab::load() {
                             tr("A dead letter queue keeps bad records while the connector continues."),
                             cluster_.isReadOnly() ? QString() : tr("Add a dead letter queue…"));
     }
+
     const auto topic = cluster_.bridge().topics().find({connector_.dead_letter_topic});
     openTopic_->setVisible(topic != cluster_.bridge().topics().end());
     if (openTopic_->isHidden() || scanning_ || loadedRecords_ == topic->second.records) return;
+
     scanning_ = true;
     collectRecords(cluster_, scan_, {.topic = connector_.dead_letter_topic, .limit = 50},
                    [this, count = topic->second.records](const std::vector<api::Record>& records,
@@ -136,6 +146,7 @@ void DeadLetterTab::load() {
                            return table_->empty().set(u"warning"_s, tr("Could not read the topic"), failure,
                                                       {});
                        }
+
                        loadedRecords_ = count;
                        std::vector<Line> lines;
                        for (const api::Record& record : records) lines.push_back(deadLetterLine(record));

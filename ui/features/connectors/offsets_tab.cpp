@@ -70,6 +70,7 @@ QString skipConsequences(const api::FailedRecord& record, const std::vector<api:
             sink && sink->topic == record.topic && sink->partition == record.partition)
             committed = sink->offset;
     }
+
     QString text = OffsetsTab::tr("The connector continues after %1. The record stays in the topic.")
                        .arg(recordPlace(record));
     if (committed < record.offset) {
@@ -88,14 +89,17 @@ OffsetsTab::OffsetsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     : QWidget(parent), cluster_(cluster), banner_(banner) {
     edit_ = makeLinkButton(tr("Edit offset…"), "editConnectorOffset", this, [this] { edit(); });
     reset_ = makeLinkButton(tr("Reset offsets…"), "resetConnectorOffsets", this, [this] { confirmReset(); });
+
     table_ = new TableCard(u"connectorOffsets"_s, tr("Offsets"),
                            {{ConnectorOffsetColumn::partition, tr("Partition")},
                             {ConnectorOffsetColumn::committedOffset, tr("Committed offset")}},
                            this);
     table_->empty().setCompact();
     beginTab(this, lineOf({edit_, reset_}, {}))->addWidget(table_, 1);
+
     connect(table_, &TableCard::selectionChanged, this, &OffsetsTab::updateButtons);
     connect(&table_->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
+
     poller_ = new Poller(cluster, *this,
                          [this]() -> api::Command { return api::DescribeConnectorOffsets{connector_.ref}; });
     poller_->pollWhileStopped();
@@ -132,11 +136,13 @@ void OffsetsTab::edit() {
     const auto found =
         std::ranges::find(offsets_, table_->key().name().toStdString(), &api::ConnectorOffset::partition);
     if (found == offsets_.end()) return;
+
     const Line line = connectorOffsetLine(*found);
     const QString effect = tr("The connector stops, and then continues from the new offset of %1. It may "
                               "repeat or skip records.")
                                .arg(line[ConnectorOffsetColumn::partition].text);
     auto* dialog = new DialogFrame(tr("Edit offset"), effect, this);
+
     QLineEdit* field =
         dialog->form().addLine(tr("Offset"), line[ConnectorOffsetColumn::committedOffset].text);
     field->setObjectName(u"newConnectorOffset"_s);
@@ -144,6 +150,7 @@ void OffsetsTab::edit() {
         if (editedOffset(before, field->text())) return QString();
         return sinkPosition(before) ? tr("Enter a whole number of 0 or more.") : tr("Enter a JSON object.");
     });
+
     dialog->openWithAction(cluster_, tr("Set offset"), [=, this, ref = connector_.ref, before = *found] {
         dialog->accept();
         alter({ref, {*editedOffset(before, field->text())}});
@@ -162,6 +169,7 @@ void OffsetsTab::confirmReset() {
 
 void OffsetsTab::skipFailedRecord() {
     if (!connector_.failure || !connector_.failure->record) return;
+
     const auto confirm = [this, record = *connector_.failure->record](const api::ResponseBody& response) {
         if (const auto* failed = response.get_if<api::Failed>())
             banner_.showMessage(Banner::Kind::bad, failureMessage(*failed));
@@ -174,6 +182,7 @@ void OffsetsTab::skipFailedRecord() {
                             });
         }
     };
+
     skipRequest_.submit(cluster_, api::DescribeConnectorOffsets{connector_.ref}, confirm);
 }
 

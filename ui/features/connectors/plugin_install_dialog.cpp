@@ -41,24 +41,30 @@ PluginInstallDialog::PluginInstallDialog(ClusterContext& cluster, const api::Plu
       cluster_(cluster), name_(qt(package.name)) {
     setObjectName(u"pluginInstall"_s);
     name_.isEmpty() ? askForSource() : describePackage(package);
+
     body().addWidget(progress_ = new QProgressBar(this));
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Installation progress"));
     progress_->hide();
+
     withName(setSubmit(source_ ? tr("Install") : tr("Download and install"), [this] { install(); }),
              "confirmInstall");
+
     poller_ = new Poller(cluster, *this, [this]() -> std::optional<api::Command> {
         if (!isBusy()) return std::nullopt;
         return api::ListPluginPackages{};
     });
     poller_->pollWhileStopped();
     poller_->setInterval(std::chrono::milliseconds(300));
+
     connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
         const auto* listed = response.get_if<api::PluginPackagesResponse>();
         if (!listed || !isBusy()) return;
+
         const auto it = std::ranges::find(listed->packages, api::PluginPackage::State::installing,
                                           &api::PluginPackage::state);
         if (it == listed->packages.end()) return;
+
         progress_->setMaximum(100);
         progress_->setValue(qRound(it->fraction * 100));
         beginWork(qt(it->step));
@@ -79,6 +85,7 @@ void PluginInstallDialog::askForSource() {
         tr("Choose a JAR or ZIP file, or enter Maven coordinates. A plugin runs with your permissions, so "
            "add only one that you trust. Kafka Connect is downloaded too if it is missing."),
         style::Tone::muted);
+
     source_ = withName(form().addPath(tr("Plugin"), FormLayout::Path::file, {},
                                       {tr("Plugins (*.jar *.zip)"), tr("All files (*)")}),
                        "pluginSource");
@@ -90,8 +97,10 @@ void PluginInstallDialog::install() {
     QString source = source_ ? source_->text().trimmed() : name_;
     if (source_ && (source.contains(u'/') || !source.contains(u':')))
         source = QFileInfo(expandUserPath(source)).absoluteFilePath();
+
     progress_->setMaximum(0);
     progress_->show();
+
     beginWork();
     submitConnectCommand(cluster_, api::InstallPlugin{source.toStdString()}, this,
                          [this](const QString& failure) {

@@ -62,6 +62,7 @@ PluginsTab::PluginsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     filter_->setObjectName(u"pluginFilter"_s);
     QPushButton* add =
         makeButton(tr("Add from a file or Maven…"), "addPlugin", this, [this] { install({}); });
+
     table_ = new TableCard(u"plugins"_s, tr("Plugins"),
                            {{PluginColumn::plugin, tr("Plugin")},
                             {PluginColumn::state, tr("State")},
@@ -70,23 +71,28 @@ PluginsTab::PluginsTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
                             {PluginColumn::testedWith, tr("Tested with")}},
                            this);
     buildDetail();
+
     QVBoxLayout* column = beginTab(this, filterBar(filter_, {}, {add}));
     column->addWidget(table_, 1);
     column->addWidget(detail_);
+
     connect(filter_, &QLineEdit::textChanged, this, &PluginsTab::showPackages);
     connect(table_, &TableCard::selectionChanged, this, &PluginsTab::showSelected);
     connect(&table_->table(), &DataTable::rowActivated, this, [this] {
         for (QPushButton* button : {install_, create_})
             if (button->isVisible()) return button->click();
     });
+
     poller_ = new Poller(cluster, *this, []() -> api::Command { return api::ListPluginPackages{}; });
     poller_->pollWhileStopped();
     poller_->bind(&api::PluginPackagesResponse::packages, packages_, [this] { showPackages(); });
+
     showPackages();
 }
 
 void PluginsTab::buildDetail() {
     detail_ = new DetailPane(this);
+
     remove_ = makeButton(tr("Remove…"), "removePlugin", this, [this] { confirmRemove(); });
     install_ = makePrimaryButton(tr("Install…"), "installPlugin", this, [this] { install(selected()); });
     create_ = makeButton(tr("Use this plugin…"), "usePlugin", this, [this] {
@@ -94,6 +100,7 @@ void PluginsTab::buildDetail() {
         if (!classes.empty()) ConnectorEditor::start(cluster_, this, classes.front());
     });
     detail_->addActions({remove_, install_, create_});
+
     detail_->body()->addWidget(summary_ = makeNote("pluginSummary", style::Tone::normal, this));
     detail_->body()->addWidget(facts_ = makeNote("pluginFacts", style::Tone::muted, this));
 }
@@ -111,6 +118,7 @@ void PluginsTab::showPackages() {
             lines.push_back(pluginLine(it, static_cast<int>(lines.size())));
     }
     table_->set(std::move(lines));
+
     if (!showPending(table_->empty(), *poller_, tr("Could not load the plugins")))
         table_->empty().offer(u"search"_s, tr("No plugin matches the filter"));
     table_->ensureSelection();
@@ -120,9 +128,11 @@ void PluginsTab::showPackages() {
 void PluginsTab::showSelected() {
     const api::PluginPackage it = selected();
     const bool installed = it.state == api::PluginPackage::State::installed;
+
     detail_->setVisible(!it.name.empty());
     detail_->setHeading(qt(it.title), qt(it.name));
     setOptionalText(summary_, qt(it.summary));
+
     QStringList facts, classes;
     for (const std::string& name : it.connector_classes) classes << simpleClassName(name);
     if (!classes.isEmpty()) facts << tr("Classes: %1").arg(classes.join(u", "_s));
@@ -130,6 +140,7 @@ void PluginsTab::showSelected() {
     if (!it.tested_with.empty()) facts << tr("Tested with") + u": "_s + qt(it.tested_with);
     if (!installed) facts << tr("Download: %1").arg(format::bytes(it.download_bytes));
     setOptionalText(facts_, facts.join(u" · "_s));
+
     install_->setVisible(it.state == api::PluginPackage::State::not_installed);
     const bool comesWithWorker =
         it.origin == api::PluginPackage::Origin::apache_kafka && it.name != "connect";

@@ -66,15 +66,19 @@ WorkersTab::WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
     size_->setObjectName(u"workerCount"_s);
     size_->setAccessibleName(tr("Workers in the default group"));
     size_->setRange(0, 10);
+
     auto* poller = new Poller(cluster, *this, []() -> api::Command { return api::ListWorkerGroups{}; });
     poller->pollWhileStopped();
+
     scale_ = makeButton(tr("Apply"), "scaleWorkers", this, [this, &banner, poller] {
         submitOrShowError(cluster_, api::EnableConnect{size_->value()}, &banner,
                           [poller] { poller->poll(); });
     });
+
     QVBoxLayout* column =
         beginTab(this, lineOf({new QLabel(size_->accessibleName(), this), size_, scale_}, {}));
     column->addWidget(problems_ = makeNote("workerProblems", style::Tone::bad, this));
+
     table_ = new TableCard(u"workers"_s, tr("Workers"),
                            {{WorkerColumn::group, tr("Group")},
                             {WorkerColumn::worker, tr("Worker")},
@@ -86,8 +90,10 @@ WorkersTab::WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
                             {WorkerColumn::pid, u"PID"_s, true}},
                            this);
     column->addWidget(table_, 2);
+
     auto* log = new WorkerLogView(cluster, this);
     column->addWidget(log, 3);
+
     connect(table_, &TableCard::selectionChanged, log, [this, log] {
         const auto worker = table_->key().as<WorkerRowKey>();
         log->setSource(worker ? worker->group : std::string(), {});
@@ -99,6 +105,7 @@ WorkersTab::WorkersTab(ClusterContext& cluster, Banner& banner, QWidget* parent)
             [this, poller] { showGroups({{.problem = poller->failure().toStdString()}}); });
     connect(size_, &QSpinBox::valueChanged, this, &WorkersTab::showSize);
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &WorkersTab::showSize);
+
     table_->empty().set(u"plug"_s, tr("No workers"),
                         tr("A worker is a Java process that runs the tasks of connectors."), {});
     showGroups({});
@@ -116,8 +123,10 @@ void WorkersTab::showGroups(const std::vector<api::WorkerGroupStatus>& groups) {
                 problems << qt(group.workers[i].problem);
         }
     }
+
     table_->set(std::move(lines));
     table_->ensureSelection();
+
     problems.removeAll(QString());
     problems.removeDuplicates();
     setOptionalText(problems_, problems.mid(0, 3).join(u'\n'));

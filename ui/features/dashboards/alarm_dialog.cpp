@@ -33,9 +33,11 @@ QDialog* editAlarm(ClusterContext& cluster, const api::Alarm& alarm, QWidget* wi
         alarm.name.empty() ? AlarmDialog::tr("Add an alarm") : AlarmDialog::tr("Edit the alarm"),
         AlarmDialog::tr("Actions run when the alarm enters or leaves the ALARM state."), window);
     FormLayout& form = dialog->form();
+
     QLineEdit* name = form.addLine(AlarmDialog::tr("Name"), qt(alarm.name), u"billing-is-late"_s);
     form.require(name, AlarmDialog::tr("Enter a name."));
     auto* fields = new MetricFields(cluster.bridge(), form, alarm.what, alarm.statistic);
+
     auto* comparison = new Choice(AlarmDialog::tr("Comparison"),
                                   Choice::numbered({AlarmDialog::tr("above"), AlarmDialog::tr("at least"),
                                                     AlarmDialog::tr("below"), AlarmDialog::tr("at most")}),
@@ -44,11 +46,13 @@ QDialog* editAlarm(ClusterContext& cluster, const api::Alarm& alarm, QWidget* wi
     auto* threshold = new QLineEdit(QString::number(alarm.threshold, 'g', 15), dialog);
     threshold->setAccessibleName(AlarmDialog::tr("Threshold"));
     form.add(AlarmDialog::tr("Threshold"), comparison, {threshold});
+
     form.addRule(threshold, [threshold] {
         bool isNumber = false;
         threshold->text().remove(u' ').toDouble(&isNumber);
         return isNumber ? QString() : AlarmDialog::tr("The threshold must be a number.");
     });
+
     const QSpinBox* period =
         form.addNumber(AlarmDialog::tr("Period length"), {1, 86'400}, alarm.period_s, u" s"_s);
     const QSpinBox* periods =
@@ -67,6 +71,7 @@ QDialog* editAlarm(ClusterContext& cluster, const api::Alarm& alarm, QWidget* wi
     command->setObjectName(u"shellCommand"_s);
     QLineEdit* webhook =
         form.addLine(AlarmDialog::tr("Webhook"), qt(alarm.webhook), u"http://localhost:8080/alarm"_s);
+
     const auto readCommand = alarmActionReader(command, alarm.command);
     const auto readWebhook = alarmActionReader(webhook, alarm.webhook);
     dialog->openWithCommand(cluster, AlarmDialog::tr("Save"), [=] {

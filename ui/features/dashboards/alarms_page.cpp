@@ -46,6 +46,7 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
       poller_(new Poller(cluster, *this, [] { return api::DescribeMonitoring{}; })),
       charts_(new ChartSet(cluster, *this, std::chrono::seconds(2))) {
     poller_->pollWhileStopped();
+
     recommendedButton_ = makeButton(tr("Add defaults"), "recommendedAlarms", this,
                                     [this] { submit(api::AddRecommendedAlarms{}); });
     recommendedButton_->setToolTip(tr("Restore the alarms that Amazon MSK recommends"));
@@ -53,10 +54,12 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
         if (selected()) edit(*selected());
     });
     removeButton_ = makeButton(tr("Remove"), "removeAlarm", this, [this] { remove(); });
+
     QPushButton* add = makeButton(tr("Add alarm…"), "addAlarm", this, [this] {
         edit({.what = {"SumOffsetLag", api::Dimension::group}, .threshold = 1000});
     });
     style::setKind(add, "primary"_L1);
+
     QVBoxLayout* column =
         beginPage(this, tr("Alarms"), {}, {recommendedButton_, editButton_, removeButton_, add});
     if (cluster.isExternal()) {
@@ -64,6 +67,7 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
             tr("Alarms of an external cluster are evaluated only while it is open in Riparium."), this);
         column->addWidget(note);
     }
+
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(list_ = new TableCard(u"alarms"_s, tr("Alarms"),
                                             {{AlarmColumn::state, tr("State")},
@@ -74,10 +78,12 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
                                              {AlarmColumn::actions, tr("Actions")}},
                                             this),
                       3);
+
     connect(&list_->table(), &DataTable::rowActivated, editButton_, &QPushButton::click);
     connect(&list_->table(), &DataTable::deleteRequested, removeButton_, &QPushButton::click);
     connect(&list_->empty(), &EmptyState::triggered, add, &QPushButton::click);
     connect(list_, &TableCard::selectionChanged, this, &AlarmsPage::onSelectionChanged);
+
     connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* result = response.get_if<api::MonitoringResponse>()) monitoring_ = *result;
         refresh();
@@ -87,6 +93,7 @@ AlarmsPage::AlarmsPage(ClusterContext& cluster, QWidget* parent)
         refresh();
     });
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, poller_, &Poller::poll);
+
     refresh();
 }
 
@@ -97,10 +104,12 @@ void AlarmsPage::refresh() {
         const api::Alarm& alarm = monitoring_.settings.alarms[i];
         const api::AlarmStatus& it = monitoring_.alarms[i];
         const bool fails = !it.action_failure.empty();
+
         QStringList actions;
         if (alarm.notify) actions << tr("desktop");
         if (!alarm.command.empty()) actions << tr("command");
         if (!alarm.webhook.empty()) actions << tr("webhook");
+
         const LineCell since =
             it.since_ms == 0
                 ? LineCell{QString(format::none), 0}
@@ -123,8 +132,10 @@ void AlarmsPage::refresh() {
             fails ? qt(it.action_failure) : actions.join(u", "_s), {}, qt(it.action_failure), fails};
         lines.push_back(std::move(line));
     }
+
     std::ranges::sort(lines, {}, &Line::key);
     list_->set(std::move(lines));
+
     if (!showPending(list_->empty(), *poller_, tr("Could not load alarms"))) {
         list_->empty().set(u"warning"_s, tr("No alarms"),
                            tr("An alarm watches a metric and notifies you when it crosses a threshold."),
@@ -148,9 +159,11 @@ void AlarmsPage::onSelectionChanged() {
     const api::Alarm alarm = selected() ? *selected() : api::Alarm();
     for (QPushButton* button : {editButton_, removeButton_})
         enableUnless(button, selected() ? QString() : tr("Select an alarm first."));
+
     if (std::exchange(chartedAlarm_, alarm) == alarm) return;
     charts_->clear();
     if (!selected()) return;
+
     TimeChart* chart = charts_->add({conditionText(alarm).toStdString(), alarm.what, alarm.statistic}, this);
     chart->setThreshold(alarm.threshold);
     static_cast<QVBoxLayout*>(layout())->addWidget(chart, 2);

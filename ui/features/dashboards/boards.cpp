@@ -48,10 +48,12 @@ void drawDashboard(QPaintDevice& device, const std::vector<TimeChart*>& charts) 
 metrics::Dashboard standardDashboard(const QString& kind, const QString& subject) {
     using enum api::Dimension;
     metrics::Dashboard board;
+
     api::Selection only;
     if (kind == "broker"_L1) only.broker = metrics::broker_dimension(subject.toInt());
     if (kind == "topic"_L1) only.topic = subject.toStdString();
     if (kind == "group"_L1) only.group = subject.toStdString();
+
     // An average would hide short spikes.
     constexpr auto peak = api::Statistic::maximum;
     const auto add = [&](const QString& title, const char* metric, api::Dimension by,
@@ -59,6 +61,7 @@ metrics::Dashboard standardDashboard(const QString& kind, const QString& subject
         const api::Selection what{metric, by, only.broker, only.topic, only.group};
         if (metrics::problem_of(what).empty()) board.charts.push_back({title.toStdString(), what, statistic});
     };
+
     const api::Dimension traffic = only.broker != 0 ? topic : broker,
                          lag = only.group.empty() ? group : topic;
     add(Boards::tr("Bytes in"), "BytesInPerSec", traffic);
@@ -73,10 +76,12 @@ metrics::Dashboard standardDashboard(const QString& kind, const QString& subject
     add(Boards::tr("CPU idle"), "CpuIdle", broker);
     add(Boards::tr("Disk used"), "KafkaDataLogsDiskUsed", broker);
     add(Boards::tr("Client connections"), "ClientConnectionCount", broker);
+
     if (kind == "cluster"_L1) return board;
     add(Boards::tr("Requests"), "RequestsPerSec", broker);
     add(Boards::tr("Size on disk"), "LogSizeBytes", traffic);
     add(Boards::tr("Estimated time lag"), "EstimatedMaxTimeLag", lag);
+
     if (only.group.empty()) return board;
     add(Boards::tr("Lag per partition"), "OffsetLag", partition);
     add(Boards::tr("Max partition lag"), "MaxOffsetLag", lag);
@@ -89,6 +94,7 @@ metrics::Dashboard tieredStorageDashboard(const std::string& topicName) {
         const api::Selection what{metric, api::Dimension::broker, 0, topicName};
         if (metrics::problem_of(what).empty()) board.charts.push_back({title.toStdString(), what, statistic});
     };
+
     add(Boards::tr("Remote size"), "RemoteLogSizeBytes");
     add(Boards::tr("Size on disk"), "LogSizeBytes");
     add(Boards::tr("Copy lag"), "RemoteCopyLagBytes", api::Statistic::maximum);
@@ -101,6 +107,7 @@ metrics::Dashboard tieredStorageDashboard(const std::string& topicName) {
     add(Boards::tr("Copiers idle"), "RemoteLogManagerTasksAvgIdlePercent");
     add(Boards::tr("Readers idle"), "RemoteLogReaderAvgIdlePercent");
     add(Boards::tr("Disk used"), "KafkaDataLogsDiskUsed");
+
     return board;
 }
 
@@ -159,6 +166,7 @@ QByteArray dashboardToCsv(const std::vector<TimeChart*>& charts) {
             }
         }
     }
+
     return text;
 }
 

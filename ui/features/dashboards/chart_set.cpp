@@ -29,6 +29,7 @@ void keepColours(TimeChart::Content& content, const TimeChart::Content& before) 
     const auto isFree = [&](int colour) {
         return std::ranges::count(content.timeseries, colour, &TimeChart::TimeSeries::colour) == 0;
     };
+
     for (TimeChart::TimeSeries& line : content.timeseries) {
         if (const auto was = std::ranges::find(before.timeseries, line.name, &TimeChart::TimeSeries::name);
             line.colour < 0 && was != before.timeseries.end() && isFree(was->colour))
@@ -116,19 +117,24 @@ QString ChartSet::awsUnavailableReason(const api::Selection& what) const {
 
 void ChartSet::poll() {
     if (!page_.isVisible() || page_.window()->isMinimized()) return;
+
     int step = 10'800;
     for (const int round : {3600, 1800, 300, 60, 30, 10, 3, 1})
         if (range_.span / round <= 360 && (round >= 60 || !range_.asAws)) step = round;
+
     collectEventMarkers();
     if (!std::exchange(marksLoaded_, true)) loadMarksFromLogs();
+
     pendingUpdates_.clear();
     pendingResponses_ = 0;
     ++pollSequence_;
+
     for (const auto& [chart, widget] : entries_) {
         if (const QString why = awsUnavailableReason(chart.what); !why.isEmpty()) {
             widget->setContent({.emptyReason = why});
             continue;
         }
+
         ++pendingResponses_;
         cluster_.bridge().submit(api::ReadSeries{chart.what, range_.until, range_.span, step, chart.statistic,
                                                  !InternalItems::instance().areShown()},
@@ -139,6 +145,7 @@ void ChartSet::poll() {
                                      if (--pendingResponses_ == 0 && range_.until == 0 &&
                                          !pollTimer_.isActive())
                                          pollTimer_.start(step >= 30 ? 10s : pollInterval_);
+
                                      pendingUpdates_.emplace_back(to, contentOf(what, response));
                                      if (to->content().timeseries.empty())
                                          showNext(); // Fill a new chart immediately.
@@ -149,10 +156,12 @@ void ChartSet::poll() {
 
 void ChartSet::showNext() {
     if (pendingUpdates_.empty()) return;
+
     auto [chart, content] = std::move(pendingUpdates_.front());
     pendingUpdates_.pop_front();
     keepColours(content, chart->content());
     chart->setContent(std::move(content));
+
     const metrics::Chart& it = std::ranges::find(entries_, chart, &Entry::widget)->chart;
     if (const qint64 step = chart->content().step; step > 1) {
         chart->setNote(statisticLabels().value(static_cast<int>(it.statistic)) + u", "_s +
@@ -160,17 +169,20 @@ void ChartSet::showNext() {
     } else {
         chart->setNote(it.title.empty() ? QString() : qt(it.what.metric));
     }
+
     emit shown(chart);
     if (!pendingUpdates_.empty()) nextUpdateTimer_.start(20ms);
 }
 
 TimeChart::Content ChartSet::contentOf(const api::Selection& what, const api::ResponseBody& response) const {
     if (const auto* failed = response.get_if<api::Failed>()) return {.emptyReason = qt(failed->detail)};
+
     const auto* result = response.get_if<api::SeriesResponse>();
     if (!result || result->timeseries.empty()) {
         const QString reason = missingMetricReason(cluster_.bridge().cluster(), what);
         return {.emptyReason = reason.isEmpty() ? tr("No data in this time range.") : reason};
     }
+
     const std::size_t azs =
         cluster_.isExternal() ? cluster_.bridge().azs().size() : cluster_.layout().azs.size();
     TimeChart::Content content{.from = result->from_s, .step = result->step_s, .more = result->more};
@@ -184,9 +196,11 @@ TimeChart::Content ChartSet::contentOf(const api::Selection& what, const api::Re
                 brokers.begin(), own, [&](const auto& it) { return it.second.az == own->second.az; }));
             colour = azs > 1 ? style::azIndex(own->second.az) % 4 + 4 * place : place;
         }
+
         const QString name = seriesName(series);
         content.timeseries.push_back({name.isEmpty() ? tr("All") : name, colour, values});
     }
+
     const auto end =
         static_cast<double>(result->from_s + result->step_s * std::ssize(result->timeseries[0].values));
     const bool ofGroups = metrics::find_metric(what.metric)->has(api::Dimension::group);
@@ -195,10 +209,12 @@ TimeChart::Content ChartSet::contentOf(const api::Selection& what, const api::Re
             (group.empty() || (ofGroups && (what.group.empty() || what.group == group))))
             content.marks.push_back(mark);
     }
+
     // Paint the most severe markers last, on top.
     std::ranges::stable_sort(content.marks, {}, [&c = style::colors()](const TimeChart::Mark& mark) {
         return mark.colour == c.bad.shape ? 2 : mark.colour == c.warning.shape ? 1 : 0;
     });
+
     // The legend fits at least six series. With more, list the active and highest first.
     if (content.timeseries.size() > 6) {
         std::ranges::stable_sort(
@@ -216,21 +232,25 @@ TimeChart::Content ChartSet::contentOf(const api::Selection& what, const api::Re
 void ChartSet::collectEventMarkers() {
     const History& history = History::of(cluster_.bridge());
     std::array<std::pair<qint64, std::size_t>, std::variant_size_v<api::EventBody>> last{};
+
     for (nextEventNumber_ = std::max(nextEventNumber_, history.firstNumber());
          nextEventNumber_ - history.firstNumber() < history.events().size(); ++nextEventNumber_) {
         const api::Event& event = history.events()[nextEventNumber_ - history.firstNumber()];
         if (std::holds_alternative<api::AccessRefused>(event.body) || isEventHidden(event)) continue;
+
         auto& [second, place] = last[event.body.index()];
         if (std::exchange(second, event.time_ms / 1000) == event.time_ms / 1000 && place < marks_.size()) {
             ++marks_[place].first.more;
             continue;
         }
+
         place = marks_.size();
         const auto* rebalanced = std::get_if<api::GroupRebalanced>(&event.body);
         marks_.push_back({{static_cast<double>(event.time_ms) / 1000, colorsOf(severityOf(event)).shape,
                            eventMessage(event)},
                           rebalanced ? rebalanced->group : ""});
     }
+
     constexpr int most = 500;
     if (marks_.size() > most) marks_.erase(marks_.begin(), marks_.end() - most);
 }
@@ -244,6 +264,7 @@ void ChartSet::loadMarksFromLogs() {
                 const auto* result = response.get_if<api::LogsResponse>();
                 marksLoaded_ = result;
                 if (!result) return;
+
                 const auto& known = History::of(cluster_.bridge()).events();
                 const style::Colors& c = style::colors();
                 for (const auto& [id, line] : result->events) {

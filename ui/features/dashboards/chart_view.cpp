@@ -43,21 +43,26 @@ void ChartView::plotBars(const QStringList& names, const QList<double>& values) 
     QStringList texts;
     for (qsizetype i = 0; i < names.size(); ++i)
         texts << u"%1: %2"_s.arg(names[i], QString::number(values[i], 'g', 12));
+
     plot([=](QChart& chart) {
         if (values.isEmpty()) return;
+
         auto* bars = new QBarSet({});
         bars->append(values);
         bars->setColor(style::azColors(0).line);
         bars->setBorderColor(Qt::transparent);
         bars->setLabelColor(style::colors().text);
         bars->setLabelFont(style::font(style::Text::caption));
+
         connect(bars, &QBarSet::hovered, bars, [texts](bool entered, int index) {
             QToolTip::showText(QCursor::pos(),
                                entered ? QString(u"<qt>"_s + texts.value(index).toHtmlEscaped()) : QString());
         });
+
         auto* series = new QBarSeries;
         series->append(bars);
         series->setBarWidth(0.7);
+
         const auto [low, high] = std::ranges::minmax(values);
         // A few bars carry their values, which makes the axis unnecessary. Qt Charts labels no zero.
         const bool isLabelled = values.size() <= 8 && low >= 0 && high > 0;
@@ -65,15 +70,18 @@ void ChartView::plotBars(const QStringList& names, const QList<double>& values) 
         series->setLabelsPosition(QAbstractBarSeries::LabelsOutsideEnd);
         series->setLabelsPrecision(10);
         chart.addSeries(series);
+
         auto* categories = new QBarCategoryAxis;
         for (const QString& name : names) categories->append(name.toHtmlEscaped() + u' ');
         categories->setGridLineVisible(false);
         chart.addAxis(categories, Qt::AlignBottom);
+
         QValueAxis* axis = valueAxis(std::min(0.0, low), std::max(0.0, high));
         if (isLabelled) axis->setMax(high * 1.6); // Without room above its bar, a label moves inside.
         axis->setVisible(!isLabelled);
         chart.addAxis(axis, Qt::AlignLeft);
     });
+
     setAccessibleDescription(texts.join(u", "_s));
 }
 
@@ -83,12 +91,15 @@ void ChartView::redraw() {
     made->setBackgroundVisible(false);
     made->layout()->setContentsMargins(0, 0, 0, 0);
     made->setMargins({0, 4, 4, 0});
+
     fill_(*made);
+
     for (QAbstractAxis* axis : made->axes()) {
         axis->setLabelsFont(style::font(style::Text::caption));
         axis->setLabelsColor(c.textMuted);
         axis->setLinePenColor(c.line);
         axis->setGridLineColor(c.lineSoft);
+
         // Qt Charts also truncates short names that would fit.
         auto* names = qobject_cast<QBarCategoryAxis*>(axis);
         axis->setTruncateLabels(names && std::ranges::any_of(names->categories(), [](const QString& name) {
@@ -96,10 +107,12 @@ void ChartView::redraw() {
                                 }));
         for (QAbstractSeries* series : made->series()) series->attachAxis(axis);
     }
+
     made->legend()->setVisible(made->series().size() > 1);
     made->legend()->setAlignment(Qt::AlignRight);
     made->legend()->setMarkerShape(QLegend::MarkerShapeFromSeries);
     made->legend()->setLabelColor(c.text);
+
     const std::unique_ptr<QChart> previous(chart());
     setChart(made);
     setBackgroundBrush(c.surface);

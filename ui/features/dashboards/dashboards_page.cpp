@@ -70,30 +70,37 @@ QHBoxLayout* DashboardsPage::buildRange() {
         spans.emplaceBack(tr("Last %1").arg(format::durationMs(minutes * qint64{60'000})), minutes * 60);
     for (int level = 0; level < static_cast<int>(api::MetricLevel::riparium); ++level)
         levels.emplaceBack(qt(base::name_of_enum(metrics::log_level_names, level)), level);
+
     timeRangeCombo_ = new Choice(tr("Time range"), spans, this);
     timeRangeCombo_->choose(QSettings().value("dashboards/span"_L1, 300).toInt());
+
     pauseButton_ = makeButton({}, "pause", this, [this] {
         charts_->setRange(
             {.until = charts_->range().until == 0 ? QDateTime::currentSecsSinceEpoch() - 1 : 0});
         applyRange();
     });
+
     cloudWatchCheckBox_ = new QCheckBox(tr("CloudWatch view"), this);
     cloudWatchCheckBox_->setToolTip(
         tr("One value per minute, and only metrics that MSK publishes at the selected monitoring level"));
     monitoringLevelCombo_ = new Choice(tr("Monitoring level"), levels, this);
+
     connect(timeRangeCombo_, &Choice::changed, this, [this] {
         charts_->setRange({});
         applyRange();
     });
     connect(monitoringLevelCombo_, &Choice::changed, this, &DashboardsPage::applyRange);
     connect(cloudWatchCheckBox_, &QCheckBox::toggled, this, &DashboardsPage::applyRange);
+
     connect(charts_, &ChartSet::spanChosen, this, [this](qint64 from, qint64 until) {
         charts_->setRange({static_cast<int>(until - from), until, charts_->range().asAws});
         pauseButton_->setText(tr("Back to now"));
+
         const QSignalBlocker quiet(timeRangeCombo_);
         timeRangeCombo_->setPlaceholderText(format::durationMs(1000 * (until - from)));
         timeRangeCombo_->setCurrentIndex(-1);
     });
+
     return lineOf(
         {timeRangeCombo_, pauseButton_, cloudWatchCheckBox_, monitoringLevelCombo_},
         {makeButton(tr("Add chart…"), "addChart", this, [this] { editChart(dashboard_.charts.size()); })});
@@ -104,6 +111,7 @@ void DashboardsPage::applyRange() {
     if (timeRangeCombo_->currentIndex() < 0)
         timeRangeCombo_->choose(QSettings().value("dashboards/span"_L1, 300).toInt()); // Undo any zoom.
     QSettings().setValue("dashboards/span"_L1, timeRangeCombo_->number());
+
     charts_->setRange({timeRangeCombo_->number(), charts_->range().until,
                        cloudWatchCheckBox_->isChecked()
                            ? std::optional(static_cast<api::MetricLevel>(monitoringLevelCombo_->number()))
@@ -148,7 +156,9 @@ void DashboardsPage::showDashboard() {
         const QSignalBlocker quiet(resourceCombo_);
         fillResourceCombo();
     }
+
     QSettings().setValue("dashboards/board"_L1, kind());
+
     metrics::Dashboard board;
     if (kind() == "tiered"_L1)
         board = tieredStorageDashboard(resourceCombo_->text());
@@ -160,6 +170,7 @@ void DashboardsPage::showDashboard() {
     }
     for (const metrics::Dashboard& own : customDashboards())
         if (kind() == customDashboardPrefix + qt(own.name)) board = own;
+
     scroll_->setVisible(!board.charts.empty());
     emptyState_->setVisible(board.charts.empty());
     if (board.name.empty()) {
@@ -169,7 +180,9 @@ void DashboardsPage::showDashboard() {
         emptyState_->set(u"plus"_s, tr("This dashboard is empty"), tr("Add a chart for any MSK metric."),
                          tr("Add chart…"));
     }
+
     if (std::exchange(dashboard_, board) == board) return;
+
     if (scroll_->isAncestorOf(focusWidget()))
         dashboardCombo_->setFocus(); // Otherwise focus would hop between charts and scroll.
     charts_->clear();
@@ -177,6 +190,7 @@ void DashboardsPage::showDashboard() {
         TimeChart* chart = charts_->add(dashboard_.charts[i], scroll_->widget());
         setContextMenu(chart, [this, i](QMenu& menu) { fillChartMenu(menu, i); });
     }
+
     arrange();
 }
 
@@ -211,12 +225,14 @@ void DashboardsPage::saveAndShow(metrics::Dashboard board) {
 void DashboardsPage::promptForName(metrics::Dashboard board) {
     auto* dialog = new DialogFrame(tr("Name the dashboard"),
                                    tr("Custom dashboards are available for all clusters."), window());
+
     QLineEdit* name = dialog->form().addLine(tr("Name"), qt(board.name), tr("Orders at a glance"));
     dialog->form().addRule(name, [this, name, before = qt(board.name)] {
         const QString wanted = name->text().trimmed();
         const bool isTaken = wanted != before && dashboardCombo_->findText(wanted) >= 0;
         return wanted.isEmpty() || isTaken ? tr("Enter a unique name.") : QString();
     });
+
     dialog->openWithAction(cluster_, tr("Save"), [=, this]() mutable {
         dialog->accept();
         deleteDashboard(std::exchange(board.name, name->text().trimmed().toStdString()));
@@ -227,21 +243,26 @@ void DashboardsPage::promptForName(metrics::Dashboard board) {
 void DashboardsPage::editChart(std::size_t index) {
     if (index >= metrics::Dashboard::max_charts)
         return banner_->showMessage(Banner::Kind::info, tr("This dashboard is full. Create another one."));
+
     metrics::Dashboard board = dashboard_;
     const bool isNew = index == board.charts.size();
     if (isNew) board.charts.push_back({{}, {"BytesInPerSec"}});
+
     auto* dialog = new DialogFrame(isNew ? tr("Add a chart") : tr("Edit the chart"), {}, window());
     auto* fields = new MetricFields(cluster_.bridge(), dialog->form(), board.charts[index].what,
                                     board.charts[index].statistic);
     QLineEdit* title =
         dialog->form().addLine(tr("Title"), qt(board.charts[index].title), tr("the name of the metric"));
+
     dialog->openWithAction(cluster_, tr("Save"), [=, this]() mutable {
         board.charts[index] = {title->text().trimmed().toStdString(), fields->selection(),
                                fields->statistic()};
         const std::string problem = metrics::problem_of(fields->selection());
         if (!problem.empty()) return dialog->showError(qt(problem));
+
         dialog->accept();
         saveAndShow(board);
+
         TimeChart* made = charts_->charts().at(index);
         QTimer::singleShot(50, made, [this, made] { scroll_->ensureWidgetVisible(made); });
     });
@@ -254,14 +275,17 @@ void DashboardsPage::fillChartMenu(QMenu& menu, std::size_t index) {
     menu.addAction(tr("Add an alarm…"), chart, [this, what = dashboard_.charts[index].what] {
         editAlarm(cluster_, {{}, what}, window());
     });
+
     menu.addAction(tr("Move to the front"), chart, [this, index, board = dashboard_]() mutable {
         std::rotate(board.charts.data(), &board.charts[index], &board.charts[index] + 1);
         saveAndShow(board);
     });
+
     menu.addAction(tr("Remove"), chart, [this, index, board = dashboard_]() mutable {
         const auto before = board.charts;
         board.charts.erase(board.charts.begin() + static_cast<qsizetype>(index));
         saveAndShow(board);
+
         banner_->showMessage(Banner::Kind::info, tr("Removed the chart from “%1”.").arg(qt(dashboard_.name)),
                              tr("Undo"),
                              [this, before, name = dashboard_.name] { saveAndShow({name, before}); });
@@ -277,6 +301,7 @@ void DashboardsPage::importBoard(const QString& path) {
         return banner_->showMessage(Banner::Kind::bad,
                                     tr("Could not import %1: %2").arg(path, qt(board.error().detail)));
     }
+
     banner_->hide();
     for (const metrics::Dashboard& own : customDashboards())
         if (own.name == board->name && own != *board) board->name.clear(); // Keep the existing one.
@@ -287,16 +312,19 @@ void DashboardsPage::fillDashboardMenu(QMenu& menu) {
     menu.addAction(tr("New dashboard…"), this, [this] { promptForName({}); });
     menu.addAction(tr("Save a copy as…"), this, [this] { promptForName({{}, dashboard_.charts}); });
     QAction* rename = menu.addAction(tr("Rename…"), this, [this] { promptForName(dashboard_); });
+
     QAction* remove = menu.addAction(tr("Delete"), this, [this, board = dashboard_] {
         deleteDashboard(board.name);
         fillDashboardCombo();
         banner_->showMessage(Banner::Kind::info, tr("Deleted “%1”.").arg(qt(board.name)), tr("Undo"),
                              [this, board] { saveAndShow(board); });
     });
+
     for (QAction* own : {rename, remove}) {
         own->setEnabled(!dashboard_.name.empty());
         if (dashboard_.name.empty()) own->setToolTip(tr("Built-in dashboards cannot be changed."));
     }
+
     menu.addSeparator();
     menu.addAction(tr("Export as JSON…"), this, [this] {
         saveAs(this, dashboardCombo_->currentText() + u".json"_s,
@@ -315,6 +343,7 @@ void DashboardsPage::fillExportMenu(QMenu& menu) {
                    [=, this] { saveAs(this, stem + u".png"_s, dashboardToPng(charts_->charts())); });
     menu.addAction(tr("Vector image (SVG)…"), this,
                    [=, this] { saveAs(this, stem + u".svg"_s, dashboardToSvg(charts_->charts())); });
+
     menu.addAction(tr("Values (CSV)…"), this, [=, this] {
         for (const TimeChart* chart : charts_->charts()) {
             if (chart->content().more > 0) {
@@ -326,6 +355,7 @@ void DashboardsPage::fillExportMenu(QMenu& menu) {
         }
         saveAs(this, stem + u".csv"_s, dashboardToCsv(charts_->charts()));
     });
+
     menu.addSeparator();
     const bool isOpen = cluster_.bridge().cluster().watch.open_monitoring;
     const auto setOpen = [this](bool on) {
@@ -336,6 +366,7 @@ void DashboardsPage::fillExportMenu(QMenu& menu) {
             }
         });
     };
+
     QAction* ports = menu.addAction(tr("Open monitoring for Prometheus"), this, [=] { setOpen(!isOpen); });
     ports->setCheckable(true);
     ports->setChecked(isOpen);
@@ -344,16 +375,19 @@ void DashboardsPage::fillExportMenu(QMenu& menu) {
         ports->setToolTip(
             tr("Enable open monitoring on the cluster itself. Then edit the connection to add its ports."));
     }
+
     menu.addAction(tr("Prometheus scrape file…"), this, [=, this] {
         std::vector<api::BrokerRow> brokers;
         for (const auto& [key, row] : cluster_.bridge().brokers()) brokers.push_back(row);
         saveAs(this, u"prometheus.yml"_s, QByteArray::fromStdString(metrics::scrape_config(brokers)));
+
         if (!isOpen && !cluster_.isExternal()) {
             banner_->showMessage(Banner::Kind::info,
                                  tr("Prometheus cannot scrape while open monitoring is disabled."),
                                  tr("Enable"), [setOpen] { setOpen(true); });
         }
     });
+
     menu.addAction(tr("Standard dashboard for Grafana…"), this, [this] {
         saveAs(this, u"grafana.json"_s,
                QByteArray::fromStdString(metrics::grafana_dashboard(cluster_.name().toStdString())));

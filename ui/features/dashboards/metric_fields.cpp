@@ -24,6 +24,7 @@ MetricFields::MetricFields(const SessionBridge& bridge, FormLayout& form, const 
         for (const metrics::Metric& it : metrics::catalogue())
             if (it.is_local == local) names.emplaceBack(qt(it.name), qt(it.name));
     }
+
     // The current value may no longer exist, or the cluster may be stopped.
     const auto choice = [&](const QString& name, Choice::Items items, const QVariant& value) {
         if (std::ranges::count(items, value, &Choice::Items::value_type::second) == 0)
@@ -32,22 +33,27 @@ MetricFields::MetricFields(const SessionBridge& bridge, FormLayout& form, const 
         made->choose(value);
         return made;
     };
+
     metric_ = choice(tr("Metric"), names, qt(what.metric));
     metric_->setEditable(true);
     metric_->setInsertPolicy(QComboBox::NoInsert);
     metric_->completer()->setFilterMode(Qt::MatchContains);
     metric_->completer()->setCompletionMode(QCompleter::PopupCompletion);
+
     Choice::Items brokers = brokerItems(bridge);
     for (auto& [name, value] : brokers) value = metrics::broker_dimension(value.toInt());
     brokers.prepend({tr("All brokers"), 0});
     broker_ = choice(tr("Broker"), brokers, what.broker);
+
     topic_ = choice(tr("Topic"), topicItems(bridge, tr("All topics")), qt(what.topic));
     group_ = choice(tr("Group"), groupItems(bridge, tr("All groups")), qt(what.group));
     statistic_ = choice(tr("Statistic"), Choice::numbered(statisticLabels()), static_cast<int>(statistic));
     groupBy_ = new Choice(tr("Group by"), {}, parent);
+
     form.add(tr("Metric"), metric_);
     form.add(tr("Filter"), broker_, {topic_, group_});
     form.add(tr("Statistic"), statistic_, {groupBy_});
+
     connect(metric_, &QComboBox::currentTextChanged, this, &MetricFields::onMetricChanged);
     onMetricChanged();
     groupBy_->choose(static_cast<int>(what.by));
@@ -57,6 +63,7 @@ void MetricFields::onMetricChanged() {
     using enum api::Dimension;
     const metrics::Metric* metric = metrics::find_metric(selection().metric);
     if (!metric) return form_.setHint(metric_, tr("Type part of a name and choose from the list."));
+
     const QString level = metric->level == api::MetricLevel::riparium
                               ? tr("not on MSK")
                               : qt(base::name_of_enum(metrics::log_level_names, metric->level));
@@ -69,6 +76,7 @@ void MetricFields::onMetricChanged() {
                                ? u"%1 · %2\n%3"_s.arg(
                                      qt(base::name_of_enum(metrics::unit_words, metric->unit)), level, about)
                                : tr("Not applicable to a local cluster.") + u'\n' + about);
+
     Choice::Items splits = Choice::numbered(
         {tr("total"), tr("per broker"), tr("per topic"), tr("per group"), tr("per partition")});
     splits.removeIf([metric](const auto& item) {
@@ -76,6 +84,7 @@ void MetricFields::onMetricChanged() {
     });
     groupBy_->setItems(splits);
     groupBy_->choose(static_cast<int>(metric->default_dimension()));
+
     for (const auto& [box, dimension] : {std::pair(broker_, broker), {topic_, topic}, {group_, group}}) {
         enableUnless(box,
                      metric->has(dimension) ? QString() : tr("This metric does not have this dimension."),

@@ -20,8 +20,10 @@ QString missingMetricReason(const api::ClusterRow& cluster, const api::Selection
     using enum metrics::MissingMetric::Cause;
     if (!cluster.external && !cluster.layout->tiered_storage && what.metric.starts_with("Remote"))
         return MissingMetricText::tr("Tiered storage is off. Enable it on the Storage page.");
+
     const auto missing = cluster.external ? metrics::explain_missing(what, *cluster.external) : std::nullopt;
     if (!missing) return {};
+
     switch (missing->cause) {
     case not_measured:
         return MissingMetricText::tr("This metric is not available for an external cluster.");

@@ -54,10 +54,12 @@ void StatStrip::set(int index, const QString& number, const QString& rest, style
                     const QString& toolTip) {
     Stat& item = stats_[static_cast<std::size_t>(index)];
     if (item.number == number && item.rest == rest && item.tone == tone && item.toolTip == toolTip) return;
+
     item.number = number;
     item.rest = rest;
     item.tone = tone;
     item.toolTip = toolTip;
+
     QStringList descriptions;
     for (const Stat& f : stats_) descriptions << f.caption + u' ' + f.number + u' ' + f.rest;
     setAccessibleName(descriptions.join(QLatin1StringView(", ")));
@@ -85,11 +87,13 @@ QSize StatStrip::minimumSizeHint() const {
 
 void StatStrip::paintEvent(QPaintEvent* event) {
     QFrame::paintEvent(event);
+
     const style::Colors& c = style::colors();
     const QFont captionFont = style::font(style::Text::caption);
     const QFont numberFont = style::font(style::Text::headline);
     const QFontMetricsF caption(captionFont);
     const QFontMetricsF number(numberFont);
+
     qreal used = 0;
     for (const Stat& item : stats_) used += widthOf(item);
     // Divide the spare width between the statistics, but limit the gaps on a wide screen.
@@ -98,6 +102,7 @@ void StatStrip::paintEvent(QPaintEvent* event) {
             ? 0
             : std::clamp((width() - 2 * strip_padding - used) / static_cast<qreal>(stats_.size() - 1), 8.0,
                          56.0);
+
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     qreal x = strip_padding;
@@ -107,14 +112,17 @@ void StatStrip::paintEvent(QPaintEvent* event) {
         const bool fits = x + w <= width() - 4;
         item.place = fits ? QRectF(x, 0, w + space, height()) : QRectF();
         if (!fits) break;
+
         painter.setFont(captionFont);
         painter.setPen(c.textMuted);
         painter.drawText(QRectF(x, top, w + space, caption.height()), Qt::AlignLeft | Qt::AlignVCenter,
                          item.caption);
+
         const QRectF line(x, top + caption.height() + 2, w + 1, number.height());
         painter.setFont(numberFont);
         painter.setPen(toneColor(item.tone));
         style::drawTabular(painter, line, Qt::AlignLeft, item.number);
+
         if (!item.rest.isEmpty()) {
             const qreal left = x + style::tabularWidth(numberFont, item.number) + unit_gap;
             painter.setFont(captionFont);
@@ -125,6 +133,7 @@ void StatStrip::paintEvent(QPaintEvent* event) {
             style::drawTabular(painter, QRectF(left, line.top() + drop, w, line.height()), Qt::AlignLeft,
                                item.rest);
         }
+
         x += w + space;
     }
 }
@@ -137,9 +146,11 @@ bool StatStrip::event(QEvent* event) {
             QToolTip::showText(help->globalPos(), item.toolTip, this);
             return true;
         }
+
         QToolTip::hideText();
         return true;
     }
+
     return QFrame::event(event);
 }
 

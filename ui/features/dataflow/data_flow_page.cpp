@@ -41,14 +41,17 @@ void addDataFlowPanes(PaneRegistry& registry) {
 
 DataFlowPage::DataFlowPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     buildHeader();
+
     // A Poller adds its warning about the brokers to a QVBoxLayout. This page reports failed polls itself.
     auto* body = new QWidget(this);
     auto* column = new QBoxLayout(QBoxLayout::TopToBottom, body);
     sources_ = new FlowSources(cluster, *body);
     layout()->addWidget(body);
     column->setContentsMargins(0, 0, 0, 0);
+
     column->addWidget(limitations_ = makeNote({}, body));
     limitations_->setObjectName(u"flowLimitations"_s);
+
     QWidget* canvas = buildCanvas();
     column->addWidget(splitter_ = makeSplitter(Qt::Vertical, canvas, 13, detail_ = new FlowDetail(body), 7),
                       1);
@@ -57,9 +60,11 @@ DataFlowPage::DataFlowPage(ClusterContext& cluster, QWidget* parent) : Page(pare
     empty_->setObjectName(u"flowEmpty"_s);
     empty_->hide();
     setFocusProxy(view_);
+
     timer_.setSingleShot(true);
     connect(&timer_, &QTimer::timeout, this, &DataFlowPage::refresh);
     connect(sources_, &FlowSources::changed, this, [this] { timer_.start(0); });
+
     connect(detail_, &FlowDetail::neighborActivated, view_, &FlowView::select);
     connect(empty_, &EmptyState::triggered, this, &DataFlowPage::runEmptyStateAction);
     showSelected();
@@ -72,6 +77,7 @@ DataFlowPage::~DataFlowPage() {
 void DataFlowPage::buildHeader() {
     filter_ = new FilterEdit(DataFlow::tr("Filter by name"), this);
     filter_->setObjectName(u"flowFilter"_s);
+
     auto* span = new Choice(DataFlow::tr("Time window"),
                             {{DataFlow::tr("Last 15 seconds"), 15},
                              {DataFlow::tr("Last minute"), 60},
@@ -81,14 +87,17 @@ void DataFlowPage::buildHeader() {
     span->setObjectName(u"flowWindow"_s);
     span->choose(60);
     problemsOnly_ = new QCheckBox(DataFlow::tr("Problems only"), this);
+
     trace_ = makeButton(DataFlow::tr("Trace a record…"), "traceRecord", this, [this] { traceRecord(); });
     auto* add = new MenuButton(DataFlow::tr("Add"), "addToFlow", this,
                                [this](QMenu& menu) { sources_->fillAddMenu(menu); });
     style::setKind(add, "primary"_L1);
+
     // The filter bar shares the header's row, because the canvas needs the height.
     auto* header = pageHeader(this, DataFlow::tr("Data flow"), {}, {trace_, add});
     beginColumn(this)->addLayout(header);
     header->insertLayout(1, filterBar(filter_, {span, problemsOnly_}), 1);
+
     connect(filter_, &QLineEdit::textChanged, this, &DataFlowPage::refilter);
     connect(problemsOnly_, &QCheckBox::toggled, this, &DataFlowPage::refilter);
     connect(span, &Choice::changed, this, [this, span] { sources_->setWindow(span->number()); });
@@ -99,23 +108,28 @@ QWidget* DataFlowPage::buildCanvas() {
     view_ = new FlowView(canvas);
     summary_ = new ElidedLabel(Qt::ElideRight, canvas);
     style::setTone(summary_, style::Tone::muted);
+
     focus_ = makeButton({}, "focusNode", canvas, [this] { toggleFocus(); });
     open_ = makeButton(DataFlow::tr("Open"), "openNode", canvas, [this] {
         if (const FlowNode* node = view_->selected()) cluster_.go(node->page, node->path);
     });
+
     auto* zoomOut = makeButton(u"−"_s, "zoomOut", canvas, [this] { view_->zoomBy(-1); });
     auto* zoomIn = makeButton(u"+"_s, "zoomIn", canvas, [this] { view_->zoomBy(1); });
     zoomOut->setAccessibleName(DataFlow::tr("Zoom out"));
     zoomIn->setAccessibleName(DataFlow::tr("Zoom in"));
     for (QPushButton* button : {zoomOut, zoomIn}) button->setToolTip(button->accessibleName());
     auto* fit = makeButton(DataFlow::tr("Fit"), "fitFlow", canvas, [this] { view_->fit(false); });
+
     export_ = makeButton(DataFlow::tr("Export SVG…"), "exportFlow", canvas, [this] {
         saveAs(this, cluster_.name() + u"-data-flow.svg"_s, flowAsSvg(view_->graph(), view_->graphLayout()));
     });
+
     auto* column = new QVBoxLayout(canvas);
     column->setContentsMargins(0, 0, 0, 4);
     column->addWidget(view_, 1);
     column->addLayout(lineOf({focus_, open_, summary_}, {zoomOut, zoomIn, fit, export_}));
+
     connect(view_, &FlowView::selectionChanged, this, &DataFlowPage::showSelected);
     connect(view_, &FlowView::activated, open_, &QPushButton::click);
     connect(view_, &FlowView::focusToggled, focus_, &QPushButton::click);
@@ -141,19 +155,23 @@ void DataFlowPage::refilter() {
 void DataFlowPage::refresh() {
     outdated_ = updating_;
     if (!isVisible() || updating_) return;
+
     updating_ = true;
     stop_ = {};
+
     const FlowFilter filter{filter_->text().trimmed(), focusId_, problemsOnly_->isChecked()};
     auto work = [inputs = sources_->inputs(), filter, before = view_->graphLayout(),
                  stop = stop_.get_token()] {
         FlowGraph matching = filterGraph(buildFlowGraph(inputs), filter);
         const int unused = filter.text.isEmpty() ? removeUnusedTopics(matching) : 0;
+
         Update next{limitGraph(matching, max_flow_nodes)};
         next.unusedTopics = unused;
         next.limited = next.graph != matching;
         next.layout = before.matches(next.graph) ? before : layOutFlow(next.graph, {.stop = stop});
         return next;
     };
+
     runInPool(std::move(work), this, [this](const Update& next) {
         updating_ = false;
         if (!stop_.stop_requested()) apply(next);
@@ -164,6 +182,7 @@ void DataFlowPage::refresh() {
 
 void DataFlowPage::apply(const Update& next) {
     const auto& nodes = next.graph.nodes;
+
     QStringList notes = sources_->limitations() << next.layout.problem;
     if (next.limited)
         notes << DataFlow::tr("The graph is too large to show in full. Use the filter, or focus on a node.");
@@ -172,11 +191,14 @@ void DataFlowPage::apply(const Update& next) {
                      .arg(format::number(next.unusedTopics));
     }
     setOptionalText(limitations_, notes.join(u' ').trimmed());
+
     splitter_->setVisible(!nodes.empty());
     empty_->setVisible(nodes.empty());
     if (nodes.empty()) showEmptyState();
+
     view_->setGraph(next.graph, next.layout);
     if (std::exchange(filterChanged_, false)) view_->fit(true);
+
     const auto problems =
         std::ranges::count_if(nodes, [](const auto& it) { return it.second.health != FlowHealth::ok; });
     summary_->setText(joinFacts(
@@ -192,6 +214,7 @@ bool DataFlowPage::isFiltered() const {
 void DataFlowPage::showEmptyState() {
     const QString title = DataFlow::tr("No data flow yet");
     const bool local = !cluster_.isExternal();
+
     if (!cluster_.isRunning()) {
         empty_->set(u"flow"_s, title, notRunningReason(cluster_),
                     local ? DataFlow::tr("Start cluster") : QString());

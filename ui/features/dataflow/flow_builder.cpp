@@ -33,6 +33,7 @@ bool isDefaultClientId(std::string_view id) {
 FlowNode clientNode(const api::TopicTraffic& traffic) {
     const QString id = qt(traffic.client_id);
     const QString acks = traffic.acks < 0 ? u"acks=all"_s : u"acks=%1"_s.arg(traffic.acks);
+
     return {.id = (traffic.produced ? u"producer/"_s : u"consumer/"_s) + id,
             .kind = FlowKind::client,
             .caption = traffic.produced ? DataFlow::tr("Producer") : DataFlow::tr("Consumer"),
@@ -64,6 +65,7 @@ public:
         for (const api::TopicRow& topic : inputs_.topics) addTopic(topic);
         for (const FlowStage& stage : inputs_.stages) addStage(stage);
         for (const auto& [id, group] : inputs_.groups) addGroup(id, group);
+
         // Without a commit, only fetches can show a rate, unless the stage is known to have failed.
         for (const auto& [key, edge] : graph_.edges) {
             if (graph_.find(key.second)->health == FlowHealth::failed &&
@@ -74,6 +76,7 @@ public:
             for (const api::TopicTraffic& traffic : *inputs_.traffic) addTraffic(traffic);
         for (const api::Client& client : inputs_.clients | std::views::reverse)
             if (client.health.state > api::ClientState::healthy) addHealth(client);
+
         for (const auto& [key, rate] : progress_) {
             FlowEdge& edge = graph_.edges[key];
             const double fetched = std::exchange(edge.recordsRate, rate).value_or(0);
@@ -81,6 +84,7 @@ public:
             edge.bytesRate =
                 rate && fetched > 0 ? std::optional(*edge.bytesRate * *rate / fetched) : std::nullopt;
         }
+
         return std::move(graph_);
     }
 
@@ -101,13 +105,16 @@ private:
 
     void addTopic(const api::TopicRow& topic) {
         if (isTopicHidden(topic.name)) return;
+
         const auto schema = inputs_.schemas.find(topic.name + "-value");
         QString fact = topic.cleanup_policy.starts_with("compact") ? u"compact"_s : QString();
         // Without producers in the graph, only the topic can show the incoming rate.
         if (!inputs_.traffic && topic.records_in_rate > 0) fact = shortRate(topic.records_in_rate);
+
         const auto found = inputs_.unavailable.find(topic.name);
         const bool fails = found != inputs_.unavailable.end();
         if (fails) fact = displayName(found->second);
+
         addNode({.id = topicNodeId(qt(topic.name)),
                  .caption = joinFacts(
                      {DataFlow::tr("Topic"), schema == inputs_.schemas.end() ? QString() : schema->second}),
@@ -128,15 +135,18 @@ private:
                 if (stage.usesSessionClient) sessionClientUsers_[{topic, writes}] << id;
             }
         }
+
         if (hasTopic(stage.deadLetterTopic)) {
             topicEdge(id, stage.deadLetterTopic, true);
             graph_.nodes[topicNodeId(stage.deadLetterTopic)].caption = DataFlow::tr("Dead letter queue");
         }
+
         if (stage.source) graph_.edges[{addNode(*stage.source), id}].recordsRate = stage.recordsRate;
         if (stage.sink) graph_.edges[{id, addNode(*stage.sink)}].recordsRate = stage.recordsRate;
         // A sink counts what it delivers, which is more current than its commits.
         if (stage.recordsRate && stage.reads.size() == 1 && hasTopic(stage.reads.first()))
             progress_[{topicNodeId(stage.reads.first()), id}] = stage.recordsRate;
+
         for (const QString& group : stage.groups)
             if (!group.isEmpty()) groupNodes_[group] = id;
         for (const QString& client : stage.clientIds)
@@ -151,16 +161,19 @@ private:
 
     void addGroup(const std::string& id, const FlowGroup& group) {
         if (isEndedQuery(id, group)) return;
+
         for (const auto& [name, topic] : group.topics) {
             if (!hasTopic(qt(name))) continue;
             QString& node = groupNodes_[qt(id)];
             if (node.isEmpty()) node = addNode(groupNode(qt(id), group));
+
             FlowEdge& edge = topicEdge(node, qt(name), false);
             edge.lag = topic.lag;
             if (topic.lag > 0) edge.health = graph_.nodes[node].health;
             if (topic.lag || topic.commitRate)
                 progress_.try_emplace({topicNodeId(qt(name)), node}, topic.commitRate);
         }
+
         if (!groupNodes_.contains(qt(id))) return;
         for (const std::string& client : group.clientIds) groupsByClient_[client].push_back(id);
     }
@@ -200,12 +213,14 @@ private:
             });
             if (!groups.empty()) return groups;
         }
+
         return {};
     }
 
     void addTraffic(const api::TopicTraffic& traffic) {
         const QString topic = qt(traffic.topic);
         if (!hasTopic(topic)) return;
+
         if (traffic.software == session_software) {
             const QStringList& users = sessionClientUsers_[{topic, traffic.produced}];
             if (users.size() == 1) count(users.first(), traffic);
@@ -213,9 +228,11 @@ private:
         }
         if (const QString stage = stageOf(qt(traffic.client_id)); !stage.isEmpty())
             return count(stage, traffic);
+
         const std::vector<std::string> groups = groupsOf(traffic);
         if (groups.size() == 1) return count(groupNodes_[qt(groups.front())], traffic);
         if (!groups.empty()) return;
+
         const QString application = applicationOf(traffic);
         if (application.isEmpty() && traffic.client_id.starts_with(base::sql_prefix)) return;
         count(application.isEmpty() ? addNode(clientNode(traffic)) : application, traffic);
@@ -225,10 +242,12 @@ private:
         FlowEdge& edge = topicEdge(id, qt(traffic.topic), traffic.produced);
         edge.recordsRate = edge.recordsRate.value_or(0) + traffic.records_rate;
         edge.bytesRate = edge.bytesRate.value_or(0) + traffic.bytes_rate;
+
         if (traffic.errors == 0) return;
         edge.errors += traffic.errors;
         edge.lastError = qt(traffic.last_error);
         edge.health = std::max(edge.health, traffic.failing ? FlowHealth::failed : FlowHealth::warning);
+
         FlowNode& node = graph_.nodes[id];
         if (node.health >= edge.health) return;
         node.health = edge.health;
@@ -242,10 +261,12 @@ private:
         const api::ClientHealth& health = client.health;
         const std::string shortId = client.name.id.substr(0, traffic_client_id_bytes);
         const QString id = qt(shortId);
+
         if (const QString stage = stageOf(id); !stage.isEmpty()) return stage;
         if (!health.group.empty()) return groupNodes_.value(qt(health.group));
         if (graph_.find(u"producer/"_s + id)) return u"producer/"_s + id;
         if (graph_.find(u"consumer/"_s + id)) return u"consumer/"_s + id;
+
         if (client.groups.size() == 1 && groupNodes_.contains(qt(client.groups.front())))
             return groupNodes_.value(qt(client.groups.front()));
         // A member that cannot reach its coordinator has no group of its own to report.
@@ -253,6 +274,7 @@ private:
             member != groupsByClient_.end() && member->second.size() == 1 && !health.denial &&
             !isDefaultClientId(client.name.id))
             return groupNodes_.value(qt(member->second.front()));
+
         const auto resource = health.denial ? health.denial->resource : std::nullopt;
         const bool reads =
             !client.groups.empty() || (resource && health.denial->operation == api::Operation::read);
@@ -260,6 +282,7 @@ private:
             addNode(clientNode({shortId, {}, !reads, client.name.software, client.name.version}));
         if (!reads && !(resource && health.denial->operation == api::Operation::write))
             graph_.nodes[node].caption = DataFlow::tr("Client");
+
         const QString topic =
             qt(resource && resource->kind == api::ResourceKind::topic ? resource->name : health.topic);
         if (hasTopic(topic)) topicEdge(node, topic, !reads).health = FlowHealth::failed;
@@ -271,9 +294,11 @@ private:
         const FlowHealth health =
             client.health.state == api::ClientState::failing ? FlowHealth::failed : FlowHealth::warning;
         if (found == graph_.nodes.end() || found->second.health > health) return;
+
         FlowNode& node = found->second;
         if (node.health == health && node.kind != FlowKind::client && node.kind != FlowKind::group)
             return; // A connector or a pipeline knows its own cause best.
+
         const ClientHealthText text = textOf(client.health);
         node.health = health;
         if (client.health.group.empty()) node.status = text.label;

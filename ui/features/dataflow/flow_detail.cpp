@@ -48,9 +48,11 @@ FlowDetail::FlowDetail(QWidget* parent)
                            this);
     edges_->empty().setCompact();
     edges_->empty().set(u"flow"_s, DataFlow::tr("No traffic in this time window"), {}, {});
+
     body()->addWidget(statement_);
     body()->addWidget(problem_);
     body()->addWidget(edges_, 1);
+
     connect(&edges_->table(), &DataTable::rowActivated, this, [this] {
         if (const auto neighbor = edges_->key().as<NeighborKey>()) emit neighborActivated(neighbor->id);
     });
@@ -65,6 +67,7 @@ void FlowDetail::setNode(const FlowGraph& graph, const FlowNode& node) {
               failed ? style::colors().bad : style::colors().warning);
     setOptionalText(problem_, node.problem);
     setOptionalText(statement_, node.statement);
+
     std::vector<Line> lines;
     for (const bool upstream : {true, false}) {
         for (const auto& [key, edge] : graph.edges) {

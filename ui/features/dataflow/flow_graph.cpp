@@ -53,12 +53,14 @@ std::set<QString> lineageOf(const FlowGraph& graph, const std::set<QString>& ids
 FlowGraph filterGraph(FlowGraph graph, const FlowFilter& filter) {
     if (!filter.focus.isEmpty()) keepNodes(graph, lineageOf(graph, {filter.focus}));
     if (filter.text.isEmpty() && !filter.problemsOnly) return graph;
+
     std::set<QString> matches;
     for (const auto& [id, node] : graph.nodes) {
         if (node.name.contains(filter.text, Qt::CaseInsensitive) &&
             (!filter.problemsOnly || node.health != FlowHealth::ok))
             matches.insert(id);
     }
+
     std::set<QString> kept = matches;
     for (const auto& [key, edge] : graph.edges)
         if (matches.contains(key.first) || matches.contains(key.second)) kept.insert({key.first, key.second});
@@ -79,6 +81,7 @@ int removeUnusedTopics(FlowGraph& graph) {
 
 FlowGraph limitGraph(FlowGraph graph, std::size_t maxNodes) {
     if (graph.nodes.size() <= maxNodes && graph.edges.size() <= 2 * maxNodes) return graph;
+
     // Rates play no part in the order, because every change of the selection would move the nodes.
     std::map<QString, int> degrees;
     std::multimap<std::pair<bool, int>, FlowEdgeKey> ranked;
@@ -87,17 +90,21 @@ FlowGraph limitGraph(FlowGraph graph, std::size_t maxNodes) {
             std::pair(edge.health == FlowHealth::ok, std::max(++degrees[key.first], ++degrees[key.second])),
             key);
     }
+
     FlowGraph limited;
     for (const auto& node : graph.nodes) {
         if (node.second.health != FlowHealth::ok && limited.nodes.size() < maxNodes / 2)
             limited.nodes.insert(node);
     }
+
     for (const auto& [rank, key] : ranked) {
         const std::size_t added = 2 - limited.nodes.count(key.first) - limited.nodes.count(key.second);
         if (limited.nodes.size() + added > maxNodes || limited.edges.size() == 2 * maxNodes) continue;
+
         for (const QString& id : {key.first, key.second}) limited.nodes[id] = graph.nodes[id];
         limited.edges[key] = graph.edges[key];
     }
+
     for (const auto& node : graph.nodes)
         if (limited.nodes.size() < maxNodes && !degrees.contains(node.first)) limited.nodes.insert(node);
     return limited;
@@ -127,6 +134,7 @@ QString describeNode(const FlowGraph& graph, const FlowNode& node) {
         if (key.second == node.id) upstream << graph.find(key.first)->name;
         if (key.first == node.id) downstream << graph.find(key.second)->name;
     }
+
     QStringList lines{node.name, joinFacts({node.caption, node.status})};
     if (!node.problem.isEmpty()) lines << node.problem;
     if (!node.statement.isEmpty()) lines << node.statement;

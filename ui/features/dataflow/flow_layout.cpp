@@ -27,12 +27,14 @@ struct FlowComponent {
 std::vector<FlowComponent> componentsOf(const FlowGraph& graph) {
     std::multimap<QString, FlowEdgeKey> incident;
     for (const auto& [key, edge] : graph.edges) incident.insert({{key.first, key}, {key.second, key}});
+
     std::vector<FlowComponent> components;
     std::set<QString> seen;
     // Topics, which outlive their clients, determine the order.
     for (const bool topics : {true, false}) {
         for (const auto& [id, node] : graph.nodes) {
             if ((node.kind == FlowKind::topic) != topics || !seen.insert(id).second) continue;
+
             FlowComponent& part = components.emplace_back(FlowComponent{{id}});
             for (qsizetype next = 0; next < part.nodes.size(); ++next) {
                 for (auto [at, end] = incident.equal_range(part.nodes[next]); at != end; ++at) {
@@ -44,6 +46,7 @@ std::vector<FlowComponent> componentsOf(const FlowGraph& graph) {
             }
         }
     }
+
     std::ranges::stable_partition(components, [](const FlowComponent& part) { return !part.edges.empty(); });
     std::ranges::stable_partition(components, [&graph](const FlowComponent& part) {
         return std::ranges::any_of(
@@ -59,6 +62,7 @@ QByteArray dotSource(const FlowComponent& part) {
     for (const qreal length :
          {flow_column_gap, flow_row_gap, flow_node_size.width(), flow_node_size.height()})
         text = text.arg(length / points_per_inch);
+
     for (const auto& [from, to] : part.edges)
         text += u"%1 -> %2;\n"_s.arg(part.nodes.indexOf(from)).arg(part.nodes.indexOf(to));
     return text.toLatin1() + "}\n";
@@ -71,8 +75,10 @@ std::optional<QByteArray> runDot(const QByteArray& source, const FlowLayoutOptio
     const auto bundled = platform::bundled_path("libexec/" + options.program.toStdString());
     dot.start(bundled ? QString::fromStdString(*bundled) : options.program, {u"-Tplain"_s});
     if (!dot.waitForStarted()) return std::nullopt;
+
     dot.write(source);
     dot.closeWriteChannel();
+
     const QDeadlineTimer deadline(options.timeout);
     while (dot.state() != QProcess::NotRunning && !dot.waitForFinished(50))
         if (deadline.hasExpired() || options.stop.stop_requested()) dot.kill();
@@ -85,6 +91,7 @@ bool readPlainLayout(const QString& text, FlowComponent& part) {
     for (const QString& line : text.split(u'\n')) {
         const QStringList words = line.split(u' ');
         if (words.size() < 5) continue;
+
         const auto point = [&](qsizetype at) {
             return QPointF(words[at].toDouble(), -words[at + 1].toDouble()) * points_per_inch;
         };
@@ -93,12 +100,15 @@ bool readPlainLayout(const QString& text, FlowComponent& part) {
             QRectF& box = part.layout.nodes[first] = QRectF({}, flow_node_size);
             box.moveCenter(point(2).toPoint());
         }
+
         const qsizetype count = words[3].toInt();
         if (words[0] != "edge"_L1 || count < 4 || count % 3 != 1 || words.size() < 4 + 2 * count) continue;
+
         QPolygonF points;
         for (qsizetype i = 0; i < count; ++i) points << point(4 + 2 * i);
         part.layout.edges[{first, part.nodes.value(words[2].toInt())}].points = points;
     }
+
     return std::ssize(part.layout.nodes) == part.nodes.size();
 }
 
@@ -107,12 +117,14 @@ void placeInColumns(FlowComponent& part) {
     part.layout = {};
     std::map<QString, int> columns;
     std::map<int, int> rows;
+
     for (const QString& id : std::as_const(part.nodes)) {
         const int column = columns[id];
         for (const auto& [from, to] : part.edges) {
             if (from == id) columns.try_emplace(to, column + 1);
             if (to == id) columns.try_emplace(from, column - 1);
         }
+
         const QPointF corner(column * (flow_node_size.width() + flow_column_gap),
                              rows[column]++ * (flow_node_size.height() + flow_row_gap));
         part.layout.nodes[id] = QRectF(corner, flow_node_size);
@@ -125,16 +137,20 @@ void completeRoutes(FlowComponent& part) {
     constexpr qreal lane_height = 24;
     FlowLayout& layout = part.layout;
     for (const auto& [id, box] : layout.nodes) layout.bounds |= box;
+
     std::map<QString, std::multimap<qreal, QString>> sourcesByTarget; // From top to bottom.
     for (const auto& [from, to] : part.edges) sourcesByTarget[to].emplace(layout.nodes[from].top(), from);
+
     for (const auto& [target, sources] : sourcesByTarget) {
         const bool hasLanes = sources.size() <= 3;
         qreal lane = -0.5 * static_cast<qreal>(sources.size() + 1);
+
         for (const auto& [top, source] : sources) {
             const QRectF from = layout.nodes[source], to = layout.nodes[target];
             const QPointF start(from.right(), from.center().y()), run(flow_label_size.width() + 4, 0),
                 end(to.left(), to.center().y() + (hasLanes ? ++lane * lane_height : 0)), bend(28, 0);
             QPolygonF& points = layout.edges[{source, target}].points;
+
             if (!points.isEmpty() && (end.x() <= start.x() || end.x() >= start.x() + 2 * flow_column_gap))
                 points.last().ry() = points[points.size() - 2].ry() = end.y();
             else if (hasLanes)
@@ -153,11 +169,13 @@ void placeLabels(FlowComponent& part) {
     std::vector<QPainterPath> lines;
     for (const auto& [key, route] : part.layout.edges) // It returns on itself, so that it encloses no area.
         lines.emplace_back(route.path()).connectPath(route.path().toReversed());
+
     for (auto own = lines.begin(); auto& [key, route] : part.layout.edges) {
         const QPointF aside(flow_label_size.width() / 2 + 2, 0), above(0, -13);
         QPolygonF centers{route.points.last() - aside + above, route.points.first() + aside + above};
         if (route.points[1] == route.points[0]) centers.swapItemsAt(0, 1);
         for (const qreal share : {0.25, 0.15, 0.35, 0.1, 0.4}) centers << own->pointAtPercent(share);
+
         std::ptrdiff_t fewest = std::ssize(lines);
         for (qsizetype i = 0; i < centers.size() && fewest > 0; ++i) {
             QRectF label({}, flow_label_size);
@@ -168,6 +186,7 @@ void placeLabels(FlowComponent& part) {
                 lines, [&](const auto& it) { return &it != &*own && it.intersects(label); });
             if (covered < fewest) std::tie(fewest, route.label) = std::pair(covered, label);
         }
+
         taken.push_back(route.label);
         part.layout.bounds |= route.label;
         ++own;
@@ -184,6 +203,7 @@ QPointF reserveSpace(std::map<qreal, qreal>& skyline, QSizeF size, qreal maxX) {
             y = std::max(y, at->second);
         if (y < best.y()) best = {from->first, y};
     }
+
     const qreal right = best.x() + size.width();
     const auto end = skyline.emplace(right, std::prev(skyline.upper_bound(right))->second).first;
     skyline.erase(skyline.upper_bound(best.x()), end);
@@ -194,12 +214,14 @@ QPointF reserveSpace(std::map<qreal, qreal>& skyline, QSizeF size, qreal maxX) {
 /// Arranges the components from the top, in about the proportions of a window.
 FlowLayout packComponents(const std::vector<FlowComponent>& components) {
     constexpr qreal aspect = 1.9, min_width = 1100, gap = 2 * flow_row_gap, margin = 12;
+
     qreal area = 0, width = min_width;
     for (const FlowComponent& part : components) {
         area += (part.layout.bounds.width() + flow_column_gap) * (part.layout.bounds.height() + gap);
         width = std::max(width, part.layout.bounds.width());
     }
     width = std::max(width, std::sqrt(area * aspect));
+
     FlowLayout all;
     std::map<qreal, qreal> skyline{{0, 0}};
     for (const FlowComponent& part : components) {
@@ -207,6 +229,7 @@ FlowLayout packComponents(const std::vector<FlowComponent>& components) {
         const QPointF corner =
             reserveSpace(skyline, bounds.size() + QSizeF(flow_column_gap, gap), width - bounds.width());
         const QPointF shift = (corner - bounds.topLeft()).toPoint();
+
         for (const auto& [id, box] : part.layout.nodes) all.nodes[id] = box.translated(shift);
         for (const FlowEdgeKey& key : part.edges) {
             const FlowLayout::Route& route = part.layout.edges.at(key);
@@ -214,6 +237,7 @@ FlowLayout packComponents(const std::vector<FlowComponent>& components) {
         }
         all.bounds |= bounds.translated(shift);
     }
+
     all.bounds.adjust(-margin, -margin, margin, margin);
     return all;
 }
@@ -234,11 +258,13 @@ bool FlowLayout::matches(const FlowGraph& graph) const {
 
 FlowLayout layOutFlow(const FlowGraph& graph, const FlowLayoutOptions& options) {
     std::vector<FlowComponent> components = componentsOf(graph);
+
     QByteArray source;
     for (const FlowComponent& part : components)
         if (!part.edges.empty()) source += dotSource(part);
     const std::optional<QByteArray> output = source.isEmpty() ? QByteArray() : runDot(source, options);
     const QStringList results = QString::fromLatin1(output.value_or(QByteArray())).split(u"stop\n"_s);
+
     bool failed = false;
     qsizetype index = 0;
     for (FlowComponent& part : components) {
@@ -246,9 +272,11 @@ FlowLayout layOutFlow(const FlowGraph& graph, const FlowLayoutOptions& options) 
             placeInColumns(part);
             failed = failed || !part.edges.empty();
         }
+
         completeRoutes(part);
         placeLabels(part);
     }
+
     FlowLayout layout = packComponents(components);
     if (failed) {
         layout.problem = output ? DataFlow::tr("Graphviz failed or timed out, so the layout is simplified. "

@@ -43,6 +43,7 @@ public:
                             QPen(color, hairline ? 0 : width,
                                  edge.health == FlowHealth::failed ? Qt::DashLine : Qt::SolidLine,
                                  Qt::FlatCap));
+
         const QPointF tip = route.points.last() + QPointF(2, 0);
         painter_.setPen(Qt::NoPen);
         painter_.setBrush(color);
@@ -63,19 +64,24 @@ public:
         QColor fill = node.kind == FlowKind::external ? colors_.raised : colors_.surface;
         if (!healthy && !detailed)
             fill = node.health == FlowHealth::failed ? colors_.bad.tint : colors_.warning.tint;
+
         painter_.setBrush(fill);
         painter_.setPen(selected ? QPen(colors_.accent, 2 / zoom_)
                                  : QPen(healthColor(node.health, colors_.line), zoom_ < 1 ? 0 : 1));
         painter_.setRenderHint(QPainter::Antialiasing, detailed);
         const qreal radius = detailed ? 8 : 0;
         painter_.drawRoundedRect(box.adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
+
         const QColor color = kindColor(node.kind);
         painter_.fillRect(QRectF(box.left() + 1, box.top() + 9, detailed ? 3 : 6, box.height() - 18), color);
+
         const QString mark = healthy ? QString() : u"! "_s;
         if (!detailed) return drawLargeName(mark + node.name, box.adjusted(11, 0, -3, 0));
+
         const QPointF left = box.topLeft() + QPointF(12, 0);
         drawLine(node.caption.toUpper(), caption_, color, left + QPointF(0, 18));
         drawLine(node.name, name_, colors_.text, left + QPointF(0, 38));
+
         // A fact that does not fit is left out, because part of a number would mislead.
         QString status = mark + node.status;
         if (shape(status, small_).text != status) status = status.section(u" · "_s, 0, 0);
@@ -99,6 +105,7 @@ private:
     ShapedText shape(const QString& text, const QFont& font) {
         ShapedText& shaped = texts_[{text, font.pixelSize()}];
         if (!shaped.text.isEmpty() || text.isEmpty()) return shaped;
+
         const bool isName = font.pixelSize() >= name_.pixelSize();
         QTextLayout layout(
             QFontMetricsF(font).elidedText(text, isName ? Qt::ElideMiddle : Qt::ElideRight, flow_text_width),
@@ -107,6 +114,7 @@ private:
         layout.beginLayout();
         const QTextLine line = layout.createLine();
         layout.endLayout();
+
         return shaped = {layout.text(), layout.glyphRuns(), line.naturalTextWidth(), line.ascent()};
     }
 
@@ -124,6 +132,7 @@ private:
     /// A long name is broken after the separator that is nearest to its middle.
     void drawLargeName(const QString& name, const QRectF& box) {
         if (zoom_ < min_text_zoom) return;
+
         QStringList lines{name};
         if (shape(name, large_).text != name) {
             qsizetype split = 0;
@@ -134,6 +143,7 @@ private:
             }
             if (split > 0) lines = {name.left(split), name.mid(split)};
         }
+
         QPointF baseline(box.left(),
                          box.center().y() + large_.pixelSize() * (lines.size() == 1 ? 0.35 : -0.2));
         for (const QString& line : std::as_const(lines)) {
@@ -157,9 +167,11 @@ void paintFlow(QPainter& painter, FlowTextCache& texts, const FlowGraph& graph, 
                const QRectF& area, qreal zoom, const QString& selected) {
     painter.fillRect(area, style::colors().window);
     painter.setRenderHint(QPainter::Antialiasing);
+
     if (texts.size() > max_shaped_texts) texts.clear();
     FlowPainter flow(painter, texts, zoom);
     const auto isVisible = [&](const QRectF& box) { return box.adjusted(-10, -10, 10, 10).intersects(area); };
+
     for (const bool highlighted : {false, true}) {
         for (const auto& [key, route] : layout.edges) {
             if (highlighted == (key.first == selected || key.second == selected) &&
@@ -175,16 +187,19 @@ void paintFlow(QPainter& painter, FlowTextCache& texts, const FlowGraph& graph, 
 
 QByteArray flowAsSvg(const FlowGraph& graph, const FlowLayout& layout) {
     QBuffer buffer;
+
     QSvgGenerator svg;
     svg.setOutputDevice(&buffer);
     svg.setResolution(96);
     svg.setSize(layout.bounds.size().toSize());
     svg.setViewBox(layout.bounds);
     svg.setTitle(DataFlow::tr("Data flow"));
+
     QPainter painter(&svg);
     FlowTextCache texts;
     paintFlow(painter, texts, graph, layout, layout.bounds);
     painter.end();
+
     const QByteArray family = "font-family=\"" + style::font(style::Text::body).family().toUtf8();
     return buffer.buffer().replace(family,
                                    QByteArray(family + ", sans-serif")); // The reader may lack the font.

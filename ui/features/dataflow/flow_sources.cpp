@@ -16,6 +16,7 @@ namespace {
 bool isLagRising(const GroupLags::Line* line) {
     constexpr std::ptrdiff_t period = 10'000 / GroupLags::interval_ms;
     if (!line || std::ssize(*line) < 3 * period) return false;
+
     const auto low = [&](std::ptrdiff_t ago) {
         return std::ranges::min_element(line->end() - (ago + 1) * period, line->end() - ago * period, {},
                                         &LagPoint::lag)
@@ -35,6 +36,7 @@ std::map<int, FlowContributorFactory>& flowContributors() {
 
 Poller* FlowSources::startPoller(const Poller::QueryFactory& query, const Store& store) {
     auto* poller = new Poller(cluster_, page_, query);
+
     connect(poller, &Poller::responseReceived, this, [this, store](const api::ResponseBody& body) {
         store(&body);
         emit changed();
@@ -43,6 +45,7 @@ Poller* FlowSources::startPoller(const Poller::QueryFactory& query, const Store&
         store(nullptr);
         emit changed();
     });
+
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this,
             [poller, query, applies = query().has_value()]() mutable {
                 if (const bool now = query().has_value(); std::exchange(applies, now) != now)
@@ -73,6 +76,7 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
     const bool knowsLag = isKnown(bridge.cluster(), api::DataKind::offsets);
     GroupLags& lags = GroupLags::of(bridge);
     lags.update(now);
+
     std::map<std::string, FlowGroup> all;
     for (const auto& [key, row] : bridge.groups()) {
         // The health of a group's members decides, where there is one, so that all pages agree.
@@ -89,20 +93,24 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
             }
         }
     }
+
     for (const api::Group& described : groups_.groups) {
         if (!all.contains(described.id)) continue;
         FlowGroup& group = all[described.id];
         group.isShareGroup = described.type == "share";
+
         for (const api::GroupMember& member : described.members) {
             group.clientIds.insert(member.client_id);
             for (const auto& partition : member.partitions) group.topics.try_emplace(partition.topic);
         }
     }
+
     return all;
 }
 
 FlowInputs FlowSources::inputs() {
     if (!cluster_.isRunning()) return {};
+
     FlowInputs all{.groups = groups(), .clients = Health::of(cluster_.bridge()).clients()};
     for (const FlowContributor* contributor : contributors_) contributor->addTo(all);
     for (const auto& [key, row] : cluster_.bridge().topics()) all.topics.push_back(row);
@@ -112,6 +120,7 @@ FlowInputs FlowSources::inputs() {
             all.unavailable[key.topic] = std::max(all.unavailable[key.topic], state);
     }
     if (!cluster_.isExternal()) all.traffic = traffic_.traffic;
+
     return all;
 }
 
@@ -128,6 +137,7 @@ QStringList FlowSources::limitations() const {
         if (!poller->failure().isEmpty())
             all << DataFlow::tr("The graph may be out of date: %1").arg(poller->failure());
     }
+
     all.removeAll(QString());
     all.removeDuplicates();
     return all;

@@ -21,20 +21,25 @@ FlowView::FlowView(QWidget* parent) : QGraphicsView(parent) {
     setDragMode(ScrollHandDrag);
     setAlignment(Qt::AlignHCenter | Qt::AlignTop);
     setTransformationAnchor(NoAnchor);
+
     doubleClick_.setSingleShot(true);
     connect(&doubleClick_, &QTimer::timeout, this, &FlowView::selectionChanged);
+
     setMinimumHeight(120);
     setAccessibleName(DataFlow::tr("Data flow graph"));
 }
 
 void FlowView::setGraph(FlowGraph graph, FlowLayout layout) {
     if (graph == graph_) return;
+
     const bool moved = !layout_.matches(graph);
     const QPoint anchor = selected() ? mapFromScene(layout_.nodes.at(selected_).center()) : QPoint();
+
     graph_ = std::move(graph);
     layout_ = std::move(layout);
     viewport()->update();
     if (!moved) return;
+
     setSceneRect(layout_.bounds);
     if (selected()) return scrollTo(layout_.nodes.at(selected_).center(), anchor);
     select({});
@@ -70,6 +75,7 @@ void FlowView::zoomBy(qreal steps, std::optional<QPoint> anchor) {
 
 void FlowView::fit(bool readable) {
     if (layout_.nodes.empty()) return;
+
     // The space does not depend on whether the scroll bars are shown, or fitting could oscillate.
     const int bar = verticalScrollBar()->sizeHint().width() + 2;
     const qreal byWidth = (width() - bar) / layout_.bounds.width();
@@ -77,6 +83,7 @@ void FlowView::fit(bool readable) {
     // Scrolling down is better than losing the rates.
     if (readable) next = std::max({next, readable_flow_zoom, std::min(byWidth, detailed_flow_zoom)});
     next = std::clamp(next, min_flow_zoom, 1.0);
+
     autoFit_ = readable;
     setTransform(QTransform::fromScale(next, next));
     select(selected_);
@@ -118,15 +125,18 @@ void FlowView::wheelEvent(QWheelEvent* event) {
 /// Selects the nearest node in a direction. Left and right prefer the nodes at the other end of an edge.
 void FlowView::moveSelection(QPointF direction) {
     const QPointF origin = selected() ? layout_.nodes.at(selected_).center() : mapToScene(0, 0);
+
     std::map<std::pair<bool, qreal>, QString> candidates;
     for (const auto& [id, box] : layout_.nodes) {
         const QPointF offset = box.center() - origin;
         const qreal ahead = QPointF::dotProduct(offset, direction);
         if (selected() && ahead < 1) continue;
+
         const bool connected = direction.x() != 0 && (graph_.edges.contains({selected_, id}) ||
                                                       graph_.edges.contains({id, selected_}));
         candidates[{!connected, std::abs(ahead) + 4 * (offset - ahead * direction).manhattanLength()}] = id;
     }
+
     if (!candidates.empty()) select(candidates.begin()->second);
 }
 

@@ -44,6 +44,7 @@ struct NodeFaultState {
 NodeFaultState nodeFaultStateOf(const ClusterContext& cluster, const NodeRef& node) {
     const api::RowStore& rows = cluster.bridge().rows();
     NodeFaultState now;
+
     const auto read = [&](const auto& row) {
         now.down = row.state == api::NodeState::offline;
         now.frozen = row.frozen;
@@ -54,6 +55,7 @@ NodeFaultState nodeFaultStateOf(const ClusterContext& cluster, const NodeRef& no
     } else if (const auto found = rows.controllers.find({node.id}); found != rows.controllers.end()) {
         read(found->second);
     }
+
     // The row of a killed node may be briefly out of date, so check the faults too.
     for (const auto& [key, fault] : rows.faults) {
         if (fault.node != node) continue;
@@ -81,9 +83,11 @@ public:
         made.submenu = submenu_;
         made.group = group;
         made.offeredFor = OfferedFor::local;
+
         const QString reason = unavailableReason_.isEmpty() ? disabledReason : unavailableReason_;
         made.disabledReason = [reason](const ClusterContext*) { return reason; };
         made.run = std::move(run);
+
         actions_.push_back(std::move(made));
     }
     void command(const QString& verb, int group, const QString& shortTitle, const QString& title,
@@ -115,6 +119,7 @@ void addDiskFaultActions(FaultActionBuilder& make, const NodeRef& node, const QS
                                                            : QString();
         make.command(verb, 2, text, title.arg(name), disabledReason, api::SetDisk{node, state});
     };
+
     set(api::DiskState::slow, u"disk_slow"_s, Faults::tr("Slow disk (+100 ms)"),
         Faults::tr("Slow the disk of %1"), Faults::tr("The disk is already slow."));
     set(api::DiskState::full, u"disk_full"_s, Faults::tr("Full disk"), Faults::tr("Fill the disk of %1"),
@@ -130,6 +135,7 @@ void confirmVolumeLoss(ClusterContext& cluster, const api::Loss& loss, QWidget* 
             ? Faults::tr("Every partition has another in-sync replica, from which it is copied again.")
             : Faults::tr("Partitions without another in-sync replica: %1. Their records are lost for good.")
                   .arg(alone);
+
     auto* dialog =
         confirmAction(cluster, window, Faults::tr("Lose the volume of %1?").arg(lowercaseNodeName(loss.node)),
                       Faults::tr("The broker is killed, and its folder is deleted.") + u' ' + records,
@@ -145,8 +151,10 @@ std::vector<ActionInfo> nodeFaults(const ClusterContext& cluster, const NodeRef&
     const NodeFaultState now = nodeFaultStateOf(cluster, node);
     const QString name = lowercaseNodeName(node);
     const api::Loss loss{.kind = api::LossKind::node, .az = {}, .node = node};
+
     FaultActionBuilder make(cluster, idOf(node), nodeName(node));
     const QString down = now.down ? Faults::tr("The node is down. Start it first.") : QString();
+
     make.loss(u"kill"_s, 0, Faults::tr("Kill"), Faults::tr("Kill %1").arg(name), down, api::KillNode{node},
               loss);
     make.loss(u"stop"_s, 0, Faults::tr("Stop gracefully"), Faults::tr("Stop %1 gracefully").arg(name),
@@ -158,12 +166,14 @@ std::vector<ActionInfo> nodeFaults(const ClusterContext& cluster, const NodeRef&
               now.frozen ? Faults::tr("The node is already frozen.") : down, api::FreezeNode{node}, loss);
     make.command(u"thaw"_s, 1, Faults::tr("Thaw"), Faults::tr("Thaw %1").arg(name),
                  now.frozen ? QString() : Faults::tr("The node is not frozen."), api::ThawNode{node});
+
     addDiskFaultActions(make, node, name, now);
     if (node.kind == api::NodeKind::broker) {
         make.add(u"disk_lose"_s, 2, Faults::tr("Lose volume…"),
                  Faults::tr("Lose the volume of %1…").arg(name), {},
                  [loss](ClusterContext* of, QWidget* window) { confirmVolumeLoss(*of, loss, window); });
     }
+
     std::vector<ActionInfo> all = make.take();
     for (ActionInfo& action : all)
         if (action.id.startsWith(u"fault.disk_")) action.category = Faults::tr("Disk");
@@ -176,9 +186,11 @@ std::vector<ActionInfo> azFaults(const ClusterContext& cluster, const std::strin
     bool cut = row != rows.azs.end() && row->second.cut;
     for (const auto& [key, fault] : rows.faults)
         cut = cut || (fault.kind == FaultKind::az_cut && fault.az == az);
+
     const api::Loss loss{.kind = api::LossKind::az, .az = az, .node = {}};
     const QString name = qt(az);
     FaultActionBuilder make(cluster, u"az."_s + name, Faults::tr("AZ %1").arg(name));
+
     make.loss(u"cut"_s, 0, Faults::tr("Cut off"), Faults::tr("Cut off AZ %1").arg(name),
               cut                   ? Faults::tr("The AZ is already cut off.")
               : rows.azs.size() < 2 ? Faults::tr("This is the only AZ.")
@@ -200,6 +212,7 @@ std::vector<ActionInfo> linkFaults(const ClusterContext& cluster, const std::str
         if (fault.az == a && fault.to_az == b) there = fault.link;
         if (fault.az == b && fault.to_az == a) back = fault.link;
     }
+
     const QString from = qt(a), to = qt(b);
     FaultActionBuilder make(cluster, u"link.%1.%2"_s.arg(from, to), Faults::tr("Link %1 – %2").arg(from, to));
     const auto set = [&](const QString& verb, int group, const QString& text, const QString& disabledReason,
@@ -207,6 +220,7 @@ std::vector<ActionInfo> linkFaults(const ClusterContext& cluster, const std::str
         make.command(verb, group, text, Faults::tr("Link AZ %1 – AZ %2: %3").arg(from, to, text),
                      disabledReason, api::SetLink{f, t, state, both});
     };
+
     api::LinkState cut;
     cut.cut = true;
     const QString already = Faults::tr("The link is already cut.");
@@ -216,6 +230,7 @@ std::vector<ActionInfo> linkFaults(const ClusterContext& cluster, const std::str
         a, b, false);
     set(u"cut_back"_s, 0, Faults::tr("Cut %1 → %2 only").arg(to, from), back.cut ? already : QString(), cut,
         b, a, false);
+
     api::LinkState slow;
     slow.latency_ms = 20;
     set(u"slow"_s, 1, Faults::tr("Slow: +20 ms each way"),
@@ -224,6 +239,7 @@ std::vector<ActionInfo> linkFaults(const ClusterContext& cluster, const std::str
     make.add(u"edit"_s, 1, Faults::tr("Latency, loss, bandwidth…"),
              Faults::tr("Link AZ %1 – AZ %2: latency, loss, bandwidth…").arg(from, to), {},
              [a, b](ClusterContext* of, QWidget* window) { editLink(*of, a, b, window); });
+
     set(u"heal"_s, 2, Faults::tr("Heal"),
         there.ok() && back.ok() ? Faults::tr("The link has no fault.") : QString(), {}, a, b, true);
     return make.take();
@@ -231,18 +247,21 @@ std::vector<ActionInfo> linkFaults(const ClusterContext& cluster, const std::str
 
 std::vector<ActionInfo> remoteStoreFaults(const ClusterContext& cluster) {
     if (!cluster.layout().tiered_storage) return {};
+
     using State = api::RemoteStoreState;
     State now = State::ok;
     for (const auto& [key, fault] : cluster.bridge().faults()) {
         if (fault.kind == FaultKind::remote_store_slow) now = State::slow;
         if (fault.kind == FaultKind::remote_store_unavailable) now = State::unavailable;
     }
+
     FaultActionBuilder make(cluster, u"remote_store"_s, Faults::tr("Remote store"));
     const QString already = now == State::ok ? Faults::tr("The remote store has no fault.")
                                              : Faults::tr("This fault is already active.");
     const auto set = [&](State state, const QString& verb, const QString& text, const QString& title) {
         make.command(verb, 0, text, title, now == state ? already : QString(), api::SetRemoteStore{state});
     };
+
     set(State::slow, u"slow"_s, Faults::tr("Slow (+1 s)"), Faults::tr("Slow the remote store"));
     set(State::unavailable, u"unavailable"_s, Faults::tr("Unavailable"),
         Faults::tr("Make the remote store unavailable"));
@@ -252,10 +271,12 @@ std::vector<ActionInfo> remoteStoreFaults(const ClusterContext& cluster) {
 
 std::vector<ActionInfo> allFaults(const ClusterContext& cluster) {
     if (cluster.isExternal()) return {};
+
     std::vector<ActionInfo> all;
     const auto add = [&](const QString& category, std::vector<ActionInfo> some) {
         for (ActionInfo& action : some) all.emplace_back(std::move(action)).category = category;
     };
+
     const api::RowStore& rows = cluster.bridge().rows();
     for (const auto& [name, az] : rows.azs) add(Faults::tr("Availability zones"), azFaults(cluster, name));
     for (auto a = rows.azs.begin(); a != rows.azs.end(); ++a) {
@@ -272,20 +293,25 @@ std::vector<ActionInfo> allFaults(const ClusterContext& cluster) {
 
 void fillMenu(QMenu& menu, ClusterContext& cluster, const std::vector<ActionInfo>& actions, QWidget* window) {
     menu.setToolTipsVisible(true);
+
     int group = actions.empty() ? 0 : actions.front().group;
     QMenu* submenu = nullptr;
     for (const ActionInfo& info : actions) {
         if (!info.appliesTo(&cluster)) continue;
+
         if (info.group != group) menu.addSeparator();
         group = info.group;
+
         if (!info.category.isEmpty() && (!submenu || submenu->title() != info.category))
             (submenu = menu.addMenu(info.category))->setToolTipsVisible(true);
         QMenu* target = info.category.isEmpty() ? &menu : submenu;
+
         QAction* made = target->addAction(info.shortTitle.isEmpty() ? info.title : info.shortTitle);
         made->setObjectName(info.id);
         const QString disabledReason = info.disabledReason ? info.disabledReason(&cluster) : QString();
         made->setEnabled(disabledReason.isEmpty());
         made->setToolTip(disabledReason.isEmpty() ? info.title : disabledReason);
+
         QObject::connect(made, &QAction::triggered, &cluster,
                          [run = info.run, &cluster, window] { run(&cluster, window); });
     }
@@ -304,13 +330,16 @@ void submitAfterWarning(ClusterContext& cluster, api::Command command, const api
     const bool power = command.is<api::LosePower>();
     if (!causesOutage(would) && !(power && would.without_survivor() > 0))
         return submitOrReport(cluster, std::move(command), window);
+
     auto* dialog = withName(new DialogFrame(Faults::tr("%1?").arg(verb), {}, window), "consequences");
     auto* verdict = new PredictionView(dialog);
     verdict->setWhatIf(would);
     dialog->body().addWidget(verdict);
+
     const bool losesRecords = power && would.without_survivor() > 0;
     withName(dialog->addText(undoText(would, power), losesRecords ? style::Tone::bad : style::Tone::muted),
              "undone");
+
     QObject::connect(dialog, &QDialog::accepted, &cluster,
                      [&cluster, command, window] { submitOrReport(cluster, command, window); });
     dialog->openWithAction(cluster, verb, [dialog] { dialog->accept(); }, DialogFrame::danger);
@@ -323,6 +352,7 @@ void addFaultActions(PaneRegistry& registry) {
         if (!reason.isEmpty()) return reason;
         return cluster->bridge().faults().empty() ? Faults::tr("No faults are active.") : QString();
     };
+
     registry.add(
         ActionInfo{.id = u"fault.lift_all"_s,
                    .title = Faults::tr("Undo all faults"),
@@ -334,6 +364,7 @@ void addFaultActions(PaneRegistry& registry) {
                    .run = [](ClusterContext* cluster,
                              QWidget* window) { submitOrReport(*cluster, api::LiftAllFaults{}, window); },
                    .offeredFor = OfferedFor::local});
+
     registry.add(ActionInfo{
         .id = u"fault.power_all"_s,
         .title = Faults::tr("Power loss of the whole cluster…"),
@@ -346,6 +377,7 @@ void addFaultActions(PaneRegistry& registry) {
                                    Faults::tr("Cut the power of the whole cluster"), window);
             },
         .offeredFor = OfferedFor::local});
+
     registry.add(ActionSource{[](const ClusterContext& cluster) { return allFaults(cluster); }});
 }
 

@@ -36,6 +36,7 @@ void addFaultPanes(PaneRegistry& registry) {
                           .count = problemCount,
                           .keywords = u"health, errors, injected faults"_s,
                           .autoExpands = true});
+
     registry.add(ActionInfo{
         .id = u"cluster.what_if"_s,
         .title = FaultPanes::tr("What if…"),
@@ -48,6 +49,7 @@ void addFaultPanes(PaneRegistry& registry) {
             },
         .run = [](ClusterContext* cluster, QWidget* window) { WhatIfDialog::show(*cluster, window); },
         .keywords = u"failure, outage, availability, predict"_s});
+
     addFaultActions(registry);
     addOperations(registry);
 }

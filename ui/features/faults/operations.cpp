@@ -63,9 +63,11 @@ void writeKafkaExport(ClusterContext* cluster, QWidget* window) {
             return showMessageBox(window, Operations::tr("Export failed"), failureMessage(*failed));
         const auto* done = response.get_if<api::ExportKafkaResponse>();
         if (!done) return;
+
         const QString folder = qt(done->folder);
         QStringList files;
         for (const std::string& file : done->files) files << qt(file);
+
         auto* dialog = new DialogFrame(
             Operations::tr("Export to Apache Kafka"),
             Operations::tr(
@@ -82,15 +84,18 @@ void writeKafkaExport(ClusterContext* cluster, QWidget* window) {
 
 void exportToKafka(ClusterContext* cluster, QWidget* window) {
     if (!cluster->bridge().cluster().security.at_rest) return writeKafkaExport(cluster, window);
+
     const auto decrypted = [cluster, window](const api::ResponseBody& response) {
         if (const auto* failed = response.get_if<api::Failed>())
             return showMessageBox(window, Operations::tr("Export failed"), failureMessage(*failed));
         writeKafkaExport(cluster, window);
     };
+
     const auto unlocked = [=](const QString& failure) {
         if (!failure.isEmpty()) return showMessageBox(window, Operations::tr("Export failed"), failure);
         cluster->bridge().submit(api::DecryptCluster{}, window, decrypted);
     };
+
     confirmAction(*cluster, window, Operations::tr("Decrypt %1 for Apache Kafka?").arg(cluster->name()),
                   Operations::tr("Apache Kafka cannot read encrypted data, so every record will be rewritten "
                                  "to disk unencrypted."),
@@ -105,6 +110,7 @@ void promptMaintenance(ClusterContext* cluster, QWidget* window) {
         Operations::tr("Simulates MSK patching: the next broker restarts once all replicas are "
                        "back in sync. On MSK, each broker is down for 5 to 15 minutes."),
         window);
+
     Choice::Items downtimes{{Operations::tr("only while it restarts"), 0},
                             {Operations::tr("for 1 minute"), 1}};
     for (const int minutes : {2, 5, 10, 15})
@@ -112,6 +118,7 @@ void promptMaintenance(ClusterContext* cluster, QWidget* window) {
     const Choice* hold = withName(dialog->form().addChoice(Operations::tr("Each broker stays down"),
                                                            downtimes, QSettings().value(holdKey, 0).toInt()),
                                   "hold");
+
     withName(dialog, "maintenance")->openWithAction(*cluster, Operations::tr("Start"), [=] {
         QSettings().setValue(holdKey, hold->number());
         submitOrReport(*cluster, api::StartMaintenance{hold->number() * std::int64_t{60'000}}, window);
@@ -128,6 +135,7 @@ void addReplicaActions(PaneRegistry& registry) {
                             .disabledReason = electDisabledReason,
                             .run = runCommand<api::ElectLeaders>,
                             .keywords = u"leader election, rebalance leaders"_s});
+
     registry.add(ActionInfo{
         .id = u"cluster.reassign"_s,
         .title = Operations::tr("Reassign partitions…"),
@@ -136,6 +144,7 @@ void addReplicaActions(PaneRegistry& registry) {
         .disabledReason = [](const ClusterContext* cluster) { return reassignDisabledReason(*cluster); },
         .run = [](ClusterContext* cluster, QWidget* window) { ReassignDialog::show(*cluster, window); },
         .keywords = u"reassignment, move replicas, rebalance partitions, replication factor, throttle"_s});
+
     registry.add(ActionSource{[](const ClusterContext& cluster) {
         std::vector<ActionInfo> all;
         for (const auto& [key, row] : cluster.bridge().brokers())
@@ -150,14 +159,17 @@ void addReplicaActions(PaneRegistry& registry) {
 void growStorage(ClusterContext& cluster, std::int32_t broker, QWidget* window) {
     constexpr int gib = 30;
     constexpr int max_gib = 16'384;
+
     const auto row = cluster.bridge().brokers().find(api::BrokerKey{broker});
     if (row == cluster.bridge().brokers().end()) return;
+
     const int now = static_cast<int>(row->second.disk_size >> gib);
     auto* dialog = new DialogFrame(
         Operations::tr("Storage of broker %1").arg(broker),
         Operations::tr("The volume has %1 GiB. As on MSK, storage can only grow.").arg(now), window);
     const QSpinBox* size = dialog->form().addNumber(
         Operations::tr("New size"), {std::min(now + 1, max_gib), max_gib}, 2 * now, u" GiB"_s);
+
     withName(dialog, "growStorage")->openWithCommand(cluster, Operations::tr("Grow"), [=] {
         return api::GrowStorage{broker, std::int64_t{size->value()} << gib};
     });
@@ -165,6 +177,7 @@ void growStorage(ClusterContext& cluster, std::int32_t broker, QWidget* window) 
 
 std::vector<ActionInfo> brokerActions(const ClusterContext& cluster, std::int32_t broker) {
     const QString reason = reassignDisabledReason(cluster);
+
     const auto made = [&](const QString& id, const QString& title, const QString& brief, bool remove) {
         return ActionInfo{
             .id = id.arg(broker),
@@ -175,6 +188,7 @@ std::vector<ActionInfo> brokerActions(const ClusterContext& cluster, std::int32_
                                     QWidget* window) { ReassignDialog::drain(*of, broker, window, remove); },
             .offeredFor = remove ? OfferedFor::local : OfferedFor::all};
     };
+
     const ActionInfo grow{
         .id = u"broker.storage.%1"_s.arg(broker),
         .title = Operations::tr("Grow the storage of broker %1…").arg(broker),
@@ -182,6 +196,7 @@ std::vector<ActionInfo> brokerActions(const ClusterContext& cluster, std::int32_
         .disabledReason = [why = faultsDisabledReason(cluster)](const ClusterContext*) { return why; },
         .run = [broker](ClusterContext* of, QWidget* window) { growStorage(*of, broker, window); },
         .offeredFor = OfferedFor::local};
+
     return {
         grow, made(u"broker.drain.%1"_s, Operations::tr("Drain broker %1…"), Operations::tr("Drain…"), false),
         made(u"broker.remove.%1"_s, Operations::tr("Remove broker %1…"), Operations::tr("Remove…"), true)};
@@ -192,10 +207,12 @@ void fillBrokerMenu(QMenu& menu, ClusterContext& cluster, std::int32_t broker, Q
     const auto link = [&](const QString& text, const QString& page, const QStringList& path) {
         show->addAction(text, &cluster, [&cluster, page, path] { cluster.go(page, path); });
     };
+
     const QString id = QString::number(broker);
     link(Operations::tr("Partitions"), u"partitions"_s, {u"broker"_s, id});
     link(Operations::tr("Dashboard"), u"dashboards"_s, {u"broker"_s, id});
     link(Operations::tr("Configuration"), u"configuration"_s, {id});
+
     fillMenu(menu, cluster, brokerActions(cluster, broker), window);
 }
 
@@ -212,6 +229,7 @@ ActionInfo addBrokerAction(const ClusterContext& cluster, const std::string& az)
 
 void addOperations(PaneRegistry& registry) {
     addReplicaActions(registry);
+
     registry.add(ActionInfo{
         .id = u"links.latency"_s,
         .title = Operations::tr("Latency between AZs…"),
@@ -227,6 +245,7 @@ void addOperations(PaneRegistry& registry) {
         .run = [](ClusterContext* cluster, QWidget* window) { showLatencyMatrix(*cluster, window); },
         .keywords = u"network, delay"_s,
         .offeredFor = OfferedFor::local});
+
     registry.add(ActionInfo{.id = u"maintenance.start"_s,
                             .title = Operations::tr("Rolling restart (MSK maintenance)…"),
                             .menu = u"faults"_s,
@@ -235,6 +254,7 @@ void addOperations(PaneRegistry& registry) {
                             .run = promptMaintenance,
                             .keywords = u"patch, upgrade, reboot"_s,
                             .offeredFor = OfferedFor::local});
+
     const auto recovers = [](const ClusterContext* cluster) {
         return cluster && cluster->layout().automatic_recovery;
     };
@@ -251,6 +271,7 @@ void addOperations(PaneRegistry& registry) {
         .keywords = u"automatic recovery, healing, self-healing"_s,
         .offeredFor = OfferedFor::local,
         .isChecked = recovers});
+
     registry.add(ActionInfo{.id = u"maintenance.stop"_s,
                             .title = Operations::tr("Stop rolling restart"),
                             .menu = u"faults"_s,

@@ -59,24 +59,29 @@ PredictionView::PredictionView(QWidget* parent) : QWidget(parent) {
 void PredictionView::setWhatIf(const api::WhatIf& prediction) {
     for (QWidget* line : lines_) delete line;
     lines_.clear();
+
     for (const VerdictLine& line : linesOf(prediction)) {
         auto* row = new QWidget(this);
         auto* box = new QHBoxLayout(row);
         box->setContentsMargins(0, 0, 0, 0);
         box->setSpacing(10);
+
         auto* mark = new QLabel(line.mark, row);
         style::styleLabel(mark, style::Text::strong, line.tone);
         mark->setFixedWidth(16);
         mark->setAlignment(Qt::AlignCenter);
+
         auto* text = new QLabel(line.text, row);
         text->setWordWrap(true);
         style::styleLabel(text, style::Text::body,
                           line.tone == style::Tone::ok ? style::Tone::normal : line.tone);
+
         box->addWidget(mark, 0, Qt::AlignTop);
         box->addWidget(text, 1);
         column_->addWidget(row);
         lines_.push_back(row);
     }
+
     setAccessibleName(predictionLines(prediction).join(u". "_s));
 }
 

@@ -144,17 +144,20 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     case Remedy::partitions:
         break;
     }
+
     if (problem.partitions.count == 1) {
         const api::PartitionKey& key = problem.partitions.named.front();
         cluster.go(u"partitions"_s,
                    {u"partition"_s, QString::fromStdString(key.topic), QString::number(key.partition)});
         return;
     }
+
     using api::PartitionState;
     if (!problem.losses.empty()) {
         cluster.go(u"partitions"_s, {u"topic"_s, QString::fromStdString(problem.losses.front().key.topic)});
         return;
     }
+
     QStringList path{u"state"_s};
     if (problem.kind == api::ProblemKind::partitions_offline) path << keyOf(PartitionState::offline);
     if (problem.kind == api::ProblemKind::writes_refused) path << keyOf(PartitionState::under_min_isr);
@@ -163,22 +166,26 @@ void applyRemedy(ClusterContext& cluster, const api::Problem& problem, const Pro
     if (problem.kind == api::ProblemKind::under_replicated) path << keyOf(PartitionState::under_replicated);
     if (problem.kind == api::ProblemKind::under_replicated || problem.kind == api::ProblemKind::at_min_isr)
         path << keyOf(PartitionState::at_min_isr);
+
     cluster.go(u"partitions"_s, path);
 }
 
 ProblemCard::ProblemCard(QWidget* parent) : QWidget(parent) {
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(16, 6, 10, 6);
+
     auto* column = new QVBoxLayout;
     column->setSpacing(2);
     title_ = makeNote({}, this, style::Text::strong, style::Tone::normal);
     detail_ = makeNote({}, this, style::Text::caption);
     column->addWidget(title_);
     column->addWidget(detail_);
+
     linkColumn_ = new QVBoxLayout;
     linkColumn_->setSpacing(0);
     row->addLayout(column, 1);
     row->addLayout(linkColumn_);
+
     QSizePolicy tall(QSizePolicy::Preferred, QSizePolicy::Minimum);
     tall.setHeightForWidth(true);
     setSizePolicy(tall);
@@ -188,24 +195,29 @@ void ProblemCard::set(api::Severity severity, const ProblemText& text) {
     if (std::exchange(severity_, severity) != severity) update();
     if (title_->text() != text.title) title_->setText(text.title);
     setOptionalText(detail_, text.detail);
+
     while (links_.size() > text.links.size()) {
         delete links_.back();
         links_.pop_back();
     }
+
     while (links_.size() < text.links.size()) {
         auto* link = new QPushButton(this);
         style::setKind(link, "link"_L1);
         const int index = static_cast<int>(links_.size());
         connect(link, &QPushButton::clicked, this, [this, index] { emit linkClicked(index); });
+
         linkColumn_->addWidget(link);
         linkColumn_->setAlignment(link, Qt::AlignRight);
         links_.push_back(link);
     }
+
     for (std::size_t i = 0; i < links_.size(); ++i) {
         const QString shown = text.links[i].text + u" ›"_s;
         if (links_[i]->text() != shown) links_[i]->setText(shown);
         links_[i]->setAccessibleName(u"%1: %2"_s.arg(text.title, text.links[i].text));
     }
+
     setAccessibleName(u"%1: %2"_s.arg(severityName(severity_), text.title));
     setAccessibleDescription(text.detail);
 }
@@ -220,40 +232,49 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
     title_ = new QLabel(this);
     title_->setWordWrap(true); // A long translation would push the cards under the scroll bar.
     style::styleLabel(title_, style::Text::caption, style::Tone::muted);
+
     healthyPlaceholder_ = new EmptyState(u"check"_s, {}, {}, {}, this);
     healthyPlaceholder_->setCompact();
+
     auto* content = new QWidget;
     content->setProperty("ground", u"none"_s);
     problemsLayout_ = new QVBoxLayout;
     problemsLayout_->setSpacing(8);
+
     faultsTitle_ = makeLabel(tr("Injected faults"), content, style::Text::strong);
     undoAllButton_ = new QPushButton(tr("Undo all"), content);
     undoAllButton_->setObjectName(u"undoAll"_s);
     style::setKind(undoAllButton_, "link"_L1);
     connect(undoAllButton_, &QPushButton::clicked, this,
             [this] { submitOrReport(cluster_, api::LiftAllFaults{}, window()); });
+
     faultsLayout_ = new QVBoxLayout;
     faultsLayout_->setSpacing(6);
     auto* head = new QHBoxLayout;
     head->addWidget(faultsTitle_, 1);
     head->addWidget(undoAllButton_);
+
     auto* problems = new QVBoxLayout;
     problems->addWidget(buildMaintenance(content));
     problems->addWidget(title_);
     problems->addWidget(healthyPlaceholder_);
     problems->addLayout(problemsLayout_);
+
     auto* injected = new QVBoxLayout;
     injected->addLayout(head);
     injected->addLayout(faultsLayout_);
+
     for (QVBoxLayout* column : {problems, injected}) {
         column->setSpacing(4);
         column->addStretch(1);
     }
+
     columns_ = new QHBoxLayout(content);
     columns_->setContentsMargins(4, 0, 4, 0);
     columns_->setSpacing(12);
     columns_->addLayout(problems, 2);
     columns_->addLayout(injected);
+
     QScrollArea* scroll = makeScrollArea(content, this);
     scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     beginColumn(this)->addWidget(scroll);
@@ -262,16 +283,19 @@ ProblemsDock::ProblemsDock(ClusterContext& cluster, QWidget* parent) : Page(pare
     connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsDock::refreshFaults);
     connect(&cluster_.bridge(), &SessionBridge::faultsChanged, this, &ProblemsDock::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ProblemsDock::refresh);
+
     tickTimer_.setInterval(1s);
     connect(&tickTimer_, &QTimer::timeout, this, [this] {
         if (isVisible() && (!cards_.empty() || !shownFaults_.empty())) refresh();
         if (isVisible()) refreshMaintenance();
     });
     tickTimer_.start();
+
     // Stay visible briefly, so that the user sees that the cluster has recovered.
     hideTimer_.setSingleShot(true);
     hideTimer_.setInterval(3s);
     connect(&hideTimer_, &QTimer::timeout, this, [this] { setQuiet(isEmpty()); });
+
     quiet_ = isEmpty();
     refresh();
     refreshFaults();
@@ -299,17 +323,21 @@ void ProblemsDock::setQuiet(bool quiet) {
 
 QWidget* ProblemsDock::buildMaintenance(QWidget* parent) {
     auto* card = new Card(tr("Rolling restart"), parent);
+
     maintenanceText_ = new QLabel(card);
     maintenanceText_->setWordWrap(true);
     maintenanceBar_ = new QProgressBar(card);
     maintenanceBar_->setTextVisible(false);
+
     auto* stop = new QPushButton(tr("Stop restarting"), card);
     style::setKind(stop, "link"_L1);
     connect(stop, &QPushButton::clicked, this,
             [this] { submitOrReport(cluster_, api::StopMaintenance{}, window()); });
+
     card->header()->addWidget(stop);
     card->body()->addWidget(maintenanceText_);
     card->body()->addWidget(maintenanceBar_);
+
     maintenance_ = card;
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ProblemsDock::refreshMaintenance);
     refreshMaintenance();
@@ -321,8 +349,10 @@ void ProblemsDock::refreshMaintenance() {
     updateAutoHide();
     maintenance_->setVisible(now.has_value());
     if (!now) return;
+
     maintenanceBar_->setRange(0, std::max(1, now->total));
     maintenanceBar_->setValue(now->done);
+
     const QString broker = QString::number(now->broker);
     QString text = tr("Restarting broker %1").arg(broker);
     if (now->waiting_for_isr) text = tr("Waiting until the cluster is healthy");
@@ -337,13 +367,16 @@ void ProblemsDock::refreshMaintenance() {
 void ProblemsDock::refresh() {
     const auto& problems = Health::of(cluster_.bridge()).problems();
     updateAutoHide();
+
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     const auto pipelines = PipelineMonitor::of(cluster_).withProblems();
     const std::size_t count = problems.size() + pipelines.size() + registryProblemCount(cluster_);
+
     while (cards_.size() > count) {
         delete cards_.back();
         cards_.pop_back();
     }
+
     while (cards_.size() < count) {
         auto* card = new ProblemCard(this);
         connect(card, &ProblemCard::linkClicked, this,
@@ -351,6 +384,7 @@ void ProblemsDock::refresh() {
         problemsLayout_->addWidget(card);
         cards_.push_back(card);
     }
+
     for (std::size_t i = 0; i < problems.size(); ++i)
         cards_[i]->set(problems[i].severity, textOf(problems[i], cluster_.bridge().rows(), now));
     for (std::size_t i = 0; i < pipelines.size(); ++i)
@@ -361,11 +395,13 @@ void ProblemsDock::refresh() {
                             qt(cluster_.bridge().cluster().features.get<api::SchemaRegistryRow>().problem),
                             {{.text = tr("Show schemas"), .remedy = {}}}});
     }
+
     const bool running = cluster_.isRunning();
     title_->setText(tr("%n found, most urgent first", nullptr, static_cast<int>(count)));
     title_->setVisible(count > 0);
     healthyPlaceholder_->setVisible(count == 0);
     if (count > 0) return;
+
     const std::size_t alarms = cluster_.bridge().cluster().watch.alarms.size();
     if (running && (alarms > 0 || !cluster_.bridge().faults().empty())) {
         healthyPlaceholder_->set(
@@ -397,6 +433,7 @@ void ProblemsDock::onLinkClicked(std::size_t card, int link) {
             cluster_.go(u"schemas"_s);
         return;
     }
+
     const api::Problem problem = problems[card];
     const ProblemText text = textOf(problem, cluster_.bridge().rows(), 0);
     if (link < static_cast<int>(text.links.size()))
@@ -407,15 +444,19 @@ void ProblemsDock::refreshFaults() {
     for (QWidget* line : faultLines_) delete line;
     faultLines_.clear();
     shownFaults_.clear();
+
     for (const auto& [key, fault] : cluster_.bridge().faults()) {
         shownFaults_.push_back(key);
+
         auto* line = new QFrame(this);
         line->setProperty("card", true);
         auto* row = new QHBoxLayout(line);
         row->setContentsMargins(12, 4, 6, 4);
+
         auto* text = new QLabel(faultMessage(fault), line);
         text->setWordWrap(true);
         text->setToolTip(format::absoluteTime(fault.since_ms));
+
         auto* undo = new QPushButton(tr("Undo"), line);
         undo->setObjectName(u"undo.%1"_s.arg(key.id));
         undo->setToolTip(undoFaultText(fault));
@@ -423,11 +464,13 @@ void ProblemsDock::refreshFaults() {
         style::setKind(undo, "link"_L1);
         connect(undo, &QPushButton::clicked, this,
                 [this, fault = key] { submitOrReport(cluster_, api::LiftFault{fault}, window()); });
+
         row->addWidget(text, 1);
         row->addWidget(undo);
         faultsLayout_->addWidget(line);
         faultLines_.push_back(line);
     }
+
     updateAutoHide();
     columns_->setStretch(1, shownFaults_.empty() ? 0 : 1);
     faultsTitle_->setVisible(!shownFaults_.empty());

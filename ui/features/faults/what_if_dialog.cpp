@@ -43,6 +43,7 @@ int OutcomeModel::columnCount(const QModelIndex& parent) const {
 
 QVariant OutcomeModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
+
     const api::PartitionOutcome& it = rows_[static_cast<std::size_t>(index.row())];
     if (role == Qt::DisplayRole) {
         if (index.column() == partition) return partitionName(it.key);
@@ -54,6 +55,7 @@ QVariant OutcomeModel::data(const QModelIndex& index, int role) const {
         }
         return outcomeDetail(it);
     }
+
     if (role == Qt::ForegroundRole && index.column() == outcome) {
         const style::Colors& c = style::colors();
         if (it.outcome <= Outcome::writes_refused) return c.bad.text;
@@ -118,15 +120,18 @@ WhatIfDialog::WhatIfDialog(ClusterContext& cluster, const api::Loss& loss, QWidg
 QWidget* WhatIfDialog::buildTables() {
     tabs_ = new QTabWidget(this);
     tabs_->setDocumentMode(true);
+
     table_ = new DataTable(QString(), tabs_);
     table_->setAccessibleName(tr("Predicted partition outcomes"));
     table_->setUp(&model_, false);
+
     connect(table_, &DataTable::rowActivated, this, [this](const QModelIndex& index) {
         const auto& key = model_.row(index.row()).key;
         cluster_.go(u"partitions"_s,
                     {u"partition"_s, QString::fromStdString(key.topic), QString::number(key.partition)});
         accept();
     });
+
     auto* groups = new DataTable(QString(), tabs_);
     groups->setAccessibleName(tr("Affected consumer groups"));
     groups->setUp(&groups_, false);
@@ -134,6 +139,7 @@ QWidget* WhatIfDialog::buildTables() {
         cluster_.go(u"group"_s, {rowKeyAt(index).name()});
         accept();
     });
+
     tabs_->addTab(table_, tr("Partitions"));
     tabs_->addTab(groups, tr("Groups"));
     return tabs_;
@@ -146,6 +152,7 @@ void WhatIfDialog::fillChoices(const api::Loss& loss) {
         scenarios_.push_back({api::LossKind::node, {}, {api::NodeKind::broker, key.id}});
     for (const auto& [key, row] : rows.controllers)
         scenarios_.push_back({api::LossKind::node, {}, {api::NodeKind::controller, key.id}});
+
     for (const api::Loss& it : scenarios_) {
         scenarioCombo_->addItem(lossText(it));
         if (it == loss) scenarioCombo_->setCurrentIndex(scenarioCombo_->count() - 1);
@@ -161,17 +168,20 @@ void WhatIfDialog::refresh() {
     const api::Loss loss = selectedLoss();
     api::WhatIf prediction = api::what_if(cluster_.bridge().rows(), loss);
     showGroups(loss, prediction); // It needs the partitions of __consumer_offsets.
+
     std::erase_if(prediction.partitions, [](const api::PartitionOutcome& it) {
         return it.outcome >= api::Outcome::leader_moves && isTopicHidden(it.key.topic);
     });
     predictionView_->setWhatIf(prediction);
     model_.set(prediction);
+
     QStringList names;
     for (const api::NodeRef& node : prediction.lost) names << nodeName(node);
     losesNodes_ = !names.isEmpty();
     form().setHint(scenarioCombo_, names.isEmpty()
                                        ? tr("All affected nodes are already down, so nothing would change.")
                                        : tr("Nodes lost: %1").arg(names.join(u", "_s)));
+
     const bool az = loss.kind == api::LossKind::az;
     submitButton()->setText(az ? tr("Cut off AZ %1").arg(QString::fromStdString(loss.az))
                                : tr("Kill %1").arg(nodeName(loss.node).toLower()));

@@ -29,6 +29,7 @@ ConsumersTab::ConsumersTab(ClusterContext& cluster, const QString& topic, QWidge
     QVBoxLayout* column = beginTab(this);
     column->addWidget(list_, 1);
     column->addLayout(lineOf({}, {openButton_}));
+
     connect(&list_->table(), &DataTable::rowActivated, this, &ConsumersTab::openGroup);
     connect(list_, &TableCard::selectionChanged, this, &ConsumersTab::refresh);
     poller_->bind(&api::GroupsResponse::groups, groups_, [this] { refresh(); });
@@ -75,6 +76,7 @@ void ConsumersTab::showEmptyState() {
                         consumeDisabledReason(cluster_)))
         return;
     if (showPending(empty, *poller_, tr("Could not list consumer groups"))) return;
+
     empty.offer(u"groups"_s, tr("No consumer group reads this topic"),
                 cluster_.isExternal()
                     ? tr("Kafka lists only the groups on which you have the permission Describe.")

@@ -24,25 +24,31 @@ GroupPage::GroupPage(ClusterContext& cluster, QWidget* parent)
       })) {
     resetButton_ = makeButton(tr("Reset offsets…"), "resetGroup", this, [this] { reset(); });
     deleteButton_ = makeButton(tr("Delete…"), "deleteGroup", this, [this] { confirmDelete(); });
+
     QVBoxLayout* column = beginColumn(this);
     column->addLayout(lineOf(
         {title_ = makeItemTitle(this), state_ = new StatusPill(this), summaryLabel_ = makeSummary(this)},
         {resetButton_, deleteButton_}));
+
     stack_ = new QStackedWidget(this);
     tabs_ = makeTabs("groupTabs", stack_);
     partitionsTab_ = new GroupPartitionsTab(cluster_, tabs_);
     rebalances_ = new RebalancesTab(cluster_, tabs_);
     tabs_->addTab(partitionsTab_, tr("Partitions"));
     tabs_->addTab(rebalances_, tr("Rebalances"));
+
     if (cluster_.isExternal()) {
         tabs_->setTabEnabled(rebalancesTab, false);
         tabs_->setTabToolTip(rebalancesTab, tr("Kafka's APIs do not report the rebalance history."));
     }
+
     emptyState_ = new EmptyState(stack_);
     connect(emptyState_, &EmptyState::triggered, this, [this] { cluster_.go(u"groups"_s); });
+
     stack_->addWidget(tabs_);
     stack_->addWidget(emptyState_);
     column->addWidget(stack_, 1);
+
     poller_->bind(&api::GroupsResponse::groups, groups_, [this] { refresh(); });
     connect(partitionsTab_, &GroupPartitionsTab::timeLagChanged, this, &GroupPage::showFacts);
     connect(rebalances_, &RebalancesTab::countChanged, this, [this] {
@@ -74,12 +80,14 @@ const api::Group* GroupPage::group() const {
 void GroupPage::refresh() {
     const api::Group* it = group();
     refreshActions(it);
+
     // The rebalance history remains available after the group is deleted.
     const bool isGone = !it && poller_->hasResponse();
     const bool hasContent = it || (isGone && rebalances_->count() > 0);
     tabs_->setTabEnabled(readingTab, !isGone);
     tabs_->setTabToolTip(readingTab, isGone ? tr("There is no such group now.") : QString());
     stack_->setCurrentWidget(hasContent ? static_cast<QWidget*>(tabs_) : emptyState_);
+
     if (it)
         partitionsTab_->setGroup(*it);
     else if (!hasContent)
@@ -91,14 +99,17 @@ void GroupPage::showFacts() {
     const api::Group* it = group();
     state_->set(it ? groupStateText(it->state) : QString(), groupStateColors(it ? it->state : ""));
     if (!it) return summaryLabel_->clear();
+
     const api::LagSum lag = api::lag_of(cluster_.bridge().rows(), *it);
     QString behind = totalLagText(lag);
     if (const auto ms = partitionsTab_->behindMs(); ms && lag.records() > 0)
         behind = tr("%1, %2").arg(behind, format::durationMs(*ms < 1000 ? *ms : *ms / 1000 * 1000));
+
     QStringList summaryParts{memberCount(it->members.size()), behind};
     if (const auto unknown = groupOffsetsOf(cluster_, *it).size() - it->offsets.size(); unknown > 0)
         summaryParts << tr("partitions without a commit, not counted: %1").arg(unknown);
     if (!it->assignor.empty()) summaryParts << tr("assignor %1").arg(qt(it->assignor));
+
     summaryLabel_->setText(summaryParts.join(u" · "_s));
     state_->setToolTip(groupStateHelp(it->state));
 }

@@ -40,6 +40,7 @@ QString groupStateHelp(const std::string& state) {
         return GroupPageText::tr(
             "Topics of the Kafka Streams application are missing or have the wrong number of partitions.");
     }
+
     if (state == "PreparingRebalance")
         return GroupPageText::tr("Members are rejoining so that partitions can be reassigned.");
     if (state == "CompletingRebalance")
@@ -64,6 +65,7 @@ std::vector<api::GroupOffset> groupOffsetsOf(const ClusterContext& cluster, cons
     std::map<std::string, std::map<std::int32_t, std::int64_t>> topics;
     for (const api::GroupOffset& committed : group.offsets)
         topics[committed.topic][committed.partition] = committed.offset;
+
     std::vector<api::GroupOffset> places;
     for (auto& [topic, offsets] : topics) {
         for (std::int32_t index = 0; cluster.bridge().partitions().contains({topic, index}); ++index)

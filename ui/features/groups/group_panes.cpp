@@ -38,6 +38,7 @@ void addGroupPanes(PaneRegistry& registry) {
                  .keywords = u"lag, consumer lag, committed offsets, members, assignment, share groups"_s,
                  .needs = &api::Capabilities::consume,
                  .data = {api::DataKind::groups, api::DataKind::offsets}});
+
     registry.add(PaneInfo{.id = u"group"_s,
                           .title = GroupPanes::tr("Consumer group"),
                           .help = "groups.md#check-consumer-lag",
@@ -47,14 +48,17 @@ void addGroupPanes(PaneRegistry& registry) {
                           .icon = u"groups"_s,
                           .create = makePage<GroupPage>,
                           .data = {api::DataKind::groups, api::DataKind::offsets}});
+
     registry.add(resourceAction(ResourceType::group, u"group.reset"_s, GroupPanes::tr("Reset offsets…"),
                                 u"consumer group offsets, seek, rewind, replay, earliest, latest, shift by"_s,
                                 {}, u"resetGroup"_s));
+
     ActionInfo rebalances =
         resourceAction(ResourceType::group, u"group.rebalances"_s, GroupPanes::tr("Rebalance history"),
                        u"consumer group rebalance, generation, revoked, assigned"_s, {u"rebalances"_s});
     rebalances.offeredFor = OfferedFor::local;
     registry.add(std::move(rebalances));
+
     registry.add(resourceAction(ResourceType::group, u"group.delete"_s,
                                 GroupPanes::tr("Delete consumer group…"), {}, {}, u"deleteGroup"_s));
 }

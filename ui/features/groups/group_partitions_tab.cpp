@@ -36,6 +36,7 @@ GroupPartitionsTab::GroupPartitionsTab(ClusterContext& cluster, QWidget* parent)
                               {GroupMemberColumn::az, tr("AZ")},
                               {GroupMemberColumn::assignment, tr("Assignment")}},
                              this);
+
     partitions_ = new TableCard(u"group-partitions"_s, tr("Partitions"),
                                 {{GroupPartitionColumn::topic, tr("Topic")},
                                  {GroupPartitionColumn::partition, tr("Partition"), true},
@@ -46,10 +47,12 @@ GroupPartitionsTab::GroupPartitionsTab(ClusterContext& cluster, QWidget* parent)
                                  {GroupPartitionColumn::member, tr("Member")}},
                                 this);
     for (TableCard* card : {members_, partitions_}) card->showTitle();
+
     partitions_->empty().offer(u"partition"_s, tr("No assignments or committed offsets"));
     partitions_->table().setSelectionMode(QAbstractItemView::ExtendedSelection);
     partitions_->table().setTextElideMode(Qt::ElideMiddle);
     connect(&partitions_->table(), &DataTable::rowActivated, this, &GroupPartitionsTab::openPartition);
+
     beginTab(this)->addWidget(makeSplitter(Qt::Vertical, members_, 2, partitions_, 3));
 }
 
@@ -149,12 +152,14 @@ void GroupPartitionsTab::showPartitions() {
 LineCell GroupPartitionsTab::timeLagCell(const api::PartitionKey& key, std::optional<qint64> lag) const {
     const QString how = tr("The age of the next record to consume, by its timestamp");
     if (lag == 0) return {tr("0 s"), 0, how};
+
     const auto next = nextRecords_.find(key);
     if (!lag || next == nextRecords_.end()) return {QString(format::none), -1, how};
     if (!next->second.timeMs) {
         return {QString(format::none), -1,
                 tr("Not known: the next record cannot be read now, or has no timestamp.")};
     }
+
     // Round to seconds, because it is polled every two seconds.
     const qint64 behind = std::max<qint64>(0, QDateTime::currentMSecsSinceEpoch() - *next->second.timeMs);
     return {format::durationMs(behind < 1000 ? behind : behind / 1000 * 1000), behind, how};
@@ -162,15 +167,18 @@ LineCell GroupPartitionsTab::timeLagCell(const api::PartitionKey& key, std::opti
 
 void GroupPartitionsTab::requestRecordTimes() {
     if (requestInFlight_) return;
+
     api::FindRecordTimes request;
     for (const api::GroupOffset& place : group_.offsets) {
         const auto known = nextRecords_.find({place.topic, place.partition});
         if (known != nextRecords_.end() && known->second.offset == place.offset && known->second.timeMs)
             continue;
+
         if (api::lag_of(cluster_.bridge().rows(), place).value_or(0) > 0) request.places.push_back(place);
         if (request.places.size() == max_time_lookups) break;
     }
     if (request.places.empty()) return;
+
     requestInFlight_ = true;
     cluster_.bridge().submit(
         request, this,
@@ -178,10 +186,12 @@ void GroupPartitionsTab::requestRecordTimes() {
             requestInFlight_ = false;
             const auto* result = response.get_if<api::RecordTimesResponse>();
             if (!result || group != group_.id) return;
+
             for (const api::GroupOffset& place : requested)
                 nextRecords_[{place.topic, place.partition}] = {place.offset, {}};
             for (const auto& entry : result->times)
                 nextRecords_[{entry.place.topic, entry.place.partition}].timeMs = entry.timestamp_ms;
+
             showPartitions();
             emit timeLagChanged();
         });
@@ -194,8 +204,10 @@ std::optional<qint64> GroupPartitionsTab::behindMs() const {
         if (next == nextRecords_.end() || !next->second.timeMs ||
             api::lag_of(cluster_.bridge().rows(), place).value_or(0) == 0)
             continue;
+
         oldest = std::min(oldest.value_or(*next->second.timeMs), *next->second.timeMs);
     }
+
     if (!oldest) return std::nullopt;
     return std::max<qint64>(0, QDateTime::currentMSecsSinceEpoch() - *oldest);
 }

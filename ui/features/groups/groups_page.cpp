@@ -24,6 +24,7 @@ GroupsPage::GroupsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster),
       poller_(new Poller(cluster, *this, [] { return api::DescribeGroups{}; })) {
     auto* filter = new FilterEdit(tr("Filter groups"), this);
+
     list_ = new TableCard(u"groups"_s, tr("Consumer groups"),
                           {{GroupColumn::group, tr("Group")},
                            {GroupColumn::state, tr("State")},
@@ -37,6 +38,7 @@ GroupsPage::GroupsPage(ClusterContext& cluster, QWidget* parent)
     list_->table().setItemDelegateForColumn(columnIndex(GroupColumn::trend),
                                             new TrendDelegate(GroupLags::of(cluster_.bridge()), this));
     list_->table().setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
+
     QVBoxLayout* column = beginPage(this, tr("Consumer groups"), {summary_ = makeSummary(this)}, {});
     column->addLayout(filterBar(filter));
     column->addWidget(list_, 1);
@@ -45,12 +47,14 @@ GroupsPage::GroupsPage(ClusterContext& cluster, QWidget* parent)
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
         if (!list_->key().isEmpty()) QGuiApplication::clipboard()->setText(list_->key().name());
     });
+
     connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
         const auto* listed = response.get_if<api::GroupsResponse>();
         isListPartial_ = listed && listed->is_partial;
     });
     poller_->bind(&api::GroupsResponse::groups, groups_, [this] { refresh(); });
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &GroupsPage::refresh);
+
     refresh();
 }
 
@@ -58,8 +62,10 @@ void GroupsPage::refresh() {
     std::vector<Line> lines;
     api::LagSum behind;
     if (isListPartial_) behind.add(std::nullopt);
+
     GroupLags& lags = GroupLags::of(cluster_.bridge());
     lags.update(QDateTime::currentMSecsSinceEpoch());
+
     for (api::Group& group : groups_) {
         const auto isAboutGroup = [&](const api::Problem& problem) {
             return problem.client && problem.client->health.group == group.id;
@@ -67,16 +73,19 @@ void GroupsPage::refresh() {
         if (isGroupHidden(group.id) &&
             std::ranges::none_of(Health::of(cluster_.bridge()).problems(), isAboutGroup))
             continue;
+
         // The rows are as new as the end offsets. The last poll may be from when the page was last shown.
         const api::RowStore& rows = cluster_.bridge().rows();
         const auto row = rows.groups.find({group.id});
         const bool hasRow = row != rows.groups.end() && !row->second.offsets.empty();
         if (hasRow && !group.details_unknown) group.offsets = row->second.offsets;
+
         const api::LagSum lag = api::lag_of(rows, group);
         behind.add(lag);
 
         std::optional<qint64> members;
         if (!group.details_unknown) members = std::ssize(group.members);
+
         const auto textCell = [](const std::string& word) {
             return LineCell{word.empty() ? QString(format::none) : qt(word), {}, {}};
         };
@@ -95,8 +104,10 @@ void GroupsPage::refresh() {
                                     trendText(history)};
         lines.push_back(std::move(line));
     }
+
     list_->set(std::move(lines));
     list_->table().viewport()->update(); // The trend lines advance even without changes.
+
     const int groups = list_->count();
     QStringList facts{groups == 1 ? tr("1 group") : tr("%1 groups").arg(format::number(groups)),
                       totalLagText(behind)};
@@ -111,6 +122,7 @@ void GroupsPage::showEmptyState() {
     EmptyState& empty = list_->empty();
     if (showUnavailable(empty, cluster_, u"groups"_s, tr("No groups to show"), reason)) return;
     if (showPending(empty, *poller_, tr("Could not list consumer groups"))) return;
+
     if (isListPartial_) {
         return empty.offer(u"groups"_s, tr("Could not list consumer groups"),
                            tr("Groups may be missing: a coordinator is offline."));

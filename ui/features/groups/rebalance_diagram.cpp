@@ -70,6 +70,7 @@ qreal RebalanceDiagram::addPartitions(DiagramLayout& picture, const QRectF& colu
     const QFont caption = style::font(style::Text::caption);
     const QFontMetricsF metrics(caption);
     const style::Colors& c = style::colors();
+
     qreal top = column.top();
     for (const auto& [topic, indexes] : shown) {
         const QString name = metrics.elidedText(qt(topic), Qt::ElideMiddle, column.width());
@@ -78,18 +79,21 @@ qreal RebalanceDiagram::addPartitions(DiagramLayout& picture, const QRectF& colu
         picture.words.push_back(
             {{x, top, width, chip_height}, name, caption, c.textMuted, single_line_alignment});
         x += width + chip_spacing;
+
         std::vector<std::int32_t> sorted = indexes;
         std::ranges::sort(sorted);
         for (std::size_t i = 0; i < sorted.size();) {
             const auto changeOf = [&](std::int32_t index) {
                 return contains(other, topic, index) ? AssignmentChange::stays : alone;
             };
+
             const AssignmentChange change = changeOf(sorted[i]);
             std::size_t end = i + 1;
             while (end < sorted.size() && sorted[end] == sorted[end - 1] + 1 &&
                    changeOf(sorted[end]) == change)
                 ++end;
             if (end - i < min_range_length) end = i + 1;
+
             QString text = QString::number(sorted[i]);
             if (end - i > 1) text += QStringLiteral("–%1").arg(sorted[end - 1]);
             const qreal chip = std::max<qreal>(26, metrics.horizontalAdvance(text) + 2 * chip_side);
@@ -97,12 +101,15 @@ qreal RebalanceDiagram::addPartitions(DiagramLayout& picture, const QRectF& colu
                 x = column.left();
                 top += chip_height + chip_spacing;
             }
+
             picture.chips.push_back({{x, top, chip, chip_height}, text, change});
             x += chip + chip_spacing;
             i = end;
         }
+
         top += chip_height + chip_spacing;
     }
+
     return shown.empty() ? top + chip_height : top - chip_spacing;
 }
 
@@ -111,11 +118,13 @@ qreal RebalanceDiagram::addMember(DiagramLayout& picture, const api::RebalancePa
     const Columns columns(width);
     const QFont strong = style::font(style::Text::strong), caption = style::font(style::Text::caption);
     const QFontMetricsF nameMetrics(strong), causeMetrics(caption);
+
     const QRectF name = at(columns.names, top, std::max(nameMetrics.height(), chip_height));
     picture.words.push_back(
         {name, nameMetrics.elidedText(memberName(rebalance_, part), Qt::ElideMiddle, name.width()), strong,
          part.stays ? style::colors().text : style::colors().textMuted, single_line_alignment});
     qreal bottom = name.bottom();
+
     if (const QString cause = causeText(part); !cause.isEmpty()) {
         const int flags = int(Qt::AlignLeft | Qt::AlignTop) | int(Qt::TextWordWrap);
         const QRectF room = at(columns.names, bottom, 10'000);
@@ -123,6 +132,7 @@ qreal RebalanceDiagram::addMember(DiagramLayout& picture, const api::RebalancePa
         picture.words.push_back({box, cause, caption, causeColors(part.cause).text, flags});
         bottom = box.bottom();
     }
+
     const qreal before = addPartitions(picture, at(columns.before, top, 0), part.before, part.after,
                                        AssignmentChange::revoked);
     const qreal after = addPartitions(picture, at(columns.after, top, 0), part.after, part.before,
@@ -135,6 +145,7 @@ RebalanceDiagram::DiagramLayout RebalanceDiagram::arrange(qreal width) const {
     const Columns columns(width);
     const QFont caption = style::font(style::Text::caption);
     const qreal heading = QFontMetricsF(caption).height();
+
     const auto head = [&](const QRectF& column, const QString& text) {
         picture.words.push_back({at(column, 0, heading),
                                  QFontMetricsF(caption).elidedText(text, Qt::ElideRight, column.width()),
@@ -143,6 +154,7 @@ RebalanceDiagram::DiagramLayout RebalanceDiagram::arrange(qreal width) const {
     head(columns.names, tr("Member"));
     head(columns.before, tr("Before (dashed: revoked)"));
     head(columns.after, tr("After (filled: assigned)"));
+
     picture.height = heading + stage_padding / 2;
     for (const api::RebalanceParticipant& part : rebalance_.members) {
         picture.lines.push_back(picture.height);
@@ -154,10 +166,13 @@ RebalanceDiagram::DiagramLayout RebalanceDiagram::arrange(qreal width) const {
 void RebalanceDiagram::paintEvent(QPaintEvent*) {
     const style::Colors& c = style::colors();
     const DiagramLayout picture = arrange(width());
+
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
+
     painter.setPen(QPen(c.lineSoft, 1));
     for (const qreal y : picture.lines) painter.drawLine(QPointF(0, y + 0.5), QPointF(width(), y + 0.5));
+
     for (const Chip& chip : picture.chips) {
         const bool isAssigned = chip.change == AssignmentChange::assigned,
                    isRevoked = chip.change == AssignmentChange::revoked;
@@ -167,10 +182,12 @@ void RebalanceDiagram::paintEvent(QPaintEvent*) {
                             1.2, isRevoked ? Qt::DashLine : Qt::SolidLine));
         painter.setBrush(isAssigned ? c.primary : c.surface);
         painter.drawRoundedRect(chip.box.adjusted(0.75, 0.75, -0.75, -0.75), 5, 5);
+
         painter.setPen(isAssigned ? c.onPrimary : isRevoked ? c.textMuted : c.text);
         painter.setFont(style::font(style::Text::caption));
         painter.drawText(chip.box, Qt::AlignCenter, chip.text);
     }
+
     for (const TextItem& words : picture.words) {
         painter.setFont(words.font);
         painter.setPen(words.color);

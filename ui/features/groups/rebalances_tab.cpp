@@ -64,6 +64,7 @@ void RebalancesTab::onEventsAppended(int eventCount) {
         return group && *group == group_;
     });
     if (!mine) return;
+
     refresh();
     emit eventReceived();
 }
@@ -106,15 +107,18 @@ void RebalancesTab::showCurrent() {
     const quint64 number = static_cast<quint64>(rowKeyAt(list_->table().currentIndex()).number().value_or(0));
     const auto at = number - history.firstNumber();
     if (!list_->table().currentIndex().isValid() || at >= history.events().size()) return;
+
     const api::Event& event = history.events()[at];
     const auto* rebalance = std::get_if<api::GroupRebalanced>(&event.body);
     detail_->setHeading(eventMessage(event));
     scroll_->setVisible(rebalance != nullptr);
+
     if (!rebalance) {
         details_->setText(tr("Members discover the new coordinator and keep their partitions. A member that "
                              "sends no heartbeat within its session timeout is removed."));
         return;
     }
+
     QStringList summaryParts{tr("generation %1").arg(rebalance->generation),
                              tr("coordinator broker %1").arg(rebalance->coordinator)};
     if (!rebalance->assignor.empty()) summaryParts << tr("assignor %1").arg(qt(rebalance->assignor));
@@ -122,6 +126,7 @@ void RebalancesTab::showCurrent() {
     details_->setToolTip(
         tr("The pause lasts from the first trigger until all assignments were ready. With cooperative "
            "assignors, members keep consuming the partitions that they retain."));
+
     diagram_->setRebalance(*rebalance);
 }
 

@@ -40,6 +40,7 @@ ResetGroupDialog::ResetGroupDialog(ClusterContext& cluster, api::Group group, QW
     time_ = form().add(tr("Time"), new TimeEdit(this));
     time_->setTimeMs(QDateTime::currentMSecsSinceEpoch() / 1000 * 1000 - 3'600'000);
     sourceGroupCombo_ = form().add(tr("Group to copy from"), new QComboBox);
+
     buildTable();
     addRule([this] {
         return planError_.isEmpty() && checkedOffsets().empty() ? tr("Select at least one partition.")
@@ -47,6 +48,7 @@ ResetGroupDialog::ResetGroupDialog(ClusterContext& cluster, api::Group group, QW
     });
     setSubmit(
         tr("Reset offsets"), [this] { run(cluster_, api::ResetGroup{group_.id, checkedOffsets()}); }, danger);
+
     findGroups();
     form().onChange([this] { plan(); });
 }
@@ -64,10 +66,12 @@ void ResetGroupDialog::buildTable() {
     table->setUp(&checked_, false);
     table->setMinimumSize(560, 240);
     checked_.toggleOnSpace(*table);
+
     countLabel_ = makeLabel({}, this, style::Text::body, style::Tone::muted);
     auto* all = makeButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });
     auto* none = makeButton(tr("Select none"), "checkNone", this, [this] { checked_.setAll(false); });
     for (QPushButton* button : {all, none}) style::setKind(button, "link"_L1);
+
     body().addWidget(table, 1);
     body().addLayout(lineOf({countLabel_}, {all, none}));
     connect(&checked_, &CheckedRows::checksChanged, this, &ResetGroupDialog::showPlan);
@@ -75,22 +79,27 @@ void ResetGroupDialog::buildTable() {
 
 void ResetGroupDialog::plan() {
     ++requestSequence_;
+
     const int target = targetCombo_->number();
     const bool isTyped = target == offset || target == shift;
     form().setFieldVisible(offset_, isTyped);
     form().setFieldVisible(time_, target == time);
     form().setFieldVisible(sourceGroupCombo_, target == copy && !otherGroups_.empty());
+
     if (target == time) return findTime();
     if (target == copy) return copyFrom(sourceGroupCombo_->currentText());
+
     bool isNumber = true;
     const qint64 typed = isTyped ? offset_->text().remove(u' ').toLongLong(&isNumber) : 0;
     if (!isNumber || (target == offset && typed < 0))
         return showPlanError(tr("The offset must be an integer."));
+
     propose([target, typed](const api::GroupOffset& before,
                             const api::PartitionRow& row) -> std::optional<std::int64_t> {
         if (target == earliest) return row.log_start_offset;
         if (target == latest) return row.high_watermark;
         if (target == shift && before.offset < 0) return std::nullopt;
+
         // Clamp first, so that the sum cannot overflow.
         const qint64 limit = std::max(before.offset, row.high_watermark);
         return target == shift ? before.offset + std::clamp(typed, -limit, limit) : typed;
@@ -100,23 +109,27 @@ void ResetGroupDialog::plan() {
 void ResetGroupDialog::findTime() {
     const std::optional<qint64> wanted = time_->timeMs();
     if (!wanted) return showPlanError(TimeEdit::help());
+
     api::FindOffsets request{{}, *wanted};
     for (const api::GroupOffset& place :
          groupOffsetsOf(cluster_, group_)) { // A deleted topic would stall the request.
         if (cluster_.bridge().partitions().contains({place.topic, place.partition}))
             request.places.push_back(place);
     }
+
     showPlanError(tr("Looking up offsets…"));
     cluster_.bridge().submit(
         std::move(request), this, [this, number = requestSequence_](const api::ResponseBody& response) {
             if (number != requestSequence_) return;
             if (const auto* failed = response.get_if<api::Failed>())
                 return showPlanError(failureMessage(*failed));
+
             std::map<api::PartitionKey, std::int64_t> found;
             if (const auto* result = response.get_if<api::OffsetsResponse>()) {
                 for (const api::GroupOffset& entry : result->offsets)
                     found[{entry.topic, entry.partition}] = entry.offset;
             }
+
             // Use the end offset if no record is that recent.
             propose([&found](const api::GroupOffset&, const api::PartitionRow& row) {
                 const auto at = found.find(row.key);
@@ -129,12 +142,14 @@ void ResetGroupDialog::findGroups() {
     cluster_.bridge().submit(api::DescribeGroups{}, this, [this](const api::ResponseBody& response) {
         const auto* result = response.get_if<api::GroupsResponse>();
         if (!result) return;
+
         const QSignalBlocker quiet(sourceGroupCombo_);
         for (const api::Group& group : result->groups) {
             if (group.id == group_.id || group.offsets.empty()) continue;
             otherGroups_.push_back(group);
             sourceGroupCombo_->addItem(qt(group.id));
         }
+
         if (targetCombo_->number() == copy) plan();
     });
 }
@@ -143,6 +158,7 @@ void ResetGroupDialog::copyFrom(const QString& name) {
     const auto from =
         std::ranges::find_if(otherGroups_, [&](const api::Group& group) { return qt(group.id) == name; });
     if (from == otherGroups_.end()) return showPlanError(tr("No other group has committed offsets."));
+
     std::vector<api::GroupOffset> places = group_.offsets;
     const auto isThere = [&](const api::GroupOffset& entry) {
         return std::ranges::any_of(places, [&](const api::GroupOffset& place) {
@@ -151,6 +167,7 @@ void ResetGroupDialog::copyFrom(const QString& name) {
     };
     for (const api::GroupOffset& entry : from->offsets)
         if (!isThere(entry)) places.push_back({entry.topic, entry.partition, -1});
+
     propose(places,
             [from](const api::GroupOffset& before, const api::PartitionRow&) -> std::optional<std::int64_t> {
                 for (const api::GroupOffset& entry : from->offsets) {

@@ -55,25 +55,30 @@ void TrendDelegate::paintContent(QPainter& painter, const QStyleOptionViewItem& 
     const GroupLags::Line* line = lags_.find(rowKeyAt(index).name().toStdString());
     const auto change = line ? GroupLags::trend(*line) : std::nullopt;
     if (!change) return;
+
     const style::Colors& c = style::colors();
     const int way = direction(*line, *change);
     const style::StateColors& colors = way > 0 ? c.warning : way < 0 ? c.ok : c.neutral;
     QRectF box = option.rect.adjusted(padding, 7, -padding, -7);
+
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(option.font);
     painter.setPen(colors.text);
     const QRect arrow(option.rect.left() + padding, option.rect.top(), arrow_width, option.rect.height());
     painter.drawText(arrow, int(Qt::AlignLeft | Qt::AlignVCenter), trendArrow(line));
+
     box.setLeft(box.left() + arrow_width);
     const auto ceiling = static_cast<qreal>(std::max<qint64>(1, peakLag(*line)));
     const qint64 end = line->back().timeMs;
     const auto span = static_cast<qreal>(std::max(min_trend_span_ms, end - line->front().timeMs));
+
     QPainterPath path;
     for (const LagPoint& point : *line) {
         const QPointF at(box.right() - box.width() * static_cast<qreal>(end - point.timeMs) / span,
                          box.bottom() - box.height() * static_cast<qreal>(point.lag) / ceiling);
         path.elementCount() == 0 ? path.moveTo(at) : path.lineTo(at);
     }
+
     painter.setBrush(Qt::NoBrush);
     painter.setPen(QPen(colors.shape, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.drawPath(path);

@@ -15,6 +15,7 @@ namespace {
 void appendGuideSections(std::vector<GuideSection>& guide, const QString& file) {
     QTextDocument document;
     document.setMarkdown(readGuideFile(file));
+
     const QString topic = document.begin().text();
     guide.push_back({{file, {}}, topic, topic, 1, {}});
     for (QTextBlock block = document.begin().next(); block.isValid(); block = block.next()) {
@@ -88,6 +89,7 @@ std::vector<GuideSection> searchGuide(const std::vector<GuideSection>& guide, co
         else if (containsEveryWord(section.heading + u'\n' + section.text, words))
             inText.push_back(section);
     }
+
     found.insert(found.end(), inText.begin(), inText.end());
     return found;
 }

@@ -40,6 +40,7 @@ void styleGuideBlock(const QTextBlock& block) {
         format.setTopMargin(block.textList() ? 3 : 8);
         format.setBottomMargin(block.textList() ? 3 : 8);
     }
+
     QTextCursor(block).mergeBlockFormat(format);
 }
 
@@ -53,7 +54,9 @@ void styleGuideText(const QTextBlock& block) {
             format.setFont(style::font(style::Text::mono));
         mergeRangeFormat(block, range.start, range.length, format);
     }
+
     if (block.blockFormat().headingLevel() == 0) return;
+
     QTextCharFormat target;
     target.setAnchor(true);
     target.setAnchorNames({headingAnchor(block.text())});
@@ -66,6 +69,7 @@ void styleGuideTable(QTextTable& table) {
     format.setBorderStyle(QTextFrameFormat::BorderStyle_Solid);
     format.setBorderBrush(style::colors().line);
     format.setBorderCollapse(true);
+
     format.setCellSpacing(0);
     format.setCellPadding(4);
     format.setTopMargin(8);
@@ -79,6 +83,7 @@ GuideBrowser::GuideBrowser(QWidget* parent) : QTextBrowser(parent) {
     setWordWrapMode(QTextOption::WordWrap);
     // Showing and hiding the scroll bar would change the width, and therefore the height of the images.
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
+
     connect(this, &QTextBrowser::anchorClicked, this,
             [this](const QUrl& url) { emit linkActivated(resolveGuideLink(file_, url.toString())); });
     connect(&style::Theme::instance(), &style::Theme::changed, this, [this] {
@@ -106,6 +111,7 @@ void GuideBrowser::display(const GuideLink& link) {
 void GuideBrowser::loadFile() {
     themeChanged_ = false;
     setMarkdown(readGuideFile(file_));
+
     QTextCursor edit(document());
     edit.beginEditBlock();
     document()->setDocumentMargin(guide_margin);
@@ -116,6 +122,7 @@ void GuideBrowser::loadFile() {
     for (QTextFrame* frame : document()->rootFrame()->childFrames())
         if (auto* table = qobject_cast<QTextTable*>(frame)) styleGuideTable(*table);
     edit.endEditBlock();
+
     fitPictures();
     highlight(highlightedWords_);
     // Layout is lazy. Asking for the size completes it, so that the scroll bar has its full range.
@@ -128,13 +135,16 @@ void GuideBrowser::fitPictures() {
     for (QTextBlock block = document()->begin(); block.isValid(); block = block.next()) {
         for (const QTextLayout::FormatRange& range : block.textFormats()) {
             if (!range.format.isImageFormat()) continue;
+
             QTextImageFormat format = range.format.toImageFormat();
             const QImage picture(resolveGuideLink(file_, format.name()).file);
             const int width = std::min(available, picture.width());
             if (width == qRound(format.width())) continue;
+
             // QTextDocument would scale without smoothing, which makes a screenshot's text unreadable.
             const QImage scaled = picture.scaledToWidth(qRound(width * ratio), Qt::SmoothTransformation);
             document()->addResource(QTextDocument::ImageResource, QUrl(format.name()), scaled);
+
             format.setWidth(width);
             format.setHeight(scaled.height() / ratio);
             mergeRangeFormat(block, range.start, range.length, format);
@@ -144,10 +154,12 @@ void GuideBrowser::fitPictures() {
 
 void GuideBrowser::highlight(const QStringList& words) {
     highlightedWords_ = words;
+
     QTextCharFormat marked;
     marked.setBackground(style::colors().warning.tint);
     marked.setForeground(style::colors().warning.text);
     marked.setFontUnderline(true);
+
     QList<ExtraSelection> matches;
     for (const QString& word : words) {
         for (QTextCursor at = document()->find(word); !at.isNull(); at = document()->find(word, at))

@@ -53,9 +53,11 @@ void addDialogHelp(DialogFrame& dialog, const QString& name) {
 GuideWindow* GuideWindow::showFor(QWidget* window, const GuideLink& link) {
     auto* guide = window->findChild<GuideWindow*>();
     if (!guide) guide = new GuideWindow(window);
+
     guide->search_->clear();
     guide->show();
     guide->go(link);
+
     guide->raise();
     guide->activateWindow();
     guide->browser_->setFocus();
@@ -159,9 +161,11 @@ void GuideWindow::onMoved() {
 void GuideWindow::fillList() {
     const QStringList words = search_->text().split(u' ', Qt::SkipEmptyParts);
     browser_->highlight(words);
+
     const QSignalBlocker blocker(list_);
     list_->clear();
     list_->setRootIsDecorated(words.isEmpty());
+
     if (words.isEmpty()) {
         matches_->clear();
         for (const GuideSection& section : guide_) {
@@ -170,9 +174,11 @@ void GuideWindow::fillList() {
             else
                 list_->topLevelItem(list_->topLevelItemCount() - 1)->addChild(makeGuideItem(section));
         }
+
         selectCurrentInList();
         return;
     }
+
     for (const GuideSection& section : searchGuide(guide_, words))
         list_->addTopLevelItem(makeGuideItem(section));
     const int count = list_->topLevelItemCount();

@@ -123,26 +123,32 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     setObjectName(u"connectDialog"_s);
     body().addWidget(buildListeners(as.listener));
     body().addWidget(buildCreateTopicRow());
+
     descriptionLabel_ = new QLabel(this);
     descriptionLabel_->setWordWrap(true);
     style::setTone(descriptionLabel_, style::Tone::muted);
+
     auto* settings = new QWidget(this);
     auto* fields = new QVBoxLayout(settings);
     fields->setContentsMargins(0, 0, 4, 0);
     fields->setSpacing(8);
     fields->addWidget(descriptionLabel_);
     fields->addWidget(buildIdentity(as));
+
     servers_ = addServiceUrl(fields, tr("Bootstrap servers"), tr("bootstrap servers"), this);
     servers_->setObjectName(u"bootstrap"_s);
+
     defaultPort_ = new QWidget(this); // The label also hides itself, so it needs a container.
     (new QVBoxLayout(defaultPort_))->addWidget(makeDefaultPortLabel(cluster, this));
     defaultPort_->layout()->setContentsMargins(0, 0, 0, 0);
     fields->addWidget(defaultPort_);
+
     registryUrl_ = addServiceUrl(fields, u"Schema Registry"_s, u"schema.registry.url"_s, this);
     for (const auto& [id, service] : serviceTexts()) {
         if (!service.urlTitle.isEmpty())
             serviceUrls_[id] = addServiceUrl(fields, service.urlTitle, service.urlName, this);
     }
+
     const bool network = cluster.bridge().cluster().security.plan.reach == api::ListenerReach::network;
     fromOutside_ = new QCheckBox(
         network ? tr("The client runs on another machine") : tr("The client runs in a container"), this);
@@ -155,6 +161,7 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     fields->addWidget(fromOutside_);
     fields->addWidget(fromOutsideNote_ = makeFieldCaption({}, this));
     fields->addStretch(1);
+
     tabs_ = new QTabWidget(this);
     tabs_->setUsesScrollButtons(false); // Every client stays in view, if need be with a shortened name.
     tabs_->setElideMode(Qt::ElideRight);
@@ -165,12 +172,15 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
     sides->addWidget(makeScrollable(settings), 1);
     sides->addWidget(tabs_, 2);
     body().addLayout(sides, 1);
+
     resultLabel_ = addText({});
     testButton_ = addButton(tr("Test"), "tryConnection", [this] { testConnection(); });
     saveButton_ = addButton(tr("Save as file…"), "saveClientConfig", [this] { saveFiles(); });
     resizeInCharacters(132, 36);
+
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &ConnectDialog::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ConnectDialog::refresh);
+
     chooseListener();
     loadMechanisms();
 }
@@ -178,6 +188,7 @@ ConnectDialog::ConnectDialog(ClusterContext& cluster, const ConnectAs& as, QWidg
 void ConnectDialog::loadMechanisms() {
     const api::ListenerPlan& plan = cluster_.bridge().cluster().security.plan;
     if (!plan.scram && !plan.sasl_plaintext) return;
+
     cluster_.bridge().submit(api::DescribeUsers{}, this, [this](const api::ResponseBody& response) {
         sha256OnlyUsers_.clear();
         if (const auto* described = response.get_if<api::UsersResponse>()) {
@@ -200,19 +211,23 @@ QWidget* ConnectDialog::buildListeners(api::ListenerKind wanted) {
     auto* row = new QHBoxLayout(whole);
     row->setContentsMargins(0, 4, 0, 0);
     row->setSpacing(0);
+
     listeners_ = new QButtonGroup(this);
     const api::ListenerPlan& plan = cluster_.bridge().cluster().security.plan;
     int first = -1;
     for (const api::ListenerKind kind : api::listener_kinds) {
         if (!plan.is_open(kind)) continue;
+
         auto* button = new QPushButton(listenerTitle(kind), whole);
         button->setCheckable(true);
         style::setKind(button, "segment"_L1);
+
         listeners_->addButton(button, int(kind));
         row->addWidget(button);
         if (first < 0) first = int(kind);
     }
     row->addStretch(1);
+
     const int shown = plan.is_open(wanted) ? int(wanted) : first;
     if (QAbstractButton* button = listeners_->button(shown)) button->setChecked(true);
     whole->setVisible(listeners_->buttons().size() > 1);
@@ -222,23 +237,28 @@ QWidget* ConnectDialog::buildListeners(api::ListenerKind wanted) {
 
 QWidget* ConnectDialog::buildIdentity(const ConnectAs& as) {
     auto* whole = new QWidget(this);
+
     const auto line = [&](const QString& name, const QString& text, QWidget* in) {
         auto* edit = new QLineEdit(text, in);
         edit->setAccessibleName(name);
         in->layout()->addWidget(makeFieldCaption(name, in));
         in->layout()->addWidget(edit);
+
         connect(edit, &QLineEdit::textChanged, this, &ConnectDialog::showSnippets);
         connect(edit, &QLineEdit::textChanged, this, [this] { setOptionalText(resultLabel_, {}); });
         return edit;
     };
+
     for (QWidget** part : {&login_, &certificateRow_}) {
         *part = new QWidget(whole);
         auto* lines = new QVBoxLayout(*part);
         lines->setContentsMargins(0, 0, 0, 0);
     }
+
     user_ = line(tr("User"), as.user, login_);
     connect(user_, &QLineEdit::editingFinished, this, &ConnectDialog::loadMechanisms);
     password_ = line(tr("Password (used only in this configuration)"), as.password, login_);
+
     certificate_ = line(tr("File with the client's certificate and key (PEM)"), {}, certificateRow_);
     auto* choose = new QPushButton(tr("Choose…"), certificateRow_);
     certificateRow_->layout()->addWidget(choose);
@@ -246,6 +266,7 @@ QWidget* ConnectDialog::buildIdentity(const ConnectAs& as) {
         promptOpenPath(this, tr("The client's certificate and key"), {tr("PEM (*.pem)"), tr("All files (*)")},
                        [this](const QString& path) { certificate_->setText(path); });
     });
+
     auto* column = new QVBoxLayout(whole);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(login_);
@@ -257,9 +278,11 @@ QWidget* ConnectDialog::buildCreateTopicRow() {
     createTopicRow_ = new QWidget(this);
     createTopicLabel_ = new QLabel(createTopicRow_);
     createTopicLabel_->setWordWrap(true);
+
     createTopicButton_ = new QPushButton(createTopicRow_);
     createTopicButton_->setObjectName(u"createExample"_s);
     connect(createTopicButton_, &QPushButton::clicked, this, &ConnectDialog::createTopic);
+
     auto* row = new QHBoxLayout(createTopicRow_);
     row->setContentsMargins(0, 0, 0, 8);
     row->addWidget(createTopicLabel_, 1);
@@ -291,17 +314,20 @@ void ConnectDialog::chooseListener() {
             ? tr("Any Kafka client on this machine can connect in plaintext. One bootstrap server is enough; "
                  "list them all so that a client can start while a broker is down.")
             : tr("This listener requires %1.").arg(listenerRequirements(kind, certificate)));
+
     defaultPort_->setVisible(kind == api::ListenerKind::plaintext);
     login_->setVisible(usesScramLogin(kind));
     certificateRow_->setVisible(kind == api::ListenerKind::tls &&
                                 certificate != api::ClientCertificate::none);
     setOptionalText(resultLabel_, {});
+
     tabs_->clear(); // clear() does not delete the pages.
     for (CopyField* field : std::exchange(fields_, {})) field->parentWidget()->deleteLater();
     for (const Text& text : texts()) {
         fields_.push_back(new CopyField(text.client, CopyField::Lines::many, tabs_));
         tabs_->addTab(makeTab(text.note, fields_.back(), tabs_), text.client);
     }
+
     refresh();
 }
 
@@ -314,18 +340,21 @@ std::vector<ConnectDialog::Text> ConnectDialog::texts() const {
             texts.push_back({it.client, it.note, {}, it.code});
         return texts;
     }
+
     api::ClientAccess access;
     access.bootstrap = bootstrap().toStdString();
     access.encrypted = api::encrypts(kind);
     access.iam = kind == api::ListenerKind::iam;
     access.authority = cluster_.bridge().cluster().security.authority_file;
     if (!certificateRow_->isHidden()) access.certificate = expandUserPath(certificate_->text()).toStdString();
+
     if (usesScramLogin(kind)) {
         access.mechanism = mechanism();
         access.user = user_->text().isEmpty() ? "USER" : user_->text().toStdString();
         access.password = password_->text().isEmpty() ? "PASSWORD" : password_->text().toStdString();
     }
     access.registry = registryBeside(bootstrap(), cluster_.bridge().cluster(), access);
+
     for (const std::string_view word : api::client_languages()) {
         const api::ClientLanguage language = *api::client_language(word);
         const api::ClientConfig config = api::client_config(language, access);
@@ -337,14 +366,17 @@ std::vector<ConnectDialog::Text> ConnectDialog::texts() const {
 void ConnectDialog::refresh() {
     const SessionBridge& bridge = cluster_.bridge();
     const QString first = firstTopic(bridge);
+
     const bool examples = listener() == api::ListenerKind::plaintext;
     createTopicRow_->setVisible(examples && first.isEmpty());
     enableUnless(createTopicButton_, topicAdminDisabledReason(cluster_));
+
     if (!bridge.topics().contains({topic_.toStdString()})) topic_ = first.isEmpty() ? u"orders"_s : first;
     style::setTone(createTopicLabel_, style::Tone::muted);
     createTopicLabel_->setText(
         tr("This cluster has no topics yet. The examples use “%1”, so create it first.").arg(topic_));
     createTopicButton_->setText(tr("Create topic “%1”").arg(topic_));
+
     const bool reached =
         std::ranges::any_of(bridge.cluster().security.listeners, [this](const api::ListenerRow& it) {
             return it.kind == listener() && !it.public_bootstrap.empty();
@@ -353,14 +385,17 @@ void ConnectDialog::refresh() {
                                        : tr("This listener is reachable only from this machine. Change that "
                                             "under Security, Listeners."));
     fromOutsideNote_->setText(reached ? QString() : fromOutside_->toolTip());
+
     servers_->setText(bootstrap());
     registryUrl_->setText(qt(registryBeside(bootstrap(), bridge.cluster()).url));
     registryUrl_->parentWidget()->setVisible(!registryUrl_->text().isEmpty());
+
     for (const auto& [id, field] : serviceUrls_) {
         const api::ServiceStatus service = bridge.cluster().features.status(id);
         field->setText(qt(urlBeside(bootstrap(), service.url, service.other_urls)));
         field->parentWidget()->setVisible(!field->text().isEmpty());
     }
+
     saveButton_->setVisible(!examples);
     testButton_->setVisible(listener() != api::ListenerKind::iam); // Only the client has the AWS credentials.
     showSnippets();
@@ -370,6 +405,7 @@ void ConnectDialog::showSnippets() {
     if (fields_.empty()) return;
     const std::vector<Text> all = texts();
     for (std::size_t i = 0; i < std::min(all.size(), fields_.size()); ++i) fields_[i]->setText(all[i].code);
+
     const bool unknown =
         usesScramLogin(listener()) && (user_->text().isEmpty() || password_->text().isEmpty());
     const QString reason = securityDisabledReason(cluster_, &api::SecurityCapabilities::trials);
@@ -387,11 +423,13 @@ void ConnectDialog::createTopic() {
     api::CreateTopic command;
     command.name = topic_.toStdString();
     command.partitions = defaultPartitions(cluster_.bridge().brokers().size());
+
     createTopicButton_->setEnabled(false);
     cluster_.bridge().submit(command, this, [this](const api::ResponseBody& response) {
         createTopicButton_->setEnabled(true);
         const auto* failed = response.get_if<api::Failed>();
         if (!failed) return;
+
         createTopicLabel_->setText(failureMessage(*failed));
         style::setTone(createTopicLabel_, style::Tone::bad);
     });
@@ -401,6 +439,7 @@ void ConnectDialog::saveFiles() {
     const std::vector<Text> all = texts();
     const int at = tabs_->currentIndex();
     if (at < 0 || at >= static_cast<int>(all.size())) return;
+
     const Text& text = all[static_cast<std::size_t>(at)];
     promptSavePath(this, tr("Save the configuration"), text.file, {tr("All files (*)")},
                    [this, code = text.code](const QString& path, const QString&) {
@@ -420,7 +459,9 @@ void ConnectDialog::testConnection() {
             tr("Choose the client certificate first. You can issue one under Security, Certificates."),
             false);
     }
+
     enableUnless(testButton_, tr("Connecting…"));
+
     api::TryConnection command;
     command.listener = listener();
     if (usesScramLogin(command.listener)) {
@@ -430,6 +471,7 @@ void ConnectDialog::testConnection() {
     }
     if (!certificateRow_->isHidden())
         command.certificate = expandUserPath(certificate_->text()).toStdString();
+
     cluster_.bridge().submit(std::move(command), this, [this](const api::ResponseBody& response) {
         showSnippets();
         const auto* failed = response.get_if<api::Failed>();

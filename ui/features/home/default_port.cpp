@@ -33,12 +33,14 @@ QWidget* makeDefaultPortLabel(ClusterContext& cluster, QWidget* parent) {
     label->setWordWrap(true);
     label->setTextFormat(Qt::PlainText);
     label->setFont(style::font(style::Text::caption));
+
     const auto refresh = [label, &cluster] {
         const api::DefaultPortRow& port = cluster.bridge().cluster().default_port;
         label->setVisible(port.chosen);
         label->setText(defaultPortText(port));
         style::setTone(label, port.problem.empty() ? style::Tone::muted : style::Tone::warning);
     };
+
     QObject::connect(&cluster.bridge(), &SessionBridge::clusterChanged, label, refresh);
     refresh();
     return label;
@@ -48,9 +50,11 @@ ActionInfo defaultPortAction() {
     const auto hasPort = [](const ClusterContext& cluster) {
         return cluster.bridge().cluster().default_port.chosen;
     };
+
     const auto toggle = [hasPort](ClusterContext* cluster, QWidget* window) {
         submitOrReport(*cluster, api::SetDefaultPort{!hasPort(*cluster)}, window);
     };
+
     return ActionInfo{
         .id = u"cluster.default_port"_s,
         .title = DefaultPort::tr("Answer on localhost:9092"),

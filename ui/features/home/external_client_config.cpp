@@ -41,6 +41,7 @@ ClientTexts oauthClientTexts(const api::ClusterRow& cluster) {
 ClientTexts externalClientTexts(const api::ClusterRow& cluster) {
     const std::string& mechanism = cluster.external->sasl_mechanism;
     if (mechanism == "OAUTHBEARER") return oauthClientTexts(cluster);
+
     api::ClientAccess access;
     access.bootstrap = cluster.bootstrap;
     access.encrypted = cluster.external->security_protocol.ends_with("SSL");
@@ -51,10 +52,12 @@ ClientTexts externalClientTexts(const api::ClusterRow& cluster) {
         access.password = "PASSWORD";
     }
     access.registry = api::registry_access(cluster, access);
+
     ClientTexts texts;
     const auto add = [&](const QString& title, api::ClientLanguage language) {
         texts.emplace_back(title, qt(api::client_config(language, access).text));
     };
+
     add(ExternalClientConfig::tr("Java properties"), api::ClientLanguage::java);
     add(u"librdkafka"_s, api::ClientLanguage::librdkafka);
     add(u"kcat"_s, api::ClientLanguage::kcat);
@@ -76,11 +79,13 @@ void openExternalClientConfig(ClusterContext& cluster, QWidget* window) {
             u' ' + ExternalClientConfig::tr("Stored secrets are never shown. Fill in the credentials, "
                                             "and add certificates if the cluster needs them.");
     }
+
     auto* dialog = new DialogFrame(
         ExternalClientConfig::tr("Client configuration for %1").arg(cluster.name()), description, window);
     auto* servers =
         new CopyField(ExternalClientConfig::tr("bootstrap servers"), CopyField::Lines::one, dialog);
     servers->setText(qt(row.bootstrap));
+
     auto* tabs = new QTabWidget(dialog);
     tabs->setDocumentMode(true);
     for (const auto& [title, text] : externalClientTexts(row)) {
@@ -88,8 +93,10 @@ void openExternalClientConfig(ClusterContext& cluster, QWidget* window) {
         field->setText(text);
         tabs->addTab(field, title);
     }
+
     dialog->form().add(ExternalClientConfig::tr("Bootstrap servers"), servers);
     dialog->body().addWidget(tabs, 1);
+
     dialog->resizeInCharacters(120, 28);
     openDialog(cluster, withName(dialog, "externalClientConfig"));
 }

@@ -50,14 +50,17 @@ Totals totalsOf(const SessionBridge& bridge) {
         t.size += row.disk_size;
         t.isSizeKnown &= row.disk_size > 0 || row.state == api::NodeState::offline;
     }
+
     for (const auto& [key, row] : bridge.topics()) {
         if (isTopicHidden(key.name)) continue;
+
         ++t.topics;
         t.partitions += row.partitions;
         t.replicas += std::int64_t{row.partitions} * row.replication_factor;
         t.records += row.records;
         t.areRecordsPartial |= row.records_unknown;
     }
+
     t.known = bridge.cluster().state == api::ClusterState::running || !bridge.topics().empty();
     t.known &= isKnown(bridge.cluster(), api::DataKind::metadata);
     return t;
@@ -68,6 +71,7 @@ void showContentTotals(StatStrip& strip, const Totals& t) {
     const auto figure = [&](std::int64_t count) {
         return t.known ? format::number(count) : QString(format::none);
     };
+
     strip.set(topics, figure(t.topics), {});
     strip.set(partitions, figure(t.partitions), {}, style::Tone::normal,
               HomePage::tr("%1 replicas").arg(format::number(t.replicas)));
@@ -131,10 +135,12 @@ void showUnknownTotals(StatStrip& strip, const api::ClusterRow& cluster, const T
     const auto unknown = [&](StatIndex index, const QString& why) {
         strip.set(index, none, {}, style::Tone::muted, why);
     };
+
     if (isMetadataStale(cluster, QDateTime::currentMSecsSinceEpoch()))
         strip.set(health, HomePage::tr("Stale"), {}, style::Tone::warning);
     if (!t.known)
         for (const StatIndex index : {brokers, underReplicated}) unknown(index, {});
+
     if (!isKnown(cluster, api::DataKind::offsets))
         unknown(records, dataUnavailableReason(cluster, api::DataKind::offsets));
     if (!isBytesInKnown(cluster)) unknown(produce, dataUnavailableReason(cluster, api::DataKind::log_sizes));
@@ -143,6 +149,7 @@ void showUnknownTotals(StatStrip& strip, const api::ClusterRow& cluster, const T
                 HomePage::tr("Kafka's APIs do not report this rate. Edit the connection and enter the "
                              "brokers' Prometheus ports."));
     }
+
     if (!isKnown(cluster, api::DataKind::log_sizes)) {
         unknown(storage, dataUnavailableReason(cluster, api::DataKind::log_sizes));
     } else if (!t.isSizeKnown || t.size == 0) {
@@ -160,12 +167,14 @@ QString capitalised(QString word) {
 Banner* makeFailingClientBanner(ClusterContext& cluster, QWidget* parent) {
     auto* banner = new Banner(parent);
     banner->setObjectName(u"failingClient"_s);
+
     Health& health = Health::of(cluster.bridge());
     const auto first = [&health]() -> const api::Problem* {
         const bool fails = !health.problems().empty() && health.problems().front().client &&
                            health.problems().front().severity == api::Severity::bad;
         return fails ? &health.problems().front() : nullptr;
     };
+
     auto refresh = [banner, first, &cluster, &health, shown = QString()]() mutable {
         QString message = first() ? textOf(*first(), cluster.bridge().rows(), 0).title : QString();
         const auto failing = std::ranges::count_if(health.problems(), [](const api::Problem& it) {
@@ -173,10 +182,12 @@ Banner* makeFailingClientBanner(ClusterContext& cluster, QWidget* parent) {
         });
         if (first() && failing > 1)
             message += u" · "_s + HomePage::tr("%n more failing", nullptr, static_cast<int>(failing - 1));
+
         if (std::exchange(shown, message) == message) return;
         if (message.isEmpty()) return banner->hide();
         banner->showMessage(Banner::Kind::bad, message, HomePage::tr("Show client"));
     };
+
     refresh();
     QObject::connect(&health, &Health::changed, banner, refresh);
     QObject::connect(banner, &Banner::triggered, banner, [first, &cluster] {
@@ -189,6 +200,7 @@ Banner* makeFailingClientBanner(ClusterContext& cluster, QWidget* parent) {
 
 HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     build();
+
     SessionBridge& bridge = cluster_.bridge();
     const auto all = [this] {
         refreshTotals();
@@ -196,6 +208,7 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
         refreshNextStep();
     };
     connect(&bridge, &SessionBridge::clusterChanged, this, all);
+
     // Changes of state are repainted at most every 100 ms, which still looks immediate.
     refreshTimer_.setSingleShot(true);
     refreshTimer_.setInterval(100ms);
@@ -204,13 +217,16 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
         refreshTotals();
         refreshCanvas();
     });
+
     const auto soon = [this] {
         if (!refreshTimer_.isActive()) refreshTimer_.start();
     };
+
     // Rates and offsets change all the time, and repainting for each change would take a fifth of a core.
     auto* figuresTimer = new QTimer(this);
     figuresTimer->setSingleShot(true);
     connect(figuresTimer, &QTimer::timeout, this, soon);
+
     const auto within = [figuresTimer](std::chrono::milliseconds delay) {
         return [figuresTimer, delay] {
             if (!figuresTimer->isActive() || figuresTimer->remainingTimeAsDuration() > delay)
@@ -218,6 +234,7 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
         };
     };
     const auto later = within(900ms);
+
     connect(&bridge, &SessionBridge::controllersChanged, this, later);
     connect(&bridge, &SessionBridge::brokersChanged, this, later);
     connect(&bridge, &SessionBridge::applicationsChanged, this, later);
@@ -229,8 +246,10 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
                     forecaster_.sample(cluster_.bridge().rows(), *keys, QDateTime::currentMSecsSinceEpoch());
                 later();
             });
+
     connect(&bridge, &SessionBridge::faultsChanged, this, soon);
     connect(&bridge, &SessionBridge::reachChanged, this, soon);
+
     // The headline changes together with the banner and the sidebar.
     connect(&Health::of(bridge), &Health::changed, this,
             [this, soon, later, shown = api::Summary()]() mutable {
@@ -239,6 +258,7 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
                 refreshTotals();
                 soon();
             });
+
     connect(&bridge, &SessionBridge::topicsChanged, this, [this, later, known = std::size_t{0}]() mutable {
         const std::size_t count = cluster_.bridge().topics().size();
         if (std::exchange(known, count) != count && isVisible()) refreshTotals();
@@ -249,6 +269,7 @@ HomePage::HomePage(ClusterContext& cluster, QWidget* parent) : Page(parent), clu
     tickTimer_.setInterval(1s);
     connect(&tickTimer_, &QTimer::timeout, this, &HomePage::tick);
     tickTimer_.start();
+
     all();
 }
 
@@ -258,8 +279,10 @@ void HomePage::build() {
          {tr("Health"), tr("Brokers"), tr("Topics"), tr("Partitions"), tr("Under-replicated"), tr("Records"),
           tr("Produce"), tr("Consume"), tr("Storage")})
         statStrip_->add(caption);
+
     canvas_ = new AzCanvas(this);
     canvas_->setHealth(Health::of(cluster_.bridge()));
+
     connect(canvas_, &AzCanvas::nodeMenu, this, &HomePage::showNodeMenu);
     connect(canvas_, &AzCanvas::azMenu, this, &HomePage::showAzMenu);
     connect(canvas_, &AzCanvas::addBrokerRequested, this,
@@ -270,6 +293,7 @@ void HomePage::build() {
                 fillMenu(*menu, cluster_, linkFaults(cluster_, a, b), window());
                 popUp(menu, at);
             });
+
     connect(canvas_, &AzCanvas::nodeActivated, this, [this](const api::NodeRef& node) {
         if (node.kind == api::NodeKind::broker)
             cluster_.go(u"partitions"_s, {u"broker"_s, QString::number(node.id)});
@@ -283,6 +307,7 @@ void HomePage::build() {
     column->addWidget(canvas_);
     column->addWidget(buildTraffic(), 1);
     if (!cluster_.isExternal()) column->addWidget(makeCostCard(cluster_, content));
+
     QVBoxLayout* page = beginColumn(this);
     if (!cluster_.isExternal()) page->addWidget(makeMskStatus(cluster_, this));
     page->addWidget(makeFailingClientBanner(cluster_, this));
@@ -296,9 +321,11 @@ QWidget* HomePage::buildTraffic() {
     nextStepStack_ = new QStackedWidget(row);
     stoppedPlaceholder_ = new EmptyState(nextStepStack_);
     noTopicsPlaceholder_ = new EmptyState(nextStepStack_);
+
     // Compact, so that the next step stays visible in a small window.
     for (EmptyState* state : {stoppedPlaceholder_, noTopicsPlaceholder_}) state->setCompact();
     topTopics_ = new TopTopics(cluster_, nextStepStack_);
+
     for (QWidget* page :
          {static_cast<QWidget*>(stoppedPlaceholder_), static_cast<QWidget*>(noTopicsPlaceholder_)}) {
         auto* card = new Card(nextStepStack_);
@@ -306,11 +333,13 @@ QWidget* HomePage::buildTraffic() {
         nextStepStack_->addWidget(card);
     }
     nextStepStack_->addWidget(topTopics_);
+
     stoppedPlaceholder_->set(u"play"_s, {}, {}, tr("Start"));
     stoppedPlaceholder_->button()->setObjectName(u"homeStart"_s);
     noTopicsPlaceholder_->set(u"topics"_s, tr("No topics yet"),
                               tr("A topic holds records in partitions, spread over the brokers."),
                               tr("Create topic…"), tr("Load sample"));
+
     connect(stoppedPlaceholder_, &EmptyState::triggered, this,
             [this] { cluster_.run(cluster_.isExternal() ? u"context.refresh"_s : u"cluster.start"_s); });
     connect(noTopicsPlaceholder_, &EmptyState::triggered, this, [this] { cluster_.run(u"topic.create"_s); });
@@ -320,13 +349,16 @@ QWidget* HomePage::buildTraffic() {
     auto* grid = new QGridLayout(row);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(10);
+
     auto* charts = new ChartSet(cluster_, *this, 3s);
     const auto chart = [&](const QString& title, const char* metric,
                            api::Dimension by = api::Dimension::broker) {
         return charts->add({title.toStdString(), {metric, by}}, row);
     };
+
     grid->addWidget(chart(tr("Bytes in"), "BytesInPerSec"), 0, 0, 1, 2);
     grid->addWidget(nextStepStack_, 0, 2);
+
     // Kafka's APIs report no request times.
     grid->addWidget(cluster_.isExternal() ? chart(tr("Records in"), "MessagesInPerSec")
                                           : chart(tr("Produce time, p99"), "ProduceTotalTimeMsP99"),
@@ -335,6 +367,7 @@ QWidget* HomePage::buildTraffic() {
     diskChart_ = chart(tr("Disk used"), "KafkaDataLogsDiskUsed");
     grid->addWidget(diskChart_, 1, 2);
     for (int column = 0; column < 3; ++column) grid->setColumnStretch(column, 1);
+
     connect(charts, &ChartSet::spanChosen, this, [this] { cluster_.go(u"dashboards"_s, {u"cluster"_s}); });
     return row;
 }
@@ -385,14 +418,17 @@ void HomePage::refreshTotals() {
     const SessionBridge& bridge = cluster_.bridge();
     const api::ClusterState now = bridge.cluster().state;
     const Totals t = totalsOf(bridge);
+
     const Health& judged = Health::of(cluster_.bridge());
     const api::Summary& summary = judged.summary();
     const bool isPlanned = summary.verdict == api::Verdict::maintenance;
     const bool hasOfflineBrokers =
         now == api::ClusterState::running && summary.brokers_online < summary.brokers;
+
     const auto in = format::byteRateParts(t.in);
     const auto out = format::byteRateParts(t.out);
     const double full = t.size > 0 ? static_cast<double>(t.used) / static_cast<double>(t.size) : 0;
+
     QStringList why;
     for (const api::Problem& it : judged.problems())
         why << textOf(it, bridge.rows(), QDateTime::currentMSecsSinceEpoch()).title;
@@ -400,6 +436,7 @@ void HomePage::refreshTotals() {
         statStrip_->set(health, displayName(summary.verdict), {}, toneOf(summary.verdict), why.join(u'\n'));
     else
         statStrip_->set(health, capitalised(displayName(bridge.cluster())), {}, stateTone(now));
+
     const auto [missing, internal] = underReplicatedCounts(summary);
     statStrip_->set(underReplicated, format::number(missing),
                     internal > 0 ? tr("+ %1 internal").arg(format::number(internal)) : QString(),
@@ -407,9 +444,11 @@ void HomePage::refreshTotals() {
                     tr("Partitions that have out-of-sync replicas or are offline"));
     statStrip_->set(brokers, format::number(summary.brokers_online), tr("of %1").arg(summary.brokers),
                     hasOfflineBrokers && !isPlanned ? style::Tone::warning : style::Tone::normal);
+
     statStrip_->set(produce, in.number, in.unit);
     statStrip_->set(consume, out.number, out.unit);
     showContentTotals(*statStrip_, t);
+
     const bool running = now == api::ClusterState::running;
     const api::DiskForecast forecast =
         running ? forecaster_.forecast(bridge.rows(), QDateTime::currentMSecsSinceEpoch())
@@ -423,6 +462,7 @@ void HomePage::refreshTotals() {
                     tr("%1 of %2 used. The forecast uses the produce rate of the last minutes and each "
                        "topic's retention.")
                         .arg(format::bytes(t.used), format::bytes(t.size)));
+
     if (cluster_.isExternal()) showUnknownTotals(*statStrip_, bridge.cluster(), t);
 }
 
@@ -439,11 +479,13 @@ void HomePage::refreshNextStep() {
         nextStepStack_->setCurrentIndex(totalsOf(cluster_.bridge()).topics == 0 ? 1 : 2);
         return;
     }
+
     nextStepStack_->setCurrentIndex(0);
     if (cluster_.isExternal()) {
         return stoppedPlaceholder_->set(u"plug"_s, capitalised(displayName(row)), {},
                                         row.state == api::ClusterState::failed ? tr("Try again") : QString());
     }
+
     const bool moving = row.state == api::ClusterState::starting || row.state == api::ClusterState::stopping;
     const bool failed = row.state == api::ClusterState::failed;
     const QString name = cluster_.name();
@@ -455,6 +497,7 @@ void HomePage::refreshNextStep() {
                             : moving
                                 ? QString()
                                 : tr("Its records stay on disk. Start it so that Kafka clients can connect.");
+
     stoppedPlaceholder_->set(failed ? u"warning"_s : u"play"_s, title, message,
                              moving   ? QString()
                              : failed ? tr("Try again")

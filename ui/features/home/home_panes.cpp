@@ -31,6 +31,7 @@ void addHomePanes(PaneRegistry& registry) {
                           .keywords = u"home, availability zones, AZ, controllers, KRaft quorum"_s,
                           .data = {api::DataKind::metadata, api::DataKind::offsets, api::DataKind::log_sizes,
                                    api::DataKind::quorum, api::DataKind::prometheus}});
+
     registry.add(ActionInfo{
         .id = u"cluster.connect"_s,
         .title = HomePanes::tr("Client configuration…"),
@@ -51,6 +52,7 @@ void addHomePanes(PaneRegistry& registry) {
             },
         .keywords = u"bootstrap, bootstrap.servers, bootstrap servers, "
                     u"connect, address, endpoint, client.properties"_s});
+
     registry.add(defaultPortAction());
 }
 

@@ -23,16 +23,20 @@ public:
     MskStatus(ClusterContext& cluster, QWidget* page) : QWidget(page), cluster_(cluster), page_(page) {
         setObjectName(u"mskStatus"_s);
         setProperty("ground", u"none"_s);
+
         caption_->setTextFormat(Qt::PlainText);
         caption_->setFont(style::font(style::Text::caption));
         style::setTone(caption_, style::Tone::muted);
+
         QVBoxLayout* column = beginColumn(this, 6);
         column->addWidget(banner_);
         column->addWidget(caption_);
         hide();
+
         auto* clock = new QTimer(this);
         connect(clock, &QTimer::timeout, this, [this] { poll(); });
         clock->start(1000);
+
         const auto lookUpAgain = [this] {
             arn_.clear();
             adoptionSent_ = false;
@@ -46,6 +50,7 @@ private:
         AccountLink& account = cluster_.account();
         if (!page_->isVisible() || !account.isOpen()) return;
         if (!arn_.isEmpty()) return describe();
+
         // AdoptCluster is a write, so a refusal is tried again only when the page is next opened.
         if (std::exchange(adoptionSent_, true)) return;
         account.adopt(cluster_.document(), cluster_.dataDir(), this, [this](const QString& arn) {
@@ -83,6 +88,7 @@ private:
 
     void display(const aws::kafka::Cluster& info) {
         setOptionalText(caption_, captionOf(info));
+
         // The banner changes only with the state, so that it stays closed once it has been dismissed.
         if (const QString state = qt(*info.state); state != std::exchange(state_, state)) {
             if (state == "FAILED"_L1)
@@ -92,6 +98,7 @@ private:
             else
                 banner_->hide();
         }
+
         setVisible(!caption_->isHidden() || !banner_->isHidden());
     }
 

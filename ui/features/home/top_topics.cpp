@@ -29,6 +29,7 @@ public:
     void set(const api::TopicRow& row, bool isUpperBound, double largest) {
         name_ = qt(row.name);
         setText(readableName(row.name));
+
         rate_ = row.records_in_rate > 0 ? format::recordRate(row.records_in_rate)
                 : row.records_unknown   ? QString(format::none)
                 : row.records == 1
@@ -36,6 +37,7 @@ public:
                     : (isUpperBound ? TopTopics::tr("at most %1 records") : TopTopics::tr("%1 records"))
                           .arg(format::shortNumber(static_cast<double>(row.records)));
         barFraction_ = largest > 0 ? row.records_in_rate / largest : 0;
+
         setAccessibleName(text() + u", "_s + rate_);
         update();
     }
@@ -47,11 +49,13 @@ protected:
         const style::Colors& c = style::colors();
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
+
         const QRectF text(0, 2, width(), fontMetrics().height());
         painter.setFont(style::font(style::Text::caption));
         painter.setPen(c.textMuted);
         style::drawTabular(painter, text, Qt::AlignRight, rate_);
         const qreal used = style::tabularWidth(painter.font(), rate_) + 12;
+
         QFont font = style::font(style::Text::body);
         font.setUnderline(hasFocus());
         painter.setFont(font);
@@ -59,6 +63,7 @@ protected:
         const QString shown =
             QFontMetricsF(font).elidedText(this->text(), Qt::ElideMiddle, text.width() - used);
         painter.drawText(text, Qt::AlignLeft | Qt::AlignVCenter, shown);
+
         drawMeter(painter, {0, text.bottom() + 4, text.width(), 4}, barFraction_, c.accentLine);
     }
 
@@ -74,15 +79,18 @@ TopTopics::TopTopics(ClusterContext& cluster, QWidget* parent)
     style::setKind(all, "link"_L1);
     header()->addWidget(all);
     connect(all, &QPushButton::clicked, this, [this] { cluster_.go(u"topics"_s); });
+
     for (std::size_t i = 0; i < max_lines; ++i) {
         auto* line = new Line(this);
         line->hide();
         body()->addWidget(line);
         lines_.push_back(line);
+
         connect(line, &QAbstractButton::clicked, this,
                 [this, line] { cluster_.go(u"topic"_s, {line->name()}); });
     }
     body()->addStretch(1);
+
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &TopTopics::refresh);
     connect(&cluster_.bridge(), &SessionBridge::reset, this, &TopTopics::refresh);
     refresh();
@@ -92,12 +100,14 @@ void TopTopics::refresh() {
     std::vector<const api::TopicRow*> rows;
     for (const auto& [key, row] : cluster_.bridge().topics())
         if (!isTopicHidden(key.name)) rows.push_back(&row);
+
     const std::size_t shown = std::min(rows.size(), max_lines);
     std::ranges::partial_sort(rows, rows.begin() + static_cast<std::ptrdiff_t>(shown),
                               [](const auto* a, const auto* b) {
                                   return std::tuple(-a->records_in_rate, -a->records, a->name) <
                                          std::tuple(-b->records_in_rate, -b->records, b->name);
                               });
+
     const double largest = rows.empty() ? 0 : rows.front()->records_in_rate;
     for (std::size_t i = 0; i < lines_.size(); ++i) {
         lines_[i]->setVisible(i < shown);

@@ -32,6 +32,7 @@ enum class ClientColumn {
 QString findingAdviceText(const api::ClientFinding& it) {
     using enum api::ClientFinding::Kind;
     const QString amount = format::number(it.amount), subject = qt(it.subject);
+
     switch (it.kind) {
     case no_acks_all:
         return ClientsPage::tr(
@@ -63,9 +64,11 @@ QString findingAdviceText(const api::ClientFinding& it) {
 /// A connection to a broker that is cut off stays open, but its requests time out.
 LineCell connectedBrokersCell(const api::Client& client, const api::Reach& reach) {
     if (client.brokers.empty()) return {ClientsPage::tr("offline"), {}, format::absoluteTime(client.seen_ms)};
+
     std::vector<std::int32_t> reachable, unreachable;
     for (const std::int32_t id : client.brokers)
         (reach.is_reachable(id) ? reachable : unreachable).push_back(id);
+
     if (unreachable.empty())
         return {brokerList(reachable), {}, ClientsPage::tr("Connections: %1").arg(client.connections)};
     return {
@@ -107,6 +110,7 @@ Line clientLine(const api::Client& it, const api::Reach& reach) {
 ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     QVBoxLayout* column = beginPage(this, tr("Clients"), {}, {});
     column->addLayout(filterBar(filter_ = new FilterEdit(tr("Filter clients"), this), {}, {}));
+
     column->addWidget(list_ = new TableCard(u"clients"_s, tr("Clients"),
                                             {{ClientColumn::client, tr("Client")},
                                              {ClientColumn::health, tr("Health")},
@@ -123,6 +127,7 @@ ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent
                                             this),
                       1);
     list_->setFilter(filter_);
+
     column->addWidget(detail_ = new DetailPane(this));
     const auto capture = [this] { cluster_.go(u"wire"_s, {u"client"_s, qt(selected_.name.id)}); };
     deniedButton_ = makeButton(tr("Show denied requests"), "showDenied", this, [this] {
@@ -132,6 +137,7 @@ ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent
                               [this] { cluster_.go(u"group"_s, {qt(selected_.health.group)}); });
     detail_->addActions(
         {deniedButton_, groupButton_, makeButton(tr("Capture requests"), "inspectClient", this, capture)});
+
     detail_->body()->addWidget(cause_ = makeNote({}, detail_, style::Text::strong, style::Tone::normal));
     detail_->body()->addWidget(advice_ = makeNote({}, detail_));
     cause_->setObjectName(u"clientCause"_s);
@@ -143,6 +149,7 @@ ClientsPage::ClientsPage(ClusterContext& cluster, QWidget* parent) : Page(parent
     connect(&Health::of(cluster.bridge()), &Health::clientsChanged, this, refreshIfVisible);
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, refreshIfVisible);
     connect(&InternalItems::instance(), &InternalItems::changed, this, refreshIfVisible);
+
     connect(list_, &TableCard::selectionChanged, this, &ClientsPage::showDetail);
     list_->onActivated([capture](const RowKey&) { capture(); });
 }
@@ -168,10 +175,12 @@ void ClientsPage::refresh() {
             (it.health.state > api::ClientState::healthy || !isClientHidden(it.name.id)))
             clients_[RowKey::of(it.name)] = it;
     }
+
     std::vector<Line> lines;
     for (const auto& [key, it] : clients_) lines.push_back(clientLine(it, cluster_.bridge().reach()));
     list_->set(std::move(lines));
     list_->ensureSelection();
+
     if (!showUnavailable(list_->empty(), cluster_, u"plug"_s, tr("No clients"),
                          consumeDisabledReason(cluster_))) {
         list_->empty().offer(u"plug"_s, tr("No clients"),
@@ -185,10 +194,12 @@ void ClientsPage::showDetail() {
     const auto found = clients_.find(list_->key());
     detail_->setVisible(found != clients_.end());
     if (found == clients_.end()) return;
+
     selected_ = found->second;
     const api::ClientHealth& health = selected_.health;
     const ClientHealthText text = textOf(health);
     const bool isUnhealthy = health.state > api::ClientState::healthy;
+
     detail_->setHeading(
         clientTitle(selected_.name.id),
         isUnhealthy
@@ -201,6 +212,7 @@ void ClientsPage::showDetail() {
     deniedButton_->setVisible(health.denial.has_value());
     groupButton_->setVisible(!health.group.empty());
     setOptionalText(cause_, isUnhealthy ? u"%1: %2"_s.arg(text.label, text.cause) : QString());
+
     QStringList advice;
     if (isUnhealthy) advice << text.remedy;
     for (const api::ClientFinding& finding : selected_.findings) advice << findingAdviceText(finding);

@@ -28,12 +28,15 @@ kafka::ErrorCode errorCodeOfField(const wire::Field& field) {
 ExchangeDetail::ExchangeDetail(std::function<QString(const std::string&)> topicName, QWidget* parent)
     : DetailPane(parent), topicName_(std::move(topicName)) {
     fieldInfoLabel_ = makeSummary(this);
+
     auto* directions = new QWidget(this);
     auto* row = new QHBoxLayout(directions);
     row->setContentsMargins(0, 0, 0, 0);
     directionButtons_ = addSegments(*row, {{0, tr("Request")}, {1, tr("Response")}}, 0, this);
     addActions({directions});
+
     latency_ = new LatencyBar(this);
+
     tree_ = new QTreeWidget(this);
     tree_->setAccessibleName(tr("Fields"));
     tree_->setColumnCount(fieldColumnCount);
@@ -42,10 +45,12 @@ ExchangeDetail::ExchangeDetail(std::function<QString(const std::string&)> topicN
     tree_->setIndentation(12);
     tree_->setFrameShape(QFrame::NoFrame);
     tree_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+
     hex_ = new HexView(this);
     body()->addWidget(latency_);
     body()->addWidget(makeSplitter(Qt::Horizontal, tree_, 3, hex_, 4), 1);
     body()->addWidget(fieldInfoLabel_);
+
     connect(directionButtons_, &QButtonGroup::idClicked, this, &ExchangeDetail::showFrame);
     connect(tree_, &QTreeWidget::itemExpanded, this, &ExchangeDetail::fill);
     connect(tree_, &QTreeWidget::currentItemChanged, this, &ExchangeDetail::describeCurrentField);
@@ -55,12 +60,14 @@ ExchangeDetail::ExchangeDetail(std::function<QString(const std::string&)> topicN
 
 void ExchangeDetail::set(api::Exchange exchange) {
     exchange_ = std::move(exchange);
+
     const api::ClientName& client = exchange_.client;
     QStringList clientParts{qt(client.software + ' ' + client.version).trimmed(), qt(client.principal),
                             qt(client.listener), qt(exchange_.from)};
     clientParts.removeAll(QString());
     setHeading(u"%1 v%2"_s.arg(qt(wire::api_name(exchange_.api))).arg(exchange_.version),
                clientParts.join(u" · "_s));
+
     latency_->set(exchange_.latency);
     showFrame();
 }
@@ -68,6 +75,7 @@ void ExchangeDetail::set(api::Exchange exchange) {
 void ExchangeDetail::showFrame() {
     const bool isRequest = directionButtons_->checkedId() == 0;
     const api::Frame& frame = isRequest ? exchange_.request : exchange_.response;
+
     const QString kept[] = {
         tr("Select a field, or click a byte."),
         tr("Long record batches are truncated in the capture; their lengths reflect that."),
@@ -75,15 +83,18 @@ void ExchangeDetail::showFrame() {
     truncationNote_ = frame.size > 0         ? kept[static_cast<int>(frame.kept)]
                       : exchange_.broken_off ? tr("The connection closed before a response was sent.")
                                              : tr("With acks=0 there is no response.");
+
     tree_->clear();
     frame_ = isRequest ? capture::inspect_request(exchange_) : capture::inspect_response(exchange_);
     hex_->setBytes(base::Buffer::copy_of(frame.bytes));
     fill(tree_->invisibleRootItem());
+
     QTreeWidgetItem* item = tree_->topLevelItem(1);
     for (int shown = 0; item && shown < 60; ++shown, item = tree_->itemBelow(item)) {
         fill(item);
         item->setExpanded(true);
     }
+
     describeCurrentField();
 }
 
@@ -105,6 +116,7 @@ QString ExchangeDetail::valueOf(const wire::Field& field) const {
 
 void ExchangeDetail::fill(QTreeWidgetItem* item) {
     if (item->childCount() > 0) return;
+
     QList<QTreeWidgetItem*> children;
     for (const wire::Field& field : fieldOf(item).children) {
         auto* child = new QTreeWidgetItem({qt(field.name), valueOf(field)});
@@ -114,13 +126,16 @@ void ExchangeDetail::fill(QTreeWidgetItem* item) {
             child->setForeground(fieldValueColumn, style::colors().bad.text);
         children << child;
     }
+
     item->addChildren(children);
 }
 
 void ExchangeDetail::describeCurrentField() {
     if (!tree_->currentItem()) return fieldInfoLabel_->setText(truncationNote_);
+
     const wire::Field& field = fieldOf(tree_->currentItem());
     hex_->select(static_cast<qint64>(field.begin), static_cast<qint64>(field.end));
+
     const std::string_view about = errorCodeOfField(field) != kafka::ErrorCode::none
                                        ? kafka::message(errorCodeOfField(field))
                                    : *field.about ? field.about

@@ -23,17 +23,20 @@ LatencyBar::LatencyBar(QWidget* parent) : QWidget(parent) {
 void LatencyBar::set(const api::LatencySplit& split) {
     phases_.clear();
     QStringList tooltipLines;
+
     const auto add = [&](const QString& name, std::int64_t ns, const QString& meaning) {
         phases_.emplaceBack(name + u' ' + latencyText(ns),
                             static_cast<double>(ns) /
                                 static_cast<double>(std::max<std::int64_t>(1, split.total())));
         tooltipLines << phases_.back().first + u": "_s + meaning;
     };
+
     add(tr("request queue"), split.queue, tr("time before the broker starts processing"));
     add(tr("local"), split.handling, tr("processing time on the broker"));
     add(tr("remote"), split.waiting, tr("time waiting for the log, replicas, records or other members"));
     add(tr("response queue"), split.behind, tr("time waiting for earlier responses to be sent"));
     add(tr("send"), split.sending, tr("time to write the response to the socket"));
+
     setToolTip(tooltipLines.join(u'\n'));
     setAccessibleDescription(toolTip());
     update();
@@ -42,13 +45,16 @@ void LatencyBar::set(const api::LatencySplit& split) {
 void LatencyBar::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setPen(style::colors().textMuted);
+
     double bar = 0;
     for (int index = 0, x = 0; const auto& [words, share] : std::as_const(phases_)) {
         const QColor colour = index++ == 0 ? style::colors().neutral.shape : style::azColors(index - 2).line;
         painter.fillRect(QRectF(bar, 0, share * width(), 8), colour);
         bar += share * width();
+
         const QRect box(x + 12, 12, fontMetrics().horizontalAdvance(words) + 2, fontMetrics().height());
         if (box.right() > width()) continue;
+
         painter.fillRect(x, box.center().y() - 3, 8, 8, colour);
         painter.drawText(box, Qt::AlignVCenter, words);
         x = box.right() + 12;

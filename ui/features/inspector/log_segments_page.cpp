@@ -58,10 +58,12 @@ LineCell segmentTimeCell(qint64 ms) {
 LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster), poller_(new Poller(cluster, *this, [this] { return request_; })) {
     topic_ = new Choice(tr("Topic"), {}, this);
+
     partition_ = new QSpinBox(this);
     partition_->setAccessibleName(tr("Partition"));
     partition_->setPrefix(tr("Partition") + u' ');
     broker_ = new Choice(tr("Replica"), {}, this);
+
     QVBoxLayout* column = beginPage(this, tr("Log segments"), {topic_, partition_, broker_}, {});
     column->addWidget(directoryLabel_ = new ElidedLabel(this));
     style::styleLabel(directoryLabel_, style::Text::caption, style::Tone::muted);
@@ -73,8 +75,10 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
                                                  {SegmentColumn::state, tr("State")}},
                                                 this),
                       1);
+
     notes_ = new QLabel(this);
     notes_->setWordWrap(true);
+
     previousButton_ = makeButton(tr("Earlier"), "earlierBatches", this, [this] {
         read(files_.segment, {pageStarts_.begin(), pageStarts_.end() - (pageStarts_.size() > 1)});
     });
@@ -82,14 +86,17 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
         if (files_.next_position > pageStarts_.back()) pageStarts_.push_back(files_.next_position);
         read(files_.segment, pageStarts_);
     });
+
     offset_ = new FilterEdit(tr("Go to offset"), this);
     offset_->setPlaceholderText(offset_->accessibleName());
     offset_->setObjectName(u"offset"_s);
     offset_->setValidator(new QRegularExpressionValidator(QRegularExpression(u"[0-9]{1,18}"_s), this));
     connect(offset_, &QLineEdit::returnPressed, this, [this] { seek(offset_->text().toLongLong()); });
+
     QHBoxLayout* between = lineOf({notes_}, {offset_, previousButton_, nextButton_});
     between->setStretch(0, 1);
     column->addLayout(between);
+
     column->addWidget(batches_ = new TableCard(u"batches"_s, tr("Record batches"),
                                                {{StoredBatchColumn::offsets, tr("Offsets")},
                                                 {StoredBatchColumn::position, tr("Position"), true},
@@ -118,10 +125,12 @@ LogSegmentsPage::LogSegmentsPage(ClusterContext& cluster, QWidget* parent)
         cluster_.go(u"topic"_s,
                     {qt(request_.topic), u"records"_s, QString::number(request_.partition), offset});
     });
+
     connect(poller_, &Poller::responseReceived, this, &LogSegmentsPage::onResponse);
     connect(poller_, &Poller::failed, this, [this] { onResponse({}); });
     connect(poller_, &Poller::reset, this, [this] { onResponse({}); });
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &LogSegmentsPage::showBatches);
+
     onResponse({});
 }
 
@@ -130,14 +139,17 @@ void LogSegmentsPage::onResponse(const api::ResponseBody& response) {
     // Compaction may have moved the batches, so return to the first page.
     if (result && pageStarts_.size() > 1 && (result->batches.empty() || result->segment != request_.segment))
         return read(result->segment, {0});
+
     const std::int64_t sought = std::exchange(targetOffset_, -1);
     if (result && !result->batches.empty() && result->next_position > pageStarts_.back() &&
         result->batches.back().last_offset < sought) {
         pageStarts_.push_back(result->next_position);
         return read(result->segment, pageStarts_, sought);
     }
+
     files_ = result ? *result : api::LogFilesResponse();
     if (result) request_.segment = result->segment;
+
     showSegments();
     showBatches();
     if (const auto& all = files_.batches; sought >= 0 && !all.empty()) {
@@ -170,10 +182,12 @@ void LogSegmentsPage::updateSelectors() {
     const SessionBridge& bridge = cluster_.bridge();
     const QSignalBlocker topics(topic_), partitions(partition_), brokers(broker_);
     topic_->setItems(topicItems(bridge));
+
     const auto topic = bridge.topics().find({topic_->text()});
     if (const int last = topic == bridge.topics().end() ? 0 : std::max(0, topic->second.partitions - 1);
         last != partition_->maximum())
         partition_->setMaximum(last);
+
     Choice::Items replicas;
     if (const auto row = bridge.partitions().find({topic_->text(), partition_->value()});
         row != bridge.partitions().end()) {
@@ -187,11 +201,13 @@ void LogSegmentsPage::updateSelectors() {
         broker_->setCurrentIndex(0);
     for (QWidget* choice : std::initializer_list<QWidget*>{topic_, partition_, broker_})
         choice->setVisible(topic_->count() > 0);
+
     if (request_.topic == topic_->text() && request_.partition == partition_->value() &&
         request_.broker == broker_->number())
         return;
     request_ = {topic_->text(), partition_->value(), broker_->number()};
     read(-1, {0});
+
     // Clear the previous replica's files until the response arrives.
     files_ = {};
     showSegments();
@@ -209,6 +225,7 @@ void LogSegmentsPage::read(std::int64_t segment, std::vector<std::int64_t> pages
 void LogSegmentsPage::showSegments() {
     const auto topic = cluster_.bridge().topics().find({request_.topic});
     const bool isTiered = topic != cluster_.bridge().topics().end() && topic->second.remote_storage;
+
     std::vector<Line> lines;
     for (const api::SegmentFile& it : files_.segments) {
         Line line(it.base_offset);
@@ -219,14 +236,17 @@ void LogSegmentsPage::showSegments() {
         line[SegmentColumn::state] = segmentStateCell(it, &it == &files_.segments.back(), isTiered);
         lines.push_back(std::move(line));
     }
+
     for (QWidget* part : std::initializer_list<QWidget*>{directoryLabel_, segments_, notes_, offset_,
                                                          previousButton_, nextButton_})
         part->setVisible(!lines.empty());
     segments_->set(std::move(lines));
     if (segments_->key().number() != files_.segment) segments_->select(files_.segment);
+
     const auto shown = std::ranges::find(files_.segments, files_.segment, &api::SegmentFile::base_offset);
     directoryLabel_->setText(
         qt(shown != files_.segments.end() && !shown->local ? shown->remote_location : files_.folder));
+
     QStringList notes;
     if (!files_.remote_error.empty() && !files_.batches.empty()) notes << qt(files_.remote_error);
     if (const auto& it = files_.compacted) {
@@ -254,6 +274,7 @@ void LogSegmentsPage::showBatches() {
             kind << tr("%1 compacted away").arg(format::number(gone));
         if (!it.crc_matches) kind << tr("wrong CRC");
         next = it.last_offset + 1;
+
         if (const auto entry = std::ranges::find(files_.offset_index, it.position, &api::IndexEntry::value);
             entry != files_.offset_index.end()) {
             indexes << tr("offset");
@@ -264,6 +285,7 @@ void LogSegmentsPage::showBatches() {
             indexes << tr("time");
             entries << u".timeindex: %1 → %2"_s.arg(entry->value).arg(entry->offset);
         }
+
         const QString offsets =
             format::id(it.base_offset) +
             (it.last_offset > it.base_offset ? u" – "_s + format::id(it.last_offset) : QString());
@@ -284,11 +306,13 @@ void LogSegmentsPage::showBatches() {
         line[StoredBatchColumn::indexedBy] = {indexes.join(u", "_s), {}, entries.join(u'\n')};
         lines.push_back(std::move(line));
     }
+
     batches_->set(std::move(lines));
     enableUnless(previousButton_,
                  pageStarts_.size() > 1 ? QString() : tr("These are the first batches of the segment."));
     enableUnless(nextButton_,
                  files_.next_position >= 0 ? QString() : tr("These are the last batches of the segment."));
+
     const QString why = consumeDisabledReason(cluster_) + poller_->failure() + qt(files_.remote_error);
     batches_->empty().set(u"partition"_s, tr("No batches to show"),
                           why.isEmpty() ? tr("Log files are created when the first record is written.") : why,

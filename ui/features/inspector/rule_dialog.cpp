@@ -36,17 +36,20 @@ void addRule(ClusterContext& cluster, const api::FaultRule& rule, QWidget* windo
         RuleDialog::tr("Brokers inject this fault into matching requests until you undo it."), window);
     FormLayout& form = dialog->form();
     Choice* api = form.addChoice(RuleDialog::tr("Request"), apiItems(), int{rule.api});
+
     Choice::Items topics = topicItems(cluster.bridge(), RuleDialog::tr("All topics"));
     // Otherwise a rule for a hidden or deleted topic would become one for all topics.
     if (!rule.topic.empty() &&
         (isTopicHidden(rule.topic) || !cluster.bridge().topics().contains({rule.topic})))
         topics.emplaceBack(qt(rule.topic), qt(rule.topic));
     Choice* topic = form.addChoice(RuleDialog::tr("Topic"), topics, qt(rule.topic));
+
     QLineEdit* client =
         form.addLine(RuleDialog::tr("Client"), qt(rule.client), RuleDialog::tr("all, or one client.id"));
     Choice* broker = form.addChoice(
         RuleDialog::tr("Broker"), brokerItems(cluster.bridge(), RuleDialog::tr("All brokers")), rule.broker);
     const QSpinBox* delay = form.addNumber(RuleDialog::tr("Delay"), {0, 600'000}, 0, u" ms"_s);
+
     constexpr int closeConnectionId = 1000, dropResponseId = 1001; // Must not equal any Kafka error code.
     Choice* then = form.addChoice(RuleDialog::tr("Action"), {});
     const auto offer = [=] {
@@ -61,10 +64,12 @@ void addRule(ClusterContext& cluster, const api::FaultRule& rule, QWidget* windo
                   [](const auto& a, const auto& b) { return a.first < b.first; });
         then->setItems(items);
     };
+
     QObject::connect(api, &Choice::changed, dialog, offer);
     offer();
     then->choose(static_cast<int>(rule.api == 0 ? kafka::ErrorCode::not_enough_replicas
                                                 : kafka::ErrorCode::request_timed_out));
+
     // Values 0 to 2 are FaultRule::When. "Always" and "Once" are values 0 and 1 with N = 1.
     auto* when = form.addChoice(RuleDialog::tr("Frequency"), {{RuleDialog::tr("Always"), 3},
                                                               {RuleDialog::tr("Once"), 4},
@@ -73,6 +78,7 @@ void addRule(ClusterContext& cluster, const api::FaultRule& rule, QWidget* windo
                                                               {RuleDialog::tr("Probability in percent"), 2}});
     QSpinBox* amount = form.addNumber(RuleDialog::tr("Number"), {1, 1'000'000}, 10);
     form.onChange([=, &form] { form.setFieldVisible(amount, when->number() < 3); });
+
     dialog->openWithCommand(cluster, RuleDialog::tr("Add rule"), [=] {
         using enum api::FaultRule::Close;
         const auto close = then->number() == closeConnectionId ? before_handling

@@ -28,6 +28,7 @@ WirePage::WirePage(ClusterContext& cluster, QWidget* parent)
                          [this] { return paused_ ? std::nullopt : std::optional<api::Command>(filters()); });
     poller_->pollWhileStopped();
     poller_->setInterval(std::chrono::milliseconds(500));
+
     addRuleButton_ = makeButton(tr("Fault rule…"), "addRule", this, [this] {
         const api::Exchange* like = selected();
         addRule(cluster_,
@@ -36,8 +37,10 @@ WirePage::WirePage(ClusterContext& cluster, QWidget* parent)
                     : api::FaultRule(),
                 window());
     });
+
     export_ = new MenuButton(tr("Export"), "exportWire", this, [this](QMenu& menu) { fillExportMenu(menu); });
     captureButton_ = makeButton({}, "tap", this, [this] { setCapturing(!leaseTimer_.isActive()); });
+
     QVBoxLayout* column =
         beginPage(this, tr("Wire inspector"), {}, {addRuleButton_, export_, captureButton_});
     column->addLayout(buildFilters());
@@ -46,6 +49,7 @@ WirePage::WirePage(ClusterContext& cluster, QWidget* parent)
 
     connect(&leaseTimer_, &QTimer::timeout, this, &WirePage::renewLease);
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &WirePage::refreshActions);
+
     connect(poller_, &Poller::reset, this, [this] {
         lastSequence_ = 0;
         paused_ = false;
@@ -54,10 +58,12 @@ WirePage::WirePage(ClusterContext& cluster, QWidget* parent)
         banner_->hide();
         if (leaseTimer_.isActive()) renewLease();
     });
+
     connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* result = response.get_if<api::WireResponse>(); result && !paused_)
             onResponse(*result);
     });
+
     refreshActions();
 }
 
@@ -66,23 +72,28 @@ QHBoxLayout* WirePage::buildFilters() {
     topic_ = new FilterEdit(tr("Filter by topic"), this);
     client_->setPlaceholderText(tr("Client"));
     topic_->setPlaceholderText(tr("Topic"));
+
     api_ = new Choice(tr("Request"), Choice::Items{{tr("All requests"), -1}} + apiItems(), this);
     broker_ = new Choice(tr("Broker"), {}, this);
+
     errorsOnly_ = new QCheckBox(tr("Errors"), this);
     errorsOnly_->setToolTip(tr("Show only failed requests"));
     showFollowers_ = new QCheckBox(tr("Followers"), this);
     showFollowers_->setToolTip(tr("Include inter-broker requests"));
+
     for (QLineEdit* line : {client_, topic_}) {
         line->setMinimumWidth(fontMetrics().averageCharWidth() * 11);
         connect(line, &QLineEdit::textChanged, poller_, &Poller::restart);
     }
     for (Choice* choice : {api_, broker_}) connect(choice, &Choice::changed, poller_, &Poller::restart);
+
     auto* boxes = new WrapLayout;
     for (QCheckBox* box : {errorsOnly_, showFollowers_}) {
         connect(box, &QCheckBox::toggled, poller_, &Poller::restart);
         box->setMinimumHeight(api_->sizeHint().height());
         boxes->addWidget(box);
     }
+
     QHBoxLayout* line = lineOf({client_, topic_, api_, broker_}, {});
     line->addLayout(boxes);
     return line;
@@ -100,22 +111,26 @@ QWidget* WirePage::buildBody() {
                            {ExchangeColumn::latency, tr("Latency"), true},
                            {ExchangeColumn::outcome, tr("Outcome")}},
                           this);
+
     const auto topicName = [this](const std::string& id) {
         for (const auto& [key, row] : cluster_.bridge().topics())
             if (row.id.text() == id) return qt(key.name);
         return QString();
     };
     detail_ = new ExchangeDetail(topicName, this);
+
     follow_ = makeButton(tr("Trace"), "followRecords", this, [this] { traceRecords(); });
     QPushButton* close =
         makeLinkButton(tr("Back to live"), "backToLive", this, [this] { poller_->restart(); });
     close->setToolTip(tr("The list is paused while a request is selected (Esc)"));
     detail_->addActions({follow_, close});
     detail_->hide();
+
     new QShortcut(Qt::Key_Escape, this, close, &QPushButton::click, Qt::WidgetWithChildrenShortcut);
     connect(list_, &TableCard::selectionChanged, this, &WirePage::onSelectionChanged);
     connect(&list_->table(), &DataTable::rowActivated, follow_, &QPushButton::click);
     connect(&list_->empty(), &EmptyState::triggered, captureButton_, &QPushButton::click);
+
     return makeSplitter(Qt::Vertical, list_, 2, detail_, 3);
 }
 
@@ -157,12 +172,14 @@ void WirePage::renewLease() {
 void WirePage::refreshActions() {
     const bool on = leaseTimer_.isActive();
     const QString disabledReason = faultsDisabledReason(cluster_);
+
     captureButton_->setText(on ? tr("Stop capture") : tr("Start capture"));
     style::setKind(captureButton_, on ? ""_L1 : "primary"_L1);
     enableUnless(captureButton_, on ? QString() : disabledReason,
                  tr("During a capture, brokers keep recent requests and responses in memory"));
     enableUnless(addRuleButton_, disabledReason, tr("Inject delays, errors or disconnects into requests"));
     enableUnless(export_, exchanges_.empty() ? tr("There is nothing to export.") : QString());
+
     if (on || lastSequence_ > 0) {
         list_->empty().set(u"search"_s, tr("No matching requests yet"),
                            on ? tr("The capture is running.") : tr("The capture is stopped."), {});
@@ -179,13 +196,16 @@ void WirePage::refreshActions() {
 Line WirePage::lineFor(const api::Exchange& it, const api::Exchange* way) const {
     QStringList topics, outcome;
     for (const std::string& topic : it.topics) topics << qt(topic);
+
     const bool failed = it.error != kafka::ErrorCode::none;
     if (failed) outcome << qt(kafka::name(it.error));
     if (it.broken_off) outcome << tr("connection closed");
     if (it.throttle_ms > 0) outcome << tr("throttled for %1").arg(format::durationMs(it.throttle_ms));
     if (it.rule != 0) outcome << tr("fault rule");
+
     const qint64 ms = (it.time_us + it.latency.total() / 1000) / 1000;
     LineCell time{format::clockTime(ms), quint64{it.number}, format::absoluteTime(ms)};
+
     if (way) {
         // A fetch response carries the records, and the next fetch request acknowledges them.
         const bool confirms = &it != way && (&it - 1)->from == it.from && it.of_node;
@@ -196,6 +216,7 @@ Line WirePage::lineFor(const api::Exchange& it, const api::Exchange* way) const 
                     : it.of_node ? tr("follower receives the records")
                                  : tr("consumer receives the records"));
     }
+
     const auto size = [](qint64 bytes) {
         return LineCell{bytes > 0 ? format::bytes(bytes) : QString(format::none), bytes};
     };
@@ -222,11 +243,13 @@ void WirePage::onResponse(const api::WireResponse& response) {
                              std::ssize(response.exchanges) == filters().limit,
                atEnd = list_->isAtEnd();
     if (response.exchanges.empty() && (!restartList || (lastSequence_ == 0 && lines_.empty()))) return;
+
     const auto dropped = restartList ? std::ssize(lines_) : std::max<qsizetype>(0, std::ssize(lines_) - 1000);
     exchanges_.erase(exchanges_.begin(), exchanges_.begin() + dropped);
     lines_.erase(lines_.begin(), lines_.begin() + dropped);
     for (const api::Exchange& it : response.exchanges)
         lines_.push_back(lineFor(exchanges_.emplace_back(it), nullptr));
+
     list_->set(lines_);
     if (restartList || atEnd) list_->table().scrollToBottom();
     refreshActions();
@@ -245,6 +268,7 @@ void WirePage::onSelectionChanged() {
     const api::Exchange* it = selected();
     detail_->setVisible(it);
     if (!it) return paused_ ? poller_->restart() : void();
+
     paused_ = true;
     detail_->set(*it);
     enableUnless(follow_,
@@ -257,6 +281,7 @@ void WirePage::onSelectionChanged() {
 
 void WirePage::traceRecords() {
     if (!selected()) return;
+
     cluster_.bridge().submit(
         api::FollowExchange{selected()->number}, this, [this](const api::ResponseBody& response) {
             const auto* result = response.get_if<api::WireResponse>();
@@ -266,12 +291,15 @@ void WirePage::traceRecords() {
                                             tr("This request was evicted from the capture buffer. Stop the "
                                                "capture to keep its contents."));
             }
+
             exchanges_ = result->exchanges;
             lines_.clear();
             for (const api::Exchange& it : exchanges_) lines_.push_back(lineFor(it, &exchanges_[0]));
+
             std::vector<Line> inOrder = lines_;
             std::ranges::sort(inOrder, {}, &Line::key);
             list_->set(std::move(inOrder));
+
             banner_->showMessage(
                 Banner::Kind::info,
                 exchanges_.size() > 1

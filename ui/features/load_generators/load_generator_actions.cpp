@@ -29,6 +29,7 @@ ActionInfo makeGeneratorAction(const api::LoadGeneratorRow& row, LoadGeneratorAc
     made.shortTitle = verb;
     made.submenu = name;
     made.group = group;
+
     made.disabledReason = [disabledReason](const ClusterContext*) { return disabledReason; };
     made.run = [command = api::ControlLoadGenerator{row.id, action}](
                    ClusterContext* cluster, QWidget* window) { submitOrReport(*cluster, command, window); };
@@ -47,11 +48,13 @@ std::vector<ActionInfo> loadGeneratorActions(const ClusterContext& cluster,
         ended ? QString()
               : LoadGeneratorText::tr("The load generator is still running. Stop or kill it first.");
     const QString again = ended ? produceDisabledReason(cluster) : lives;
+
     std::vector<ActionInfo> all;
     const auto add = [&](LoadGeneratorAction action, int group, const QString& id, const QString& verb,
                          const QString& disabledReason) {
         all.push_back(makeGeneratorAction(row, action, group, id, verb, disabledReason));
     };
+
     if (row.state == LoadGeneratorState::paused)
         add(LoadGeneratorAction::resume, 0, u"resume"_s, LoadGeneratorText::tr("Resume"), {});
     else
@@ -65,6 +68,7 @@ std::vector<ActionInfo> loadGeneratorActions(const ClusterContext& cluster,
 
 void addLoadGeneratorActions(PaneRegistry& registry) {
     const auto disabledReason = [](const ClusterContext* cluster) { return produceDisabledReason(*cluster); };
+
     registry.add(ActionInfo{.id = u"application.produce"_s,
                             .title = LoadGeneratorText::tr("Start a producer…"),
                             .menu = u"data"_s,
@@ -72,6 +76,7 @@ void addLoadGeneratorActions(PaneRegistry& registry) {
                             .icon = u"send"_s,
                             .disabledReason = disabledReason,
                             .run = promptStartProducer});
+
     registry.add(ActionInfo{.id = u"application.consume"_s,
                             .title = LoadGeneratorText::tr("Start consumers…"),
                             .menu = u"data"_s,
@@ -79,6 +84,7 @@ void addLoadGeneratorActions(PaneRegistry& registry) {
                             .icon = u"groups"_s,
                             .disabledReason = disabledReason,
                             .run = promptStartConsumers});
+
     registry.add(ActionInfo{
         .id = u"application.sample"_s,
         .title = LoadGeneratorText::tr("Load sample"),
@@ -87,6 +93,7 @@ void addLoadGeneratorActions(PaneRegistry& registry) {
         .icon = u"play"_s,
         .disabledReason = [](const ClusterContext* cluster) { return sampleDisabledReason(*cluster); },
         .run = [](ClusterContext* cluster, QWidget* window) { loadSample(*cluster, window); }});
+
     registry.add(ActionSource{[](const ClusterContext& cluster) {
         std::vector<ActionInfo> all;
         for (const auto& [key, row] : cluster.bridge().applications())

@@ -54,6 +54,7 @@ QString generatorWorkloadText(const api::LoadGeneratorRow& row) {
 
 QString generatorSettingsText(const api::LoadGeneratorRow& row) {
     static constexpr const char* codecs[] = {"", "gzip", "snappy", "lz4", "zstd"};
+
     QStringList parts;
     if (const auto* writes = std::get_if<api::ProducerPlan>(&row.plan)) {
         if (writes->delivery == api::Delivery::idempotent) parts << Purpose::tr("idempotent");
@@ -68,6 +69,7 @@ QString generatorSettingsText(const api::LoadGeneratorRow& row) {
         if (!row.partitions.empty())
             parts << Purpose::tr("%n partition(s)", nullptr, static_cast<int>(row.partitions.size()));
     }
+
     return parts.join(u" · "_s);
 }
 

@@ -50,16 +50,20 @@ LoadGeneratorsPage::LoadGeneratorsPage(ClusterContext& cluster, QWidget* parent)
                                 [this] { cluster_.run(u"application.consume"_s); });
     produceButton_ = makePrimaryButton(tr("Start a producer…"), "startProducer", this,
                                        [this] { cluster_.run(u"application.produce"_s); });
+
     buildTable();
     buildDetail();
     beginPage(this, tr("Load generators"), {summary_ = makeSummary(this)}, {consumeButton_, produceButton_})
         ->addWidget(makeSplitter(Qt::Vertical, list_, 2, detail_, 3), 1);
+
     connect(&cluster_.bridge(), &SessionBridge::applicationsChanged, this, &LoadGeneratorsPage::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &LoadGeneratorsPage::refresh);
     connect(&cluster_.bridge(), &SessionBridge::reset, this, &LoadGeneratorsPage::refresh);
+
     tickTimer_.setInterval(1000);
     connect(&tickTimer_, &QTimer::timeout, this, &LoadGeneratorsPage::showTrace);
     tickTimer_.start();
+
     refresh();
 }
 
@@ -76,6 +80,7 @@ void LoadGeneratorsPage::buildTable() {
                            {GeneratorColumn::failedOrLost, tr("Failed, lost"), true}},
                           this);
     list_->table().setTextElideMode(Qt::ElideMiddle);
+
     connect(list_->table().selectionModel(), &QItemSelectionModel::currentChanged, this,
             &LoadGeneratorsPage::refreshDetail);
     setContextMenu(&list_->table(), [this](QMenu& menu) {
@@ -91,6 +96,7 @@ void LoadGeneratorsPage::buildDetail() {
         detail_->addActions({button});
         connect(button, &QPushButton::clicked, this, [this, button] { runAction(button->objectName()); });
     }
+
     errors_ = new TableCard(u"application-troubles"_s, tr("Client errors"),
                             {{GeneratorErrorColumn::clientError, tr("Client error")},
                              {GeneratorErrorColumn::count, tr("Count"), true},
@@ -98,6 +104,7 @@ void LoadGeneratorsPage::buildDetail() {
                             this);
     errors_->empty().offer(u"check"_s, {}, tr("No client errors."));
     errors_->empty().setCompact();
+
     detail_->body()->addWidget(countersLabel_ = new ElidedLabel(detail_));
     detail_->body()->addWidget(rateChart_ = new RateTrace(cluster_.bridge(), detail_));
     detail_->body()->addWidget(errors_, 1);
@@ -121,11 +128,13 @@ void LoadGeneratorsPage::refresh() {
     const auto time = [](std::optional<qint64> value, const QString& help) {
         return LineCell{value ? format::duration(*value) : QString(format::none), value.value_or(-1), help};
     };
+
     std::vector<Line> lines;
     double written = 0, read = 0;
     for (const auto& [key, row] : cluster_.bridge().applications()) {
         const bool writes = std::holds_alternative<api::ProducerPlan>(row.plan);
         (writes ? written : read) += row.rate;
+
         const QString latency =
             writes ? tr("Time from sending a record to its acknowledgement, over the last 10 s")
                    : tr("Time from a record's timestamp until it is consumed, over the last 10 s");
@@ -152,15 +161,18 @@ void LoadGeneratorsPage::refresh() {
                              : tr("Acknowledged records that the group never received"));
         lines.push_back(std::move(line));
     }
+
     list_->set(std::move(lines));
     const int all = list_->count();
     const QString rates =
         tr("%1 written · %2 read").arg(format::recordRate(written), format::recordRate(read));
     summary_->setText(all == 0 ? QString() : rates);
+
     enableUnless(produceButton_, produceDisabledReason(cluster_));
     // These consumers join a group and commit offsets, which a read-only cluster does not allow.
     enableUnless(consumeButton_,
                  cluster_.isReadOnly() ? produceDisabledReason(cluster_) : consumeDisabledReason(cluster_));
+
     if (all == 0) showEmptyState();
     list_->ensureSelection();
     refreshDetail();
@@ -171,6 +183,7 @@ void LoadGeneratorsPage::showEmptyState() {
     if (showUnavailable(empty, cluster_, u"plug"_s, tr("No load generators"),
                         produceDisabledReason(cluster_)))
         return;
+
     empty.offer(u"plug"_s, tr("No load generators yet"),
                 tr("Start real producers and consumers, inject faults, and see the effect: latency, "
                    "failures, and lost or duplicate records."),

@@ -20,6 +20,7 @@ RateTrace::RateTrace(SessionBridge& bridge, QWidget* parent) : QWidget(parent), 
 void RateTrace::show(std::int32_t application, qint64 nowMs) {
     generatorId_ = application;
     nowMs_ = nowMs;
+
     markers_.clear();
     const auto& eventList = History::of(bridge_).events();
     for (auto event = eventList.rbegin(); event != eventList.rend(); ++event) {
@@ -29,6 +30,7 @@ void RateTrace::show(std::int32_t application, qint64 nowMs) {
             markers_.push_back({event->time_ms, eventMessage(*event), began});
     }
     std::ranges::reverse(markers_);
+
     QStringList words;
     for (const Mark& mark : markers_) words << mark.text;
     setAccessibleDescription(words.join(QStringLiteral(", ")));
@@ -53,6 +55,7 @@ void RateTrace::paintEvent(QPaintEvent*) {
 void RateTrace::paintLine(QPainter& painter, const QRectF& place) const {
     const auto& line = RateHistory::of(bridge_).find(generatorId_);
     if (line.size() < 2) return;
+
     // The axis starts at zero, so small fluctuations look small and a stop stands out.
     const double ceiling = std::max(1.0, std::ranges::max_element(line, {}, &RatePoint::rate)->rate * 1.1);
     QPainterPath path;
@@ -63,6 +66,7 @@ void RateTrace::paintLine(QPainter& painter, const QRectF& place) const {
         else
             path.lineTo(at);
     }
+
     painter.setPen(QPen(style::colors().accent, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.drawPath(path);
 }
@@ -73,19 +77,23 @@ void RateTrace::paintMarks(QPainter& painter, const QRectF& place) const {
     const QFont font = style::font(style::Text::caption);
     const QFontMetricsF metrics(font);
     painter.setFont(font);
+
     qreal taken = 0;
     for (std::size_t i = 0; i < markers_.size(); ++i) {
         const style::StateColors& state = markers_[i].isBad ? c.bad : c.ok;
         const bool isLast = i + 1 == markers_.size();
         const qreal x = xOf(markers_[i].timeMs);
         const qreal next = isLast ? width() : xOf(markers_[i + 1].timeMs);
+
         painter.setPen(QPen(state.shape, 1, Qt::DashLine));
         painter.drawLine(QPointF(x, 2), QPointF(x, place.bottom()));
+
         const qreal wide = metrics.horizontalAdvance(markers_[i].text);
         // The last label may go to the left of its marker instead.
         const bool fits = x + 4 + wide <= next;
         const qreal from = fits ? x + 4 : x - 4 - wide;
         if (!fits && (!isLast || from < taken)) continue;
+
         painter.setPen(state.text);
         painter.drawText(QPointF(from, metrics.ascent()), markers_[i].text);
         taken = from + wide + 8;

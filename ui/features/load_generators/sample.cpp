@@ -38,6 +38,7 @@ std::vector<api::Command> sampleCommands(const ClusterContext& cluster, const st
     const api::StartLoadGenerators generators[] = {
         {"order-service", api::ProducerPlan{.topic = topic, .rate = 50, .keys = 200}},
         {"slow-reports", api::ConsumerPlan{.group = "slow-reports", .topics = {topic}, .delay_ms = 30}}};
+
     std::vector<api::Command> commands;
     const auto& rows = cluster.bridge().applications();
     for (const api::StartLoadGenerators& wanted : generators) {
@@ -53,6 +54,7 @@ std::vector<api::Command> sampleCommands(const ClusterContext& cluster, const st
                 api::ControlLoadGenerator{found->first.id, api::LoadGeneratorAction::resume});
         }
     }
+
     return commands;
 }
 

@@ -53,6 +53,7 @@ QWidget* openStartDialog(DialogFrame* dialog, ClusterContext* cluster,
 void followTopicSubject(ClusterContext& cluster, const QComboBox* topic, QComboBox* subject) {
     auto* watch = new SubjectWatch(cluster.bridge(), serde::RecordPart::value, subject);
     watch->setParent(subject);
+
     QObject::connect(watch, &SubjectWatch::changed, subject,
                      [watch, subject, proposed = QString()]() mutable {
                          const QString now = watch->schema() ? watch->subject() : QString();
@@ -70,13 +71,16 @@ QWidget* promptStartProducer(ClusterContext* cluster, QWidget* window) {
         StartDialog::tr("Start a producer"),
         StartDialog::tr("A real Kafka client produces sample orders to a topic and reports the results."),
         window);
+
     FormLayout& form = dialog->form();
     const QComboBox* topic = addGeneratorTopic(form, StartDialog::tr("Topic"), *cluster);
+
     QLineEdit* name = form.addLine(StartDialog::tr("Name"), u"order-service"_s);
     name->setMaxLength(100);
     form.require(name, StartDialog::tr("Enter a name first."));
     const QSpinBox* rate = form.addNumber(StartDialog::tr("Rate"), {0, 1'000'000}, 100,
                                           StartDialog::tr(" records/s"), StartDialog::tr("unlimited"));
+
     QComboBox* subject =
         form.addEditableChoice(StartDialog::tr("Value subject"), {}, StartDialog::tr("none: sample orders"));
     subject->setToolTip(StartDialog::tr("Produce random records of this subject's latest schema"));
@@ -85,6 +89,7 @@ QWidget* promptStartProducer(ClusterContext* cluster, QWidget* window) {
     form.setFieldVisible(subject, hasRegistry);
     if (hasRegistry) fillSubjects(cluster->bridge(), subject);
     if (hasRegistry) followTopicSubject(*cluster, topic, subject);
+
     QSpinBox* size = form.addNumber(StartDialog::tr("Record size"), {0, api::ProducerPlan::max_size}, 0,
                                     StartDialog::tr(" bytes"), StartDialog::tr("natural order size"));
     form.onChange([=] {
@@ -98,6 +103,7 @@ QWidget* promptStartProducer(ClusterContext* cluster, QWidget* window) {
                    ? StartDialog::tr("The minimum record size is %1 bytes.").arg(least)
                    : QString();
     });
+
     const QSpinBox* keys = form.addNumber(StartDialog::tr("Keys"), {0, 10'000'000}, 1000,
                                           StartDialog::tr(" distinct keys"), StartDialog::tr("none"));
     const Choice* delivery = form.addChoice(
@@ -111,6 +117,7 @@ QWidget* promptStartProducer(ClusterContext* cluster, QWidget* window) {
         Choice::numbered({StartDialog::tr("none"), u"gzip"_s, u"snappy"_s, u"lz4"_s, u"zstd"_s}));
     const QSpinBox* timeout =
         form.addNumber(StartDialog::tr("Delivery timeout"), {1, 3600}, 120, StartDialog::tr(" s"));
+
     return openStartDialog(dialog, cluster, produceDisabledReason, [=] {
         api::ProducerPlan plan;
         plan.topic = topic->currentText().trimmed().toStdString();
@@ -130,12 +137,15 @@ QWidget* promptStartConsumers(ClusterContext* cluster, QWidget* window) {
         StartDialog::tr("Start consumers"),
         StartDialog::tr("Real Kafka clients share the partitions of a topic as members of one group."),
         window);
+
     FormLayout& form = dialog->form();
     QComboBox* topics = addGeneratorTopic(form, StartDialog::tr("Topics"), *cluster);
     form.setHint(topics, StartDialog::tr("Separate topics with commas"));
+
     QLineEdit* group = form.addLine(StartDialog::tr("Group"), u"billing"_s);
     group->setMaxLength(200);
     form.require(group, StartDialog::tr("Enter a group ID first."));
+
     const QSpinBox* count =
         form.addNumber(StartDialog::tr("Members"), {1, api::StartLoadGenerators::max_count}, 2);
     const QSpinBox* delay = form.addNumber(StartDialog::tr("Processing time"), {0, 60'000}, 0,
@@ -148,6 +158,7 @@ QWidget* promptStartConsumers(ClusterContext* cluster, QWidget* window) {
                        Choice::numbered({u"range"_s, u"roundrobin"_s, u"cooperative-sticky"_s}));
     const QSpinBox* timeout =
         form.addNumber(StartDialog::tr("Session timeout"), {1, 1800}, 45, StartDialog::tr(" s"));
+
     return openStartDialog(dialog, cluster, consumeDisabledReason, [=] {
         api::ConsumerPlan plan;
         plan.group = group->text().trimmed().toStdString();

@@ -53,13 +53,16 @@ ApplyDialog::ApplyDialog(ClusterContext& cluster, MigrationPort port, QWidget* p
     prune_ = withName(form().addCheck(tr("Prune: delete the resources that the document does not declare")),
                       "prune");
     prune_->setToolTip(tr("Only the lists that the document contains are pruned."));
+
     body().addWidget(banner_ = new Banner(this));
     body().addWidget(table_ = new ChangeTable(ChangeMode::plan, this), 1);
     summary_ = withName(addText({}), "summary");
     body().addWidget(warnings_ = new NotesView(tr("Warnings"), 3, this));
+
     addDialogHelp(*this, u"cluster-documents"_s);
     reloadButton_ = addButton(tr("Reload"), "reload", [this] { reload(); }, QDialogButtonBox::ResetRole);
     reloadButton_->setToolTip(tr("Read the document and the cluster again (F5)"));
+
     addRule([this] { return applyDisabledReason(); });
     withName(setSubmit({}, [this] { confirmAndApply(); }), "applyDocument");
     setEnterButton(nullptr); // Enter in the path field loads the document.
@@ -74,6 +77,7 @@ ApplyDialog::ApplyDialog(ClusterContext& cluster, MigrationPort port, QWidget* p
     connect(prune_, &QCheckBox::toggled, this, &ApplyDialog::plan);
     connect(new QShortcut(Qt::Key_F5, this), &QShortcut::activated, reloadButton_, &QPushButton::click);
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &ApplyDialog::updateControls);
+
     resizeInCharacters(140, 36);
     reload();
 }
@@ -87,10 +91,12 @@ void ApplyDialog::reload() {
     resources_.reset();
     discardPlan();
     banner_->hide();
+
     if (path_->text().trimmed().isEmpty()) {
         return table_->showPlaceholder(u"document"_s, tr("Choose a document"),
                                        tr("To get a first one, use File > Export."));
     }
+
     table_->showPlaceholder(u"clock"_s, tr("Reading the document…"));
     loadDocumentInPool(port_, expandUserPath(path_->text()), this,
                        [this, sequence = planSequence_](const base::Result<api::ClusterDocument>& document) {
@@ -116,14 +122,17 @@ void ApplyDialog::discardPlan() {
 
 void ApplyDialog::plan() {
     if (!resources_) return;
+
     discardPlan();
     table_->showPlaceholder(u"clock"_s, tr("Planning…"));
+
     const auto onResponse = [this, sequence = planSequence_](const api::ResponseBody& response) {
         if (sequence != planSequence_) return;
         if (const auto* planned = response.get_if<api::PlanResponse>()) return showPlan(planned->changes);
         if (const auto* failed = response.get_if<api::Failed>())
             table_->showPlaceholder(u"warning"_s, tr("Could not plan the changes"), failureMessage(*failed));
     };
+
     cluster_.bridge().submit(api::PlanResources{*resources_, prune_->isChecked()}, this, onResponse);
 }
 
@@ -134,6 +143,7 @@ void ApplyDialog::showPlan(std::vector<api::ResourceChange> changes) {
         declared.isEmpty()
             ? tr("The document declares no topics, users, ACLs, quotas, schemas or connectors.")
             : tr("%1 matches the document: %2.").arg(cluster_.name(), declared));
+
     table_->setChanges(changes);
     plan_ = std::move(changes);
     updateControls();
@@ -158,10 +168,12 @@ void ApplyDialog::updateControls() {
     }
     warnings_->setNotes(warnings);
     setOptionalText(summary_, plan_ ? changeCountsText(*plan_, ChangeMode::plan) : QString());
+
     const int deletions = plan_ ? countPlanDeletions(*plan_) : 0;
     submitButton()->setText(deletions > 0 ? tr("Apply with %n deletion(s)…", nullptr, deletions)
                                           : tr("Apply"));
     style::setKind(submitButton(), deletions > 0 ? "danger"_L1 : "primary"_L1);
+
     for (QWidget* input : QWidgetList{path_->parentWidget(), prune_, reloadButton_})
         input->setEnabled(!isBusy());
     validate();
@@ -176,11 +188,13 @@ void ApplyDialog::confirmAndApply() {
         }
     }
     if (lines.isEmpty()) return apply();
+
     Deletion deletion{.name = names.size() == 1 ? names.front() : cluster_.name(),
                       .title = tr("Apply these changes to %1?").arg(cluster_.name()),
                       .consequences = tr("%n change(s) can delete data or lock clients out.", nullptr,
                                          static_cast<int>(lines.size())),
                       .actionText = tr("Apply")};
+
     if (const int deletions = countPlanDeletions(*plan_); deletions > 0) {
         deletion.title = tr("Apply %n deletion(s) to %1?", nullptr, deletions).arg(cluster_.name());
         const QString effects =
@@ -190,9 +204,11 @@ void ApplyDialog::confirmAndApply() {
             lines.size() > deletions ? QString(effects + u' ' + deletion.consequences) : effects;
         deletion.actionText = tr("Apply and delete");
     }
+
     confirmDeletion(cluster_, this, deletion, [this, sequence = planSequence_] {
         if (sequence == planSequence_) apply();
     });
+
     DialogFrame* confirmation = findChildren<DialogFrame*>(u"confirmDeletion"_s).back();
     auto* list = new NotesView(tr("Changes to confirm"), 8, confirmation);
     confirmation->body().insertWidget(2, list); // Below the title and the consequences.
@@ -203,6 +219,7 @@ void ApplyDialog::apply() {
     beginWork(tr("The plan is being applied."));
     banner_->progress(tr("Applying the plan…"));
     updateControls();
+
     const auto onResponse = [this](const api::ResponseBody& response) {
         showError({});
         if (const auto* done = response.get_if<api::PlanResponse>()) {
@@ -215,6 +232,7 @@ void ApplyDialog::apply() {
         }
         plan();
     };
+
     cluster_.bridge().submit(api::ApplyResources{*resources_, prune_->isChecked(), plan_}, this, onResponse);
 }
 

@@ -20,9 +20,11 @@ ChangeTable::ChangeTable(ChangeMode mode, QWidget* parent) : QWidget(parent), mo
                            {ChangeColumn::before, isPlan ? tr("Before") : tr("Left")},
                            {ChangeColumn::after, isPlan ? tr("After") : tr("Right")}},
                           this);
+
     detail_ = makeNote("changeDetail", style::Tone::muted, this);
     detail_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     detail_->hide();
+
     QVBoxLayout* column = beginColumn(this, 6);
     column->addWidget(card_, 1);
     column->addWidget(detail_);

@@ -42,10 +42,12 @@ CloneDialog::CloneDialog(ClusterContext& source, MigrationHost host, QWidget* pa
     body().addWidget(notes_ = new NotesView(tr("What is adapted"), 5, this));
     body().addWidget(banner_ = new Banner(this));
     body().addStretch();
+
     status_ = withName(addText({}), "status");
     body().addWidget(progress_ = new QProgressBar(this));
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Progress"));
+
     addDialogHelp(*this, u"migration"_s);
     openButton_ = addButton(tr("Open the clone"), "openClone", [this] { openClone(); });
     addRule([this] { return document_ ? QString() : tr("The cluster has not been read yet."); });
@@ -56,8 +58,10 @@ CloneDialog::CloneDialog(ClusterContext& source, MigrationHost host, QWidget* pa
         if (!folderEditedByUser_) folder_->setText(u"~/Riparium/"_s + name.trimmed());
     });
     connect(folder_, &QLineEdit::textEdited, this, [this] { folderEditedByUser_ = true; });
+
     name_->setText(localClusterName(qt(source.bridge().cluster().name)).left(48) + u"-clone"_s);
     name_->setFocus();
+
     resizeInCharacters(96, 30);
     read();
 }
@@ -67,16 +71,19 @@ QWidget* CloneDialog::makeForm() {
     FormLayout& rows = addForm(page);
     name_ = withName(rows.addLine(tr("Name")), "name");
     folder_ = withName(rows.addPath(tr("Data folder"), FormLayout::Path::folder), "folder");
+
     copyRecords_ = withName(rows.addCheck(tr("Copy the newest records of each topic")), "copyRecords");
     records_ = withName(rows.addNumber(tr("Records per topic"), {1, 100'000'000}, 1000), "records");
     rows.setHint(records_, tr("The records are stored on this computer, unencrypted."));
     keptFields_ = addKeptFieldsField(rows);
     masks_ = addMasksField(rows);
+
     rows.onChange([this, &rows] {
         rows.setFieldVisible(records_, copyRecords_->isChecked());
         rows.setFieldVisible(keptFields_, copyRecords_->isChecked());
         rows.setFieldVisible(masks_, copyRecords_->isChecked());
     });
+
     rows.addRule(name_, [this] {
         if (!document_) return QString();
         const auto problems = api::problems_of(cloneLayout());
@@ -89,6 +96,7 @@ QWidget* CloneDialog::makeForm() {
                    ? tr("%1 already exists. Choose another name or folder.").arg(documentPath())
                    : QString();
     });
+
     return page;
 }
 
@@ -156,9 +164,11 @@ void CloneDialog::start() {
             request.keptFields = fieldNamesOf(*keptFields_);
             request.masks = fieldNamesOf(*masks_);
         }
+
         job_ = new CloneJob(host_, std::move(request), this);
         connect(job_, &CloneJob::changed, this, &CloneDialog::showJob);
     }
+
     job_->run();
 }
 
@@ -174,6 +184,7 @@ QString CloneDialog::stepText() const {
     case CloneJob::Step::done:
         break;
     }
+
     const api::CopyProgress& copy = job_->copyProgress();
     return copy.retrying.empty() ? copyStatusText(copy) + u' ' + copyFiguresText(copy, std::nullopt)
                                  : tr("Retrying: %1").arg(qt(copy.retrying));
@@ -184,18 +195,22 @@ void CloneDialog::showJob() {
     const bool created = job_->step() != CloneJob::Step::create;
     const api::CopyProgress& copy = job_->copyProgress();
     if (done && copy.warnings.empty()) return openClone();
+
     form_->setEnabled(!running && !created);
     status_->setText(stepText());
     status_->setVisible(running);
+
     const CopyTotals totals = copyTotals(copy);
     progress_->setRange(0, totals.total > 0 ? cloneProgressSteps : 0);
     progress_->setValue(static_cast<int>(totals.fraction() * cloneProgressSteps));
     progress_->setVisible(running);
+
     submitButton()->setVisible(!running && !done);
     if (created) submitButton()->setText(job_->failure().isEmpty() ? tr("Resume") : tr("Retry"));
     openButton_->setVisible(!running && job_->clone());
     dismissButton()->setText(running || !created ? tr("Cancel") : tr("Close"));
     validate();
+
     if (running) return banner_->hide();
     if (done) {
         notes_->setNotes(toStringList(copy.warnings));

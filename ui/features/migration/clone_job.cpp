@@ -26,6 +26,7 @@ void CloneJob::cancel() {
 
 void CloneJob::runStep() {
     if (step_ != Step::create && !clone_) return end(tr("The local cluster was closed."));
+
     emit changed();
     switch (step_) {
     case Step::create:
@@ -60,6 +61,7 @@ void CloneJob::end(const QString& failure) {
 void CloneJob::create() {
     const auto created = host_.createCluster(*request_.document.layout, request_.path);
     if (!created) return end(qt(created.error().detail));
+
     clone_ = *created;
     connect(&clone_->bridge(), &SessionBridge::clusterChanged, this, &CloneJob::onCloneChanged);
     connect(clone_, &ClusterContext::aboutToClose, this, [this] {
@@ -67,6 +69,7 @@ void CloneJob::create() {
         if (stopCopy_) stopCopy_();
         if (running_) end(tr("The local cluster was closed."));
     });
+
     advance();
 }
 
@@ -94,11 +97,13 @@ void CloneJob::copy() {
     options.kept_fields = request_.keptFields;
     options.masks = request_.masks;
     options.verify = false; // A sample is not worth reading the source a second time.
+
     stopCopy_ = host_.migration.copy(
         request_.source, clone_->reference(), options, this, [this](const api::CopyProgress& progress) {
             if (!running_) return;
             copyProgress_ = progress;
             if (!hasEnded(progress)) return emit changed();
+
             stopCopy_ = {};
             if (progress.phase == api::CopyPhase::finished) return advance();
             end(progress.phase == api::CopyPhase::failed

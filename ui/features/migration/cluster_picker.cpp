@@ -43,6 +43,7 @@ bool ClusterPicker::event(QEvent* event) {
 void ClusterPicker::refreshItems() {
     if (host_.contexts.list)
         if (auto saved = host_.contexts.list()) contexts_ = std::move(*saved);
+
     Items items{{tr("Choose a cluster"), u""_s}};
     QStringList openContexts;
     for (const ClusterContext* cluster : host_.openClusters()) {
@@ -51,6 +52,7 @@ void ClusterPicker::refreshItems() {
             QString(clusterPrefix + cluster->key()));
         openContexts << qt(cluster->reference().context);
     }
+
     for (const api::Context& context : contexts_) {
         const QString value = contextPrefix + qt(context.name);
         if (value == selected_ || !openContexts.contains(qt(context.name)))
@@ -58,6 +60,7 @@ void ClusterPicker::refreshItems() {
     }
     if (!document().isEmpty()) items.emplaceBack(tr("%1 (document)").arg(selectedName()), selected_);
     if (documents_ == Documents::offered) items.emplaceBack(tr("Choose a document…"), QString(browseValue));
+
     const QSignalBlocker quiet(this);
     setItems(items);
     choose(selected_);
@@ -81,6 +84,7 @@ void ClusterPicker::select(const QString& value) {
     }
     cluster_ = nullptr;
     contextBridge_.reset();
+
     selected_ = value;
     for (ClusterContext* open : host_.openClusters())
         if (clusterPrefix + open->key() == value) cluster_ = open;
@@ -90,6 +94,7 @@ void ClusterPicker::select(const QString& value) {
     } else if (value.startsWith(clusterPrefix)) {
         selected_.clear(); // It was closed after the items were listed.
     }
+
     refreshItems();
     emit selectionChanged();
 }
@@ -151,13 +156,16 @@ bool ClusterPicker::isProduction() const {
 
 SessionBridge* ClusterPicker::bridge() {
     if (cluster_) return &cluster_->bridge();
+
     if (const api::Context* context = savedContext(); context && !contextBridge_) {
         api::Context reading = *context;
         reading.read_only = true; // A writable context would start its SQL servers.
+
         contextBridge_ = std::make_unique<SessionBridge>(host_.contexts.open(reading));
         contextBridge_->drainNow();
         connect(contextBridge_.get(), &SessionBridge::clusterChanged, this, &ClusterPicker::stateChanged);
     }
+
     return contextBridge_.get();
 }
 

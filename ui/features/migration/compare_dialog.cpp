@@ -59,16 +59,19 @@ CompareDialog::CompareDialog(MigrationHost host, ClusterContext* current, QWidge
 
 QLayout* CompareDialog::makePickerRow() {
     auto* row = new QHBoxLayout;
+
     const auto addSide = [&](Side& side, const QString& title, const QString& name) {
         side.picker = new ClusterPicker(host_, title, ClusterPicker::Documents::offered, this);
         side.picker->setObjectName(name);
         row->addWidget(new QLabel(title, this));
         row->addWidget(side.picker, 1);
     };
+
     addSide(sides_[0], tr("Left"), u"left"_s);
     row->addWidget(
         makeButton(tr("Swap"), "swap", this, [this] { sides_[0].picker->swapWith(*sides_[1].picker); }));
     addSide(sides_[1], tr("Right"), u"right"_s);
+
     QPushButton* again = makeButton(tr("Refresh"), "refresh", this, [this] { refresh(); });
     again->setToolTip(tr("Read both sides again (F5)"));
     row->addWidget(again);
@@ -78,6 +81,7 @@ QLayout* CompareDialog::makePickerRow() {
 QLayout* CompareDialog::makeFilterRow() {
     auto* row = new QHBoxLayout;
     row->setSpacing(4);
+
     QList<std::pair<int, QString>> segments{{allResourceTypes, tr("All")}};
     for (const api::ResourceList& list : api::resource_lists()) {
         if (const QString title = resourceFilterTitle(list.type); !title.isEmpty())
@@ -85,8 +89,10 @@ QLayout* CompareDialog::makeFilterRow() {
     }
     types_ = addSegments(*row, segments, allResourceTypes, this);
     row->addStretch();
+
     row->addWidget(filter_ = new FilterEdit(tr("Filter differences"), this), 1);
     filter_->setObjectName(u"filter"_s);
+
     connect(types_, &QButtonGroup::idClicked, this, &CompareDialog::showDifferences);
     connect(filter_, &QLineEdit::textChanged, this, &CompareDialog::showDifferences);
     return row;
@@ -109,6 +115,7 @@ void CompareDialog::read(Side& side) {
     const QString name = side.picker->selectedName();
     if (const QString path = side.picker->document(); !path.isEmpty()) {
         side.requested = true;
+
         const auto onLoaded = [this, &side, name,
                                sequence = side.sequence](const base::Result<api::ClusterDocument>& document) {
             if (sequence != side.sequence) return;
@@ -119,10 +126,13 @@ void CompareDialog::read(Side& side) {
             if (document && document->layout) side.contents->brokers = api::brokers_of(*document->layout);
             compare();
         };
+
         return loadDocumentInPool(host_.migration, path, this, onLoaded);
     }
+
     SessionBridge* bridge = side.picker->bridge();
     if (!bridge || !side.picker->problem().isEmpty()) return;
+
     side.requested = true;
     const auto onResponse = [this, &side, name, sequence = side.sequence](api::ResponseBody response) {
         if (sequence != side.sequence) return;
@@ -141,8 +151,10 @@ void CompareDialog::read(Side& side) {
         } else if (const auto* failed = response.get_if<api::Failed>()) {
             side.failure = failureMessage(*failed);
         }
+
         compare();
     };
+
     bridge->submit(api::DumpResources{}, this, onResponse);
 }
 
@@ -156,17 +168,20 @@ bool CompareDialog::showPendingSide() {
             return true;
         }
     }
+
     if (!sides_[0].picker->hasSelection() || !sides_[1].picker->hasSelection()) {
         table_->showPlaceholder(u"cluster"_s, tr("Choose two sides"),
                                 tr("Each side can be an open cluster, a saved context or a document."));
         return true;
     }
+
     for (const Side& side : sides_) {
         if (!side.contents) {
             table_->showPlaceholder(u"clock"_s, tr("Reading %1…").arg(side.picker->selectedName()));
             return true;
         }
     }
+
     return false;
 }
 
@@ -205,6 +220,7 @@ void CompareDialog::showDifferences() {
     enableUnless(copyButton_,
                  shown.empty() && brokers.isEmpty() ? tr("There are no differences to copy.") : QString());
     if (!differences_) return;
+
     const ComparedSide &left = *sides_[0].contents, &right = *sides_[1].contents;
     const QString compared = resourceCountsText(comparedResources(left, right));
     if (differences_->empty() && !brokerDifferences(left, right).isEmpty()) {
@@ -219,6 +235,7 @@ void CompareDialog::showDifferences() {
         table_->showPlaceholder(u"search"_s, tr("No differences match the filter"),
                                 tr("Choose All and clear the filter to see the others."));
     }
+
     table_->setChanges(std::move(shown));
 }
 

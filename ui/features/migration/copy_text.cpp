@@ -57,20 +57,24 @@ QString copyCommandLine(const CopyRequest& request) {
     const api::CopyOptions& options = request.options;
     QStringList words{u"ripariumctl copy --from"_s, clusterArgument(request.source), u"--to"_s,
                       clusterArgument(request.target)};
+
     for (const std::string& pattern : options.topic_patterns) words << u"--topic"_s << shellWord(pattern);
     for (const std::string& field : options.kept_fields) words << u"--keep"_s << shellWord(field);
     for (const std::string& mask : options.masks) words << u"--mask"_s << shellWord(mask);
+
     if (options.groups) words << u"--groups"_s;
     if (options.acls) words << u"--acls"_s;
     if (options.schemas) words << u"--schemas"_s;
     if (options.follow) words << u"--follow"_s;
     if (options.max_bytes_per_second > 0)
         words << u"--throttle"_s << format::id(options.max_bytes_per_second);
+
     return words.join(u' ');
 }
 
 std::vector<std::string> patternsForTopics(const QStringList& topics) {
     constexpr std::size_t maxLength = 2000; // The copier limits the size of a compiled pattern.
+
     std::vector<std::string> patterns;
     for (QString topic : topics) {
         // The dot is the only character of a topic name that is special in a regular expression.
@@ -80,6 +84,7 @@ std::vector<std::string> patternsForTopics(const QStringList& topics) {
         else
             patterns.back() += '|' + literal;
     }
+
     return patterns;
 }
 
@@ -142,9 +147,11 @@ QString copyFiguresText(const api::CopyProgress& progress, std::optional<std::in
     if (progress.phase == api::CopyPhase::copying || progress.phase == api::CopyPhase::following)
         parts << format::byteRate(progress.bytes_per_second);
     if (remainingMs) parts << CopyText::tr("about %1 left").arg(format::durationMs(*remainingMs));
+
     if (progress.groups > 0) parts << CopyText::tr("%n consumer group(s)", nullptr, progress.groups);
     if (progress.acls > 0) parts << CopyText::tr("%n ACL(s)", nullptr, progress.acls);
     if (progress.schemas > 0) parts << CopyText::tr("%n schema(s)", nullptr, progress.schemas);
+
     return parts.join(u" · "_s);
 }
 

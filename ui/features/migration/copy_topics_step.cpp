@@ -37,11 +37,14 @@ CopyTopicsStep::CopyTopicsStep(QWidget* parent)
     auto* column = beginColumn(this);
     auto* form = new FormLayout;
     column->addLayout(form);
+
     patterns_ = withName(form->addLine(tr("Patterns"), u".*"_s, u"orders payments\\..*"_s), "patterns");
     form->setHint(patterns_,
                   tr("Regular expressions, separated by spaces. Each must match a whole topic name."));
+
     auto* card = new Card(this);
     card->body()->setContentsMargins(1, 4, 1, 4);
+
     auto* table = new DataTable(QString(), card);
     table->setAccessibleName(tr("Topics to copy"));
     table->setSelectionMode(QAbstractItemView::ExtendedSelection);
@@ -49,11 +52,14 @@ CopyTopicsStep::CopyTopicsStep(QWidget* parent)
     table->setUp(&checked_, false);
     checked_.toggleOnSpace(*table);
     card->body()->addWidget(table);
+
     auto* all = makeButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });
     auto* none = makeButton(tr("Select none"), "checkNone", this, [this] { checked_.setAll(false); });
     for (QPushButton* button : {all, none}) style::setKind(button, "link"_L1);
+
     summary_ = makeNote("topicSummary", style::Tone::normal, this);
     summary_->setWordWrap(false);
+
     column->addWidget(card, 1);
     column->addLayout(lineOf({all, none}, {summary_}));
     setFocusProxy(patterns_);
@@ -61,6 +67,7 @@ CopyTopicsStep::CopyTopicsStep(QWidget* parent)
     refreshTimer_.setSingleShot(true);
     refreshTimer_.setInterval(500);
     connect(&refreshTimer_, &QTimer::timeout, this, &CopyTopicsStep::refresh);
+
     connect(patterns_, &QLineEdit::textChanged, this, &CopyTopicsStep::refresh);
     connect(&checked_, &CheckedRows::checksChanged, this, &CopyTopicsStep::onSelectionChanged);
 }
@@ -143,6 +150,7 @@ QString CopyTopicsStep::summary() const {
         sum.recordsUnknown |= topic.recordsUnknown;
         sum.sizeUnknown |= topic.sizeUnknown;
     }
+
     return tr("%n topic(s), %1 records, %2", nullptr, static_cast<int>(topics.size()))
         .arg(sumText(format::shortNumber(static_cast<double>(sum.records)), sum.recordsUnknown),
              sumText(format::bytes(sum.bytes), sum.sizeUnknown));

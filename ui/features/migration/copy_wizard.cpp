@@ -45,14 +45,17 @@ CopyWizard::CopyWizard(MigrationHost host, ClusterContext* current, QWidget* par
 QWidget* CopyWizard::makeClustersStep() {
     auto* step = new QWidget(this);
     FormLayout& rows = addForm(step);
+
     const auto addPicker = [&](const QString& title, const char* name) {
         return withName(
             rows.add(title, new ClusterPicker(host_, title, ClusterPicker::Documents::hidden, step)), name);
     };
+
     source_ = addPicker(tr("Source"), "source");
     target_ = addPicker(tr("Target"), "target");
     rows.addRow(QString(),
                 lineOf({makeButton(tr("Swap"), "swap", step, [this] { source_->swapWith(*target_); })}, {}));
+
     rows.addRow(makeNote(
         tr("Topics are copied with their configuration and records. Each record keeps its key, headers, "
            "timestamp and partition, and is written exactly once. The source is only read."),
@@ -64,11 +67,13 @@ QWidget* CopyWizard::makeClustersStep() {
 QWidget* CopyWizard::makeOptionsStep() {
     auto* step = new QWidget(this);
     FormLayout& rows = addForm(step);
+
     const auto addOption = [&](const char* name, const QString& title, const QString& explanation) {
         QCheckBox* box = withName(rows.addCheck(title), name);
         rows.setHint(box, explanation);
         return box;
     };
+
     groups_ = addOption("groups", tr("Consumer group offsets"),
                         tr("Offsets are translated, so that consumers continue at the same record on the "
                            "target."));
@@ -76,10 +81,12 @@ QWidget* CopyWizard::makeOptionsStep() {
     schemas_ = addOption("schemas", tr("Schemas"),
                          tr("All subjects keep their IDs, so that the copied records can be decoded."));
     follow_ = addOption("follow", tr("Follow"), tr("New records are copied until you stop the copy."));
+
     throttle_ =
         withName(rows.addNumber(tr("Throttle"), {0, 100'000}, 0, u" MB/s"_s, tr("No limit")), "throttle");
     keptFields_ = addKeptFieldsField(rows);
     masks_ = addMasksField(rows);
+
     step->setFocusProxy(groups_);
     return step;
 }
@@ -87,8 +94,10 @@ QWidget* CopyWizard::makeOptionsStep() {
 QWidget* CopyWizard::makeReviewStep() {
     auto* step = new QWidget(this);
     QVBoxLayout* column = beginColumn(step);
+
     column->addWidget(review_ = makeNote("review", style::Tone::normal, step));
     column->addWidget(productionWarning_ = makeNote("production", style::Tone::bad, step));
+
     column->addWidget(makeNote(tr("This command starts or resumes the same copy from a terminal:"), step));
     column->addWidget(command_ = new CopyField(tr("command"), CopyField::Lines::many, step), 1);
     command_->setObjectName(u"command"_s);
@@ -113,6 +122,7 @@ void CopyWizard::showReview() {
     const auto listOrNo = [&](const std::vector<std::string>& names) {
         return names.empty() ? yesOrNo(false) : toStringList(names).join(u", "_s);
     };
+
     review_->setText(QStringList{
         tr("Copy %1 from %2 to %3.").arg(topics_->summary(), copy.sourceName, copy.targetName), QString(),
         tr("Consumer group offsets: %1").arg(yesOrNo(copy.options.groups)),
@@ -122,6 +132,7 @@ void CopyWizard::showReview() {
         tr("Keep only: %1").arg(listOrNo(copy.options.kept_fields)),
         tr("Masked fields: %1").arg(listOrNo(copy.options.masks)), QString()}
                          .join(u'\n'));
+
     productionWarning_->setText(tr("The target %1 is a production cluster.").arg(copy.targetName));
     productionWarning_->setVisible(target_->isProduction());
     command_->setText(copyCommandLine(copy));
@@ -147,6 +158,7 @@ void CopyWizard::updateControls() {
 CopyRequest CopyWizard::request() const {
     CopyRequest copy{
         source_->selectedName(), target_->selectedName(), source_->reference(), target_->reference(), {}};
+
     copy.options.topic_patterns = topics_->patterns();
     copy.options.groups = groups_->isChecked();
     copy.options.acls = acls_->isChecked();
@@ -155,6 +167,7 @@ CopyRequest CopyWizard::request() const {
     copy.options.kept_fields = fieldNamesOf(*keptFields_);
     copy.options.masks = fieldNamesOf(*masks_);
     copy.options.max_bytes_per_second = std::int64_t{throttle_->value()} * 1'000'000;
+
     return copy;
 }
 

@@ -24,11 +24,13 @@ ExportDialog::ExportDialog(ClusterContext& cluster, MigrationPort port, QWidget*
     body().addWidget(notes_ = new NotesView(tr("Warnings and notes"), 6, this));
     format_ =
         withName(form().addChoice(tr("Format"), {{u"YAML"_s, u"yaml"_s}, {u"JSON"_s, u"json"_s}}), "format");
+
     addDialogHelp(*this, u"cluster-documents"_s);
     addRule([this] {
         return contents_->text().isEmpty() ? tr("The cluster has not been read yet.") : QString();
     });
     withName(setSubmit(tr("Save as…"), [this] { promptPath(); }), "saveDocument");
+
     read();
 }
 

@@ -47,6 +47,7 @@ void addMigrationActions(PaneRegistry& registry, const MigrationHost& host) {
         return ActionInfo{
             .id = id, .title = title, .menu = u"migration"_s, .group = group, .keywords = keywords};
     };
+
     registry.add(clusterDialogAction<ExportDialog>(
         host.migration,
         {.id = u"document.export"_s,
@@ -58,6 +59,7 @@ void addMigrationActions(PaneRegistry& registry, const MigrationHost& host) {
     registry.add(clusterDialogAction<ApplyDialog>(
         host.migration, describe(u"document.apply"_s, MigrationActions::tr("Apply document…"), 0,
                                  u"plan, prune, dry run, YAML, JSON"_s)));
+
     registry.add(independentDialogAction<CompareDialog>(
         host, describe(u"migration.compare"_s, MigrationActions::tr("Compare…"), 1, u"diff, drift"_s)));
     registry.add(clusterDialogAction<CloneDialog>(

@@ -53,6 +53,7 @@ QString changeActionName(ChangeAction action, ChangeMode mode) {
                : action == ChangeAction::remove ? ResourceText::tr("Only on the left")
                                                 : ResourceText::tr("Different");
     }
+
     switch (action) {
     case ChangeAction::create:
         return ResourceText::tr("Create");
@@ -128,6 +129,7 @@ QString changeCountsText(const std::vector<api::ResourceChange>& changes, Change
     const auto add = [&](ChangeAction action, const QString& text) {
         if (const int count = countChanges(changes, action)) parts << text.arg(format::number(count));
     };
+
     if (mode == ChangeMode::comparison) {
         add(ChangeAction::remove, ResourceText::tr("%1 only on the left"));
         add(ChangeAction::create, ResourceText::tr("%1 only on the right"));
@@ -139,6 +141,7 @@ QString changeCountsText(const std::vector<api::ResourceChange>& changes, Change
         add(ChangeAction::keep, ResourceText::tr("%1 kept"));
         add(ChangeAction::impossible, ResourceText::tr("%1 not possible"));
     }
+
     return parts.join(u", "_s);
 }
 
@@ -155,6 +158,7 @@ std::vector<Line> changeLines(const std::vector<api::ResourceChange>& changes, C
         const api::ResourceChange& change = changes[index];
         const bool isBad =
             mode == ChangeMode::plan && (change.action == ChangeAction::remove || !change.note.empty());
+
         const auto add = [&](const QString& setting, const QString& before, const QString& after) {
             const auto row = static_cast<qint64>(lines.size());
 
@@ -167,11 +171,13 @@ std::vector<Line> changeLines(const std::vector<api::ResourceChange>& changes, C
             line[ChangeColumn::after] = cellWithToolTip(after);
             lines.push_back(std::move(line));
         };
+
         if (hasBothSides(change)) {
             for (const api::FieldChange& field : change.fields)
                 add(qt(field.field), fieldValueText(field.before), fieldValueText(field.after));
             continue;
         }
+
         const QString present = change.fields.empty() ? ResourceText::tr("exists") : fieldsText(change);
         const QString absent(format::none);
         if (!change.note.empty()) {
@@ -181,11 +187,13 @@ std::vector<Line> changeLines(const std::vector<api::ResourceChange>& changes, C
                 change.action == ChangeAction::remove ? absent : present);
         }
     }
+
     return lines;
 }
 
 QStringList brokerDifferences(const ComparedSide& left, const ComparedSide& right) {
     if (!left.brokers || !right.brokers) return {};
+
     QStringList lines;
     for (const api::FieldChange& change : api::compare_brokers(*left.brokers, *right.brokers)) {
         const QString name = qt(change.field).section(u'.', 1);
@@ -193,11 +201,13 @@ QStringList brokerDifferences(const ComparedSide& left, const ComparedSide& righ
         const auto value = [isSetting](const std::optional<std::string>& text) {
             return isSetting ? fieldValueText(text) : qt(text.value_or("0"));
         };
+
         const QString subject = isSetting ? ResourceText::tr("Broker setting %1").arg(name)
                                           : ResourceText::tr("Brokers in AZ %1").arg(name);
         lines << ResourceText::tr("%1: %2 on the left, %3 on the right")
                      .arg(subject, value(change.before), value(change.after));
     }
+
     return lines;
 }
 
@@ -212,6 +222,7 @@ QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right)
                                   list.size(right.resources) >= 0;
             if (expected && list.size(side->resources) < 0) missing << ResourceText::of(list.type).plural;
         }
+
         missing.removeAll(QString());
         if (!missing.isEmpty()) {
             notes << (side->isDocument
@@ -221,6 +232,7 @@ QStringList comparisonNotes(const ComparedSide& left, const ComparedSide& right)
         }
         for (const QString& warning : side->warnings) notes << u"%1: %2"_s.arg(side->name, warning);
     }
+
     return notes;
 }
 

@@ -23,24 +23,29 @@ void AccountPage::showEvent(QShowEvent* event) {
 
 void AccountPage::poll() {
     if (!isVisible()) return;
+
     pollTimer_.start();
     const auto known = [this](const QString& clusterArn) {
         arn_ = clusterArn.toStdString();
         if (const QString before = std::exchange(error_, {});
             !before.isEmpty() && banner_->message() == before)
             banner_->hide();
+
         for (QWidget* part : std::exchange(disabledWidgets_, {})) part->setEnabled(true);
         for (QWidget* words : std::exchange(hiddenTexts_, {})) words->show();
         refresh();
     };
+
     const auto unknown = [this](const QString& why) {
         showError(why);
+
         for (QWidget* part : findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
             if (part->isEnabled() && part != banner_) {
                 part->setEnabled(false);
                 disabledWidgets_ << part;
             }
         }
+
         for (const EmptyState* empty : findChildren<EmptyState*>()) {
             for (QWidget* words : empty->findChildren<QWidget*>()) {
                 if (!words->isHidden()) {
@@ -50,6 +55,7 @@ void AccountPage::poll() {
             }
         }
     };
+
     cluster_.account().adopt(cluster_.document(), cluster_.dataDir(), this, known, unknown);
 }
 

@@ -29,12 +29,14 @@ AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : Accou
     column->addWidget(&banner());
     column->addWidget(endpoint);
     column->addWidget(tabs_ = new QTabWidget(this), 1);
+
     clusters_ = new TableCard(u"accountClusters"_s, tr("Clusters"),
                               {{AccountClusterColumn::cluster, tr("Cluster")},
                                {AccountClusterColumn::state, tr("State")},
                                {AccountClusterColumn::type, tr("Type")},
                                {AccountClusterColumn::arn, u"ARN"_s}},
                               this);
+
     warnings_ = new TableCard(u"mskNotes"_s, tr("Warnings"),
                               {{AccountWarningColumn::time, tr("Time")},
                                {AccountWarningColumn::apiCall, tr("API call")},
@@ -44,10 +46,12 @@ AwsAccountPage::AwsAccountPage(ClusterContext& cluster, QWidget* parent) : Accou
                            tr("Parameters without effect and IDs that exist only on AWS are listed here."),
                            {});
     warnings_->empty().setCompact();
+
     tabs_->setDocumentMode(true);
     tabs_->addTab(clusters_, tr("Clusters"));
     tabs_->addTab(buildSettings(), tr("Settings"));
     tabs_->addTab(warnings_, tr("Warnings"));
+
     showEndpoint({});
 }
 
@@ -55,6 +59,7 @@ QWidget* AwsAccountPage::buildEndpoint() {
     auto* card = new Card(this);
     endpointSwitch_ =
         new FeatureSwitch(tr("Enable the AWS endpoint"), "toggleEndpoint", tr("AWS endpoint"), this);
+
     connect(endpointSwitch_, &FeatureSwitch::requested, this, [this](bool on) {
         const auto failed = [this](const QString& why) {
             banner().showMessage(Banner::Kind::bad, why);
@@ -62,8 +67,10 @@ QWidget* AwsAccountPage::buildEndpoint() {
         };
         cluster().account().setEndpointEnabled(on, this, [this](const auto&) { poll(); }, failed);
     });
+
     card->body()->addWidget(endpointState_ = new QLabel(card));
     endpointState_->setWordWrap(true);
+
     environment_ =
         new CopyField(tr("environment variables for the AWS CLI and SDKs"), CopyField::Lines::many, card);
     environment_->setObjectName(u"endpoint"_s);
@@ -79,6 +86,7 @@ void AwsAccountPage::showEndpoint(const aws::riparium::Account& account) {
         url.isEmpty() ? tr("Serve the AWS API on loopback, now and at every later launch. Callers with "
                            "account credentials can manage every cluster in this window.")
                       : tr("Set these variables for the AWS CLI and SDKs:"));
+
     // boto3 reads AWS_DEFAULT_REGION, and the other SDKs read AWS_REGION.
     QString variables =
         u"export AWS_ENDPOINT_URL=%1\nexport AWS_DEFAULT_REGION=%2 AWS_REGION=%2"_s.arg(url, region());
@@ -93,19 +101,23 @@ QWidget* AwsAccountPage::buildSettings() {
     tab->body()->addLayout(grid);
     grid->setColumnStretch(1, 1);
     grid->setHorizontalSpacing(16);
+
     const auto add = [&](const QString& key, const QString& title, const QString& about) {
         QCheckBox* box = checkBoxes_[key] = new QCheckBox(title, this);
         box->setObjectName(key);
+
         const int row = grid->rowCount();
         grid->addWidget(box, row, 0);
         auto* label = makeNote(about, this);
         grid->addWidget(label, row, 1);
+
         connect(box, &QCheckBox::clicked, this, [this, key](bool on) {
             aws::AnyRequest request = aws::riparium::PutSettings();
             request.input[key.toStdString()] = on;
             change(request);
         });
     };
+
     add(u"anyCredentials"_s, tr("Accept any credentials"),
         tr("Unknown access keys act as the root, but only for your own operating-system user."));
     add(u"strict"_s, tr("Strict"), tr("Reject unknown subnets, keys and configurations, as AWS does."));
@@ -117,6 +129,7 @@ QWidget* AwsAccountPage::buildSettings() {
         tr("Allow another storage increase without waiting six hours."));
     add(u"enforceVolumeSize"_s, tr("Enforce volume size"),
         tr("A broker with a full volume refuses writes until its storage grows."));
+
     grid->setRowStretch(grid->rowCount(), 1);
     return tab;
 }

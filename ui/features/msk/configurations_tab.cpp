@@ -39,9 +39,11 @@ QString ConfigurationsTab::Revision::properties() const {
 
 ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(page) {
     reviseButton_ = makeButton(tr("New revision…"), "revise", this, [this] { edit(selected()); });
+
     apply_ = makeButton(tr("Apply to this cluster"), "applyConfiguration", this, [this] {
         const Revision* it = selected();
         if (!it) return;
+
         const aws::kafka::UpdateClusterConfiguration in{
             .cluster_arn = page_.arn(),
             .configuration_info = {it->arn.toStdString(), it->number},
@@ -53,6 +55,7 @@ ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(
                 window()),
             tr("Apply"), [in] { return in; }, [this](const auto&) { page_.open({u"operations"_s}); });
     });
+
     delete_ = makeButton(tr("Delete…"), "deleteConfiguration", this, [this] {
         const Revision* it = selected();
         if (!it) return;
@@ -61,8 +64,10 @@ ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(
                             tr("All revisions are deleted. The configuration must not be in use."), window()),
             tr("Delete"), [arn = it->arn] { return aws::kafka::DeleteConfiguration{arn.toStdString()}; });
     });
+
     QPushButton* add =
         makeButton(tr("New configuration…"), "newConfiguration", this, [this] { edit(nullptr); });
+
     QVBoxLayout* column = beginTab(this);
     column->addLayout(lineOf({}, {delete_, reviseButton_, apply_, add}));
     column->addWidget(list_ = new TableCard(u"mskConfigurations"_s, tr("Configurations"),
@@ -72,11 +77,14 @@ ConfigurationsTab::ConfigurationsTab(AccountPage& page) : QWidget(&page), page_(
                                              {RevisionColumn::thisCluster, tr("This cluster")}},
                                             this),
                       1);
+
     column->addWidget(text_ = makeCodeEdit(tr("Properties and changes in this revision"), this), 1);
     text_->setReadOnly(true);
+
     list_->empty().set(u"settings"_s, tr("No configurations"),
                        tr("A configuration is a set of broker properties that clusters can share."), {});
     list_->empty().setCompact();
+
     connect(list_, &TableCard::selectionChanged, this, &ConfigurationsTab::showSelected);
     showSelected();
 }
@@ -91,6 +99,7 @@ void ConfigurationsTab::refresh(const aws::kafka::Cluster& info) {
                 const RowKey key = revisionKey(arn, number);
                 revisions_[key] = {qt(*it.name), arn, number, before[key].description};
                 if (before[key].description.is_set()) continue; // Revisions are immutable.
+
                 page_.callAws(aws::kafka::DescribeConfigurationRevision{*it.arn, number},
                               [this, key](const auto& description) {
                                   if (revisions_.contains(key)) revisions_[key].description = description;
@@ -98,6 +107,7 @@ void ConfigurationsTab::refresh(const aws::kafka::Cluster& info) {
                               });
             }
         }
+
         showLines();
     });
 }
@@ -120,6 +130,7 @@ void ConfigurationsTab::showLines() {
             lines.push_back(std::move(line));
         }
     }
+
     const RowKey last = lines.empty() ? RowKey() : lines.back().key;
     list_->set(std::move(lines));
     if (list_->key().isEmpty()) list_->select(last);
@@ -134,6 +145,7 @@ const ConfigurationsTab::Revision* ConfigurationsTab::selected() const {
 void ConfigurationsTab::showSelected() {
     const Revision* it = selected();
     const QString none = it ? QString() : tr("Select a revision first."), state = qt(*clusterInfo_.state);
+
     enableUnless(reviseButton_, none);
     enableUnless(delete_, none);
     enableUnless(apply_,
@@ -143,8 +155,10 @@ void ConfigurationsTab::showSelected() {
                  : state != "ACTIVE"_L1             ? tr("The cluster is %1, not ACTIVE.").arg(state)
                                                     : QString(),
                  tr("Apply this revision with a rolling restart"));
+
     text_->setVisible(it);
     if (!it) return;
+
     const auto before = revisions_.find(revisionKey(it->arn, it->number - 1));
     const QString text =
         lineDiffText((before == revisions_.end() ? *it : before->second).properties(), it->properties());
@@ -154,13 +168,16 @@ void ConfigurationsTab::showSelected() {
 void ConfigurationsTab::edit(const Revision* from) {
     auto* dialog = new DialogFrame(from ? tr("New revision of %1").arg(from->name) : tr("New configuration"),
                                    tr("No cluster changes until it is applied."), window());
+
     QLineEdit* name = from ? nullptr : dialog->form().addLine(tr("Name"), {}, u"production"_s);
     if (name) dialog->form().require(name, tr("Enter a name."));
+
     QPlainTextEdit* properties = makeCodeEdit(tr("Settings"), dialog);
     properties->setPlainText(from ? from->properties()
                                   : u"auto.create.topics.enable=true\nnum.partitions=6\n"_s);
     properties->setMinimumWidth(fontMetrics().averageCharWidth() * 64);
     dialog->form().add(tr("Settings"), properties);
+
     const auto request = [name, properties, arn = from ? from->arn : QString()]() -> aws::AnyRequest {
         const std::string base64 = properties->toPlainText().toUtf8().toBase64().toStdString();
         if (!name)
@@ -168,6 +185,7 @@ void ConfigurationsTab::edit(const Revision* from) {
         return aws::kafka::CreateConfiguration{.name = name->text().trimmed().toStdString(),
                                                .server_properties = base64};
     };
+
     page_.change(dialog, tr("Save"), request);
 }
 

@@ -76,6 +76,7 @@ QString rateSourceText(const aws::riparium::Rate& rate) {
 
 QString tieredSavingText(const aws::riparium::TieredSaving& tiered) {
     if (!tiered.saving.is_set()) return {};
+
     const double saving = *tiered.saving;
     const auto size = [](double gib) { return format::bytes(std::llround(gib * (1 << 30))); };
     return (saving < 0 ? CostPage::tr("Tiered storage adds %1 a month to Provisioned.")
@@ -99,21 +100,27 @@ CostPage::CostPage(ClusterContext& cluster, QWidget* parent) : AccountPage(clust
     replication_ = new Choice(tr("What if: replication factor"),
                               {{tr("Current RF"), 0}, {u"RF 1"_s, 1}, {u"RF 2"_s, 2}, {u"RF 3"_s, 3}}, this);
     replication_->setToolTip(tr("A lower replication factor needs less storage"));
+
     followerFetching_ = new QCheckBox(tr("Follower fetching"), this);
     followerFetching_->setToolTip(tr("Consumers read in their own AZ (client.rack)"));
+
     edit_ = makeButton(tr("Set rate…"), "setRate", this, [this] {
         const BillKey billed = bill_->key().as<BillKey>().value_or(BillKey());
         editRate(rateTable_->isVisible() ? rateTable_->key().name() : billed.item);
     });
+
     QVBoxLayout* column =
         beginPage(this, tr("Cost"), {brokerType_, replication_, followerFetching_}, {edit_});
     column->addWidget(&banner());
     column->addWidget(makeComparison());
+
     column->addWidget(noteLabel_ = new QLabel(this));
     style::setTone(noteLabel_, style::Tone::muted);
     noteLabel_->setWordWrap(true);
+
     auto* tabs = new QTabWidget(this);
     tabs->setDocumentMode(true);
+
     bill_ = new TableCard(u"bill"_s, tr("Bill"),
                           {{BillColumn::option, tr("Option")},
                            {BillColumn::item, tr("Item")},
@@ -129,15 +136,18 @@ CostPage::CostPage(ClusterContext& cluster, QWidget* parent) : AccountPage(clust
     chart_ =
         new TimeChart(tr("Projected monthly cost over time"),
                       {[](double dollars) { return u'$' + format::number(std::llround(dollars)); }}, tabs);
+
     tabs->addTab(bill_, tr("Bill"));
     tabs->addTab(chart_, tr("Chart"));
     tabs->addTab(rateTable_, tr("Rates"));
     column->addWidget(tabs, 1);
+
     const auto follow = [this] {
         const TableCard* list = rateTable_->isVisible() ? rateTable_ : bill_;
         enableUnless(edit_,
                      !list->isVisible() || list->key().isEmpty() ? tr("Select an item first.") : QString());
     };
+
     for (TableCard* list : {bill_, rateTable_}) {
         list->empty().set(u"info"_s, tr("Loading…"), {}, {});
         connect(list, &TableCard::selectionChanged, this, follow);
@@ -147,6 +157,7 @@ CostPage::CostPage(ClusterContext& cluster, QWidget* parent) : AccountPage(clust
     for (Choice* choice : {brokerType_, replication_})
         connect(choice, &Choice::changed, this, &AccountPage::poll);
     connect(followerFetching_, &QCheckBox::toggled, this, &AccountPage::poll);
+
     follow();
 }
 
@@ -156,11 +167,13 @@ QWidget* CostPage::makeComparison() {
     grid->setHorizontalSpacing(16);
     grid->setVerticalSpacing(2);
     card->body()->addLayout(grid);
+
     for (const ComparedOption& option : comparedOptions({})) {
         const int column = static_cast<int>(options_.size());
         auto* title = new QLabel(option.title, card);
         const OptionLabels labels =
             options_.emplace_back(OptionLabels{new QLabel(QString(format::none), card), new QLabel(card)});
+
         labels.total->setObjectName(option.key + "Total"_L1);
         labels.total->setTextInteractionFlags(Qt::TextSelectableByMouse);
         style::styleLabel(labels.total, style::Text::title);
@@ -168,10 +181,12 @@ QWidget* CostPage::makeComparison() {
         for (QLabel* label : {title, labels.detail}) label->setWordWrap(true);
         title->setAlignment(Qt::AlignBottom);
         labels.detail->setAlignment(Qt::AlignTop);
+
         int row = 0;
         for (QLabel* label : {title, labels.total, labels.detail}) grid->addWidget(label, row++, column);
         grid->setColumnStretch(column, 1);
     }
+
     card->body()->addWidget(tieredSavingLabel_ = new QLabel(card));
     tieredSavingLabel_->setWordWrap(true);
     tieredSavingLabel_->setToolTip(tr("Sizes are projected from the traffic and the retention, for at most "
@@ -212,20 +227,24 @@ void CostPage::showComparison(const aws::riparium::CostReport& cost) {
     auto labels = options_.begin();
     for (const ComparedOption& option : comparedOptions(cost)) {
         const aws::riparium::CostEstimate& its = option.estimate;
+
         QStringList details;
         if (its.instance_type.is_set()) details << u"%1 × %2"_s.arg(*its.brokers).arg(qt(*its.instance_type));
         if (option.key.startsWith("kinesis"_L1)) details << tr("One stream per topic");
         if (option.key == qt(*cost.current)) details << tr("This cluster's type");
+
         labels->total->setText(moneyText(its.total));
         labels->total->setAccessibleName(option.title + u": "_s + labels->total->text());
         labels->detail->setText(details.join(u'\n'));
         ++labels;
     }
+
     setOptionalText(tieredSavingLabel_, tieredSavingText(*cost.tiered_storage));
 }
 
 void CostPage::showCost(const aws::riparium::CostReport& cost) {
     showComparison(cost);
+
     const auto& even = cost.break_even_bytes_in;
     const QString verdict =
         !even.is_set() ? QString()
@@ -238,6 +257,7 @@ void CostPage::showCost(const aws::riparium::CostReport& cost) {
            "List prices for %4 as of %5; the Rates tab has the source of each. %6")
             .arg(format::byteRate(*cost.bytes_in), format::byteRate(*cost.bytes_out),
                  format::byteRate(*cost.replication_bytes), ratesRegion_, ratesDate_, verdict));
+
     std::vector<Line> lines;
     for (const ComparedOption& option : comparedOptions(cost)) {
         for (const auto& it : *option.estimate.lines) {
@@ -256,8 +276,10 @@ void CostPage::showCost(const aws::riparium::CostReport& cost) {
             lines.push_back(std::move(line));
         }
     }
+
     bill_->set(std::move(lines));
     bill_->ensureSelection();
+
     showChart(cost);
 }
 
@@ -271,6 +293,7 @@ void CostPage::showChart(const aws::riparium::CostReport& cost) {
         if (!std::ranges::all_of(series.values, [](double value) { return std::isnan(value); }))
             content.timeseries.push_back(std::move(series));
     }
+
     content.emptyReason = tr("No data in the last hour.");
     chart_->setContent(std::move(content));
 }
@@ -282,9 +305,11 @@ void CostPage::editRate(const QString& item) {
                                    window());
     QLineEdit* rate = dialog->form().addLine(
         tr("Rate"), rates_[item].is_set() ? QString::number(*rates_[item], 'g', 8) : QString());
+
     change(dialog, tr("Save"), [item, rate] {
         QString typed = rate->text().remove(u'$').replace(u',', u'.').trimmed();
         if (typed.startsWith(u'.')) typed.prepend(u'0');
+
         aws::AnyRequest request = aws::riparium::PutRate{item.toStdString()};
         if (!typed.isEmpty()) request.input["rate"] = typed.toStdString(); // The account parses the text.
         return request;
@@ -294,12 +319,15 @@ void CostPage::editRate(const QString& item) {
 QWidget* makeCostCard(ClusterContext& cluster, QWidget* parent) {
     auto* card = new Card(parent);
     card->body()->setContentsMargins(16, 4, 8, 4);
+
     auto* totals = new ElidedLabel(card);
     totals->setText(CostPage::tr("What would this cluster cost on AWS?"));
     style::setTone(totals, style::Tone::muted);
+
     QPushButton* more =
         makeLinkButton(CostPage::tr("Cost"), "showCost", card, [&cluster] { cluster.go(u"cost"_s); });
     card->body()->addLayout(lineOf({totals}, {more}));
+
     const auto callAws = [&cluster, totals] {
         if (!totals->isVisible() || !cluster.account().isOpen()) return;
         const auto show = [totals](const auto& cost) { totals->setText(totalsText(cost)); };
@@ -308,6 +336,7 @@ QWidget* makeCostCard(ClusterContext& cluster, QWidget* parent) {
                 cluster.account().call(aws::riparium::GetCost{arn.toStdString()}, totals, show);
             });
     };
+
     auto* clock = new QTimer(card);
     QObject::connect(clock, &QTimer::timeout, card, callAws);
     QObject::connect(&cluster.navigator(), &Navigator::moved, card, callAws, Qt::QueuedConnection);

@@ -67,6 +67,7 @@ IdentitiesPage::IdentitiesPage(ClusterContext& cluster, QWidget* parent)
         const auto show = [this, it](const auto& response) {
             showCredentials(qt(*it.name), *response.credentials);
         };
+
         if (*it.kind == "Role") {
             change(aws::sts::AssumeRole{.role_arn = *it.arn,
                                         .role_session_name = "riparium",
@@ -76,24 +77,31 @@ IdentitiesPage::IdentitiesPage(ClusterContext& cluster, QWidget* parent)
             change(aws::sts::GetSessionToken{.duration_seconds = seconds, .user_name = it.name}, show);
         }
     });
+
     remove_ = makeButton(tr("Remove…"), "removeIdentity", this, [this] { remove(); });
     QPushButton* add = makePrimaryButton(tr("Add…"), "addIdentity", this, [this] { this->add(); });
+
     QVBoxLayout* column = beginPage(this, tr("IAM"), {}, {credentials_, remove_, add});
     column->addWidget(&banner());
+
     column->addWidget(enforcementNote_ = new QLabel(this));
     enforcementNote_->setWordWrap(true);
     style::setTone(enforcementNote_, style::Tone::muted);
+
     list_ = new TableCard(u"identities"_s, tr("IAM users and roles"),
                           {{IdentityColumn::name, tr("Name")}, {IdentityColumn::type, tr("Type")}}, this);
     list_->empty().set(u"lock"_s, tr("No users or roles"),
                        tr("Their policies control what IAM clients can do."), tr("Add…"));
+
     tabs_->setDocumentMode(true);
     tabs_->addTab(buildPolicy(), tr("Policy"));
     tabs_->addTab(buildSimulator(), tr("Policy simulator"));
     column->addWidget(makeSplitter(Qt::Horizontal, list_, 1, tabs_, 3), 1);
+
     connect(&list_->empty(), &EmptyState::triggered, add, &QPushButton::click);
     connect(list_, &TableCard::selectionChanged, this, &IdentitiesPage::onSelectionChanged);
     onSelectionChanged();
+
     Drafts::of(cluster).registerEditor(
         this, u"iam"_s,
         [this] { return std::pair(list_->key().isEmpty() ? arnToSelect_ : list_->key().name(), drafts_); },
@@ -105,6 +113,7 @@ QWidget* IdentitiesPage::buildPolicy() {
     policy_ = new Choice(tr("Policy"), {}, tab);
     editor_ = makeCodeEdit(tr("Policy document"), tab);
     editor_->setObjectName(u"policyText"_s);
+
     auto* templates = new MenuButton(tr("Template"), "policyTemplate", tab, [this](QMenu& menu) {
         const auto insert = [this](const auto& response) {
             editor_->selectAll();
@@ -116,16 +125,20 @@ QWidget* IdentitiesPage::buildPolicy() {
             });
         }
     });
+
     save_ = makeButton(tr("Save"), "savePolicy", tab, [this] {
         change(inlinePolicyRequest(selected(), policy_->text(), editor_->toPlainText()));
     });
+
     QVBoxLayout* column = beginTab(tab);
     column->addLayout(lineOf({policy_, templates}, {save_}));
     column->addWidget(editor_, 1);
+
     column->addWidget(lintLabel_ = new QLabel(tab));
     lintLabel_->setObjectName(u"advice"_s);
     lintLabel_->setTextFormat(Qt::PlainText);
     lintLabel_->setWordWrap(true);
+
     connect(policy_, &Choice::changed, this, &IdentitiesPage::showPolicy);
     connect(editor_, &QPlainTextEdit::textChanged, this, &IdentitiesPage::check);
     return tab;
@@ -134,6 +147,7 @@ QWidget* IdentitiesPage::buildPolicy() {
 QWidget* IdentitiesPage::buildSimulator() {
     auto* tab = new QWidget(this);
     auto* names = new QHBoxLayout;
+
     const auto field = [&](const QString& title, const QString& text) {
         auto* edit = new QLineEdit(text, tab);
         edit->setAccessibleName(title);
@@ -142,8 +156,10 @@ QWidget* IdentitiesPage::buildSimulator() {
         connect(edit, &QLineEdit::textChanged, this, &IdentitiesPage::simulate);
         return edit;
     };
+
     topic_ = field(tr("Topic"), u"orders"_s);
     group_ = field(tr("Group or transactional ID"), u"billing"_s);
+
     QVBoxLayout* column = beginTab(tab);
     column->addLayout(names);
     column->addWidget(decisions_ = new TableCard(u"decisions"_s, tr("Policy simulator"),
@@ -169,6 +185,7 @@ void IdentitiesPage::refresh() {
                      "AWS account.")
                 : tr("Only these identities can authenticate with IAM."));
     });
+
     cluster().account().call(
         aws::kafka::GetClusterPolicy{arn()}, this,
         [this](const auto& response) { clusterPolicy_ = qt(*response.policy); },
@@ -212,10 +229,12 @@ void IdentitiesPage::onSelectionChanged() {
         enableUnless(button, !it.arn.is_set() ? tr("Select a user or a role first.") : QString());
     tabs_->setVisible(it.arn.is_set());
     if (!it.arn.is_set()) return;
+
     Choice::Items names;
     for (const auto& [name, document] : *it.policies) names.emplaceBack(qt(name), qt(name));
     if (names.isEmpty()) names.emplaceBack(qt(defaultPolicyName), qt(defaultPolicyName));
     policy_->setItems(names);
+
     showPolicy();
     simulate();
 }
@@ -231,13 +250,16 @@ void IdentitiesPage::showPolicy() {
 void IdentitiesPage::check() {
     const QString text = editor_->toPlainText();
     const bool isKept = text == formattedPolicy(storedPolicy()) || text == storedPolicy();
+
     drafts_.erase(openPolicyKey_);
     if (!isKept) drafts_[openPolicyKey_] = text;
+
     const auto showMessage = [this, isKept](const QString& adviceText, style::Tone tone) {
         lintLabel_->setText(adviceText);
         style::setTone(lintLabel_, tone);
         enableUnless(save_, tone == style::Tone::bad ? adviceText : isKept ? tr("No changes.") : QString());
     };
+
     const QStringList attached = qtList(*selected().attached);
     if (text.trimmed().isEmpty()) {
         return showMessage(attached.isEmpty()
@@ -245,14 +267,17 @@ void IdentitiesPage::check() {
                                : tr("No inline policy. Attached policies: %1.").arg(attached.join(u", "_s)),
                            style::Tone::muted);
     }
+
     callAws(aws::riparium::CheckPolicy{text.toStdString()}, [this, showMessage, text](const auto& response) {
         if (text != editor_->toPlainText()) return;
+
         constexpr qsizetype maxShown = 5;
         QStringList advice = qtList(*response.advice);
         if (advice.size() > maxShown) {
             advice = advice.first(maxShown - 1)
                      << tr("%1 more will be shown when these are fixed.").arg(advice.size() - maxShown + 1);
         }
+
         if (response.error.is_set()) return showMessage(qt(*response.error), style::Tone::bad);
         showMessage(advice.isEmpty() ? tr("Policy is valid.") : advice.join(u'\n'),
                     advice.isEmpty() ? style::Tone::ok : style::Tone::warning);
@@ -294,17 +319,20 @@ void IdentitiesPage::simulate() {
 void IdentitiesPage::add() {
     auto* dialog = new DialogFrame(tr("Add a user or a role"),
                                    tr("It gets an editable policy for this cluster."), window());
+
     QLineEdit* name = dialog->form().addLine(tr("Name"), {}, u"billing-app"_s);
     dialog->form().require(name, tr("Enter a name."));
     const Choice* kind =
         dialog->form().addChoice(tr("Type"), {{tr("user"), u"User"_s}, {tr("role"), u"Role"_s}});
     const Choice* use = dialog->form().addChoice(tr("Template"), policyTemplateItems());
+
     const auto named = [=] { return name->text().trimmed().toStdString(); };
     const auto create = [=]() -> CreateIdentity {
         if (kind->text() == "User") return {aws::iam::CreateUser{.user_name = named()}};
         return {
             aws::iam::CreateRole{.role_name = named(), .assume_role_policy_document = accountTrustPolicy}};
     };
+
     change(dialog, tr("Add"), create, [=, this](const CreateIdentity::Response& made) {
         const aws::riparium::Identity identity{.name = named(), .kind = kind->text()};
         arnToSelect_ = qt(made.user->arn.value_or(*made.role->arn));
@@ -332,6 +360,7 @@ void IdentitiesPage::showCredentials(const QString& name, const aws::sts::Creden
                            "AWS_PROFILE=riparium-%1. Unset AWS_ACCESS_KEY_ID, which takes precedence.")
                             .arg(name),
                         window());
+
     auto* profile = new CopyField(tr("the profile"), CopyField::Lines::many, dialog);
     profile->setObjectName(u"profile"_s);
     profile->setText(u"[profile riparium-%1]\nregion = %2\n"
@@ -343,12 +372,14 @@ void IdentitiesPage::showCredentials(const QString& name, const aws::sts::Creden
                          qt(*credentials.access_key_id), qt(*credentials.secret_access_key),
                          qt(*credentials.session_token)));
     dialog->body().addWidget(profile);
+
     if (endpoint_.isEmpty()) {
         dialog->addText(tr("The AWS endpoint is off, so this profile works for Kafka clients only. Enable "
                            "the endpoint under AWS account to use it with the AWS CLI."),
                         style::Tone::muted);
     }
     dialog->resizeInCharacters(100, 24);
+
     dialog->openWithAction(cluster(), tr("Copy and close"), [dialog, profile] {
         profile->copy();
         dialog->accept();

@@ -28,8 +28,10 @@ MskClusterDialog::MskClusterDialog(AccountLink& account, QWidget* parent)
     setObjectName(u"mskCluster"_s);
     setAttribute(Qt::WA_DeleteOnClose);
     buildForm();
+
     price_ = addText({});
     style::styleLabel(price_, style::Text::strong);
+
     setSubmit(tr("Create and start"), [this] {
         beginWork();
         account_.expectCluster();
@@ -40,6 +42,7 @@ MskClusterDialog::MskClusterDialog(AccountLink& account, QWidget* parent)
                 showError(why);
             });
     });
+
     for (Choice* choice : {clusterType_, brokerType_, zones_})
         connect(choice, &Choice::changed, this, &MskClusterDialog::updateForm);
     for (QSpinBox* box : {brokers_, storage_})
@@ -50,6 +53,7 @@ MskClusterDialog::MskClusterDialog(AccountLink& account, QWidget* parent)
             if (on) encryption_->choose(u"TLS"_s);
         });
     }
+
     name_->selectAll();
     loadOptions();
 }
@@ -61,21 +65,25 @@ void MskClusterDialog::buildForm() {
         if (fits.match(name_->text().trimmed()).hasMatch()) return QString();
         return tr("The name must have 1 to 64 letters, digits or hyphens, and must not start with a hyphen.");
     });
+
     clusterType_ =
         form().addChoice(tr("Cluster type"), Choice::numbered({tr("Provisioned"), u"Serverless"_s}));
     version_ = form().addChoice(tr("Apache Kafka version"), {});
     brokerType_ = form().addChoice(tr("Broker size"), {});
     zones_ = form().addChoice(tr("Number of zones"), {{u"3"_s, 3}, {u"2"_s, 2}});
     brokers_ = form().addNumber(tr("Brokers per zone"), {1, 10}, 1);
+
     storage_ = form().addNumber(tr("Storage per broker"), {1, 16'384}, 100, u" GiB"_s);
     tiered_ = form().addCheck(tr("Tiered storage"));
     tiered_->setToolTip(u"StorageMode=TIERED"_s);
+
     unauthenticated_ = new QCheckBox(tr("Unauthenticated"), this);
     unauthenticated_->setChecked(true);
     iam_ = new QCheckBox(u"IAM"_s, this);
     scram_ = new QCheckBox(u"SASL/SCRAM"_s, this);
     unauthenticated_->setAccessibleName(unauthenticated_->text());
     form().add(tr("Access control"), unauthenticated_, {iam_, scram_});
+
     encryption_ = form().addChoice(tr("Client encryption"), {{tr("TLS and plaintext"), u"TLS_PLAINTEXT"_s},
                                                              {u"TLS"_s, u"TLS"_s},
                                                              {tr("Plaintext"), u"PLAINTEXT"_s}});
@@ -83,24 +91,28 @@ void MskClusterDialog::buildForm() {
                                    literalItems({u"DEFAULT"_s, u"PER_BROKER"_s, u"PER_TOPIC_PER_BROKER"_s,
                                                  u"PER_TOPIC_PER_PARTITION"_s}));
     prometheus_ = form().addCheck(tr("Open monitoring with Prometheus"));
+
     serverlessAccess_ = form().add(tr("Access control"), new QLabel(tr("IAM only, over TLS")));
     form().setFieldVisible(serverlessAccess_, false);
 }
 
 void MskClusterDialog::loadOptions() {
     const auto failed = [this](const QString& why) { showError(why); };
+
     account_.call(
         aws::kafka::ListKafkaVersions(), this,
         [this](const auto& response) {
             QStringList names;
             for (const auto& it : *response.kafka_versions)
                 if (*it.status == "ACTIVE") names.prepend(qt(*it.version));
+
             version_->setItems(literalItems(names));
             // Later versions need Express brokers, and the default type is a Standard one.
             if (const QString standard = u"4.1.x.kraft"_s; names.contains(standard))
                 version_->choose(standard);
         },
         failed);
+
     account_.call(
         aws::riparium::GetAccount(), this,
         [this](const auto& response) {
@@ -111,6 +123,7 @@ void MskClusterDialog::loadOptions() {
                                            format::number(*it.memory_gib), format::number(*it.partitions)),
                                   qt(*it.name));
             }
+
             brokerType_->setItems(types);
             brokerType_->choose(u"kafka.m7g.large"_s);
             brokerType_->setMinimumWidth(
@@ -128,6 +141,7 @@ void MskClusterDialog::updateForm() {
     for (QWidget* field : QWidgetList{storage_, tiered_})
         form().setFieldVisible(field, !serverless && !express);
     form().setFieldVisible(serverlessAccess_, serverless);
+
     const aws::riparium::GetEstimate shape{.instance_type = brokerType_->text(),
                                            .brokers = zones_->number() * brokers_->value(),
                                            .volume_size = storage_->value()};
@@ -141,6 +155,7 @@ aws::AnyRequest MskClusterDialog::request() const {
     std::vector<std::string> subnets;
     for (int zone = 1; zone <= zones_->number(); ++zone)
         subnets.push_back(u"subnet-%1"_s.arg(zone, 17, 10, QChar(u'0')).toStdString());
+
     aws::kafka::CreateClusterV2 in{.cluster_name = name_->text().trimmed().toStdString()};
     if (clusterType_->number() == 1) {
         auto& serverless = in.serverless.edit();
@@ -148,19 +163,23 @@ aws::AnyRequest MskClusterDialog::request() const {
         serverless.client_authentication.edit().sasl.edit().iam.edit().enabled = true;
         return in;
     }
+
     auto& provisioned = in.provisioned.edit();
     provisioned.kafka_version = version_->text();
     provisioned.number_of_broker_nodes = zones_->number() * brokers_->value();
     provisioned.enhanced_monitoring = monitoring_->text();
     provisioned.encryption_info.edit().encryption_in_transit.edit().client_broker = encryption_->text();
     if (tiered_->isVisibleTo(this) && tiered_->isChecked()) provisioned.storage_mode = "TIERED";
+
     auto& brokers = provisioned.broker_node_group_info.edit();
     brokers = {.client_subnets = subnets, .instance_type = brokerType_->text()};
     if (storage_->isVisibleTo(this))
         brokers.storage_info.edit().ebs_storage_info.edit().volume_size = storage_->value();
+
     auto& prometheus = provisioned.open_monitoring.edit().prometheus.edit();
     prometheus.jmx_exporter.edit().enabled_in_broker = prometheus_->isChecked();
     prometheus.node_exporter.edit().enabled_in_broker = prometheus_->isChecked();
+
     auto& authentication = provisioned.client_authentication.edit();
     authentication.unauthenticated.edit().enabled = unauthenticated_->isChecked();
     authentication.sasl.edit().iam.edit().enabled = iam_->isChecked();
@@ -174,11 +193,13 @@ void importCluster(AccountLink& account, QWidget* window) {
         MskClusterDialog::tr(
             "CloudFormation, Terraform, DescribeClusterV2 (*.yaml *.yml *.json *.template *.tf)"),
         MskClusterDialog::tr("All files (*)")};
+
     promptOpenPath(window, title, filters, [&account, window, title](const QString& path) {
         const auto refused = [=, &account](const QString& why) {
             account.takeClusterExpected();
             showMessageBox(window, title, MskClusterDialog::tr("%1 was not imported. %2").arg(path, why));
         };
+
         const auto done = [=](const auto& response) {
             if (const QStringList guesses = qtList(*response.guesses); !guesses.isEmpty()) {
                 showMessageBox(window, title,
@@ -187,8 +208,10 @@ void importCluster(AccountLink& account, QWidget* window) {
                                u"• "_s + guesses.join(u"\n\n• "_s));
             }
         };
+
         QFile file(path);
         if (!file.open(QIODevice::ReadOnly)) return refused(file.errorString());
+
         account.expectCluster();
         account.call(aws::riparium::ImportCluster{QString::fromUtf8(file.read(1 << 20)).toStdString()},
                      window, done, refused);

@@ -75,20 +75,24 @@ MskPage::MskPage(ClusterContext& cluster, QWidget* parent)
     : AccountPage(cluster, parent), tabs_(makeTabs("mskTabs", this)) {
     QVBoxLayout* column = beginPage(this, u"Amazon MSK"_s, {}, {});
     column->addWidget(&banner());
+
     column->addWidget(header_ = withName(new DetailPane(this), "mskHeader"));
     header_->setHeading(cluster.name());
     header_->body()->addWidget(stateReason_ = makeNote({}, this, style::Text::body, style::Tone::bad));
     stateReason_->hide();
     column->addWidget(tabs_, 1);
+
     const auto add = [this](QWidget* tab, const char* name, const QString& title) {
         tab->setObjectName(QLatin1StringView(name));
         tabs_->addTab(tab, title);
     };
+
     add(buildSummary(), "summary", tr("Summary"));
     add(buildOperations(), "operations", tr("Operations"));
     add(configurations_ = new ConfigurationsTab(*this), "configurations", tr("Configurations"));
     add(buildTags(), "tags", tr("Tags"));
     add(buildExport(), "export", tr("Export"));
+
     connect(tabs_, &QTabWidget::currentChanged, this, &AccountPage::poll);
 }
 
@@ -100,12 +104,15 @@ void MskPage::open(const QStringList& path) {
 QWidget* MskPage::buildSummary() {
     auto* tab = new QScrollArea(this);
     QVBoxLayout* column = beginScrolling(tab);
+
     auto* copyCard = new Card(tab);
     copyForm_ = beginMskFacts(copyCard);
     column->addWidget(copyCard);
+
     auto* grid = new QGridLayout;
     column->addLayout(grid);
     column->addStretch(1);
+
     for (const MskFactGroup& group : mskFactGroups()) {
         auto* card = new Card(group.title, tab);
         QFormLayout* form = beginMskFacts(card);
@@ -113,15 +120,18 @@ QWidget* MskPage::buildSummary() {
             form->addRow(makeLabel(title, card, style::Text::body, style::Tone::muted),
                          facts_[path] = new ElidedLabel(card));
             facts_[path]->setObjectName(path);
+
             QWidget* label = form->labelForField(facts_[path]);
             label->setToolTip(u"DescribeClusterV2: clusterInfo."_s + path);
             label->setMinimumWidth(
                 std::max(label->sizeHint().width(), fontMetrics().averageCharWidth() * 24));
         }
+
         const int index = grid->count();
         grid->addWidget(card, index / 2, index % 2);
         grid->setColumnStretch(index % 2, 1);
     }
+
     for (Card* card : tab->findChildren<Card*>()) card->hide(); // Until the cluster is described.
     return tab;
 }
@@ -138,6 +148,7 @@ QWidget* MskPage::buildOperations() {
                              tr("Updates through the API appear here, such as adding brokers, applying a "
                                 "configuration or a reboot."),
                              {});
+
     beginTab(tab)->addWidget(operations_);
     return tab;
 }
@@ -145,14 +156,17 @@ QWidget* MskPage::buildOperations() {
 QWidget* MskPage::buildTags() {
     auto* tab = new QWidget(this);
     QVBoxLayout* column = beginTab(tab);
+
     removeTag_ = makeButton(tr("Remove"), "removeTag", tab, [this] { removeTag(); });
     column->addLayout(
         lineOf({}, {removeTag_, makeButton(tr("Add tag…"), "addTag", tab, [this] { addTag(); })}));
+
     column->addWidget(
         tags_ = new TableCard(u"mskTags"_s, tr("Tags"),
                               {{MskTagColumn::key, tr("Key")}, {MskTagColumn::value, tr("Value")}}, tab),
         1);
     tags_->empty().set(u"info"_s, tr("No tags"), tr("Tags are included in every export."), {});
+
     const auto follow = [this] {
         enableUnless(removeTag_, tags_->key().isEmpty() ? tr("Select a tag first.") : QString());
     };
@@ -163,6 +177,7 @@ QWidget* MskPage::buildTags() {
 
 QWidget* MskPage::buildExport() {
     auto* tab = new QWidget(this);
+
     exportFormat_ = new Choice(tr("Tool"),
                                {{u"CloudFormation"_s, u"cloudformation"_s},
                                 {u"Terraform"_s, u"terraform"_s},
@@ -170,15 +185,18 @@ QWidget* MskPage::buildExport() {
                                 {u"boto3"_s, u"boto3"_s}},
                                tab);
     exportFormat_->setObjectName(u"tool"_s);
+
     save_ = makeButton(tr("Save as file…"), "saveExport", tab, [this] {
         const QStringList suffixes{u".yaml"_s, u".tf"_s, u".sh"_s, u".py"_s};
         saveAs(this, cluster().name() + suffixes[exportFormat_->currentIndex()], exported_->text().toUtf8());
     });
+
     QVBoxLayout* column = beginTab(tab);
     column->addLayout(lineOf({exportFormat_}, {save_}));
     column->addWidget(exportNote_ = makeNote({}, tab));
     column->addWidget(exported_ = new CopyField(tr("the exported text"), CopyField::Lines::many, tab), 1);
     exported_->setObjectName(u"exported"_s);
+
     connect(exportFormat_, &Choice::changed, this, &MskPage::exportText);
     return tab;
 }
@@ -187,11 +205,13 @@ void MskPage::refresh() {
     callAws(aws::riparium::GetAccount(), [this](const auto& account) { endpoint_ = qt(*account.endpoint); });
     callAws(aws::kafka::ListClusterOperations{arn()},
             [this](const auto& response) { showOperations(response); });
+
     callAws(aws::kafka::DescribeClusterV2{arn()}, [this](const auto& response) {
         clusterInfo_ = *response.cluster_info;
         showCluster();
         if (configurations_->isVisible()) configurations_->refresh(clusterInfo_);
         if (exportFormat_->isVisible()) exportText();
+
         cluster().account().call(
             aws::kafka::GetBootstrapBrokers{arn()}, this,
             [this](const auto& brokers) { showCopyFields(brokers); },
@@ -206,9 +226,11 @@ void MskPage::showCluster() {
                               qt(*clusterInfo_.provisioned->current_broker_software_info->kafka_version));
     }
     header_->setHeading(qt(*clusterInfo_.cluster_name), summary.join(u" · "_s));
+
     const LineCell state = awsStateCell(*clusterInfo_.state);
     header_->setStatus(state.text, *state.pill);
     setOptionalText(stateReason_, qt(*clusterInfo_.state_info->message));
+
     const base::JsonObject info = base::to_json(clusterInfo_);
     std::map<QWidget*, bool> hasFacts; // By card.
     for (const auto& [path, label] : facts_) {
@@ -217,7 +239,9 @@ void MskPage::showCluster() {
         label->parentWidget()->findChild<QFormLayout*>()->setRowVisible(label, value != nullptr);
         hasFacts[label->parentWidget()] |= value != nullptr;
     }
+
     for (const auto& [card, isShown] : hasFacts) card->setVisible(isShown);
+
     std::vector<Line> tagged;
     for (const auto& [key, value] : *clusterInfo_.tags) {
         Line line(qt(key));
@@ -234,12 +258,14 @@ void MskPage::showCopyFields(const aws::kafka::GetBootstrapBrokers::Response& br
         texts.emplaceBack(tr("Bootstrap brokers, %1").arg(bootstrapListenerLabel(qt(member.key()))),
                           valueText(member.value()));
     }
+
     if (!endpoint_.isEmpty()) {
         texts.emplaceBack(
             tr("AWS CLI command"),
             u"aws --endpoint-url %1 --region %2 kafka describe-cluster-v2 --cluster-arn %3"_s.arg(
                 endpoint_, region(), qt(arn())));
     }
+
     for (const auto& [label, text] : texts) {
         CopyField*& field = copyFields_[label];
         if (!field) {
@@ -249,6 +275,7 @@ void MskPage::showCopyFields(const aws::kafka::GetBootstrapBrokers::Response& br
         }
         field->setText(text);
     }
+
     for (const auto& [label, field] : copyFields_) {
         copyForm_->setRowVisible(field,
                                  std::ranges::count(texts, label, &std::pair<QString, QString>::first) > 0);
@@ -307,10 +334,12 @@ void MskPage::exportText() {
         style::setTone(exportNote_, tone);
         enableUnless(save_, text.isEmpty() ? remark : QString());
     };
+
     if (!cluster().isRunning()) {
         return show({}, tr("Start the cluster first. The export includes its topics, users and ACLs."),
                     style::Tone::muted);
     }
+
     const auto onExported = [show](const auto& response) {
         const QString validationError = qt(*response.objection);
         show(qt(*response.text),
@@ -319,6 +348,7 @@ void MskPage::exportText() {
                                        : tr("AWS would reject this cluster: %1").arg(validationError),
              validationError.isEmpty() ? style::Tone::muted : style::Tone::warning);
     };
+
     cluster().account().call(aws::riparium::ExportCluster{arn(), exportFormat_->text()}, this, onExported,
                              [show](const QString& why) { show({}, why, style::Tone::bad); });
 }

@@ -33,6 +33,7 @@ void addMskPanes(PaneRegistry& registry) {
                           .create = makePage<MskPage>,
                           .keywords = u"ARN, cluster operations, tags"_s,
                           .needs = &api::Capabilities::local_cluster});
+
     registry.add(PaneInfo{.id = u"account"_s,
                           .title = MskPanes::tr("AWS account"),
                           .help = "aws.md#behave-more-like-aws",
@@ -42,6 +43,7 @@ void addMskPanes(PaneRegistry& registry) {
                           .section = PaneSection::account,
                           .keywords = u"accept any credentials, strict, realistic delays, substitutions"_s,
                           .needs = &api::Capabilities::local_cluster});
+
     registry.add(
         PaneInfo{.id = u"identities"_s,
                  .title = MskPanes::tr("IAM"),
@@ -53,6 +55,7 @@ void addMskPanes(PaneRegistry& registry) {
                  .section = PaneSection::account,
                  .keywords = u"IAM users, roles, policy, policy simulator, credentials, access keys"_s,
                  .needs = &api::Capabilities::local_cluster});
+
     registry.add(PaneInfo{.id = u"replicators"_s,
                           .title = u"MSK Replicator"_s,
                           .help = "aws.md#replicate-between-clusters",
@@ -64,6 +67,7 @@ void addMskPanes(PaneRegistry& registry) {
                           .needs = &api::Capabilities::local_cluster});
     registry.add(pageAction(u"msk.replicator"_s, MskPanes::tr("Create an MSK Replicator…"), {},
                             {u"replicators"_s, {}, u"createReplicator"_s}));
+
     registry.add(PaneInfo{.id = u"cost"_s,
                           .title = MskPanes::tr("Cost"),
                           .help = "aws.md#estimate-the-cost-on-aws",
@@ -73,6 +77,7 @@ void addMskPanes(PaneRegistry& registry) {
                           .create = makePage<CostPage>,
                           .keywords = u"price, bill, rates, cross-AZ traffic"_s,
                           .needs = &api::Capabilities::local_cluster});
+
     registry.add(ActionInfo{
         .id = u"msk.export"_s,
         .title = MskPanes::tr("Export as CloudFormation, Terraform or script"),
@@ -82,6 +87,7 @@ void addMskPanes(PaneRegistry& registry) {
         .offeredFor = OfferedFor::local,
         .exportNote = MskPanes::tr("A file that creates the cluster and its topics on AWS. Leaves out "
                                    "records and passwords. Only Terraform also creates the ACLs.")});
+
     registry.add(pageAction(u"iam.add"_s, MskPanes::tr("Add an IAM user or role…"), {},
                             {u"identities"_s, {}, u"addIdentity"_s}));
     registry.add(

@@ -32,6 +32,7 @@ public:
     Structure value() const {
         // A comma inside braces belongs to a repetition such as a{1,3}.
         static const QRegularExpression separator(u"\\s*,(?![^{]*\\})\\s*"_s);
+
         base::JsonObject out;
         for (const auto& [key, line] : patterns_) {
             base::JsonArray& patterns = out[key].emplace_array();
@@ -42,6 +43,7 @@ public:
                     patterns.emplace_back(pattern.toStdString());
             }
         }
+
         for (const auto& [key, box] : switches_) out[key] = box->isChecked();
         return aws::read_response<Structure>(out).value();
     }
@@ -60,6 +62,7 @@ ReplicationFields addTopicReplicationFields(DialogFrame& dialog,
     fields.addPatterns(dialog, "topicsToReplicate", ReplicatorDialog::tr("Topics"),
                        u"orders, payments\\..*"_s);
     fields.addPatterns(dialog, "topicsToExclude", ReplicatorDialog::tr("Excluded topics"), {});
+
     fields.addSwitch(dialog, "detectAndCopyNewTopics", ReplicatorDialog::tr("Detect and copy new topics"));
     fields.addSwitch(dialog, "copyTopicConfigurations", ReplicatorDialog::tr("Copy topic configurations"));
     fields.addSwitch(dialog, "copyAccessControlListsForTopics", ReplicatorDialog::tr("Copy topic ACLs"));
@@ -71,6 +74,7 @@ ReplicationFields addGroupReplicationFields(DialogFrame& dialog,
     ReplicationFields fields(base::to_json(initial));
     fields.addPatterns(dialog, "consumerGroupsToReplicate", ReplicatorDialog::tr("Consumer groups"), {});
     fields.addPatterns(dialog, "consumerGroupsToExclude", ReplicatorDialog::tr("Excluded groups"), {});
+
     fields.addSwitch(dialog, "detectAndCopyNewConsumerGroups",
                      ReplicatorDialog::tr("Detect and copy new groups"));
     fields.addSwitch(dialog, "synchroniseConsumerGroupOffsets",
@@ -102,13 +106,17 @@ void openCreateReplicatorDialog(AccountPage& page, const std::vector<aws::kafka:
                                 AccountPage::Done<aws::kafka::CreateReplicator> done) {
     auto* dialog =
         new DialogFrame(ReplicatorDialog::tr("Create a replicator"), replicatorPatternsHint(), page.window());
+
     Choice::Items items;
     for (const auto& cluster : clusters)
         items.emplaceBack(qt(*cluster.cluster_name), qt(*cluster.cluster_arn));
+
     QLineEdit* name = dialog->form().addLine(ReplicatorDialog::tr("Name"), {}, u"orders-to-standby"_s);
     dialog->form().require(name, ReplicatorDialog::tr("Enter a name."));
+
     Choice* source = withName(dialog->form().addChoice(ReplicatorDialog::tr("Source"), items), "source");
     Choice* target = withName(dialog->form().addChoice(ReplicatorDialog::tr("Target"), items), "target");
+
     const auto keepApart = [](const Choice* chosen, Choice* other) {
         if (other->currentIndex() == chosen->currentIndex())
             other->setCurrentIndex(chosen->currentIndex() == 0 ? 1 : 0);
@@ -117,12 +125,14 @@ void openCreateReplicatorDialog(AccountPage& page, const std::vector<aws::kafka:
     keepApart(source, target);
     QObject::connect(source, &Choice::changed, dialog, [=] { keepApart(source, target); });
     QObject::connect(target, &Choice::changed, dialog, [=] { keepApart(target, source); });
+
     QLineEdit* role = dialog->form().addLine(
         ReplicatorDialog::tr("Execution role"),
         u"arn:aws:iam::%1:role/msk-replicator"_s.arg(qt(page.arn()).section(u':', 4, 4)));
     role->setToolTip(
         ReplicatorDialog::tr("The replicator has the permissions of this IAM role. If the role does "
                              "not exist and the account is not strict, it has the root's."));
+
     Choice* position = withName(dialog->form().addChoice(ReplicatorDialog::tr("Starting position"),
                                                          {{ReplicatorDialog::tr("Latest"), u"LATEST"_s},
                                                           {ReplicatorDialog::tr("Earliest"), u"EARLIEST"_s}}),
@@ -133,14 +143,17 @@ void openCreateReplicatorDialog(AccountPage& page, const std::vector<aws::kafka:
                                             u"PREFIXED_WITH_SOURCE_CLUSTER_ALIAS"_s},
                                            {ReplicatorDialog::tr("Identical"), u"IDENTICAL"_s}}),
                  "topicNames");
+
     const std::vector<std::string> everything{".*"};
     const ReplicationFields topics = addTopicReplicationFields(*dialog, {.topics_to_replicate = everything});
     const ReplicationFields groups =
         addGroupReplicationFields(*dialog, {.consumer_groups_to_replicate = everything});
+
     const auto request = [=] {
         auto topicReplication = topics.value<aws::kafka::TopicReplication>();
         topicReplication.starting_position.edit().type = position->text();
         topicReplication.topic_name_configuration.edit().type = naming->text();
+
         aws::kafka::CreateReplicator in{.replicator_name = name->text().trimmed().toStdString(),
                                         .service_execution_role_arn = role->text().trimmed().toStdString()};
         for (const Choice* end : {source, target})
@@ -153,6 +166,7 @@ void openCreateReplicatorDialog(AccountPage& page, const std::vector<aws::kafka:
              .topic_replication = topicReplication});
         return in;
     };
+
     page.change(dialog, ReplicatorDialog::tr("Create"), request, std::move(done));
 }
 
@@ -162,6 +176,7 @@ void openEditReplicatorDialog(AccountPage& page, const ReplicatorDescription& re
     const auto info = replicationInfoOf(replicator);
     const ReplicationFields topics = addTopicReplicationFields(*dialog, *info.topic_replication);
     const ReplicationFields groups = addGroupReplicationFields(*dialog, *info.consumer_group_replication);
+
     page.change(dialog, ReplicatorDialog::tr("Save"), [=] {
         return aws::kafka::UpdateReplicationInfo{
             .consumer_group_replication = groups.value<aws::kafka::ConsumerGroupReplicationUpdate>(),

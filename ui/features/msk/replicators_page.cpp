@@ -35,6 +35,7 @@ aws::monitoring::GetMetricStatistics messageLagQuery(const QString& replicatorNa
 
 std::vector<Line> replicatorDetailLines(const ReplicatorDescription& replicator) {
     std::vector<Line> lines;
+
     const auto add = [&lines](const QString& title, const auto& member) {
         const QString text = valueText(member.is_set() ? boost::json::value_from(*member) : base::Json());
 
@@ -43,24 +44,29 @@ std::vector<Line> replicatorDetailLines(const ReplicatorDescription& replicator)
         line[ReplicatorDetailColumn::value] = {text, {}, text};
         lines.push_back(std::move(line));
     };
+
     const auto info = replicationInfoOf(replicator);
     const auto& topics = *info.topic_replication;
     const auto& groups = *info.consumer_group_replication;
+
     add(ReplicatorsPage::tr("Topics"), topics.topics_to_replicate);
     add(ReplicatorsPage::tr("Excluded topics"), topics.topics_to_exclude);
     add(ReplicatorsPage::tr("Consumer groups"), groups.consumer_groups_to_replicate);
     add(ReplicatorsPage::tr("Excluded groups"), groups.consumer_groups_to_exclude);
+
     const QString naming =
         *topics.topic_name_configuration->type == "IDENTICAL"
             ? ReplicatorsPage::tr("Identical")
             : ReplicatorsPage::tr("Prefixed with “%1.”").arg(qt(*info.source_kafka_cluster_alias));
     add(ReplicatorsPage::tr("Target topic names"), aws::Member(naming.toStdString()));
     add(ReplicatorsPage::tr("Starting position"), topics.starting_position->type);
+
     add(ReplicatorsPage::tr("Detect and copy new topics"), topics.detect_and_copy_new_topics);
     add(ReplicatorsPage::tr("Copy topic configurations"), topics.copy_topic_configurations);
     add(ReplicatorsPage::tr("Copy topic ACLs"), topics.copy_access_control_lists_for_topics);
     add(ReplicatorsPage::tr("Detect and copy new groups"), groups.detect_and_copy_new_consumer_groups);
     add(ReplicatorsPage::tr("Synchronize group offsets"), groups.synchronise_consumer_group_offsets);
+
     add(ReplicatorsPage::tr("Execution role"), replicator.service_execution_role_arn);
     add(u"ARN"_s, replicator.replicator_arn);
     return lines;
@@ -82,13 +88,16 @@ ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : Acc
     edit_ = makeButton(tr("Edit…"), "editReplicator", this, [this] {
         if (const Replicator* it = selected()) openEditReplicatorDialog(*this, it->description);
     });
+
     create_ = makeButton(tr("Create replicator…"), "createReplicator", this, [this] {
         openCreateReplicatorDialog(
             *this, clusters_, [this](const auto& response) { createdArn_ = qt(*response.replicator_arn); });
     });
     style::setKind(create_, "primary"_L1);
+
     QVBoxLayout* column = beginPage(this, u"MSK Replicator"_s, {}, {delete_, edit_, create_});
     column->addWidget(&banner());
+
     list_ = new TableCard(u"replicators"_s, tr("Replicators"),
                           {{ReplicatorColumn::replicator, tr("Replicator")},
                            {ReplicatorColumn::state, tr("State")},
@@ -105,15 +114,18 @@ ReplicatorsPage::ReplicatorsPage(ClusterContext& cluster, QWidget* parent) : Acc
            "cluster."),
         {});
     column->addWidget(list_, 2);
+
     column->addWidget(stateReason_ = new QLabel(this));
     stateReason_->setObjectName(u"stateReason"_s);
     stateReason_->setTextFormat(Qt::PlainText);
     stateReason_->setWordWrap(true);
+
     column->addWidget(details_ = new TableCard(u"replicatorDetails"_s, tr("Replicator details"),
                                                {{ReplicatorDetailColumn::property, tr("Property")},
                                                 {ReplicatorDetailColumn::value, tr("Value")}},
                                                this),
                       3);
+
     connect(list_, &TableCard::selectionChanged, this, &ReplicatorsPage::showSelected);
     connect(&list_->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
     showSelected();
@@ -126,6 +138,7 @@ void ReplicatorsPage::refresh() {
                      clusters_ = clusters;
                      showSelected();
                  });
+
     listAllPages(*this, ListReplicators(), &ListReplicators::Response::replicators,
                  [this](const auto& listed) {
                      auto before = std::exchange(replicators_, {});
@@ -134,6 +147,7 @@ void ReplicatorsPage::refresh() {
                          replicators_[replicatorArn] = before[replicatorArn];
                          describe(replicatorArn, qt(*it.replicator_name));
                      }
+
                      showList();
                  });
 }
@@ -147,6 +161,7 @@ void ReplicatorsPage::describe(const QString& replicatorArn, const QString& name
                      replicators_[replicatorArn].description = description;
                      showList();
                  });
+
     readReplicatorLag(account, name, this, [this, replicatorArn](std::optional<qint64> lag) {
         if (!replicators_.contains(replicatorArn)) return;
         replicators_[replicatorArn].lag = lag;
@@ -189,17 +204,20 @@ const ReplicatorsPage::Replicator* ReplicatorsPage::selected() const {
 void ReplicatorsPage::showSelected() {
     const Replicator* it = selected();
     const auto description = it ? it->description : ReplicatorDescription();
+
     const QString none = it ? QString() : tr("Select a replicator first.");
     enableUnless(edit_, none);
     enableUnless(delete_, none);
     enableUnless(create_, clusters_.size() < 2
                               ? tr("A replicator needs two clusters. Create or open a second local cluster.")
                               : QString());
+
     const QString reason = qt(*description.state_info->message);
     stateReason_->setText(u"%1 (%2)"_s.arg(reason, qt(*description.state_info->code)));
     style::setTone(stateReason_, qt(*description.replicator_state) == "FAILED"_L1 ? style::Tone::bad
                                                                                   : style::Tone::warning);
     stateReason_->setVisible(!reason.isEmpty());
+
     details_->setVisible(it != nullptr);
     if (it) details_->set(replicatorDetailLines(description));
 }
@@ -207,6 +225,7 @@ void ReplicatorsPage::showSelected() {
 void ReplicatorsPage::confirmDelete() {
     const Replicator* it = selected();
     if (!it) return;
+
     change(
         new DialogFrame(tr("Delete %1").arg(qt(*it->description.replicator_name)),
                         tr("Replication stops. The topics and records that were copied stay on the target."),

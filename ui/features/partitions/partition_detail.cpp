@@ -19,13 +19,16 @@ PartitionDetail::PartitionDetail(ClusterContext& cluster, QWidget* parent)
     sync_ = new ReplicaSync(this);
     emptyState_ = new EmptyState(u"partition"_s, {},
                                  tr("Select a partition to see its replication progress."), {}, this);
+
     stack_ = new QStackedWidget(this);
     stack_->addWidget(sync_);
     stack_->addWidget(emptyState_);
     body()->addWidget(stack_, 1);
+
     recordsButton_ = makeLinkButton(tr("Records"), "partitionRecords", this, [this] {
         if (key_) cluster_.go(u"topic"_s, {QString::fromStdString(key_->topic), u"records"_s});
     });
+
     electButton_ = makeLinkButton(tr("Elect preferred leader"), "electLeader", this, [this] {
         if (!key_) return;
         cluster_.bridge().submit(
@@ -37,6 +40,7 @@ PartitionDetail::PartitionDetail(ClusterContext& cluster, QWidget* parent)
             });
     });
     addActions({electButton_, recordsButton_});
+
     SessionBridge& bridge = cluster_.bridge();
     connect(
         &bridge, &SessionBridge::partitionsChanged, this,
@@ -46,9 +50,11 @@ PartitionDetail::PartitionDetail(ClusterContext& cluster, QWidget* parent)
                 std::ranges::find(gone, *key_) != gone.end())
                 refresh();
         });
+
     connect(&bridge, &SessionBridge::brokersChanged, this, &PartitionDetail::refresh);
     connect(&bridge, &SessionBridge::clusterChanged, this, &PartitionDetail::refresh);
     connect(&bridge, &SessionBridge::reset, this, &PartitionDetail::refresh);
+
     refresh();
 }
 
@@ -60,8 +66,10 @@ void PartitionDetail::setPartition(std::optional<api::PartitionKey> key) {
 
 QString PartitionDetail::reason() const {
     if (!errorMessage_.isEmpty()) return errorMessage_;
+
     const api::Event* last = History::of(cluster_.bridge()).lastLeaderChange(*key_);
     if (!last) return {};
+
     const auto& moved = std::get<api::LeaderChanged>(last->body);
     const QString why = reasonText(moved.reason, moved.from);
     QString text = moved.to < 0 ? tr("has no leader since epoch %1").arg(moved.epoch)
@@ -76,23 +84,28 @@ void PartitionDetail::refresh() {
     const auto& store = cluster_.bridge().partitions();
     const auto found = key_ ? store.find(*key_) : store.end();
     const bool known = found != store.end();
+
     stack_->setCurrentWidget(known ? static_cast<QWidget*>(sync_) : emptyState_);
     electButton_->setVisible(known);
     recordsButton_->setVisible(known);
+
     if (!known) {
         setHeading(tr("Replica sync"));
         setStatus({}, style::colors().neutral);
         sync_->clear();
         return;
     }
+
     const api::PartitionRow& row = found->second;
     const api::PartitionState state = api::state_of(row, cluster_.bridge().reach());
     setStatus(displayName(state), stateColors(state));
     const QString why = reason();
     setHeading(partitionName(row.key),
                why.isEmpty() ? stateDetail(row, cluster_.bridge().rows(), cluster_.bridge().reach()) : why);
+
     sync_->setRow(row, chipsOf(row, cluster_.bridge().brokers(), cluster_.bridge().reach()),
                   &LagHistory::of(cluster_.bridge()));
+
     const int preferred = row.replicas.empty() ? -1 : row.replicas.front();
     const bool inSync = std::ranges::find(row.isr, preferred) != row.isr.end();
     const QString disabledReason =

@@ -32,6 +32,7 @@ PartitionMatrix::PartitionMatrix(QWidget* parent) : QAbstractScrollArea(parent) 
     setAccessibleName(tr("All replicas by broker"));
     viewport()->setMouseTracking(true);
     viewport()->setAutoFillBackground(false);
+
     connect(&style::Theme::instance(), &style::Theme::changed, this, [this] {
         pixmapCache_.clear();
         viewport()->update();
@@ -41,14 +42,17 @@ PartitionMatrix::PartitionMatrix(QWidget* parent) : QAbstractScrollArea(parent) 
 void PartitionMatrix::setRows(const api::RowStore& rows) {
     const auto kept = cursor_.valid() ? std::optional(keys_[cellAt(cursor_).partition]) : std::nullopt;
     const int keptBroker = cursor_.valid() ? blocks_[static_cast<std::size_t>(cursor_.block)].broker : -1;
+
     keys_.clear();
     blocks_.clear();
     replicaCount_ = 0;
     cursor_ = hovered_ = {};
+
     const api::Reach reach(rows);
     std::map<std::int32_t, std::size_t> byBroker;
     std::vector<const api::BrokerRow*> brokers;
     for (const auto& [key, row] : rows.brokers) brokers.push_back(&row);
+
     // Place brokers in the same AZ next to each other.
     std::stable_sort(brokers.begin(), brokers.end(),
                      [](const auto* a, const auto* b) { return a->az < b->az; });
@@ -56,14 +60,17 @@ void PartitionMatrix::setRows(const api::RowStore& rows) {
         byBroker[row->id] = blocks_.size();
         blocks_.push_back({row->id, style::azIndex(row->az), reach.online(row->id), {}, 0, 1});
     }
+
     keys_.reserve(rows.partitions.size());
     for (const auto& [key, row] : rows.partitions) {
         if (isPartitionHidden(row, reach)) continue;
+
         const auto index = static_cast<std::uint32_t>(keys_.size());
         keys_.push_back(key);
         for (const std::int32_t id : row.replicas) {
             const auto found = byBroker.find(id);
             if (found == byBroker.end()) continue;
+
             Block& block = blocks_[found->second];
             const auto kind = api::replica_state(row, id, reach);
             if (kept && id == keptBroker && key == *kept)
@@ -72,6 +79,7 @@ void PartitionMatrix::setRows(const api::RowStore& rows) {
             ++replicaCount_;
         }
     }
+
     arrange();
 }
 
@@ -99,18 +107,22 @@ void PartitionMatrix::arrange() {
     if (count > 0) {
         const int room = viewport()->width() - 2 * matrix_margin - (count - 1) * block_gap;
         const int width = std::max(room / count, 3 * step());
+
         int left = matrix_margin;
         for (Block& block : blocks_) {
             block.left = left;
             block.perLine = std::max(1, width / step());
             left += width + block_gap;
+
             const int cells = static_cast<int>(block.cells.size());
             lines = std::max(lines, (cells + block.perLine - 1) / block.perLine);
         }
+
         horizontalScrollBar()->setRange(0,
                                         std::max(0, left - block_gap + matrix_margin - viewport()->width()));
         horizontalScrollBar()->setPageStep(viewport()->width());
     }
+
     const int height = headHeight() + lines * step() + matrix_margin;
     verticalScrollBar()->setRange(0, std::max(0, height - viewport()->height()));
     verticalScrollBar()->setPageStep(viewport()->height());
@@ -127,8 +139,10 @@ QRect PartitionMatrix::rectOf(const Place& place) const {
 
 PartitionMatrix::Place PartitionMatrix::at(const QPoint& point) const {
     if (point.y() < headHeight()) return {};
+
     const int x = point.x() + horizontalScrollBar()->value();
     const int y = point.y() + verticalScrollBar()->value() - headHeight();
+
     for (std::size_t b = 0; b < blocks_.size(); ++b) {
         const Block& block = blocks_[b];
         const int column = (x - block.left) / step();
@@ -136,6 +150,7 @@ PartitionMatrix::Place PartitionMatrix::at(const QPoint& point) const {
         const int cell = y / step() * block.perLine + column;
         if (y >= 0 && cell < static_cast<int>(block.cells.size())) return {static_cast<int>(b), cell};
     }
+
     return {};
 }
 
@@ -149,6 +164,7 @@ QString PartitionMatrix::message(const Place& place) const {
     chip.leader = cell.kind == ReplicaChip::Kind::leader;
     chip.online = cell.kind != ReplicaChip::Kind::offline;
     chip.inSync = cell.kind == ReplicaChip::Kind::in_sync;
+
     return tr("%1 on broker %2: %3")
         .arg(partitionName(keys_[cell.partition]))
         .arg(blocks_[static_cast<std::size_t>(place.block)].broker)
@@ -159,9 +175,11 @@ const QPixmap& PartitionMatrix::square(ReplicaChip::Kind kind, int az) {
     QPixmap& made = pixmapCache_[{kind, az}];
     const qreal ratio = devicePixelRatioF();
     if (!made.isNull() && made.devicePixelRatio() == ratio) return made;
+
     made = QPixmap(QSize(cellSize_, cellSize_) * ratio);
     made.setDevicePixelRatio(ratio);
     made.fill(Qt::transparent);
+
     QPainter painter(&made);
     painter.setRenderHint(QPainter::Antialiasing);
     drawReplicaCell(painter, QRectF(0, 0, cellSize_, cellSize_), kind, style::azColors(az).line);
@@ -171,17 +189,21 @@ const QPixmap& PartitionMatrix::square(ReplicaChip::Kind kind, int az) {
 void PartitionMatrix::paintBlock(QPainter& painter, const QRect& dirty, int index) {
     const style::Colors& c = style::colors();
     const Block& block = blocks_[static_cast<std::size_t>(index)];
+
     const int top = dirty.top() + verticalScrollBar()->value() - headHeight();
     const int firstLine = std::max(0, top / step());
     const int lastLine = std::max(0, (top + dirty.height()) / step());
     const int first = firstLine * block.perLine;
     const int last = std::min(static_cast<int>(block.cells.size()), (lastLine + 1) * block.perLine);
+
     for (int i = first; i < last; ++i) {
         const QRect place = rectOf({index, i});
         if (!place.intersects(dirty)) continue;
+
         const Cell& cell = block.cells[static_cast<std::size_t>(i)];
         painter.drawPixmap(place.topLeft(), square(cell.kind, block.az));
         ++drawnCells_;
+
         if (current_ && keys_[cell.partition] == *current_) {
             painter.setBrush(Qt::NoBrush);
             painter.setPen(QPen(c.text, 1.6));
@@ -194,25 +216,30 @@ void PartitionMatrix::paintEvent(QPaintEvent* event) {
     const style::Colors& c = style::colors();
     QPainter painter(viewport());
     painter.setRenderHint(QPainter::Antialiasing);
+
     drawnCells_ = 0;
     const QRect cells = event->rect().intersected(viewport()->rect().adjusted(0, headHeight() - 3, 0, 0));
     painter.setClipRect(cells);
     for (int b = 0; b < static_cast<int>(blocks_.size()); ++b) paintBlock(painter, cells, b);
+
     for (const Place& place : {hovered_, hasFocus() ? cursor_ : Place{}}) {
         if (!place.valid()) continue;
         painter.setBrush(Qt::NoBrush);
         painter.setPen(QPen(c.accent, 2));
         painter.drawRoundedRect(QRectF(rectOf(place)).adjusted(-2, -2, 2, 2), 3, 3);
     }
+
     painter.setClipping(false);
     QFont head = style::font(style::Text::caption);
     head.setWeight(QFont::DemiBold);
     painter.setFont(head);
+
     for (const Block& block : blocks_) {
         const int left = block.left - horizontalScrollBar()->value();
         const QString full = tr("Broker %1").arg(block.broker);
         const int room = block.perLine * step();
         const bool fits = QFontMetrics(head).horizontalAdvance(full) <= room;
+
         painter.setPen(block.online ? style::azColors(block.az).text : c.textMuted);
         painter.drawText(QRect(left, 0, room + block_gap, headHeight() - 4), Qt::AlignLeft | Qt::AlignVCenter,
                          fits ? full : QString::number(block.broker));
@@ -251,6 +278,7 @@ bool PartitionMatrix::viewportEvent(QEvent* event) {
             QToolTip::hideText();
         return true;
     }
+
     return QAbstractScrollArea::viewportEvent(event);
 }
 
@@ -263,14 +291,17 @@ void PartitionMatrix::focusInEvent(QFocusEvent* event) {
 
 void PartitionMatrix::moveTo(const Place& place) {
     cursor_ = place;
+
     const QRect where = rectOf(place);
     QScrollBar* bar = verticalScrollBar();
     if (where.top() < headHeight()) bar->setValue(bar->value() - (headHeight() - where.top()));
     if (where.bottom() > viewport()->height())
         bar->setValue(bar->value() + where.bottom() - viewport()->height() + matrix_margin);
+
     setAccessibleDescription(message(place));
     QAccessibleEvent changeEvent(this, QAccessible::DescriptionChanged);
     QAccessible::updateAccessibility(&changeEvent);
+
     viewport()->update();
 }
 
@@ -281,6 +312,7 @@ void PartitionMatrix::moveSideways(int direction) {
     const int cell = cursor_.cell + direction;
     if (column >= 0 && column < block.perLine && cell < static_cast<int>(block.cells.size()))
         return moveTo({cursor_.block, cell});
+
     const int line = cursor_.cell / block.perLine;
     for (int b = cursor_.block + direction; b >= 0 && b < static_cast<int>(blocks_.size()); b += direction) {
         const Block& next = blocks_[static_cast<std::size_t>(b)];
@@ -292,10 +324,12 @@ void PartitionMatrix::moveSideways(int direction) {
 
 void PartitionMatrix::keyPressEvent(QKeyEvent* event) {
     if (!cursor_.valid()) return QAbstractScrollArea::keyPressEvent(event);
+
     const Block& block = blocks_[static_cast<std::size_t>(cursor_.block)];
     const int last = static_cast<int>(block.cells.size()) - 1;
     const int page = std::max(1, (viewport()->height() - headHeight()) / step()) * block.perLine;
     const auto go = [&](int cell) { moveTo({cursor_.block, std::clamp(cell, 0, last)}); };
+
     switch (event->key()) {
     case Qt::Key_Left:
         return moveSideways(-1);

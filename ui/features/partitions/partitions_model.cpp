@@ -34,15 +34,18 @@ using Columns = std::array<bool, PartitionsModel::columns>;
 bool markChangedColumns(const api::PartitionRow& a, const api::PartitionRow& b, Columns& touched) {
     using Model = PartitionsModel;
     bool any = false;
+
     const auto mark = [&](bool differs, int column) {
         if (!differs) return;
         any = touched[static_cast<std::size_t>(column)] = true;
     };
+
     const bool moved = a.replicas != b.replicas || a.isr != b.isr || a.leader != b.leader ||
                        a.adding != b.adding || a.removing != b.removing;
     mark(moved || !sameProgress(a, b), Model::replicas);
     mark(moved || a.min_insync_replicas != b.min_insync_replicas, Model::state);
     mark(a.leader_epoch != b.leader_epoch, Model::epoch);
+
     mark(a.log_start_offset != b.log_start_offset || a.offsets_unknown != b.offsets_unknown, Model::logStart);
     mark(a.high_watermark != b.high_watermark || a.offsets_unknown != b.offsets_unknown,
          Model::highWatermark);
@@ -61,6 +64,7 @@ PartitionsModel::PartitionsModel(SessionBridge& bridge, QString topic, QObject* 
     : QAbstractTableModel(parent), bridge_(bridge), topic_(topic.toStdString()) {
     connect(&bridge_, &SessionBridge::partitionsChanged, this, &PartitionsModel::merge);
     connect(&bridge_, &SessionBridge::reset, this, &PartitionsModel::load);
+
     connect(&bridge_, &SessionBridge::reachChanged, this, [this] {
         if (!rows_.empty()) emit dataChanged(index(0, replicas), index(rowCount() - 1, state));
     });
@@ -69,6 +73,7 @@ PartitionsModel::PartitionsModel(SessionBridge& bridge, QString topic, QObject* 
         if (!rows_.empty())
             emit dataChanged(index(0, replicas), index(rowCount() - 1, replicas), {chipsRole});
     });
+
     load();
 }
 
@@ -100,14 +105,17 @@ void PartitionsModel::merge(const std::vector<api::PartitionKey>& changed,
             load();
         return;
     }
+
     for (const api::PartitionKey& key : gone) {
         if (!matchesTopic(key) || bridge_.partitions().contains(key)) continue;
         const int row = rowOf(key);
         if (row < 0) continue;
+
         beginRemoveRows({}, row, row);
         rows_.erase(rows_.begin() + row);
         endRemoveRows();
     }
+
     if (changed.size() > bulk_update_rows && upsertAll(changed)) return;
     for (const api::PartitionKey& key : changed) {
         if (!matchesTopic(key)) continue;
@@ -121,34 +129,42 @@ void PartitionsModel::merge(const std::vector<api::PartitionKey>& changed,
 bool PartitionsModel::upsertAll(const std::vector<api::PartitionKey>& changed) {
     int top = rowCount(), bottom = -1;
     Columns touched{};
+
     const auto& store = bridge_.partitions();
     auto found = store.end();
     int row = -1;
     for (const api::PartitionKey& key : changed) {
         if (!matchesTopic(key)) continue;
+
         // Keys arrive sorted, so try the next entry first.
         if (found == store.end() || ++found == store.end() || found->first != key) found = store.find(key);
         if (found == store.end()) continue;
+
         if (row < 0 || ++row >= rowCount() || rows_[static_cast<std::size_t>(row)].key != key)
             row = rowOf(key);
         if (row < 0) {
             load();
             return true;
         }
+
         api::PartitionRow& kept = rows_[static_cast<std::size_t>(row)];
         const bool differs = markChangedColumns(kept, found->second, touched);
         kept = found->second;
         if (!differs) continue;
+
         top = std::min(top, row);
         bottom = std::max(bottom, row);
     }
+
     for (int first = 0; bottom >= 0 && first < columns; ++first) {
         if (!touched[static_cast<std::size_t>(first)]) continue;
         int last = first;
         while (last + 1 < columns && touched[static_cast<std::size_t>(last) + 1]) ++last;
+
         emit dataChanged(index(top, first), index(bottom, last));
         first = last;
     }
+
     return true;
 }
 
@@ -157,16 +173,19 @@ void PartitionsModel::upsert(const api::PartitionRow& row) {
         std::lower_bound(rows_.begin(), rows_.end(), row.key,
                          [](const api::PartitionRow& r, const api::PartitionKey& k) { return r.key < k; });
     const int place = static_cast<int>(at - rows_.begin());
+
     if (at == rows_.end() || at->key != row.key) {
         beginInsertRows({}, place, place);
         rows_.insert(at, row);
         endInsertRows();
         return;
     }
+
     Columns touched{};
     const bool any = markChangedColumns(*at, row, touched);
     *at = row;
     if (!any) return;
+
     const auto first = std::find(touched.begin(), touched.end(), true) - touched.begin();
     const auto last = touched.rend() - std::find(touched.rbegin(), touched.rend(), true) - 1;
     emit dataChanged(index(place, static_cast<int>(first)), index(place, static_cast<int>(last)));
@@ -184,6 +203,7 @@ QString PartitionsModel::text(const api::PartitionRow& row, int column) const {
     if ((isOffset && row.offsets_unknown) || (column == size && row.size_unknown))
         return QString(format::none);
     if (isOffset && !isKnown(bridge_.cluster(), api::DataKind::offsets)) return QString(format::none);
+
     switch (column) {
     case partition:
         return topic_.empty() ? partitionName(row.key) : QString::number(row.key.partition);
@@ -259,6 +279,7 @@ QVariant PartitionsModel::sortValue(const api::PartitionRow& row, int column) co
 
 QVariant PartitionsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) return {};
+
     const api::PartitionRow& row = rows_[static_cast<std::size_t>(index.row())];
     switch (role) {
     case Qt::DisplayRole:
@@ -288,6 +309,7 @@ QVariant PartitionsModel::data(const QModelIndex& index, int role) const {
 
 QVariant PartitionsModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal) return {};
+
     if (role == Qt::TextAlignmentRole) {
         return QVariant::fromValue(
             Qt::Alignment((isNumber(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
@@ -297,6 +319,7 @@ QVariant PartitionsModel::headerData(int section, Qt::Orientation orientation, i
         return tr("In assignment order. ★ preferred leader; filled: leader; outlined: in sync; hatched: "
                   "catching up; dashed ✕: offline. The colour shows the AZ");
     }
+
     if (role != Qt::DisplayRole) return {};
     switch (section) {
     case partition:
@@ -351,10 +374,12 @@ bool PartitionsFilter::filterAcceptsRow(int row, const QModelIndex&) const {
     if (model_.isHidden(it) || (!topic_.empty() && it.key.topic != topic_)) return false;
     if (broker_ >= 0 && std::find(it.replicas.begin(), it.replicas.end(), broker_) == it.replicas.end())
         return false;
+
     const auto counts = [is = model_.stateOf(it)](api::PartitionState selected) {
         return api::counts_as(is, selected);
     };
     if (!states_.empty() && std::none_of(states_.begin(), states_.end(), counts)) return false;
+
     if (filterWords_.isEmpty()) return true;
     const QString name = partitionName(it.key);
     return std::all_of(filterWords_.begin(), filterWords_.end(),

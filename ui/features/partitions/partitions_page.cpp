@@ -35,28 +35,34 @@ PartitionsPage::PartitionsPage(ClusterContext& cluster, QWidget* parent)
     detail_ = new PartitionDetail(cluster_, this);
     auto* top = new QSplitter(Qt::Horizontal, this);
     top->setChildrenCollapsible(false);
+
     groups_ = new QListWidget(this);
     groups_->setObjectName(u"partitionGroups"_s);
     groups_->setMinimumWidth(150);
     groups_->hide();
+
     auto* groupsCard = new Card(this);
     groupsCard->body()->setContentsMargins(4, 6, 4, 6);
     groupsCard->body()->addWidget(groups_);
     groupsCard->hide();
+
     top->addWidget(groupsCard);
     top->addWidget(buildTable());
     top->addWidget(buildMatrix());
     top->setStretchFactor(1, 1);
     top->setSizes({180, 700, 280});
+
     QVBoxLayout* column = beginColumn(this);
     column->addLayout(buildHead());
     column->addLayout(buildBar());
     column->addWidget(makeSplitter(Qt::Vertical, top, 1, detail_, 0), 1);
 
     connect(groups_, &QListWidget::currentRowChanged, this, &PartitionsPage::filterByGroup);
+
     refreshTimer_.setSingleShot(true);
     refreshTimer_.setInterval(200);
     connect(&refreshTimer_, &QTimer::timeout, this, &PartitionsPage::refresh);
+
     SessionBridge& bridge = cluster_.bridge();
     connect(&bridge, &SessionBridge::partitionsChanged, this, &PartitionsPage::refreshSoon);
     connect(&bridge, &SessionBridge::brokersChanged, this, &PartitionsPage::refreshSoon);
@@ -66,6 +72,7 @@ PartitionsPage::PartitionsPage(ClusterContext& cluster, QWidget* parent)
     connect(&model_, &QAbstractItemModel::modelReset, this, [this] {
         if (selectedKey_) choose(*selectedKey_);
     });
+
     refresh();
 }
 
@@ -73,6 +80,7 @@ QLayout* PartitionsPage::buildHead() {
     QHBoxLayout* row = pageHeader(this, tr("Partitions"), {summary_ = makeSummary(this)}, {});
     auto* chips = new WrapLayout;
     row->addLayout(chips);
+
     for (const auto state :
          {PartitionState::offline, PartitionState::under_min_isr, PartitionState::volume_full,
           PartitionState::writes_wait, PartitionState::min_isr_unknown, PartitionState::at_min_isr,
@@ -80,6 +88,7 @@ QLayout* PartitionsPage::buildHead() {
         auto* chip = new FilterChip(displayName(state), static_cast<int>(state), chipColors, this);
         chip->setObjectName(u"chip."_s + keyOf(state));
         connect(chip, &FilterChip::toggled, this, &PartitionsPage::filterByChips);
+
         chips_.push_back(chip);
         chips->addWidget(chip);
     }
@@ -93,6 +102,7 @@ QLayout* PartitionsPage::buildBar() {
         filter_.setText(text);
         refreshSoon();
     });
+
     auto* row = new QHBoxLayout;
     constexpr auto number = [](Grouping grouping) { return static_cast<int>(grouping); };
     grouping_ = addSegments(*row,
@@ -102,6 +112,7 @@ QLayout* PartitionsPage::buildBar() {
                             number(Grouping::none), this);
     connect(grouping_, &QButtonGroup::idClicked, this,
             [this](int id) { setGrouping(static_cast<Grouping>(id)); });
+
     matrixToggle_ = new QPushButton(tr("Matrix"), this);
     matrixToggle_->setObjectName(u"showMatrix"_s);
     style::setKind(matrixToggle_, "segment"_L1);
@@ -111,6 +122,7 @@ QLayout* PartitionsPage::buildBar() {
         QSettings().setValue(matrixKey, shown);
         refresh();
     });
+
     QBoxLayout* bar = filterBar(filterEdit_, {}, {matrixToggle_});
     bar->insertLayout(1, row);
     return bar;
@@ -118,10 +130,12 @@ QLayout* PartitionsPage::buildBar() {
 
 QWidget* PartitionsPage::buildTable() {
     auto* card = new TableCard(u"all-partitions"_s, tr("Partitions"), filter_, PartitionsModel::state, this);
+
     table_ = &card->table();
     empty_ = &card->empty();
     table_->setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
     table_->setItemDelegateForColumn(PartitionsModel::replicas, new ReplicaDelegate(table_));
+
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &PartitionsPage::onCurrentChanged);
     connect(table_, &DataTable::rowActivated, this, [this](const QModelIndex& index) {
@@ -135,23 +149,29 @@ QWidget* PartitionsPage::buildTable() {
 QWidget* PartitionsPage::buildMatrix() {
     matrixCard_ = new Card(tr("By broker"), this);
     matrixCard_->setMinimumWidth(230);
+
     matrix_ = new PartitionMatrix(matrixCard_);
     matrix_->setObjectName(u"matrix"_s);
+
     const auto zoom = [this](const QString& text, const QString& name, int by) {
         auto* button = new QPushButton(text, matrixCard_);
         style::setKind(button, "quiet"_L1);
         button->setAccessibleName(name);
         button->setToolTip(name);
+
         connect(button, &QPushButton::clicked, matrix_,
                 [this, by] { matrix_->setCellSize(matrix_->cellSize() + by); });
         matrixCard_->header()->addWidget(button);
     };
+
     zoom(u"−"_s, tr("Smaller squares"), -3);
     zoom(u"+"_s, tr("Larger squares"), 3);
+
     auto* legend =
         makeNote(tr("■ leader  □ in sync  ▨ catching up  ☒ offline"), matrixCard_, style::Text::caption);
     matrixCard_->body()->addWidget(matrix_, 1);
     matrixCard_->body()->addWidget(legend);
+
     connect(matrix_, &PartitionMatrix::partitionSelected, this, &PartitionsPage::choose);
     return matrixCard_;
 }
@@ -159,9 +179,11 @@ QWidget* PartitionsPage::buildMatrix() {
 void PartitionsPage::open(const QStringList& path) {
     const QString kind = path.value(0);
     if (kind.isEmpty()) return;
+
     if (kind != "state"_L1 && isTopicHidden(path.value(1).toStdString()))
         InternalItems::instance().setShown(true);
     clearFilters();
+
     if (kind == "state"_L1) {
         for (const QString& wanted : path.mid(1)) {
             if (const auto state = partitionStateOf(wanted)) {
@@ -178,6 +200,7 @@ void PartitionsPage::open(const QStringList& path) {
     } else if (kind == "partition"_L1) {
         choose({path.value(1).toStdString(), path.value(2).toInt()});
     }
+
     refresh();
 }
 
@@ -214,16 +237,19 @@ void PartitionsPage::refreshSoon() {
 
 void PartitionsPage::refresh() {
     const api::RowStore& rows = cluster_.bridge().rows();
+
     api::PartitionCounts counts;
     qint64 topics = 0, internal = 0;
     const std::string* lastTopic = nullptr;
     for (const auto& [key, row] : rows.partitions) {
         if (model_.isHidden(row)) continue;
+
         counts.add(model_.stateOf(row));
         internal += isTopicHidden(key.topic);
         topics += !lastTopic || *lastTopic != key.topic;
         lastTopic = &key.topic;
     }
+
     for (FilterChip* chip : chips_) {
         const auto state = static_cast<PartitionState>(chip->key());
         chip->setCount(counts.count(state));
@@ -232,6 +258,7 @@ void PartitionsPage::refresh() {
             state == PartitionState::min_isr_unknown)
             chip->setVisible(chip->isChecked() || counts.count(state) > 0);
     }
+
     const qint64 all = counts.all();
     QString summaryText = topics == 1
                               ? tr("%1 in 1 topic").arg(format::number(all))
@@ -239,21 +266,25 @@ void PartitionsPage::refresh() {
     if (internal > 0) summaryText = tr("%1 (%2 internal)").arg(summaryText, format::number(internal));
     if (filter_.rowCount() != all)
         summaryText = tr("%1 of %2").arg(format::number(filter_.rowCount()), summaryText);
+
     const bool worstFirst = table_->horizontalHeader()->sortIndicatorSection() == PartitionsModel::state;
     summary_->setText(all == 0     ? QString()
                       : worstFirst ? summaryText + u" · "_s + tr("worst first")
                                    : summaryText);
+
     if (groupBy_ != Grouping::none) refreshGroups();
     showMatrix();
     if (matrixCard_->isVisible()) {
         matrix_->setRows(rows);
         matrix_->setCurrent(selectedKey_);
     }
+
     if (filter_.rowCount() > 0) {
         if (!table_->currentIndex().isValid() && !selectedKey_)
             table_->setCurrentIndex(filter_.index(0, firstColumn));
         return;
     }
+
     if (all > 0) {
         empty_->offer(u"search"_s, tr("No matching partitions"),
                       tr("%1 partitions are filtered out.").arg(format::number(all)),
@@ -270,22 +301,26 @@ void PartitionsPage::refreshGroups() {
         QString name;
         qint64 all = 0, bad = 0;
     };
+
     std::map<QString, Group> groups;
     const api::RowStore& rows = cluster_.bridge().rows();
     for (const auto& [key, row] : rows.partitions) {
         if (model_.isHidden(row)) continue;
         const bool bad = model_.stateOf(row) != PartitionState::healthy;
+
         const auto add = [&](const QString& id, const QString& name) {
             Group& group = groups[id];
             group.name = name;
             ++group.all;
             group.bad += bad ? 1 : 0;
         };
+
         if (groupBy_ == Grouping::topic)
             add(qt(key.topic), readableName(key.topic));
         else
             for (const std::int32_t id : row.replicas) add(QString::number(id), tr("Broker %1").arg(id));
     }
+
     const QString kept =
         groups_->currentItem() ? groups_->currentItem()->data(Qt::UserRole).toString() : QString();
     const QSignalBlocker quiet(groups_);
@@ -293,6 +328,7 @@ void PartitionsPage::refreshGroups() {
         groups_->clear();
         for (std::size_t i = 0; i < groups.size(); ++i) groups_->addItem(QString());
     }
+
     int line = 0;
     for (const auto& [id, group] : groups) {
         QListWidgetItem* item = groups_->item(line++);
@@ -300,6 +336,7 @@ void PartitionsPage::refreshGroups() {
                                                                      format::number(group.all))
                                            : u"%1   %2"_s.arg(group.name, format::number(group.all));
         if (item->text() != text) item->setText(text);
+
         item->setData(Qt::UserRole, id);
         item->setToolTip(tr("%1 of %2 partitions are not healthy").arg(group.bad).arg(group.all));
         if (id == kept) groups_->setCurrentItem(item);
@@ -311,6 +348,7 @@ void PartitionsPage::setGrouping(Grouping grouping) {
     groups_->parentWidget()->setVisible(grouping != Grouping::none);
     groups_->setVisible(grouping != Grouping::none);
     groups_->setAccessibleName(grouping == Grouping::topic ? tr("Topics") : tr("Brokers"));
+
     {
         const QSignalBlocker quiet(groups_);
         groups_->clear();

@@ -26,7 +26,9 @@ PartitionsTab::PartitionsTab(ClusterContext& cluster, QString topic, QWidget* pa
     card->empty().offer(u"partition"_s, tr("No partitions to show"));
     table_ = &card->table();
     table_->setItemDelegateForColumn(PartitionsModel::replicas, new ReplicaDelegate(table_));
+
     detail_ = new PartitionDetail(cluster_, this);
+
     connect(table_, &DataTable::rowActivated, this, [this](const QModelIndex& index) {
         emit partitionActivated(model_.row(filter_.mapToSource(index).row()).key.partition);
     });
@@ -35,12 +37,15 @@ PartitionsTab::PartitionsTab(ClusterContext& cluster, QString topic, QWidget* pa
                 const QModelIndex at = filter_.mapToSource(index);
                 detail_->setPartition(at.isValid() ? std::optional(model_.row(at.row()).key) : std::nullopt);
             });
+
     beginTab(this, bar)->addWidget(makeSplitter(Qt::Vertical, card, 1, detail_, 0), 1);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &PartitionsTab::refresh);
+
     // Select a row at once, so that the detail card is not empty.
     connect(&filter_, &QAbstractItemModel::rowsInserted, card, &TableCard::ensureSelection);
     connect(&filter_, &QAbstractItemModel::modelReset, card, &TableCard::ensureSelection);
     card->ensureSelection();
+
     refresh();
 }
 
@@ -77,6 +82,7 @@ void PartitionsTab::addPartitions() {
                         window());
     const QSpinBox* total = dialog->form().addNumber(tr("New partition count"),
                                                      {now + 1, std::max(now + 1, maxPartitions)}, now + 1);
+
     dialog->openWithCommand(cluster_, tr("Add partitions"), [total, topic = topic_.toStdString()] {
         return api::AddPartitions{topic, total->value()};
     });

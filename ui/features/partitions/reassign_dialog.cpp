@@ -32,18 +32,22 @@ int MovesModel::columnCount(const QModelIndex& parent) const {
 
 QVariant MovesModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
+
     const api::PlannedMove& it = moves_[static_cast<std::size_t>(index.row())];
     const bool chips = index.column() == before || index.column() == after;
+
     if (role == Qt::DisplayRole) {
         if (index.column() == partition) return partitionName(it.key);
         if (index.column() == bytes) return it.size_unknown ? QString(format::none) : format::bytes(it.bytes);
         return brokerList(index.column() == before ? it.from : it.to);
     }
+
     if (role == Qt::TextAlignmentRole) {
         return QVariant::fromValue(
             Qt::Alignment((index.column() == bytes ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
     }
     if (role != PartitionsModel::chipsRole || !chips) return {};
+
     const auto found = bridge_.partitions().find(it.key);
     api::PartitionRow row = found == bridge_.partitions().end() ? api::PartitionRow{} : found->second;
     if (index.column() == after) {
@@ -52,6 +56,7 @@ QVariant MovesModel::data(const QModelIndex& index, int role) const {
         row.leader = it.to.empty() ? -1 : it.to.front();
         row.progress.clear();
     }
+
     return QVariant::fromValue(chipsOf(row, bridge_.brokers(), bridge_.reach()));
 }
 
@@ -85,28 +90,34 @@ ReassignDialog::ReassignDialog(ClusterContext& cluster, Goal goal, QWidget* pare
     setObjectName(u"reassign"_s);
     addChoices();
     goal_->choose(static_cast<int>(goal));
+
     body().addWidget(stack_ = new QStackedWidget(this), 1);
     stack_->addWidget(buildPlan());
     stack_->addWidget(buildProgress());
+
     addRule([this] { return reassignDisabledReason(cluster_); });
     addRule([this] {
         if (this->goal() == Goal::drain && plan_.partitions_lacking_brokers > 0)
             return tr("The other brokers cannot take all replicas. Add a broker first.");
         return plan_.moves.empty() && !removesBroker() ? tr("Nothing to reassign.") : QString();
     });
+
     withName(setSubmit({}, [this] { start(); }), "move");
     setEnterButton(nullptr);
     dismissButton()->setText(tr("Close"));
     resize(760, 600);
+
     refreshTimer_.setSingleShot(true);
     refreshTimer_.setInterval(300);
     connect(&refreshTimer_, &QTimer::timeout, this, &ReassignDialog::refresh);
+
     const auto soon = [this] {
         if (!refreshTimer_.isActive()) refreshTimer_.start();
     };
     connect(&cluster_.bridge(), &SessionBridge::partitionsChanged, this, soon);
     connect(&cluster_.bridge(), &SessionBridge::brokersChanged, this, soon);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, soon);
+
     form().onChange([this] { refresh(); });
 }
 
@@ -115,6 +126,7 @@ void ReassignDialog::addChoices() {
         form().addChoice(tr("Goal"), Choice::numbered({tr("Drain a broker"), tr("Balance across all brokers"),
                                                        tr("Change the replication factor")})),
         "goal");
+
     Choice::Items brokers;
     for (const auto& [key, row] : cluster_.bridge().brokers())
         brokers.emplaceBack(tr("Broker %1 in AZ %2").arg(QString::number(key.id), qt(row.az)), key.id);
@@ -122,8 +134,10 @@ void ReassignDialog::addChoices() {
     broker_ = withName(form().add(tr("Broker"), new Choice(tr("Broker to drain"), brokers, this), {remove_}),
                        "drainBroker");
     if (!cluster_.bridge().cluster().capabilities.local_cluster) remove_->hide();
+
     topic_ = form().addChoice(tr("Topic"), topicItems(cluster_.bridge(), tr("All topics")));
     replicationFactor_ = form().addNumber(tr("Replication factor"), {1, std::max(1, int(brokers.size()))}, 3);
+
     throttle_ = withName(form().add(tr("Throttle"), new QDoubleSpinBox), "throttle");
     throttle_->setRange(0, 10'000);
     throttle_->setDecimals(1);
@@ -134,18 +148,22 @@ void ReassignDialog::addChoices() {
 
 QWidget* ReassignDialog::buildPlan() {
     auto* page = new QWidget(this);
+
     summary_ = new QLabel(page);
     summary_->setWordWrap(true);
+
     brokerLoadLabel_ = new QLabel(page);
     brokerLoadLabel_->setWordWrap(true);
     brokerLoadLabel_->setTextFormat(Qt::RichText);
     style::styleLabel(brokerLoadLabel_, style::Text::caption, style::Tone::muted);
+
     auto* table = new DataTable(QString(), page);
     table->setAccessibleName(tr("Replicas before and after"));
     table->setUp(&model_, false);
     auto* chips = new ReplicaDelegate(table);
     table->setItemDelegateForColumn(MovesModel::before, chips);
     table->setItemDelegateForColumn(MovesModel::after, chips);
+
     QVBoxLayout* column = beginColumn(page, 6);
     column->addWidget(summary_);
     column->addWidget(brokerLoadLabel_);
@@ -155,12 +173,16 @@ QWidget* ReassignDialog::buildPlan() {
 
 QWidget* ReassignDialog::buildProgress() {
     auto* page = new QWidget(this);
+
     progressText_ = new QLabel(page);
     progressText_->setWordWrap(true);
+
     progress_ = new QProgressBar(page);
     progress_->setTextVisible(false);
+
     cancel_ = new QPushButton(tr("Cancel pending reassignments"), page);
     connect(cancel_, &QPushButton::clicked, this, &ReassignDialog::cancelMoves);
+
     auto* column = new QVBoxLayout(page);
     column->setContentsMargins(0, 16, 0, 0);
     column->setSpacing(12);
@@ -174,11 +196,13 @@ QWidget* ReassignDialog::buildProgress() {
 api::ReassignPlan ReassignDialog::makePlan() const {
     const api::RowStore& rows = cluster_.bridge().rows();
     if (goal() == Goal::drain) return api::plan_drain(rows, broker_->number());
+
     api::PlanRequest request;
     const std::string topic = topic_->text();
     for (const auto& [key, row] : rows.partitions)
         if (topic.empty() || key.topic == topic) request.partitions.push_back(key);
     if (request.partitions.empty()) return {};
+
     if (goal() == Goal::factor) request.replication_factor = replicationFactor_->value();
     return api::plan_moves(rows, request, goal() == Goal::spread);
 }
@@ -193,16 +217,20 @@ QString ReassignDialog::brokerLoadText() const {
                                    : u"%1 → <b>%2</b>"_s.arg(format::number(count), format::number(after));
         parts << tr("broker %1: %2").arg(QString::number(broker), change);
     }
+
     return tr("Replicas on %1").arg(parts.join(u" &nbsp;·&nbsp; "_s));
 }
 
 void ReassignDialog::refresh() {
     if (started_) return refreshProgress();
+
     form().setFieldVisible(broker_, goal() == Goal::drain);
     form().setFieldVisible(topic_, goal() != Goal::drain);
     form().setFieldVisible(replicationFactor_, goal() == Goal::factor);
+
     plan_ = makePlan();
     model_.set(plan_.moves);
+
     const auto moves = static_cast<qint64>(plan_.moves.size());
     QString summaryText =
         moves == 0 ? tr("Nothing to reassign.")
@@ -216,6 +244,7 @@ void ReassignDialog::refresh() {
     style::setTone(summary_,
                    plan_.partitions_lacking_brokers > 0 ? style::Tone::warning : style::Tone::normal);
     brokerLoadLabel_->setText(brokerLoadText());
+
     submitButton()->setText(removesBroker() ? tr("Drain and remove broker %1").arg(broker_->number())
                                             : tr("Reassign %1 partitions").arg(format::number(moves)));
     validate();
@@ -240,8 +269,10 @@ void ReassignDialog::execute(api::Command command) {
             stack_->setCurrentIndex(0);
             submitButton()->show();
         }
+
         refresh();
     });
+
     started_ = true;
     hasResponse_ = false;
     stack_->setCurrentIndex(1);
@@ -258,9 +289,11 @@ void ReassignDialog::refreshProgress() {
                                                   row->second.adding.empty() && row->second.removing.empty());
         done += there ? 1 : 0;
     }
+
     const int all = static_cast<int>(plan_.moves.size());
     progress_->setRange(0, std::max(1, all));
     progress_->setValue(all == 0 ? 1 : done);
+
     const bool finished = hasResponse_ && done == all;
     progressText_->setText(
         finished
@@ -279,10 +312,12 @@ void ReassignDialog::cancelMoves() {
             command.moves.push_back({it.key.topic, it.key.partition, {}});
     }
     if (command.moves.empty()) return;
+
     cancel_->setEnabled(false);
     cluster_.bridge().submit(std::move(command), this, [this](const api::ResponseBody& response) {
         cancel_->setEnabled(true);
         if (const auto* failed = response.get_if<api::Failed>()) return showError(failureMessage(*failed));
+
         showError({});
         progressText_->setText(
             tr("Pending reassignments were cancelled. Those partitions keep their original replicas."));

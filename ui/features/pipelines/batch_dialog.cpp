@@ -52,6 +52,7 @@ BatchDialog::BatchDialog(AccountLink& account, const PipelineStatus& pipeline,
     setObjectName(u"batchDialog"_s);
     status_ = withName(addText({}), "batchStatus");
     showStatus(qt(batch.error), style::Tone::bad);
+
     body().addWidget(tabs_ = new QTabWidget(this), 1);
     records_ = new TableCard(u"batchRecords"_s, tr("Records"),
                              {{BatchRecordColumn::partition, tr("Partition")},
@@ -59,11 +60,13 @@ BatchDialog::BatchDialog(AccountLink& account, const PipelineStatus& pipeline,
                               {BatchRecordColumn::key, tr("Key")},
                               {BatchRecordColumn::value, tr("Value")}},
                              this);
+
     tabs_->addTab(records_, tr("Records"));
     tabs_->addTab(eventView_ = new LogTextView(tr("Event"), this), tr("Event"));
     tabs_->addTab(response_ = new LogTextView(tr("Response"), this), tr("Response"));
     tabs_->addTab(log_ = new LogTextView(tr("Log"), this), tr("Log"));
     response_->setObjectName(u"batchResponse"_s);
+
     save_ = addButton(
         tr("Save event…"), "saveEvent", [this] { saveAs(this, u"event.json"_s, event_, true); },
         QDialogButtonBox::ResetRole);
@@ -71,6 +74,7 @@ BatchDialog::BatchDialog(AccountLink& account, const PipelineStatus& pipeline,
     style::setKind(replay_, "primary"_L1);
     for (QPushButton* button : {save_, replay_}) button->setEnabled(false);
     resize(780, 520);
+
     account.call(
         aws::riparium::GetBatch{pipeline.id, batch.id}, this,
         [this](const auto& response) { showBatch(response); },
@@ -79,6 +83,7 @@ BatchDialog::BatchDialog(AccountLink& account, const PipelineStatus& pipeline,
 
 void BatchDialog::showBatch(const aws::riparium::BatchContent& response) {
     event_ = qt(*response.event).toUtf8();
+
     std::vector<Line> lines;
     for (const EventRecord& it : recordsOfEvent(event_)) {
         Line line(lines.size());
@@ -89,27 +94,33 @@ void BatchDialog::showBatch(const aws::riparium::BatchContent& response) {
         lines.push_back(std::move(line));
     }
     records_->set(std::move(lines));
+
     showPayload(*eventView_, qt(*response.event));
     showPayload(*response_, qt(*response.response));
     showPayload(*log_, qt(*response.log));
+
     for (QPushButton* button : {save_, replay_}) button->setEnabled(true);
 }
 
 void BatchDialog::replay() {
     replay_->setEnabled(false);
     showStatus(tr("Invoking the function…"), style::Tone::muted);
+
     const auto report = [this](const QString& text, style::Tone tone = style::Tone::bad) {
         replay_->setEnabled(true);
         showStatus(text, tone);
     };
+
     const auto replayed = [this, report](const aws::riparium::ReplayResult& response) {
         showPayload(*response_, qt(*response.response));
         showPayload(*log_, qt(*response.log));
         tabs_->setCurrentWidget(response_);
+
         const QString error = qt(*response.function_error);
         if (!error.isEmpty()) return report(tr("The replay failed: %1").arg(error));
         report(tr("The replay succeeded."), style::Tone::ok);
     };
+
     account_.call(replayRequest_, this, replayed, report);
 }
 
@@ -122,6 +133,7 @@ void BatchDialog::showPayload(QPlainTextEdit& view, const QString& text) {
     constexpr qsizetype max_characters = 200'000;
     // A function chooses the nesting of its output, and indentation can make that a thousand times longer.
     constexpr qsizetype max_indented_output = 16'000;
+
     const bool indents = &view == eventView_ || text.size() <= max_indented_output;
     const QJsonDocument json = indents ? QJsonDocument::fromJson(text.toUtf8()) : QJsonDocument();
     const QString shown = json.isNull() ? text : QString::fromUtf8(json.toJson());

@@ -52,6 +52,7 @@ std::vector<EventRecord> recordsOfEvent(const QByteArray& event) {
     const auto decode = [](const base::Json& record, std::string_view name) {
         return QByteArray::fromBase64(base::text_at(base::members_of(record), name).c_str());
     };
+
     const base::JsonObject root = base::parse_object(event.toStdString()).value_or(base::JsonObject());
     std::vector<EventRecord> records;
     for (const auto& [partition, batch] : base::object_at(root, "records")) {
@@ -61,6 +62,7 @@ std::vector<EventRecord> recordsOfEvent(const QByteArray& event) {
                                decode(record, "value")});
         }
     }
+
     std::ranges::stable_sort(records, {}, &EventRecord::partition);
     return records;
 }

@@ -27,10 +27,12 @@ PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
         body()->addWidget(*label = makeNote({}, this, style::Text::body, style::Tone::normal));
         (*label)->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }
+
     problem_->setObjectName(u"pipelineProblem"_s);
     fix_->setObjectName(u"pipelineFix"_s);
     style::styleLabel(problem_, style::Text::strong, style::Tone::bad);
     style::setTone(buffer_, style::Tone::muted);
+
     body()->addWidget(tabs_ = makeTabs("pipelineTabs", this), 1);
     batches_ = new TableCard(u"pipelineBatches"_s, tr("Batches"),
                              {{PipelineBatchColumn::time, tr("Time")},
@@ -44,15 +46,18 @@ PipelineDetail::PipelineDetail(ClusterContext& cluster, QWidget* parent)
     batches_->empty().set(u"clock"_s, tr("No batches yet"),
                           tr("Produce records to the topic to see them here."), {});
     batches_->empty().setCompact();
+
     properties_ = new TableCard(
         u"pipelineProperties"_s, tr("Properties"),
         {{PipelinePropertyColumn::property, tr("Property")}, {PipelinePropertyColumn::value, tr("Value")}},
         this);
     batches_->table().setTextElideMode(Qt::ElideMiddle); // The offsets follow the topic's name.
+
     tabs_->addTab(batches_, tr("Batches"));
     tabs_->addTab(log_ = new LogTextView(tr("Log"), this), tr("Log"));
     tabs_->addTab(properties_, tr("Properties"));
     tabs_->setCornerWidget(buildButtons());
+
     connect(batches_, &TableCard::selectionChanged, this, &PipelineDetail::updateButtons);
     connect(&batches_->table(), &DataTable::rowActivated, this, [this] {
         updateButtons();
@@ -75,6 +80,7 @@ QWidget* PipelineDetail::buildButtons() {
     });
     browse_ = makeLinkButton(tr("Browse bucket"), "browseBucket", this,
                              [this] { cluster_.go(u"s3"_s, s3PathOf(pipeline_)); });
+
     auto* buttons = new QWidget(this);
     QHBoxLayout* line = lineOf({}, {editFunction_, browse_, showObject_, inspect_});
     line->setContentsMargins(0, 0, 0, 0);
@@ -87,25 +93,30 @@ void PipelineDetail::setPipeline(const PipelineStatus& pipeline) {
     // Without a selection, showBatches() selects the newest batch, which is the one that failed.
     if (pipeline_.problem.empty() && !pipeline.problem.empty()) batches_->table().clearSelection();
     pipeline_ = pipeline;
+
     if (isOther) {
         batches_->set({});
         log_->clear();
         checkLocalFunction();
     }
+
     const QString topics = pipeline.topics.empty() ? u"Direct PUT"_s : qtList(pipeline.topics).join(u", "_s);
     setHeading(pipelineName(pipeline),
                pipeline.is_mapping() ? tr("Lambda function, invoked from %1").arg(topics)
                                      : tr("Firehose stream from %1 to %2").arg(topics, qt(pipeline.target)));
     const LineCell state = pipelineState(pipeline);
     setStatus(state.text, *state.pill);
+
     setOptionalText(problem_, qt(pipeline.problem));
     setOptionalText(fix_, qt(pipeline.fix));
     setOptionalText(buffer_, pipeline.is_mapping()
                                  ? QString()
                                  : bufferText(pipeline, QDateTime::currentMSecsSinceEpoch()));
+
     QStringList log;
     for (const auto& line : pipeline.log) log << format::clockTime(line.time) + u"  "_s + qt(line.text);
     log_->setLines(log);
+
     showBatches();
     showProperties();
     updateButtons();
@@ -146,6 +157,7 @@ void PipelineDetail::showBatches() {
 
 void PipelineDetail::showProperties() {
     std::vector<Line> lines;
+
     const auto add = [&lines](const QString& title, const QString& value) {
         if (!value.isEmpty()) {
             Line line(title);
@@ -154,6 +166,7 @@ void PipelineDetail::showProperties() {
             lines.push_back(std::move(line));
         }
     };
+
     add(tr("AWS state"), qt(pipeline_.state));
     add(tr("Source"), pipeline_.source.empty() ? u"Direct PUT"_s : qt(pipeline_.source));
     add(tr("Topics"), qtList(pipeline_.topics).join(u", "_s));
@@ -161,6 +174,7 @@ void PipelineDetail::showProperties() {
     add(tr("Target"), qt(pipeline_.target));
     if (pipeline_.is_mapping()) add(u"UUID"_s, qt(pipeline_.id));
     add(u"ARN"_s, qt(pipeline_.arn));
+
     properties_->set(std::move(lines));
 }
 

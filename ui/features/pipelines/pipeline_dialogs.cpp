@@ -71,9 +71,11 @@ public:
         topic_ = addTopic();
         addStartingPosition();
         function_ = new FunctionFields(cluster, *rows_, tr("Target"), false);
+
         addBatchingTab({});
         addErrorsTab({});
         addConsumerTab();
+
         topic_->setFocus();
         openForm();
     }
@@ -85,6 +87,7 @@ public:
         const MappingForm current = parseMappingForm(description);
         addBatchingTab(current);
         addErrorsTab(current);
+
         batchSize_->setFocus();
         openForm();
     }
@@ -104,12 +107,14 @@ private:
         addTab(tr("Batching and filters"));
         batchSize_ =
             withName(rows_->addNumber(tr("Batch size"), {1, 10'000}, initial.batchSize), "batchSize");
+
         // As on AWS, a window that has been set cannot return to the default.
         const bool hasDefault = initial.windowSeconds < 0;
         window_ = withName(
             rows_->addNumber(tr("Batch window"), {hasDefault ? -1 : 0, 300}, initial.windowSeconds, u" s"_s),
             "batchWindow");
         if (hasDefault) window_->setSpecialValueText(tr("Default (500 ms)"));
+
         filters_ = withName(rows_->add(tr("Filters"), makeCodeEdit(tr("Filters"), this)), "filters");
         filters_->setPlaceholderText(uR"({"value": {"status": ["paid"]}})"_s);
         filters_->setPlainText(initial.filters);
@@ -126,9 +131,11 @@ private:
             withName(rows_->addNumber(tr("Maximum record age"), {no_max_age, 604'800},
                                       std::max(initial.maxAgeSeconds, no_max_age), u" s"_s, tr("No limit")),
                      "maxAge");
+
         bisect_ = withName(rows_->addCheck(tr("Split the batch on error"), initial.bisect), "bisect");
         partial_ = withName(rows_->addCheck(tr("Report batch item failures"), initial.partialResponses),
                             "partialResponses");
+
         destination_ = withName(rows_->addLine(tr("On-failure destination"), initial.failureDestination,
                                                tr("kafka://TOPIC, s3://BUCKET, or an SQS or SNS ARN")),
                                 "failureDestination");
@@ -143,6 +150,7 @@ private:
             withName(rows_->addLine(tr("Consumer group"), {}, tr("The mapping's UUID")), "consumerGroup");
         rows_->setHint(group_,
                        tr("The group's committed offsets take precedence over the starting position."));
+
         secretType_ =
             withName(rows_->addChoice(tr("Authentication"), {{tr("IAM or none"), QString()},
                                                              {u"SASL/SCRAM"_s, u"SASL_SCRAM_512_AUTH"_s},
@@ -163,6 +171,7 @@ private:
                             .partialResponses = partial_->isChecked(),
                             .failureDestination = destination_->text().trimmed()};
         if (isEditing()) return entered;
+
         entered.topic = topic_->currentText().trimmed();
         entered.function = function_->form();
         entered.startingPosition = position_->currentData().toString();
@@ -209,7 +218,9 @@ public:
         position_ = withName(rows_->addChoice(tr("Starting position"),
                                               {{tr("Stream creation time"), false}, {tr("Earliest"), true}}),
                              "startingPosition");
+
         addDestination({.createBucket = true});
+
         name_->setFocus();
         openForm();
     }
@@ -231,6 +242,7 @@ private:
         createBucket_ =
             withName(rows_->addCheck(tr("Create the bucket if it does not exist"), initial.createBucket),
                      "createBucket");
+
         prefix_ = withName(rows_->addLine(tr("Prefix"), initial.prefix, u"orders/!{timestamp:yyyy-MM-dd}/"_s),
                            "prefix");
         errorPrefix_ = withName(rows_->addLine(tr("Error prefix"), initial.errorPrefix,
@@ -239,10 +251,13 @@ private:
         rows_->setHint(prefix_,
                        tr("Without a timestamp expression, yyyy/MM/dd/HH/ is appended to the prefix."));
         bucket_->setEditText(initial.bucket);
+
         addBufferingTab(initial);
+
         addTab(tr("Transformation"));
         function_ = new FunctionFields(context_, *rows_, tr("Function"), true);
         if (!initial.transformation.name.isEmpty()) function_->choose(initial.transformation.name);
+
         context_.account().call(aws::riparium::ListBuckets{}, this, [this](const auto& response) {
             QStringList names;
             for (const auto& it : *response.buckets) names << qt(*it.name);
@@ -257,6 +272,7 @@ private:
             withName(rows_->addNumber(tr("Buffer interval"), {0, 900}, initial.bufferSeconds, u" s"_s),
                      "bufferInterval");
         rows_->setHint(interval_, tr("An object is written as soon as either limit is reached."));
+
         compression_ =
             withName(rows_->addChoice(tr("Compression"), {{tr("None"), u"UNCOMPRESSED"_s},
                                                           {u"GZIP"_s, u"GZIP"_s},
@@ -279,11 +295,13 @@ private:
                            .compression = compression_->currentData().toString(),
                            .newlines = newlines_->isChecked(),
                            .transformation = function_->form()};
+
         // Storing a function again would approve its command, which is on a tab that the user may not have
         // seen.
         if (isEditing() && function_->showsStoredFunction())
             entered.transformation.kind = FunctionForm::Kind::emulator;
         if (isEditing()) return entered;
+
         entered.name = name_->text().trimmed();
         entered.topic = topic_->currentText().trimmed();
         entered.fromEarliest = position_->currentData().toBool();
@@ -334,9 +352,11 @@ QDialog* openLocalFunctionDialog(ClusterContext& cluster, const QString& cluster
     auto* dialog =
         new DialogFrame(PipelineDialog::tr("Edit the function %1").arg(name),
                         PipelineDialog::tr("The change applies to every pipeline that invokes it."), window);
+
     auto* fields = new FunctionFields(cluster, dialog->form(), PipelineDialog::tr("Target"), false);
     fields->editLocal(name);
     dialog->addRule([fields] { return formError(fields->form()); });
+
     dialog->openWithAction(cluster, PipelineDialog::tr("Save"), [=, &cluster] {
         callInOrder(cluster.account(), {putFunctionRequest(fields->form(), clusterArn)}, dialog,
                     dialog->beginWork());

@@ -26,9 +26,11 @@ QStringList replicatedTopics(const aws::kafka::ReplicationInfoDescription& info,
     const QRegularExpression include = anyOfPatterns(*how.topics_to_replicate),
                              exclude = anyOfPatterns(*how.topics_to_exclude);
     if (!include.isValid() || !exclude.isValid()) return {};
+
     const bool prefixed = !atSource && *how.topic_name_configuration->type != "IDENTICAL";
     const QString prefix = prefixed ? qt(*info.source_kafka_cluster_alias) + u'.' : QString();
     const QString fromTarget = qt(*info.target_kafka_cluster_alias) + u'.';
+
     QStringList replicated;
     for (const QString& topic : topics) {
         const QString original = topic.mid(prefix.size());
@@ -50,11 +52,13 @@ FlowStage pipelineStage(const PipelineStatus& pipeline, qint64 nowMs) {
                   .problem = (qt(pipeline.problem) + u' ' + qt(pipeline.fix)).trimmed(),
                   .page = u"pipelines"_s,
                   .path = {qt(pipeline.arn)}};
+
     // A self-managed source may be another cluster. If it is this one, its traffic shows that.
     if (pipeline.reads_msk_cluster()) stage.reads = qtList(pipeline.topics);
     stage.groups << qt(pipeline.group);
     stage.clientIds << (pipeline.is_mapping() ? u"lambda-"_s + qt(pipeline.id) : qt(pipeline.group));
     if (pipeline.is_mapping()) return stage;
+
     stage.sink = externalNode(false, u"S3"_s, s3PathOf(pipeline).first());
     if (pipeline.problem.empty() && pipeline.next_flush >= nowMs + 1000) {
         stage.node.status =
@@ -85,6 +89,7 @@ public:
             if (!it.source.empty())
                 inputs.stages.push_back(pipelineStage(it, QDateTime::currentMSecsSinceEpoch()));
         }
+
         if (replicators_.empty() || monitor.clusterArn().isEmpty()) return;
         QStringList topics;
         for (const auto& [key, row] : cluster_.bridge().topics()) topics << qt(key.name);
@@ -102,6 +107,7 @@ private:
 
     void pollReplicators() {
         if (!cluster_.account().isOpen()) return;
+
         const auto listed = [this](const aws::kafka::ListReplicators::Response& response) {
             auto before = std::exchange(replicators_, {});
             for (const auto& it : *response.replicators) {
@@ -110,6 +116,7 @@ private:
                 describeReplicator(arn, qt(*it.replicator_name));
             }
         };
+
         cluster_.account().call(aws::kafka::ListReplicators{.max_results = 100}, this, listed);
     }
 
@@ -139,8 +146,10 @@ std::optional<FlowStage> replicatorStage(const ReplicatorDescription& descriptio
     const QString source = replicatorClusterArn(description, u"source"_s),
                   target = replicatorClusterArn(description, u"target"_s);
     if (source != clusterArn && target != clusterArn) return std::nullopt;
+
     const bool atSource = source == clusterArn;
     const QString state = qt(*description.replicator_state);
+
     FlowStage stage;
     stage.node = {.id = u"replicator/"_s + qt(*description.replicator_arn),
                   .kind = FlowKind::pipeline,
@@ -151,6 +160,7 @@ std::optional<FlowStage> replicatorStage(const ReplicatorDescription& descriptio
                   .page = u"replicators"_s};
     if (!stage.node.problem.isEmpty()) stage.node.health = FlowHealth::warning;
     if (state == "FAILED"_L1) stage.node.health = FlowHealth::failed;
+
     (atSource ? stage.reads : stage.writes) =
         replicatedTopics(replicationInfoOf(description), atSource, topics);
     (atSource ? stage.sink : stage.source) =

@@ -30,12 +30,14 @@ const PipelineMonitor* PipelineMonitor::find(const ClusterContext& cluster) {
 
 PipelineMonitor::PipelineMonitor(ClusterContext& cluster) : QObject(&cluster), cluster_(cluster) {
     timer_.setSingleShot(true);
+
     connect(&timer_, &QTimer::timeout, this, &PipelineMonitor::refresh);
     connect(this, &PipelineMonitor::changed, this, [&bridge = cluster.bridge()] {
         if (Health::find(bridge)) emit Health::of(bridge).changed();
     });
     // Not queued: the account may be opened to forget this cluster, which a later adoption would undo.
     connect(&cluster.account(), &AccountLink::opened, this, &PipelineMonitor::refresh);
+
     if (cluster.account().isOpen())
         refresh();
     else if (remembersPipelines())
@@ -62,9 +64,11 @@ QString PipelineMonitor::unavailableReason() const {
 
 void PipelineMonitor::refresh() {
     if (cluster_.isExternal()) return;
+
     timer_.stop();
     const int sequence = ++pollSequence_;
     if (!clusterArn_.isEmpty()) return describePipelines(sequence);
+
     const auto adopted = [this, sequence](const QString& clusterArn) {
         clusterArn_ = clusterArn;
         describePipelines(sequence);
@@ -95,9 +99,11 @@ void PipelineMonitor::onDescribed(const std::vector<PipelineStatus>& all) {
 
 void PipelineMonitor::onFailed(int sequence, const QString& failure) {
     if (sequence != pollSequence_) return;
+
     loaded_ = false;
     pipelines_.clear();
     failure_ = failure;
+
     // A cluster that the account did not accept is tried again only when the user opens the page.
     // An account that could not be opened may still be locked by the previous window, which is exiting.
     if (!clusterArn_.isEmpty() || (!cluster_.account().isOpen() && remembersPipelines()))

@@ -45,10 +45,12 @@ Request mappingChanges(const MappingForm& before, const MappingForm& form) {
     if (form.batchSize != before.batchSize) in.batch_size = form.batchSize;
     if (form.windowSeconds != before.windowSeconds && form.windowSeconds >= 0)
         in.maximum_batching_window_in_seconds = form.windowSeconds;
+
     if (filterPatterns(form) != filterPatterns(before)) {
         auto& filters = in.filter_criteria.edit().filters.edit();
         for (const QString& pattern : filterPatterns(form)) filters.push_back({pattern.toStdString()});
     }
+
     if (form.retries != before.retries) in.maximum_retry_attempts = form.retries;
     if (form.maxAgeSeconds != before.maxAgeSeconds) in.maximum_record_age_in_seconds = form.maxAgeSeconds;
     if (form.bisect != before.bisect) in.bisect_batch_on_function_error = form.bisect;
@@ -56,12 +58,14 @@ Request mappingChanges(const MappingForm& before, const MappingForm& form) {
         auto& types = in.function_response_types.edit();
         if (form.partialResponses) types = {"ReportBatchItemFailures"};
     }
+
     const aws::MappingErrorHandling old = errorHandlingOf(before), handling = errorHandlingOf(form);
     if (handling.destination != old.destination) {
         auto& config = in.destination_config.edit();
         if (!handling.destination.empty()) config.on_failure.edit().destination = handling.destination;
     }
     if (!old.required_pollers()) in.provisioned_poller_config = handling.required_pollers();
+
     return in;
 }
 
@@ -76,6 +80,7 @@ Destination streamChanges(const StreamForm& before, const StreamForm& form, cons
     if (form.compression != before.compression) to.compression_format = form.compression.toStdString();
     if (form.bufferMib != before.bufferMib || form.bufferSeconds != before.bufferSeconds)
         to.buffering_hints.edit() = {form.bufferMib, form.bufferSeconds};
+
     const aws::StreamProcessing processing{functionArnOf(form.transformation, ownerArn), form.newlines};
     if (processing != aws::StreamProcessing::of(current))
         to.processing_configuration = processing.configuration(current);
@@ -119,6 +124,7 @@ std::vector<FunctionForm> parseLocalFunctions(const aws::riparium::LocalFunction
                              .timeoutSeconds = int(*it.timeout_seconds),
                              .roleArn = qt(*it.role_arn)});
     }
+
     return functions;
 }
 
@@ -209,11 +215,13 @@ MappingForm parseMappingForm(const aws::lambda::EventSourceMappingConfiguration&
     MappingForm form;
     form.batchSize = int(description.batch_size.value_or(form.batchSize));
     form.windowSeconds = int(description.maximum_batching_window_in_seconds.value_or(-1));
+
     QStringList patterns;
     // A line break cannot be inside a JSON string, so a space means the same.
     for (const aws::lambda::Filter& filter : *description.filter_criteria->filters)
         patterns << qt(*filter.pattern).replace(u'\n', u' ').replace(u'\r', u' ');
     form.filters = patterns.join(u'\n');
+
     form.retries = int(description.maximum_retry_attempts.value_or(-1));
     form.maxAgeSeconds = int(description.maximum_record_age_in_seconds.value_or(-1));
     form.bisect = *description.bisect_batch_on_function_error;
@@ -225,6 +233,7 @@ MappingForm parseMappingForm(const aws::lambda::EventSourceMappingConfiguration&
 StreamForm parseStreamForm(const aws::firehose::DeliveryStreamDescription& description) {
     const auto destination = *destinationOfStream(description).extended_s3_destination_description;
     const auto processing = aws::StreamProcessing::of(*destination.processing_configuration);
+
     StreamForm form;
     form.name = qt(*description.delivery_stream_name);
     form.bucket = qt(aws::bucket_name(*destination.bucket_arn));
@@ -235,6 +244,7 @@ StreamForm parseStreamForm(const aws::firehose::DeliveryStreamDescription& descr
     if (destination.compression_format.is_set()) form.compression = qt(*destination.compression_format);
     form.newlines = processing.newlines;
     if (processing.function_arn.empty()) return form;
+
     form.transformation.kind = FunctionForm::Kind::emulator;
     form.transformation.name = qt(processing.function_arn).section(u":function:"_s, -1);
     if (functionArnOf(form.transformation, qt(*description.delivery_stream_arn)) != processing.function_arn)
@@ -255,12 +265,15 @@ QList<aws::AnyRequest> updateRequests(const MappingForm& form,
 QList<aws::AnyRequest> updateRequests(const StreamForm& form,
                                       const aws::firehose::DeliveryStreamDescription& description) {
     using Changes = aws::firehose::ExtendedS3DestinationUpdate;
+
     const QString arn = qt(*description.delivery_stream_arn);
     const auto destination = destinationOfStream(description);
     const auto& processing = *destination.extended_s3_destination_description->processing_configuration;
     const auto changes = streamChanges<Changes>(parseStreamForm(description), form, arn, processing);
+
     QList<aws::AnyRequest> requests = streamPrerequisites(form, arn);
     if (changes == Changes()) return requests;
+
     const aws::firehose::UpdateDestination in{.delivery_stream_name = *description.delivery_stream_name,
                                               .current_delivery_stream_version_id = *description.version_id,
                                               .destination_id = *destination.destination_id,

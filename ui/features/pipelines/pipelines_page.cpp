@@ -49,6 +49,7 @@ Line pipelineLine(const PipelineStatus& it) {
 
 void addPipelinePanes(PaneRegistry& registry) {
     flowContributors()[40] = makePipelineFlow;
+
     registry.add(
         PaneInfo{.id = u"pipelines"_s,
                  .title = PipelinesPage::tr("Lambda and Firehose"),
@@ -62,10 +63,12 @@ void addPipelinePanes(PaneRegistry& registry) {
                  .data = {},
                  // Opens the account if the cluster has pipelines, so that they run.
                  .onClusterAdded = [](ClusterContext& cluster) { PipelineMonitor::of(cluster); }});
+
     registry.add(pageAction(u"pipeline.mapping"_s, PipelinesPage::tr("Create an event source mapping…"),
                             u"Lambda, trigger"_s, {u"pipelines"_s, {}, u"createMapping"_s}));
     registry.add(pageAction(u"pipeline.stream"_s, PipelinesPage::tr("Create a Firehose stream…"),
                             u"S3, delivery stream"_s, {u"pipelines"_s, {}, u"createStream"_s}));
+
     registry.add(PaneInfo{.id = u"s3"_s,
                           .title = u"S3"_s,
                           .help = "firehose.md#browse-the-objects-in-the-window",
@@ -87,12 +90,15 @@ PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
         }
     });
     edit_ = makeButton(tr("Edit…"), "editPipeline", this, [this] { edit(); });
+
     createStream_ = makeButton(tr("Create stream…"), "createStream", this, [this] { createStream(); });
     createMapping_ = makePrimaryButton(tr("Create mapping…"), "createMapping", this, [this] {
         watchCreation(openMappingDialog(cluster_, monitor_.clusterArn(), window()));
     });
+
     QVBoxLayout* column = beginPage(this, tr("Lambda and Firehose"), {}, {createStream_, createMapping_});
     column->addWidget(banner_ = new Banner(this));
+
     list_ = new TableCard(u"pipelines"_s, tr("Pipelines"),
                           {{PipelineColumn::pipeline, tr("Pipeline")},
                            {PipelineColumn::type, tr("Type")},
@@ -106,6 +112,7 @@ PipelinesPage::PipelinesPage(ClusterContext& cluster, QWidget* parent)
     detail_->addActions(
         {edit_, toggle_, makeButton(tr("Delete…"), "deletePipeline", this, [this] { confirmDelete(); })});
     column->addWidget(makeSplitter(Qt::Vertical, list_, 1, detail_, 2), 1);
+
     monitor_.setPage(this);
     connect(&monitor_, &PipelineMonitor::changed, this, [this] {
         if (isVisible()) showList();
@@ -166,11 +173,13 @@ void PipelinesPage::createStream() {
     const auto openForm = [this] {
         watchCreation(openStreamDialog(cluster_, monitor_.clusterArn(), window()));
     };
+
     const auto described = [this, openForm](const UpstreamStatus& upstream) {
         if (!upstream.needsInstall) return openForm();
         promptInstall(cluster_.account(), this, awsEmulatorComponent,
                       tr("A Firehose stream writes to S3, which the AWS emulator provides."), openForm);
     };
+
     describeUpstream(cluster_.account(), this, described,
                      [this](const QString& why) { banner_->showMessage(Banner::Kind::bad, why); });
 }
@@ -185,6 +194,7 @@ void PipelinesPage::watchCreation(QDialog* dialog) {
 void PipelinesPage::edit() {
     const PipelineStatus* it = monitor_.pipeline(list_->key().name());
     if (!it) return;
+
     const auto described = [this, name = pipelineName(*it),
                             sequence = ++editSequence_](const auto& description) {
         if (sequence != editSequence_ || !isVisible()) return;
@@ -192,6 +202,7 @@ void PipelinesPage::edit() {
         connect(openEditDialog(cluster_, name, description, window()), &QDialog::accepted, &monitor_,
                 &PipelineMonitor::refresh);
     };
+
     const auto failed = [this](const QString& why) { banner_->showMessage(Banner::Kind::bad, why); };
     AccountLink& account = cluster_.account();
     if (it->is_mapping())
@@ -203,6 +214,7 @@ void PipelinesPage::edit() {
 void PipelinesPage::confirmDelete() {
     const PipelineStatus* it = monitor_.pipeline(list_->key().name());
     if (!it) return;
+
     const Deletion deletion{
         pipelineName(*it),
         (it->is_mapping() ? tr("Delete the mapping to %1?") : tr("Delete the stream %1?"))

@@ -38,20 +38,24 @@ S3Page::S3Page(ClusterContext& cluster, QWidget* parent) : Page(parent), cluster
     QPushButton* refresh = makeButton(tr("Refresh"), "refreshObjects", this, [this] { reload(); });
     copy_ = makeButton(tr("Copy URI"), "copyUri", this, [this] { copyUri(); });
     save_ = makeButton(tr("Save as…"), "saveObject", this, [this] { saveObject(); });
+
     up_ = makeButton(tr("Up"), "folderUp", this, [this] { goUp(); });
     location_ = new ElidedLabel(Qt::ElideMiddle, this);
     location_->setObjectName(u"s3Location"_s);
     more_ = makeButton(tr("Load more"), "moreObjects", this, [this] { list(); });
     filter_ = new FilterEdit(tr("Filter objects"), this);
+
     QVBoxLayout* column = beginPage(this, u"S3"_s, {up_, location_}, {refresh, copy_, save_});
     column->addWidget(banner_ = new Banner(this));
     column->addLayout(filterBar(filter_, {}, {more_}));
+
     list_ = new TableCard(u"s3Objects"_s, tr("Objects"),
                           {{S3ObjectColumn::name, tr("Name")},
                            {S3ObjectColumn::size, tr("Size"), true},
                            {S3ObjectColumn::lastModified, tr("Last modified")}},
                           this);
     list_->setFilter(filter_);
+
     preview_ = new DetailPane(this);
     preview_->body()->addWidget(previewText_ = new LogTextView(tr("Preview"), preview_), 1);
     previewText_->setObjectName(u"objectPreview"_s);
@@ -70,10 +74,12 @@ void S3Page::open(const QStringList& path) {
     const QString key = path.value(1);
     bucket_ = path.value(0);
     folder_ = s3FolderOf(key);
+
     location_->setText(bucket_.isEmpty() ? tr("All buckets") : u"s3://%1/%2"_s.arg(bucket_, folder_));
     enableUnless(up_, bucket_.isEmpty() ? tr("This is the list of all buckets.") : QString(),
                  tr("Go to the parent folder (Backspace)"));
     filter_->clear();
+
     objectKey_ = key == folder_ ? QString() : key;
     reload();
 }
@@ -83,10 +89,12 @@ void S3Page::reload() {
     nextToken_.clear();
     lines_.clear();
     list_->set(lines_);
+
     more_->hide();
     banner_->hide();
     list_->empty().set(u"clock"_s, tr("Loading…"), tr("The AWS emulator starts when it is first used."), {});
     showObject(objectKey_);
+
     const auto described = [this, sequence](const UpstreamStatus& upstream) {
         if (sequence != listSequence_) return;
         if (!upstream.needsInstall) return list();
@@ -96,6 +104,7 @@ void S3Page::reload() {
                "or moto instead, enter its URL under Edit > Preferences."),
             tr("Install the AWS emulator…"));
     };
+
     describeUpstream(cluster_.account(), this, described, [this, sequence](const QString& why) {
         if (sequence == listSequence_) showFailure(why);
     });
@@ -103,6 +112,7 @@ void S3Page::reload() {
 
 void S3Page::list() {
     const int sequence = ++listSequence_;
+
     const auto listed = [this, sequence](const auto& response) {
         if (sequence != listSequence_) return;
         addLines(response);
@@ -111,7 +121,9 @@ void S3Page::list() {
     const auto failed = [this, sequence](const QString& why) {
         if (sequence == listSequence_) showFailure(why);
     };
+
     if (bucket_.isEmpty()) return cluster_.account().call(aws::riparium::ListBuckets{}, this, listed, failed);
+
     aws::riparium::ListObjects request{.bucket = bucket_.toStdString()};
     if (!folder_.isEmpty()) request.prefix = folder_.toStdString();
     if (!nextToken_.isEmpty()) request.next_token = nextToken_.toStdString();
@@ -151,6 +163,7 @@ void S3Page::showLines() {
             u"folder"_s, tr("No objects"),
             tr("A Firehose stream writes an object when its buffer is full or its interval ends."), {});
     }
+
     list_->set(lines_);
     if (!objectKey_.isEmpty()) list_->select(objectKey_);
     // The table is hidden while it is empty, so it could not take the focus when the page was opened.
@@ -175,12 +188,15 @@ void S3Page::showObject(const QString& key) {
     enableUnless(copy_,
                  bucket_.isEmpty() && list_->key().isEmpty() ? tr("Select a bucket first.") : QString());
     if (key.isEmpty()) return;
+
     preview_->setHeading(key.mid(folder_.size()));
     previewText_->clear();
     previewText_->setPlaceholderText(tr("Loading…"));
+
     const auto show = [this, bucket = bucket_, key](const QString& placeholder,
                                                     const aws::riparium::ObjectPreview& response = {}) {
         if (bucket != bucket_ || key != objectKey_) return;
+
         const QString text = qt(*response.text);
         const bool isBinary = text.contains(QChar(u'\0'));
         previewText_->setPlaceholderText(isBinary
@@ -191,6 +207,7 @@ void S3Page::showObject(const QString& key) {
         preview_->setHeading(key.mid(folder_.size()),
                              *response.truncated ? tr("Only the beginning is shown") : QString());
     };
+
     cluster_.account().call(
         aws::riparium::GetObjectPreview{bucket_.toStdString(), key.toStdString()}, this,
         [show](const auto& response) { show(tr("The object is empty."), response); }, show);

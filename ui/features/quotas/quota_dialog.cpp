@@ -15,6 +15,7 @@ struct QuotaDialog {
 /// Adds the rows that choose an entity, and returns a function that reads them.
 std::function<api::ClientQuotaEntity()> addQuotaEntityFields(FormLayout& form) {
     enum Type { client, user, clientOfUser, address };
+
     const Choice* type = form.addChoice(
         QuotaDialog::tr("Entity type"),
         Choice::numbered({QuotaDialog::tr("Client ID"), QuotaDialog::tr("User"),
@@ -22,20 +23,24 @@ std::function<api::ClientQuotaEntity()> addQuotaEntityFields(FormLayout& form) {
     QLineEdit* userName = form.addLine(QuotaDialog::tr("User"), {}, QuotaDialog::tr("default user"));
     QLineEdit* name = form.addLine(QuotaDialog::tr("Name"));
     form.setHint(userName, QuotaDialog::tr("Unauthenticated clients are the user ANONYMOUS."));
+
     form.onChange([=, &form] {
         const bool isAddress = type->number() == address;
         form.setFieldVisible(userName, type->number() == user || type->number() == clientOfUser);
         form.setFieldVisible(name, type->number() != user);
+
         name->setPlaceholderText(isAddress ? QuotaDialog::tr("default IP")
                                            : QuotaDialog::tr("default client ID"));
         form.setHint(name,
                      isAddress ? QString() : QuotaDialog::tr("Matches the client.id that a client sends."));
     });
+
     return [=] {
         const auto nameIn = [](const QLineEdit* line) {
             const QString text = line->text().trimmed();
             return text.isEmpty() ? std::nullopt : std::optional(text.toStdString());
         };
+
         api::ClientQuotaEntity entity;
         if (type->number() == user || type->number() == clientOfUser) entity["user"] = nameIn(userName);
         if (type->number() != user) entity[type->number() == address ? "ip" : "client-id"] = nameIn(name);
@@ -51,21 +56,25 @@ DialogFrame* editQuota(ClusterContext& cluster, const api::Quota& before, QWidge
         isNew ? QuotaDialog::tr("Add quota")
               : QuotaDialog::tr("Quota of %1").arg(quotaEntityText(before.owner)),
         QuotaDialog::tr("Clients that exceed a quota are throttled. No data is lost."), window);
+
     FormLayout& form = dialog->form();
     const auto owner = isNew ? addQuotaEntityFields(form) : [entity = before.owner] { return entity; };
     const auto applies = [owner](const std::string& key) { return isIpQuota(key) == owner().contains("ip"); };
+
     std::map<std::string, QLineEdit*> lines;
     for (const std::string key : quotaKeys) {
         QLineEdit* line = lines[key] = form.addLine(
             quotaTitle(key), before.limits.contains(key) ? quotaText(key, before.limits.at(key)) : QString(),
             QuotaDialog::tr("no limit"));
         line->setToolTip(quotaHelp(key));
+
         form.addRule(line, [=] {
             const bool isValid = line->text().trimmed().isEmpty() || parseQuota(key, line->text());
             return isValid ? QString() : QuotaDialog::tr("Type limits such as 10 MB/s, 50 % or 5.");
         });
         form.onChange([=, &form] { form.setFieldVisible(line, applies(key)); });
     }
+
     const auto command = [=] {
         api::AlterQuota change{owner(), {}};
         for (const auto& [key, line] : lines) {
@@ -74,8 +83,10 @@ DialogFrame* editQuota(ClusterContext& cluster, const api::Quota& before, QWidge
             const bool isSame = before.limits.contains(key) ? limit == before.limits.at(key) : !limit;
             if (applies(key) && !isSame) change.changes[key] = limit;
         }
+
         return change;
     };
+
     dialog->addRule([=] { return command().changes.empty() ? QuotaDialog::tr("No changes.") : QString(); });
     dialog->openWithCommand(cluster, QuotaDialog::tr("Save"), command);
     return dialog;

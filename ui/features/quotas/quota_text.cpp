@@ -42,6 +42,7 @@ QString quotaHelp(const std::string& key) {
         return QuotaText::tr(
             "Maximum processing time per broker, where 100 % is one thread (request_percentage).");
     }
+
     if (key == "controller_mutation_rate")
         return QuotaText::tr("Partitions created or deleted per second (controller_mutation_rate).");
     if (key == "connection_creation_rate") {
@@ -62,9 +63,11 @@ std::optional<double> parseQuota(const std::string& key, const QString& text) {
         const auto bytes = parseQuantity(Quantity::byteRate, text);
         return bytes && *bytes > 0 ? std::optional(static_cast<double>(*bytes)) : std::nullopt;
     }
+
     QString plain = text.trimmed();
     for (const QString& unit : {u"%"_s, u"/s"_s})
         if (plain.endsWith(unit)) plain.chop(unit.size());
+
     bool ok = false;
     const double number = plain.trimmed().toDouble(&ok);
     return ok && number > 0 ? std::optional(number) : std::nullopt;
@@ -76,6 +79,7 @@ QString quotaEntityText(const api::ClientQuotaEntity& owner) {
         const auto found = owner.find(type);
         if (found != owner.end()) parts << (found->second ? named.arg(qt(*found->second)) : others);
     };
+
     add("user", QuotaText::tr("user %1"), QuotaText::tr("default user"));
     add("client-id", QuotaText::tr("client %1"), QuotaText::tr("default client ID"));
     add("ip", QuotaText::tr("IP %1"), QuotaText::tr("default IP"));

@@ -57,6 +57,7 @@ void QuotasPage::buildTables() {
     }
 
     list_ = new TableCard(u"quotas"_s, tr("Quotas"), std::move(columns), this);
+
     throttled_ = new TableCard(u"quotas-waiting"_s, tr("Throttled clients"),
                                {{ThrottledColumn::client, tr("Client")},
                                 {ThrottledColumn::broker, tr("Broker"), true},
@@ -65,13 +66,16 @@ void QuotasPage::buildTables() {
                                this);
     throttled_->showTitle();
     throttled_->empty().offer(u"check"_s, {}, tr("No client is throttled."));
+
     connect(list_->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &QuotasPage::refreshActions);
     connect(&list_->table(), &DataTable::rowActivated, edit_, &QPushButton::click);
     connect(&list_->table(), &DataTable::deleteRequested, remove_, &QPushButton::click);
+
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
         const api::Quota* it = current();
         if (!it) return;
+
         QStringList limits;
         for (const auto& [key, limit] : it->limits)
             limits << qt(key) + u'=' + QString::number(limit, 'g', 15);
@@ -171,12 +175,14 @@ void QuotasPage::submitRemoval(const api::Quota& quota) {
         gone.changes[key] = std::nullopt;
         back.changes[key] = limit;
     }
+
     const QString entityText = quotaEntityText(quota.owner);
     cluster_.bridge().submit(
         std::move(gone), this, [this, entityText, back](const api::ResponseBody& response) {
             poller_->poll();
             if (const auto* failed = response.get_if<api::Failed>())
                 return banner_->showMessage(Banner::Kind::bad, failureMessage(*failed));
+
             banner_->showMessage(Banner::Kind::info, tr("Removed the quota of %1.").arg(entityText),
                                  tr("Undo"), [this, back] {
                                      cluster_.bridge().submit(

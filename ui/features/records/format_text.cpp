@@ -20,6 +20,7 @@ QString missingSchemaText(const serde::Decoded& decoded) {
     using Status = serde::SchemaLookup::Status;
     if (decoded.frame->framing == serde::Framing::avro_single_object)
         return FormatText::tr("An Avro single object needs the schema file that it was written with.");
+
     const QString id = qt(serde::schema_id_text(decoded.frame->id));
     if (!decoded.schema)
         return FormatText::tr("The data starts like a record of schema %1, which was not looked up.").arg(id);
@@ -38,6 +39,7 @@ constexpr std::size_t maxCheckedTextBytes = 16 << 10;
 QString schemaMismatchText(base::Bytes bytes, std::optional<base::Bytes> header, serde::SchemaType expected,
                            const serde::SchemaCache& schemas) {
     using Status = serde::SchemaLookup::Status;
+
     const auto frame = serde::parse_frame(bytes, header);
     if (!frame || frame->framing == serde::Framing::avro_single_object) {
         const bool isJson =
@@ -45,11 +47,13 @@ QString schemaMismatchText(base::Bytes bytes, std::optional<base::Bytes> header,
         return isJson ? ui::FormatText::tr("It is plain JSON without a schema ID.")
                       : ui::FormatText::tr("It has no schema ID.");
     }
+
     const serde::ResolvedSchemaPtr found = schemas.find(frame->id);
     const QString id = qt(serde::schema_id_text(frame->id));
     if (found && (found->status == Status::not_found || found->status == Status::no_registry))
         return ui::FormatText::tr("The registry has no schema %1.").arg(id);
     if (!found || !found->schema) return {};
+
     if (found->source.type != expected)
         return ui::FormatText::tr("Its schema %1 is %2.").arg(id, schemaTypeTitle(found->source.type));
     return decodeFailureText(serde::decode_frame(*frame, *found->schema, maxCheckedTextBytes));
@@ -61,6 +65,7 @@ QString mismatchText(const RecordDecoder& decoder, const api::Record& record, se
     const bool isKey = part == serde::RecordPart::key;
     const auto& payload = isKey ? record.key : record.value;
     if (!payload || !record.control.empty()) return {};
+
     QString expected, reason;
     if (const auto& subject = isKey ? decoder.keySubject : decoder.valueSubject) {
         expected = QStringLiteral("%1 (%2)").arg(qt(subject->name), schemaTypeTitle(subject->type));
@@ -71,6 +76,7 @@ QString mismatchText(const RecordDecoder& decoder, const api::Record& record, se
         expected = FormatText::tr("the chosen format");
         reason = decodeFailureText(decoder.decode(record, part, maxCheckedTextBytes));
     }
+
     if (reason.isEmpty()) return {};
     return (isKey ? FormatText::tr("The key does not match %1. %2")
                   : FormatText::tr("The value does not match %1. %2"))
@@ -124,6 +130,7 @@ QString formatName(Format format) {
 QString problemMessage(const serde::Problem& problem) {
     using Why = serde::Problem::Why;
     const QString place = QString::number(problem.at + 1);
+
     switch (problem.why) {
     case Why::empty:
         return FormatText::tr("The text is empty.");
@@ -153,6 +160,7 @@ QString problemMessage(const serde::Problem& problem) {
 
 QString problemMessage(const serde::FilterProblem& problem) {
     using Why = serde::FilterProblem::Why;
+
     QString what;
     switch (problem.why) {
     case Why::value_missing:
@@ -178,6 +186,7 @@ QString problemMessage(const serde::FilterProblem& problem) {
         what = FormatText::tr("there are too many parentheses.");
         break;
     }
+
     return FormatText::tr("Filter, character %1: %2").arg(problem.at + 1).arg(what);
 }
 

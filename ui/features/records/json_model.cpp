@@ -24,6 +24,7 @@ QVariant colorOf(JsonKind kind, int column) {
     const style::Colors& c = style::colors();
     if (column == JsonModel::noteColumn) return c.textMuted;
     if (column == JsonModel::nameColumn) return {};
+
     switch (kind) {
     case JsonKind::string:
         return c.ok.text;
@@ -72,8 +73,10 @@ QString JsonModel::path(const QModelIndex& index) const {
 
 QModelIndex JsonModel::find(const QString& text, const QModelIndex& from) const {
     if (!tree_ || text.isEmpty()) return {};
+
     const std::uint32_t count = tree_->size();
     const std::uint32_t start = from.isValid() ? static_cast<std::uint32_t>(from.internalId()) + 1 : 0;
+
     for (std::uint32_t step = 0; step < count; ++step) {
         const std::uint32_t node = (start + step) % count;
         const bool scalar = tree_->node(node).child_count == 0;
@@ -82,6 +85,7 @@ QModelIndex JsonModel::find(const QString& text, const QModelIndex& from) const 
         if (inName || (scalar && qt(tree_->value(node)).contains(text, Qt::CaseInsensitive)))
             return indexOf(node);
     }
+
     return {};
 }
 
@@ -138,11 +142,13 @@ QString JsonModel::noteText(std::uint32_t node) const {
 
 QVariant JsonModel::data(const QModelIndex& index, int role) const {
     if (!tree_ || !index.isValid()) return {};
+
     const auto node = static_cast<std::uint32_t>(index.internalId());
     if (role == kindRole) return static_cast<int>(tree_->node(node).kind);
     if (role == Qt::FontRole && index.column() != noteColumn) return style::font(style::Text::mono);
     if (role == Qt::ForegroundRole) return colorOf(tree_->node(node).kind, index.column());
     if (role != Qt::DisplayRole && role != Qt::ToolTipRole) return {};
+
     switch (index.column()) {
     case nameColumn:
         if (node == 0) return rootName_;

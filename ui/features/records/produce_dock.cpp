@@ -74,24 +74,30 @@ ProduceDock::ProduceDock(ClusterContext& cluster, QWidget* parent) : Page(parent
     QScrollArea* scroll = makeScrollArea(fields, this);
     column->setContentsMargins(4, 0, 0, 0);
     column->setSpacing(6);
+
     column->addLayout(buildDestination());
     column->addLayout(buildFields());
     column->addLayout(buildProducerSettings());
     column->addStretch(1);
+
     auto* foot = new QVBoxLayout;
     foot->setSpacing(4);
     buildFoot(foot);
+
     auto* whole = new QHBoxLayout(this);
     whole->setContentsMargins(0, 0, 0, 0);
     whole->setSpacing(12);
     whole->addWidget(scroll, 3);
     whole->addWidget(value_, 3);
     whole->addLayout(foot, 1);
+
     setFocusProxy(value_->field());
     addSubmitShortcut(*this, [this] { send(); });
+
     ProduceDraft& draft = ProduceDraft::of(cluster_);
     connect(&draft, &ProduceDraft::topicProposed, this, &ProduceDock::setTopic);
     connect(&draft, &ProduceDraft::recordProposed, this, &ProduceDock::loadRecord);
+
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ProduceDock::refresh);
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this,
             [this](const std::vector<api::TopicKey>&, const std::vector<api::TopicKey>& gone) {
@@ -102,7 +108,9 @@ ProduceDock::ProduceDock(ClusterContext& cluster, QWidget* parent) : Page(parent
                     fillPartitions();
             });
     connect(&cluster_.bridge(), &SessionBridge::reset, this, &ProduceDock::fillTopics);
+
     fillTopics();
+
     const auto applyProposal = [this, &draft] {
         if (draft.record())
             loadRecord(*draft.record());
@@ -113,6 +121,7 @@ ProduceDock::ProduceDock(ClusterContext& cluster, QWidget* parent) : Page(parent
     keepDraft();
     // A pending ProduceDraft is newer than the input that was just restored, so it takes precedence.
     if (draft.takePendingProposal()) applyProposal();
+
     const auto markReceived = [&draft] { draft.takePendingProposal(); };
     connect(&draft, &ProduceDraft::topicProposed, this, markReceived);
     connect(&draft, &ProduceDraft::recordProposed, this, markReceived);
@@ -131,11 +140,13 @@ void ProduceDock::keepDraft() {
                             time_->text(),
                             repeat_->value()};
     };
+
     Drafts::of(cluster_).registerEditor(this, u"produce"_s, save, [this](const ProduceInput& input) {
         setTopic(input.topic);
         key_->restore(input.key);
         value_->restore(input.value);
         headers_->setPairs(input.headers);
+
         partition_->setCurrentIndex(input.partition < partition_->count() ? input.partition : 0);
         compression_->setCurrentIndex(input.compression);
         acks_->setCurrentIndex(input.acks);
@@ -158,8 +169,10 @@ QLayout* ProduceDock::buildDestination() {
         fillPartitions();
         refresh();
     });
+
     partition_ = new QComboBox(this);
     connect(partition_, &QComboBox::currentIndexChanged, this, &ProduceDock::refresh);
+
     auto* row = new QHBoxLayout;
     row->setSpacing(4);
     addCaptioned(row, tr("Topic"), topic_, 1);
@@ -171,6 +184,7 @@ QLayout* ProduceDock::buildProducerSettings() {
     compression_ = new QComboBox(this);
     for (int codec = 0; codec <= static_cast<int>(api::Compression::zstd); ++codec)
         compression_->addItem(codecName(static_cast<api::Compression>(codec)), codec);
+
     acks_ = new QComboBox(this);
     acks_->addItem(tr("all"), -1);
     acks_->addItem(tr("leader"), 1);
@@ -178,6 +192,7 @@ QLayout* ProduceDock::buildProducerSettings() {
     acks_->setItemData(0, tr("acks=all: wait for all in-sync replicas"), Qt::ToolTipRole);
     acks_->setItemData(1, tr("acks=1: wait for the leader"), Qt::ToolTipRole);
     acks_->setItemData(2, tr("acks=0: do not wait, so the offset is unknown"), Qt::ToolTipRole);
+
     auto* row = new QHBoxLayout;
     row->setSpacing(4);
     addCaptioned(row, tr("Compression"), compression_, 1);
@@ -190,24 +205,31 @@ QLayout* ProduceDock::buildFields() {
     key_->setForm(PayloadEdit::Form::null);
     connect(key_, &PayloadEdit::changed, this, &ProduceDock::refresh);
     destination_ = makeNote({}, this, style::Text::caption, style::Tone::accent);
+
     value_ = new PayloadEdit(cluster_.bridge(), serde::RecordPart::value, this);
     connect(value_, &PayloadEdit::changed, this, &ProduceDock::refresh);
+
     headers_ = new PairTable(tr("Headers"), tr("Name"), true, this);
     headers_->setToolTip(tr("A value that begins with 0x is bytes in hex"));
     connect(headers_, &PairTable::changed, this, &ProduceDock::refresh);
+
     useTimestamp_ = new QCheckBox(tr("Timestamp"), this);
     useTimestamp_->setToolTip(tr("The record's CreateTime. If unchecked, the current time is used"));
+
     time_ = new TimeEdit(this);
     time_->setTimeMs(QDateTime::currentSecsSinceEpoch() * 1000);
     time_->setAccessibleName(tr("Timestamp"));
     time_->setEnabled(false);
     time_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+
     connect(useTimestamp_, &QCheckBox::toggled, time_, &QWidget::setEnabled);
     connect(useTimestamp_, &QCheckBox::toggled, this, &ProduceDock::refresh);
     connect(time_, &QLineEdit::textChanged, this, &ProduceDock::refresh);
+
     auto* timestamp = new QHBoxLayout;
     timestamp->addWidget(useTimestamp_);
     timestamp->addWidget(time_, 1);
+
     auto* column = new QVBoxLayout;
     column->setSpacing(3);
     column->addWidget(key_);
@@ -225,25 +247,32 @@ void ProduceDock::buildFoot(QVBoxLayout* column) {
     repeat_->setPrefix(u"× "_s);
     repeat_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     repeat_->setToolTip(tr("Sends the same record this many times"));
+
     send_ = makePrimaryButton(tr("Send   Ctrl+Enter"), "send", this, [this] { send(); });
     const QFontMetrics bold(style::font(style::Text::strong));
     send_->setMinimumWidth(bold.horizontalAdvance(send_->text()) + 34);
+
     stop_ = makeButton(tr("Stop sending"), "stopSending", this, [this] { stop(); });
     stop_->setToolTip(tr("Stop after the records in flight"));
     stop_->hide();
+
     // The buttons replace each other, so they get the same width.
     for (QPushButton* button : {send_, stop_})
         button->setMinimumWidth(std::max(send_->minimumWidth(), stop_->sizeHint().width()));
+
     QPushButton* file =
         makeButton(tr("File…"), "produceFile", this, [this] { cluster_.run(u"produce.file"_s); });
     file->setToolTip(tr("Produce the records of a file"));
+
     column->addWidget(send_);
     column->addWidget(stop_);
+
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(repeat_, 1);
     row->addWidget(file);
     column->addLayout(row);
+
     progress_ = new QProgressBar(this);
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Records sent"));
@@ -251,6 +280,7 @@ void ProduceDock::buildFoot(QVBoxLayout* column) {
     kept.setRetainSizeWhenHidden(true);
     progress_->setSizePolicy(kept);
     progress_->hide();
+
     column->addWidget(progress_);
     buildResult(column);
 }
@@ -259,10 +289,12 @@ void ProduceDock::buildFoot(QVBoxLayout* column) {
 void ProduceDock::buildResult(QVBoxLayout* column) {
     auto* lines = new QWidget(this);
     QVBoxLayout* inside = beginColumn(lines, 2);
+
     result_ = new QLabel(this);
     result_->setWordWrap(true);
     result_->setTextFormat(Qt::RichText);
     result_->setTextInteractionFlags(Qt::LinksAccessibleByKeyboard | Qt::LinksAccessibleByMouse);
+
     connect(&style::Theme::instance(), &style::Theme::changed, result_, [this] {
         const QString text = result_->text(); // A link takes its color when the text is parsed.
         result_->clear();
@@ -275,14 +307,17 @@ void ProduceDock::buildResult(QVBoxLayout* column) {
                          QString::number(lastResponse_->partition), QString::number(lastResponse_->offset)});
         }
     });
+
     resultNote_ = makeNote({}, this, style::Text::caption);
     inside->addWidget(result_);
     inside->addWidget(resultNote_);
     inside->addStretch(1);
+
     QScrollArea* area = makeScrollArea(lines, this);
     area->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     area->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     column->addWidget(area, 1);
+
     waitTimer_.setInterval(1000);
     waitTimer_.setTimerType(Qt::PreciseTimer); // The label shows elapsed seconds.
     connect(&waitTimer_, &QTimer::timeout, this, &ProduceDock::showWaiting);
@@ -300,11 +335,13 @@ void ProduceDock::setTopic(const QString& topic) {
 
 void ProduceDock::fillTopics() {
     topicCount_ = cluster_.bridge().topics().size();
+
     QStringList names;
     for (const auto& [key, row] : cluster_.bridge().topics())
         if (!row.internal) names << QString::fromStdString(key.name);
     QStringList shown;
     for (int i = 0; i < topic_->count(); ++i) shown << topic_->itemText(i);
+
     if (names != shown) {
         const QSignalBlocker quiet(topic_);
         const QString typed = topic_->currentText();
@@ -312,6 +349,7 @@ void ProduceDock::fillTopics() {
         topic_->addItems(names);
         topic_->setCurrentText(typed.isEmpty() && !names.isEmpty() ? names.front() : typed);
     }
+
     fillPartitions();
     refresh();
 }
@@ -328,10 +366,12 @@ void ProduceDock::fillPartitions() {
             edit->setTopic(cluster_.bridge().topics().at({topic().toStdString()}));
     }
     if (partition_->count() == count + 1) return;
+
     const QSignalBlocker quiet(partition_);
     const int chosen = partition_->currentIndex();
     partition_->clear();
     partition_->addItem(tr("auto"));
+
     QStringList numbers;
     for (int p = 0; p < count; ++p) numbers << QString::number(p);
     partition_->addItems(numbers);
@@ -342,18 +382,21 @@ QString ProduceDock::problem() const {
     if (const QString reason = produceDisabledReason(cluster_); !reason.isEmpty()) return reason;
     if (topic().isEmpty()) return tr("Choose a topic first.");
     if (partitionCount() == 0) return tr("There is no topic “%1”.").arg(topic());
+
     if (!key_->schemaProblem().isEmpty()) return tr("Key: %1").arg(key_->schemaProblem());
     if (!value_->schemaProblem().isEmpty()) return tr("Value: %1").arg(value_->schemaProblem());
     if (!key_->isValid()) return tr("The key is not valid hex.");
     if (!value_->isValid()) return tr("The value is not valid hex.");
     if (useTimestamp_->isChecked() && !time_->timeMs())
         return tr("Invalid timestamp. Use 2026-11-21 10:42, or 10:42 for today.");
+
     return {};
 }
 
 void ProduceDock::refreshDestination() {
     const int count = partitionCount();
     const auto key = key_->payload();
+
     QString text;
     if (count > 0 && partition_->currentIndex() > 0) {
         text = tr("→ partition %1, as chosen").arg(partition_->currentIndex() - 1);
@@ -364,16 +407,19 @@ void ProduceDock::refreshDestination() {
     } else if (count > 0) {
         text = tr("→ any partition: there is no key");
     }
+
     destination_->setText(text);
     destination_->setVisible(!text.isEmpty() && key_->isValid());
 }
 
 void ProduceDock::refresh() {
     if (!stop_ || !partition_) return;
+
     refreshDestination();
     const bool running = recordsToSend_ > 0;
     enableUnless(send_, problem(),
                  tr("Send the record and keep the fields (Ctrl+Enter anywhere in this tab)"));
+
     send_->setVisible(!running);
     stop_->setVisible(running);
     stop_->setEnabled(!stopping_);
@@ -387,9 +433,11 @@ api::ProduceRecord ProduceDock::command() const {
     if (partition_->currentIndex() > 0) record.partition = partition_->currentIndex() - 1;
     record.key = key_->payload();
     record.value = value_->payload();
+
     for (const PairTable::Pair& pair : headers_->pairs()) {
         api::Header header;
         header.key = pair.key.toStdString();
+
         // Deserializers would prefer the header of a resent record to the new prefix.
         if (key_->form() == PayloadEdit::Form::schema &&
             header.key == schema_header_name(serde::RecordPart::key))
@@ -397,9 +445,11 @@ api::ProduceRecord ProduceDock::command() const {
         if (value_->form() == PayloadEdit::Form::schema &&
             header.key == schema_header_name(serde::RecordPart::value))
             continue;
+
         if (pair.value) header.value = headerBytes(*pair.value);
         record.headers.push_back(std::move(header));
     }
+
     if (useTimestamp_->isChecked()) record.timestamp_ms = time_->timeMs();
     record.compression = static_cast<api::Compression>(compression_->currentData().toInt());
     record.acks = static_cast<std::int16_t>(acks_->currentData().toInt());
@@ -411,6 +461,7 @@ void ProduceDock::loadRecord(const api::ProduceRecord& record) {
     setTopic(QString::fromStdString(record.topic));
     key_->setPayload(record.key);
     value_->setPayload(record.value);
+
     std::vector<PairTable::Pair> pairs;
     for (const api::Header& header : record.headers) {
         PairTable::Pair pair{QString::fromStdString(header.key), std::nullopt};
@@ -418,10 +469,12 @@ void ProduceDock::loadRecord(const api::ProduceRecord& record) {
         pairs.push_back(std::move(pair));
     }
     headers_->setPairs(pairs);
+
     partition_->setCurrentIndex(record.partition ? *record.partition + 1 : 0);
     compression_->setCurrentIndex(static_cast<int>(record.compression));
     useTimestamp_->setChecked(record.timestamp_ms.has_value());
     if (record.timestamp_ms) time_->setTimeMs(*record.timestamp_ms);
+
     refresh();
 }
 
@@ -436,10 +489,12 @@ void ProduceDock::startSending() {
     recordsToSend_ = activeCommand_.repeat;
     recordsSent_ = 0;
     stopping_ = false;
+
     sinceSend_.start();
     waitTimer_.start();
     progress_->setRange(0, recordsToSend_);
     progress_->setValue(0);
+
     sendChunk();
     refresh();
 }
@@ -459,14 +514,17 @@ void ProduceDock::stop() {
 
 void ProduceDock::onResponse(const api::ResponseBody& response) {
     if (const auto* failed = response.get_if<api::Failed>()) return fail(*failed, false);
+
     const auto* produced = response.get_if<api::ProduceResponse>();
     if (!produced) return;
     if (produced->failure) return fail(*produced->failure, produced->may_be_written);
+
     lastResponse_ = *produced;
     const int done = recordsSent_ + produced->done;
     progress_->setValue(done);
     waitTimer_.start();
     if (produced->done < produced->repeat) return;
+
     recordsSent_ = done;
     if (done < recordsToSend_ && !stopping_) return sendChunk();
     finish();
@@ -476,12 +534,14 @@ QString ProduceDock::waitReasonText() const {
     std::optional<std::int32_t> partition = activeCommand_.partition;
     if (!partition && activeCommand_.key && partitionCount() > 0)
         partition = base::partition_of_key(*activeCommand_.key, partitionCount());
+
     const auto& rows = cluster_.bridge().partitions();
     const auto row = partition ? rows.find({activeCommand_.topic, *partition}) : rows.end();
     if (row != rows.end() && row->second.leader < 0)
         return tr("Waiting for a leader of partition %1").arg(*partition);
     if (activeCommand_.acks != -1) return tr("Waiting for the leader");
     if (row == rows.end()) return tr("Waiting for the in-sync replicas");
+
     const auto inSync = static_cast<int>(row->second.isr.size());
     if (const auto needed = api::effective_min_isr(row->second); needed && inSync < *needed) {
         return tr("Waiting for in-sync replicas: partition %1 has %2, acks=all needs %3")
@@ -505,15 +565,18 @@ void ProduceDock::finish() {
     waitTimer_.stop();
     const bool stopped = recordsSent_ < recordsToSend_;
     recordsToSend_ = 0;
+
     QString head = lastResponse_->offset >= 0 ? tr("<a href=\"record\">partition %1, offset %2</a>")
                                                     .arg(lastResponse_->partition)
                                                     .arg(format::id(lastResponse_->offset))
                                               : tr("sent to partition %1").arg(lastResponse_->partition);
     head.prepend(u"<span style=\"color:%1\">●</span> "_s.arg(style::colors().ok.shape.name()));
+
     QStringList notes{lastResponse_->offset >= 0 ? format::duration(sinceSend_.nsecsElapsed() / 1000)
                                                  : tr("not acknowledged: acks is none")};
     if (recordsSent_ > 1) notes << tr("%1 records sent").arg(format::number(recordsSent_));
     if (stopped) notes << tr("stopped");
+
     showMessage(head, notes.join(u" · "_s));
     refresh();
 }
@@ -521,6 +584,7 @@ void ProduceDock::finish() {
 void ProduceDock::fail(const api::Failed& failed, bool mayBeWritten) {
     waitTimer_.stop();
     const int done = std::max(recordsSent_, progress_->value());
+
     QStringList notes;
     if (failed.code == kafka::ErrorCode::not_enough_replicas_after_append)
         notes << tr("The leader appended the record. It is kept if enough replicas catch up.");
@@ -529,6 +593,7 @@ void ProduceDock::fail(const api::Failed& failed, bool mayBeWritten) {
     else if (recordsToSend_ == 1)
         notes << tr("Nothing was written.");
     if (recordsToSend_ > 1) notes << tr("%1 records were sent before").arg(format::number(done));
+
     recordsToSend_ = 0;
     showMessage(u"<span style=\"color:%1\">✕</span> %2"_s.arg(style::colors().bad.shape.name(),
                                                               failureMessage(failed).toHtmlEscaped()),

@@ -32,23 +32,28 @@ void RecordCellDelegate::paintContent(QPainter& painter, const QStyleOptionViewI
     const style::Colors& c = style::colors();
     QRect box = option.rect.adjusted(padding, 0, -padding, 0);
     const QFontMetrics metrics(option.font);
+
     if (index.data(RecordsModel::batchRole).toBool()) {
         painter.setPen(QPen(c.textFaint, 1, Qt::DashLine));
         painter.drawLine(option.rect.topLeft(), option.rect.topRight());
     }
+
     if (const QString badge = index.data(RecordsModel::badgeRole).toString(); !badge.isEmpty()) {
         const qreal width = badgeWidth(badge);
         drawBadge(painter, box.left() + width, box.center().y() + 1, badge,
                   badgeColors(index.data(RecordsModel::badgeKindRole).toInt()));
         box.setLeft(box.left() + static_cast<int>(width) + 8);
     }
+
     painter.setFont(option.font);
     const QVariant color = index.data(Qt::ForegroundRole);
     painter.setPen(color.isValid() ? color.value<QColor>() : c.text);
     const QString text = metrics.elidedText(index.data().toString(), Qt::ElideRight, box.width());
     painter.drawText(box, int(index.data(Qt::TextAlignmentRole).value<Qt::Alignment>()), text);
+
     const QString note = index.data(RecordsModel::noteRole).toString();
     if (note.isEmpty()) return;
+
     box.setLeft(box.left() + metrics.horizontalAdvance(text) + 14);
     painter.setFont(style::font(style::Text::caption));
     painter.setPen(c.textMuted);

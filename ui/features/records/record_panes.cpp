@@ -30,6 +30,7 @@ void addRecordPanes(PaneRegistry& registry) {
                           .create = makePage<ProduceDock>,
                           .keywords = u"send, publish, message, tombstone"_s,
                           .needs = &api::Capabilities::produce});
+
     registry.add(
         ActionInfo{.id = u"produce.show"_s,
                    .title = RecordPanes::tr("Produce a record"),
@@ -38,6 +39,7 @@ void addRecordPanes(PaneRegistry& registry) {
                    .shortcut = QKeySequence(u"Ctrl+Shift+P"_s),
                    .disabledReason = [](const ClusterContext* cluster) { return readOnlyReason(*cluster); },
                    .run = [](ClusterContext*, QWidget* window) { showPanelTab(window, u"produce"_s); }});
+
     registry.add(ActionInfo{
         .id = u"produce.file"_s,
         .title = RecordPanes::tr("Produce from a file…"),

@@ -31,6 +31,7 @@ void addFormat(QMenu* menu, QActionGroup* group, TopicViewSettings* reading, Par
     action->setCheckable(true);
     action->setChecked(now.format() == format);
     group->addAction(action);
+
     QObject::connect(action, &QAction::triggered, reading, [reading, part, format] {
         const std::string_view word = name(format);
         reading->choose(part, format == Format::automatic
@@ -44,21 +45,25 @@ void addSchemaFormat(QMenu* menu, QActionGroup* group, TopicViewSettings* readin
                      QWidget* window) {
     const serde::Decoder& now = reading->decoder(part);
     const QString spec = qt(now.spec());
+
     if (now.format() == format) {
         const QString file = spec.section(u':', 1).section(u'#', 0, 0);
         QAction* action =
             menu->addAction(QStringLiteral("%1: %2").arg(formatName(format), QFileInfo(file).fileName()));
+
         action->setCheckable(true);
         action->setChecked(true);
         action->setToolTip(file);
         group->addAction(action);
     }
+
     const std::vector<std::string> messages =
         now.format() == format ? now.messages() : std::vector<std::string>();
     if (messages.size() > 1) {
         QMenu* which = menu->addMenu(RecordViewMenu::tr("Message"));
         for (const std::string& message : messages) {
             const QString chosen = spec.section(u'#', 0, 0) + u'#' + qt(message);
+
             QAction* action = which->addAction(qt(message));
             action->setCheckable(true);
             action->setChecked(spec == chosen || (!spec.contains(u'#') && message == messages.front()));
@@ -66,6 +71,7 @@ void addSchemaFormat(QMenu* menu, QActionGroup* group, TopicViewSettings* readin
                              [=] { choose(reading, part, chosen, window); });
         }
     }
+
     const bool avro = format == Format::avro;
     QAction* other = menu->addAction(avro ? RecordViewMenu::tr("Avro with a schema…")
                                           : RecordViewMenu::tr("Protobuf with a schema…"));
@@ -91,6 +97,7 @@ void addSwitch(QMenu* menu, TopicViewSettings* reading, const QString& text, con
     action->setCheckable(true);
     action->setChecked(reading->readOptions().*which);
     action->setEnabled(enabled);
+
     QObject::connect(action, &QAction::triggered, reading, [reading, which](bool on) {
         TopicViewSettings::ReadOptions extras = reading->readOptions();
         extras.*which = on;
@@ -108,6 +115,7 @@ void addIsolation(QMenu* menu, TopicViewSettings* reading) {
         action->setCheckable(true);
         action->setChecked(reading->readOptions().committed == committed);
         group->addAction(action);
+
         QObject::connect(action, &QAction::triggered, reading, [reading, committed] {
             TopicViewSettings::ReadOptions extras = reading->readOptions();
             extras.committed = committed;
@@ -124,10 +132,12 @@ void fillFormatMenu(QMenu* menu, TopicViewSettings* reading, Part part, QWidget*
     auto* group = new QActionGroup(menu);
     for (const Format format : {Format::automatic, Format::text, Format::json, Format::uuid, Format::hex})
         addFormat(menu, group, reading, part, format);
+
     QMenu* numbers = menu->addMenu(RecordViewMenu::tr("Number"));
     for (int format = static_cast<int>(Format::int8); format <= static_cast<int>(Format::float64_le);
          ++format)
         addFormat(numbers, group, reading, part, static_cast<Format>(format));
+
     addFormat(menu, group, reading, part, Format::message_pack);
     addSchemaFormat(menu, group, reading, part, Format::avro, window);
     addSchemaFormat(menu, group, reading, part, Format::protobuf, window);
@@ -137,6 +147,7 @@ void promptForColumn(TopicViewSettings* reading, QWidget* window) {
     auto* dialog = new DialogFrame(
         RecordViewMenu::tr("Add a column"),
         RecordViewMenu::tr("A field of the value, such as $.status or $.items[0].sku."), window);
+
     QLineEdit* path = dialog->form().addLine(RecordViewMenu::tr("Path"), QStringLiteral("$."));
     path->setFont(style::font(style::Text::mono));
     dialog->form().addRule(path, [path] {
@@ -144,6 +155,7 @@ void promptForColumn(TopicViewSettings* reading, QWidget* window) {
                    ? QString()
                    : RecordViewMenu::tr("A path must continue with .name or [0].");
     });
+
     dialog->setSubmit(RecordViewMenu::tr("Add the column"), [=] {
         reading->addColumn(path->text().trimmed());
         dialog->accept();
@@ -155,20 +167,24 @@ void promptForColumn(TopicViewSettings* reading, QWidget* window) {
 void fillViewMenu(QMenu* menu, TopicViewSettings* reading, QWidget* window) {
     menu->clear();
     menu->setToolTipsVisible(true);
+
     const auto format = [&](Part part, const QString& title) {
         QMenu* formats = menu->addMenu(title.arg(formatName(reading->decoder(part).format())));
         fillFormatMenu(formats, reading, part, window);
     };
     format(TopicViewSettings::key, RecordViewMenu::tr("Key: %1"));
     format(TopicViewSettings::value, RecordViewMenu::tr("Value: %1"));
+
     menu->addSeparator();
     menu->addAction(RecordViewMenu::tr("Add a column…"), reading, [=] { promptForColumn(reading, window); });
     for (const QString& path : reading->columns()) {
         menu->addAction(RecordViewMenu::tr("Remove column %1").arg(path), reading,
                         [=] { reading->removeColumn(path); });
     }
+
     menu->addSeparator();
     addIsolation(menu, reading);
+
     menu->addSeparator();
     addSwitch(menu, reading, RecordViewMenu::tr("Mark aborted and open transactions"),
               reading->readOptions().committed

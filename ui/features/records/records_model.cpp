@@ -67,6 +67,7 @@ void RecordsModel::append(const std::vector<api::Record>& page) {
         earliest_ = std::min<qint64>(earliest_, record.timestamp_ms);
         latest_ = std::max<qint64>(latest_, record.timestamp_ms);
     }
+
     // Skip the records that would be dropped immediately.
     const auto skip = page.size() > static_cast<std::size_t>(capacity_)
                           ? page.size() - static_cast<std::size_t>(capacity_)
@@ -131,12 +132,14 @@ void RecordsModel::setFields(const QStringList& paths) {
         for (const QString& path : fields_) paths_.push_back(serde::JsonPath::parse(path.toStdString()));
         textCache_.clear();
     };
+
     if (!fields_.isEmpty()) {
         beginRemoveColumns({}, columns, columnCount() - 1);
         resize({});
         endRemoveColumns();
     }
     if (paths.isEmpty()) return;
+
     beginInsertColumns({}, columns, columns + static_cast<int>(paths.size()) - 1);
     resize(paths);
     endInsertColumns();
@@ -156,6 +159,7 @@ const RecordsModel::Texts& RecordsModel::texts(const api::Record& record) const 
 
 RecordsModel::Texts RecordsModel::decode(const api::Record& record) const {
     constexpr std::size_t keyLimit = 200, valueLimit = 400, fieldLimit = 200;
+
     Texts texts;
     texts.key = record.key ? decodedCell(decoder_.decode(record, serde::RecordPart::key, keyLimit),
                                          record.key->bytes(), keyLimit)
@@ -165,6 +169,7 @@ RecordsModel::Texts RecordsModel::decode(const api::Record& record) const {
                                : tr("null");
     texts.keyMismatch = mismatchText(decoder_, record, serde::RecordPart::key);
     texts.valueMismatch = mismatchText(decoder_, record, serde::RecordPart::value);
+
     if (paths_.empty()) return texts;
     const auto tree = decoder_.decode(record, serde::RecordPart::value).tree();
     for (const auto& path : paths_) {
@@ -248,10 +253,12 @@ QString RecordsModel::toolTip(const api::Record& record, int column) const {
 
 QVariant RecordsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rowCount()) return {};
+
     const api::Record& item = record(index.row());
     const int column = index.column();
     const bool plain = item.control.empty();
     const bool null = plain && ((column == key && !item.key) || (column == value && !item.value));
+
     switch (role) {
     case Qt::DisplayRole:
         return text(item, column);
@@ -285,11 +292,13 @@ QVariant RecordsModel::data(const QModelIndex& index, int role) const {
 
 QVariant RecordsModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal) return {};
+
     if (role == Qt::TextAlignmentRole) {
         return QVariant::fromValue(
             Qt::Alignment((isNumber(section) ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
     }
     if (role == Qt::ToolTipRole && section == partition) return tr("Partition");
+
     if (role != Qt::DisplayRole) return {};
     switch (section) {
     case time:
@@ -322,10 +331,12 @@ std::vector<serde::Scalar> RecordsModel::fieldValues(int field) const {
 
 void RecordsModel::sort(int column, Qt::SortOrder order) {
     if (column < 0 || column >= columnCount() || ring_.empty()) return;
+
     // `order` refers to rows. The buffer is reversed when the newest record is on top.
     const bool reversed = (order == Qt::DescendingOrder) != (order_ == Order::newestFirst);
     std::vector<std::size_t> from(ring_.size());
     std::iota(from.begin(), from.end(), std::size_t{0});
+
     const std::vector<serde::Scalar> fields = fieldValues(column - columns);
     std::stable_sort(from.begin(), from.end(), [&](std::size_t a, std::size_t b) {
         if (reversed) std::swap(a, b);
@@ -333,6 +344,7 @@ void RecordsModel::sort(int column, Qt::SortOrder order) {
         if (fields[a].kind != fields[b].kind) return fields[a].kind < fields[b].kind;
         return compare(fields[a], fields[b]) < 0;
     });
+
     emit layoutAboutToBeChanged({}, VerticalSortHint);
     std::vector<int> rowAfter(ring_.size());
     std::deque<api::Record> sorted;
@@ -340,12 +352,14 @@ void RecordsModel::sort(int column, Qt::SortOrder order) {
         rowAfter[from[to]] = static_cast<int>(to);
         sorted.push_back(std::move(ring_[from[to]]));
     }
+
     const QModelIndexList before = persistentIndexList();
     QModelIndexList after;
     for (const QModelIndex& index : before) {
         const int to = rowAfter[ringIndex(index.row())];
         after << createIndex(order_ == Order::newestFirst ? rowCount() - 1 - to : to, index.column());
     }
+
     ring_ = std::move(sorted);
     changePersistentIndexList(before, after);
     emit layoutChanged({}, VerticalSortHint);

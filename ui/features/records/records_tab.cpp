@@ -38,17 +38,20 @@ RecordsTab::RecordsTab(ClusterContext& cluster, QString topic, QWidget* parent)
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 6, 0, 0);
     column->setSpacing(3);
+
     scanBar_ = new ScanBar(&viewSettings_, this);
     histogram_ = new TimeStrip(cluster_, topic_, this);
     statusLine_ = new ResultLine(this);
     column->addWidget(scanBar_);
     column->addWidget(histogram_);
     column->addWidget(statusLine_);
+
     connect(scanBar_, &ScanBar::readRequested, this, &RecordsTab::read);
     connect(scanBar_, &ScanBar::liveRequested, this, &RecordsTab::tail);
     connect(scanBar_, &ScanBar::pauseRequested, this, &RecordsTab::pause);
     connect(scanBar_, &ScanBar::stopRequested, this, &RecordsTab::stop);
     connect(scanBar_, &ScanBar::edited, this, &RecordsTab::refreshNotice);
+
     connect(statusLine_, &ResultLine::readRequested, this, [this] {
         if (scanBar_->isTailing())
             tail();
@@ -59,14 +62,17 @@ RecordsTab::RecordsTab(ClusterContext& cluster, QString topic, QWidget* parent)
     connect(statusLine_, &ResultLine::nextRequested, this, &RecordsTab::nextPage);
     connect(statusLine_, &ResultLine::exportRequested, this, &RecordsTab::exportRecords);
     connect(statusLine_, &ResultLine::resendRequested, this, &RecordsTab::resend);
+
     connect(histogram_, &TimeStrip::timeSelected, this, [this](qint64 timeMs) {
         scanBar_->startAtTime(timeMs);
         read();
     });
+
     buildTable();
     connectDisplaySettings();
     addKeys();
     connectBridge();
+
     Drafts::of(cluster_).registerEditor(
         this, u"records/"_s + topic_, [this] { return scanBar_->filterText(); },
         [this](const QString& text) { scanBar_->setFilter(text); });
@@ -80,10 +86,12 @@ void RecordsTab::connectBridge() {
             state_ = State::idle;
             interrupted_ = started_;
         }
+
         refresh();
         if (isVisible() && !started_) read();
         if (isVisible() && interrupted_) rereadIfOutdated();
     });
+
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, [this] {
         // Load a topic's first records automatically. Later ones only show a notice.
         const bool first = scanSnapshot_.records == 0 && records() > 0;
@@ -91,6 +99,7 @@ void RecordsTab::connectBridge() {
         if (isVisible() && (interrupted_ || snapshot().id != scanSnapshot_.id)) rereadIfOutdated();
         refresh();
     });
+
     connect(&cluster_.bridge(), &SessionBridge::partitionsChanged, this, &RecordsTab::refreshNotice);
 }
 
@@ -117,19 +126,23 @@ void RecordsTab::buildTable() {
     table_->setUp(&model_, true);
     table_->setStretchColumn(RecordsModel::value);
     table_->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
+
     auto* delegate = new RecordCellDelegate(table_);
     for (int column = 0; column < RecordsModel::columns; ++column)
         table_->setItemDelegateForColumn(column, delegate);
+
     connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this, &RecordsTab::showCurrent);
     connect(table_, &DataTable::customContextMenuRequested, this, &RecordsTab::showMenu);
     connect(table_, &DataTable::copyRequested, this, &RecordsTab::copy);
     connect(table_->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &RecordsTab::refreshResend);
+
     table_->horizontalHeader()->setContextMenuPolicy(Qt::CustomContextMenu);
     connect(table_->horizontalHeader(), &QWidget::customContextMenuRequested, this,
             &RecordsTab::showHeaderMenu);
     connect(&model_, &QAbstractItemModel::rowsInserted, this,
             [this](const QModelIndex&, int first, int last) { keepScrollPosition(first, last - first + 1); });
+
     empty_ = new EmptyState(this);
     connect(empty_, &EmptyState::triggered, this, [this] {
         if (consumeDisabledReason(cluster_).isEmpty())
@@ -137,16 +150,19 @@ void RecordsTab::buildTable() {
         else
             cluster_.run(u"cluster.start"_s);
     });
+
     auto* card = new Card(this);
     card->body()->setContentsMargins(1, 2, 1, 2);
     stack_ = new QStackedWidget(card);
     stack_->addWidget(table_);
     stack_->addWidget(empty_);
     card->body()->addWidget(stack_);
+
     detail_ = new RecordDetail(this);
     connect(detail_, &RecordDetail::resendRequested, this, &RecordsTab::resend);
     connect(detail_, &RecordDetail::findKeyRequested, this, &RecordsTab::findKey);
     connect(detail_, &RecordDetail::copyRequested, this, &RecordsTab::copy);
+
     splitter_ = makeSplitter(Qt::Vertical, card, 1, detail_, 1);
     static_cast<QVBoxLayout*>(layout())->addWidget(splitter_, 1);
 }
@@ -161,9 +177,11 @@ void RecordsTab::addKeys() {
         });
         return shortcut;
     };
+
     // These two shortcuts work regardless of focus while the tab is visible.
     key(QKeySequence(Qt::Key_F5), [this] { read(); })->setContext(Qt::WindowShortcut);
     key(QKeySequence(u"Ctrl+L"_s), [this] { scanBar_->focusOffset(); })->setContext(Qt::WindowShortcut);
+
     key(QKeySequence(u"Ctrl+P"_s), [this] {
         if (state_ == State::live || state_ == State::paused)
             pause(state_ == State::live);
@@ -187,8 +205,10 @@ void RecordsTab::rereadIfOutdated() {
         !consumeDisabledReason(cluster_).isEmpty())
         return;
     if (!cluster_.bridge().topics().contains({topic_.toStdString()})) return;
+
     const TopicSnapshot now = snapshot();
     if (now == scanSnapshot_ && !interrupted_) return;
+
     const bool recreated = now.id != scanSnapshot_.id;
     // A search can be expensive to repeat, so keep its result. The notice marks it as outdated.
     if (isFiltered() && !recreated && !interrupted_) return;
@@ -196,6 +216,7 @@ void RecordsTab::rereadIfOutdated() {
         pageStarts_ = {Place()};
     else if (const api::Record* record = current(); record && !(showsNewest() && table_->currentRow() == 0))
         recordToSelect_ = {record->partition, record->offset};
+
     histogram_->requestCounts();
     readPage();
 }
@@ -203,15 +224,18 @@ void RecordsTab::rereadIfOutdated() {
 void RecordsTab::rejectRequest(const QString& problem) {
     // If the cluster is stopped, the request is not at fault. Keep the table and mark it as outdated.
     if (!consumeDisabledReason(cluster_).isEmpty()) return refresh();
+
     if (scanId_) cluster_.bridge().submit(api::CancelScan{*scanId_});
     scanId_.reset();
     ++generation_;
+
     state_ = State::idle;
     started_ = true;
     rejectReason_ = problem;
     failure_.clear();
     lastResponse_ = {};
     pageStarts_ = {Place()};
+
     model_.start(RecordsModel::Order::newestFirst);
     detail_->clear();
     refresh();
@@ -220,11 +244,13 @@ void RecordsTab::rejectRequest(const QString& problem) {
 void RecordsTab::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     histogram_->setHasRoom(height() > fontMetrics().lineSpacing() * 30);
+
     // If the tab is short, show the record detail beside the table instead of below it.
     const bool beside = height() < fontMetrics().lineSpacing() * 25;
     // The value needs the width more than the size does.
     table_->setColumnHidden(RecordsModel::size, beside && width() < fontMetrics().averageCharWidth() * 150);
     if (beside == (splitter_->orientation() == Qt::Horizontal)) return;
+
     detail_->setNarrow(beside);
     splitter_->setOrientation(beside ? Qt::Horizontal : Qt::Vertical);
     splitter_->setSizes({3000, beside ? 1500 : 3000});
@@ -269,23 +295,28 @@ void RecordsTab::tail() {
 
 void RecordsTab::start(api::ScanRecords scan, RecordsModel::Order order) {
     if (!consumeDisabledReason(cluster_).isEmpty()) return;
+
     if (scanId_) cluster_.bridge().submit(api::CancelScan{*scanId_});
     started_ = true;
     interrupted_ = false;
     scanSnapshot_ = snapshot();
     scannedAt_ = QTime::currentTime();
+
     rejectReason_.clear();
     failure_.clear();
     lastResponse_ = {};
     elapsedMs_ = 0;
     scanTimer_.start();
+
     table_->horizontalHeader()->setSortIndicator(noColumn, Qt::DescendingOrder);
     model_.start(order);
     table_->scrollToTop();
+
     for (SubjectWatch* watch : {&keySubject_, &valueSubject_})
         watch->subject().isEmpty() ? watch->setTopic(topic_) : watch->lookUp();
     viewSettings_.recordDecoder().schemas->clear();
     detail_->clear();
+
     scan.topic = topic_.toStdString();
     state_ = std::holds_alternative<api::LiveTail>(scan.start) ? State::live : State::reading;
     scanId_ = cluster_.bridge().submit(std::move(scan), this,
@@ -326,20 +357,24 @@ void RecordsTab::onResponse(const api::ResponseBody& response) {
 void RecordsTab::onPage(const api::RecordsResponse& page) {
     const bool stopped = lastResponse_.cancelled;
     if (!stopped) elapsedMs_ = scanTimer_.elapsed();
+
     viewSettings_.recordDecoder().addSchemas(page.schemas);
     if (!page.schemas.empty()) model_.setDecoder(viewSettings_.recordDecoder());
     model_.append(page.records);
+
     const auto warnings = page.warnings.empty() ? lastResponse_.warnings : page.warnings;
     lastResponse_ = page;
     lastResponse_.warnings = warnings;
     lastResponse_.records.clear();
     lastResponse_.cancelled = lastResponse_.cancelled || stopped;
+
     if (page.finished) {
         scanId_.reset();
         state_ = State::idle;
         if (page.failure) failure_ = failureMessage(*page.failure);
         SeenEnds::of(cluster_).add(topic_.toStdString(), page.ends);
     }
+
     if (recordToSelect_) {
         const int row = model_.find(recordToSelect_->first, recordToSelect_->second);
         if (row >= 0) {
@@ -348,6 +383,7 @@ void RecordsTab::onPage(const api::RecordsResponse& page) {
         }
     }
     if (page.finished) recordToSelect_.reset();
+
     // The focus makes a row current without selecting it, and newer pages may have arrived above that row.
     if (page.finished && !table_->selectionModel()->hasSelection()) table_->selectRow(0);
     refresh();
@@ -375,9 +411,11 @@ void RecordsTab::showPartition(int partition) {
 QString RecordsTab::statusText() const {
     if (!failure_.isEmpty()) return failure_;
     if (!started_ || !rejectReason_.isEmpty()) return {};
+
     QStringList parts;
     if (!lastResponse_.warnings.empty()) parts << qt(lastResponse_.warnings.back());
     if (lastResponse_.undecodable > 0) parts << undecodableText(lastResponse_);
+
     if (interrupted_ || isEdited()) parts << tr("previous result");
     if (!scanId_ && !std::holds_alternative<api::LiveTail>(request_.start))
         parts << tr("as of %1").arg(scannedAt_.toString(Qt::ISODate));
@@ -388,6 +426,7 @@ QString RecordsTab::statusText() const {
                       ? tr("stopped")
                       : tr("stopped before the end: there may be more"));
     }
+
     // `total` counts offsets, and compaction and transactions leave offsets without a record.
     parts << (lastResponse_.total > 0 && (!lastResponse_.finished || lastResponse_.cancelled ||
                                           lastResponse_.scanned == lastResponse_.total)
@@ -405,6 +444,7 @@ QString RecordsTab::statusText() const {
                      .arg(format::bytes(lastResponse_.bytes_read),
                           format::durationMs(std::max<qint64>(1, elapsedMs_)));
     }
+
     return parts.join(u" · "_s);
 }
 
@@ -412,14 +452,18 @@ void RecordsTab::refresh() {
     if (const auto found = cluster_.bridge().topics().find({topic_.toStdString()});
         found != cluster_.bridge().topics().end())
         scanBar_->setPartitions(found->second.partitions);
+
     scanBar_->setReason(consumeDisabledReason(cluster_));
     scanBar_->setState(state_);
+
     const int rows = model_.rowCount();
     statusLine_->setRows(rows);
     refreshResend();
+
     histogram_->showSpan(model_.times());
     refreshNotice();
     refreshPages();
+
     stack_->setCurrentWidget(rows > 0 ? static_cast<QWidget*>(table_) : empty_);
     detail_->setVisible(rows > 0 && current());
     if (rows == 0) refreshEmpty();
@@ -432,9 +476,11 @@ bool RecordsTab::showsNewest() const {
 qint64 RecordsTab::newRecords() const {
     // New records affect only the page at the end of the log.
     if (scanId_ || !failure_.isEmpty() || !(showsNewest() || lastResponse_.next.empty())) return 0;
+
     std::map<std::int32_t, std::int64_t> ends;
     for (const api::RecordPosition& end : lastResponse_.ends) ends[end.partition] = end.offset;
     if (ends.empty()) return 0;
+
     qint64 count = 0;
     const auto& rows = cluster_.bridge().partitions();
     const std::string name = topic_.toStdString();
@@ -442,12 +488,14 @@ qint64 RecordsTab::newRecords() const {
         const std::int32_t partition = row->first.partition;
         const bool included =
             request_.partitions.empty() || std::ranges::count(request_.partitions, partition) > 0;
+
         // All records of a newly added partition count as new.
         const api::PartitionRow& it = row->second;
         const qint64 end =
             request_.read_committed ? it.last_stable_offset.value_or(it.high_watermark) : it.high_watermark;
         if (included) count += std::max<qint64>(0, end - ends[partition]);
     }
+
     return count;
 }
 
@@ -461,9 +509,11 @@ bool RecordsTab::isEdited() const {
 void RecordsTab::refreshNotice() {
     statusLine_->setText(statusText(), !failure_.isEmpty() || lastResponse_.undecodable > 0 ||
                                            !lastResponse_.warnings.empty());
+
     const QString old = tr("The table shows the previous result.");
     const bool tailing = scanBar_->isTailing();
     const QString problem = tailing ? scanBar_->filterProblem() : scanBar_->problem();
+
     if (!started_ || !consumeDisabledReason(cluster_).isEmpty()) return statusLine_->setNotice({});
     if (!rejectReason_.isEmpty())
         return statusLine_->setNotice(problem.isEmpty() ? tr("Not read yet: press Enter") : problem);
@@ -471,6 +521,7 @@ void RecordsTab::refreshNotice() {
     if (!tailing && std::holds_alternative<api::LiveTail>(request_.start))
         return statusLine_->setNotice(tr("Live tail ended: read again"), old);
     if (isEdited()) return statusLine_->setNotice(tr("Not read yet: press Enter"), old);
+
     const qint64 count = newRecords();
     if (count == 0 && !scanId_ && snapshot().startOffsets > scanSnapshot_.startOffsets)
         return statusLine_->setNotice(tr("Records were deleted: read again"), old);
@@ -489,6 +540,7 @@ void RecordsTab::refreshPages() {
         end = tr("Reading was stopped. Read again to continue.");
     else if (lastResponse_.next.empty())
         end = tr("There are no more records.");
+
     statusLine_->setPage(static_cast<int>(pageStarts_.size()), first ? tr("This is the first page.") : busy,
                          end);
 }
@@ -544,6 +596,7 @@ void RecordsTab::showCurrent() {
     detail_->setVisible(current() != nullptr);
     // The detail view shrinks the table, so scroll the clicked row into view.
     if (appears) QTimer::singleShot(0, table_, [this] { table_->scrollTo(table_->currentIndex()); });
+
     if (const api::Record* record = current())
         detail_->setRecord(*record);
     else

@@ -35,6 +35,7 @@ QByteArray exportedRecordLine(const api::Record& record, const RecordDecoder& de
         if (!hasSchema || !decoded.json || decoded.cut) return QByteArray();
         return QByteArray::fromStdString(decoded.text).replace('\n', ' ').replace('\r', ' ');
     };
+
     const DecodedJson both{json(serde::RecordPart::key), json(serde::RecordPart::value)};
     return asCsv ? recordAsCsvLine(record, both) : recordAsJsonLine(record, both);
 }
@@ -47,14 +48,17 @@ void RecordsTab::connectDisplaySettings() {
         fillViewMenu(menu, &viewSettings_, window());
         popUp(menu, at);
     });
+
     const auto decode = [this] { model_.setDecoder(viewSettings_.recordDecoder()); };
     const auto batches = [this] { model_.showBatches(viewSettings_.readOptions().batches); };
     connect(&viewSettings_, &TopicViewSettings::decodersChanged, this, decode);
     connect(&viewSettings_, &TopicViewSettings::subjectsChanged, this, decode);
+
     watchSubject(keySubject_, serde::RecordPart::key);
     watchSubject(valueSubject_, serde::RecordPart::value);
     connect(&viewSettings_, &TopicViewSettings::columnsChanged, this, &RecordsTab::showColumns);
     connect(&viewSettings_, &TopicViewSettings::readOptionsChanged, this, batches);
+
     connect(detail_, &RecordDetail::filterRequested, this, [this](const QString& filter) {
         scanBar_->setFilter(filter);
         read();
@@ -62,6 +66,7 @@ void RecordsTab::connectDisplaySettings() {
     connect(detail_, &RecordDetail::schemaRequested, this, [this](const QString& subject, int version) {
         cluster_.go(u"schemas"_s, {subject, QString::number(version)});
     });
+
     detail_->setViewSettings(&viewSettings_);
     decode();
     batches();
@@ -89,6 +94,7 @@ void RecordsTab::showColumns() {
 void RecordsTab::showHeaderMenu(const QPoint& at) {
     const int column = table_->horizontalHeader()->logicalIndexAt(at);
     const QString path = viewSettings_.columns().value(column - RecordsModel::columns);
+
     auto* menu = new QMenu(this);
     if (column == RecordsModel::key || column == RecordsModel::value) {
         fillFormatMenu(menu, &viewSettings_,
@@ -98,6 +104,7 @@ void RecordsTab::showHeaderMenu(const QPoint& at) {
     if (!path.isEmpty())
         menu->addAction(tr("Remove this column"), this, [=, this] { viewSettings_.removeColumn(path); });
     menu->addAction(tr("Add a column…"), this, [this] { promptForColumn(&viewSettings_, window()); });
+
     popUp(menu, table_->horizontalHeader()->mapToGlobal(at));
 }
 
@@ -158,9 +165,11 @@ void RecordsTab::showKey(const std::vector<base::Byte>& key) {
 void RecordsTab::showMenu(const QPoint& at) {
     const api::Record* record = current();
     if (!record) return;
+
     auto* menu = new QMenu(this);
     menu->setToolTipsVisible(true);
     menu->addAction(tr("Copy as JSON"), this, &RecordsTab::copy);
+
     const auto addCopy = [&](const QString& text, TopicViewSettings::Part which,
                              const std::optional<base::Buffer>& part) {
         if (!part) return;
@@ -171,6 +180,7 @@ void RecordsTab::showMenu(const QPoint& at) {
     };
     addCopy(tr("Copy key"), TopicViewSettings::key, record->key);
     addCopy(tr("Copy value"), TopicViewSettings::value, record->value);
+
     menu->addSeparator();
     QAction* same = menu->addAction(tr("Find all with this key"), this, &RecordsTab::findKey);
     same->setEnabled(record->key.has_value());
@@ -178,9 +188,11 @@ void RecordsTab::showMenu(const QPoint& at) {
                                  : tr("This record has no key."));
     const qsizetype chosen = table_->selectionModel()->selectedRows().size();
     menu->addAction(chosen > 1 ? tr("Resend %1…").arg(chosen) : tr("Resend…"), this, &RecordsTab::resend);
+
     QAction* infer = menu->addAction(tr("Infer a schema from these records…"), this, [this] {
         const QList<int> rows = selectedRows();
         const qsizetype count = rows.size() > 1 ? rows.size() : model_.rowCount();
+
         std::vector<api::Record> samples;
         for (int i = 0; i < count && i < maxRecordsToInfer; ++i)
             samples.push_back(model_.record(rows.size() > 1 ? rows[i] : i));
@@ -188,6 +200,7 @@ void RecordsTab::showMenu(const QPoint& at) {
     });
     infer->setToolTip(schemaReadDisabledReason(cluster_));
     infer->setEnabled(schemaReadDisabledReason(cluster_).isEmpty());
+
     popUp(menu, table_->viewport()->mapToGlobal(at));
 }
 
@@ -204,6 +217,7 @@ void RecordsTab::write(const QString& path, bool asCsv) {
     QSaveFile file(path);
     bool written = file.open(QIODevice::WriteOnly);
     if (written && asCsv) written = file.write(recordCsvHeader()) >= 0;
+
     // The file may be imported later, so use log order and omit control and aborted records.
     std::vector<const api::Record*> records;
     for (int row = 0; row < model_.rowCount(); ++row) {
@@ -213,6 +227,7 @@ void RecordsTab::write(const QString& path, bool asCsv) {
     }
     std::ranges::sort(records, {},
                       [](const api::Record* it) { return std::pair(it->partition, it->offset); });
+
     for (const api::Record* it : records)
         written = written && file.write(exportedRecordLine(*it, viewSettings_.recordDecoder(), asCsv)) >= 0;
     if (!written || !file.commit()) {

@@ -10,8 +10,10 @@ ResultLine::ResultLine(QWidget* parent) : QWidget(parent) {
     text_ = makeSummary(this, style::Text::caption);
     text_->setAccessibleName(tr("Scan progress"));
     page_ = makeLabel({}, this, style::Text::caption, style::Tone::muted);
+
     auto* row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
+
     const auto link = [&](const QString& text, auto signal) {
         return makeLinkButton(text, "", this, std::bind_front(signal, this));
     };
@@ -20,16 +22,19 @@ ResultLine::ResultLine(QWidget* parent) : QWidget(parent) {
     previous_->setAccessibleName(tr("Previous page"));
     next_ = link(u"›"_s, &ResultLine::nextRequested);
     next_->setAccessibleName(tr("Next page"));
+
     view_ = makeLinkButton(tr("View"), "recordView", this, [this] {
         emit viewMenuRequested(view_->mapToGlobal(QPoint(0, view_->height())));
     });
     view_->setToolTip(tr("Formats, columns, isolation level and control records"));
     export_ = link({}, &ResultLine::exportRequested);
     resend_ = link(tr("Resend…"), &ResultLine::resendRequested);
+
     row->addWidget(notice_);
     row->addWidget(text_, 1);
     for (QWidget* it : std::initializer_list<QWidget*>{previous_, page_, next_, view_, export_, resend_})
         row->addWidget(it);
+
     notice_->hide();
     setRows(0);
 }

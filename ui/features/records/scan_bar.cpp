@@ -40,26 +40,31 @@ ScanBar::ScanBar(TopicViewSettings* reading, QWidget* parent) : QWidget(parent),
     auto* rows = new QVBoxLayout(this);
     rows->setContentsMargins(0, 0, 0, 0);
     rows->setSpacing(8);
+
     firstRow_ = new QHBoxLayout;
     secondRow_ = new QHBoxLayout;
     for (QHBoxLayout* row : {firstRow_, secondRow_}) {
         row->setSpacing(8);
         rows->addLayout(row);
     }
+
     debounceTimer_.setSingleShot(true);
     debounceTimer_.setInterval(scanDebounceMs);
     connect(&debounceTimer_, &QTimer::timeout, this, &ScanBar::requestScan);
+
     buildStart();
     buildPartitions();
     buildFilter();
     buildButtons();
     for (QWidget* field : std::initializer_list<QWidget*>{count_, offset_, time_, filter_})
         field->installEventFilter(this);
+
     connect(viewSettings_, &TopicViewSettings::decodersChanged, this, [this] {
         readFilter();
         if (parsedFilter_) scheduleScan();
     });
     connect(viewSettings_, &TopicViewSettings::readOptionsChanged, this, &ScanBar::scheduleScan);
+
     refresh();
     setMinimumWidth(1);
 }
@@ -76,22 +81,27 @@ void ScanBar::buildStart() {
                            tr("From this time, in log order. Records with earlier timestamps are skipped")};
     for (int i = 0; i < help.size(); ++i) start_->setItemData(i, help[i], Qt::ToolTipRole);
     start_->setAccessibleName(tr("Start position"));
+
     connect(start_, &QComboBox::currentIndexChanged, this, &ScanBar::onStartPositionSelected);
     connect(start_, &QComboBox::activated, this, [this] {
         debounceTimer_.stop();
         if (start_->currentIndex() == fromOffset) focusOffset();
         emit readRequested();
     });
+
     offset_ = new QLineEdit(this);
     offset_->setPlaceholderText(tr("offset"));
     offset_->setAccessibleName(tr("Offset to start from"));
+
     time_ = new TimeEdit(this);
     time_->setAccessibleName(tr("Time to start from"));
     time_->setTimeMs(QDateTime::currentDateTime().addSecs(-3600).toSecsSinceEpoch() * 1000);
+
     startInputs_ = new QStackedWidget(this);
     startInputs_->addWidget(offset_);
     startInputs_->addWidget(time_);
     startInputs_->hide();
+
     count_ = new QSpinBox(this);
     count_->setRange(1, 100'000);
     count_->setValue(500);
@@ -103,6 +113,7 @@ void ScanBar::buildStart() {
     connect(count_, &QSpinBox::valueChanged, this, [this] {
         if (!isTailing()) scheduleScan();
     });
+
     for (QLineEdit* field : {offset_, static_cast<QLineEdit*>(time_)})
         connect(field, &QLineEdit::textChanged, this, &ScanBar::edited);
     for (QWidget* field : std::initializer_list<QWidget*>{start_, startInputs_, count_})
@@ -134,6 +145,7 @@ void ScanBar::buildFilter() {
         refresh();
         requestScan();
     });
+
     filter_ = new QLineEdit(this);
     filter_->setPlaceholderText(tr("text, or $.total > 10"));
     filter_->setAccessibleName(tr("Search key, value and headers"));
@@ -142,6 +154,7 @@ void ScanBar::buildFilter() {
         "Searches the key, value and headers of each record. Press Enter to read (Ctrl+F).\nFields: $.status "
         "== \"shipped\" && $.total > 10, also key, headers.NAME, partition, offset; ~ means contains."));
     filter_->setMinimumWidth(fontMetrics().averageCharWidth() * 16);
+
     filtersMenu_ = new QMenu(filter_);
     savedFiltersAction_ = filter_->addAction(style::icon(u"chevron-down"_s), QLineEdit::TrailingPosition);
     savedFiltersAction_->setToolTip(tr("Saved filters of this topic"));
@@ -149,11 +162,13 @@ void ScanBar::buildFilter() {
         fillFilters();
         filtersMenu_->popup(filter_->mapToGlobal(QPoint(0, filter_->height())));
     });
+
     connect(filter_, &QLineEdit::textChanged, this, [this](const QString& text) {
         readFilter();
         emit edited();
         if (text.isEmpty()) scheduleScan(); // The clear button applies without Enter.
     });
+
     firstRow_->addWidget(keyChip_);
     firstRow_->addWidget(filter_, 1);
 }
@@ -163,6 +178,7 @@ void ScanBar::buildButtons() {
     read_->setAccessibleName(tr("Read records"));
     live_ = new QPushButton(this);
     stop_ = new QPushButton(tr("Stop"), this);
+
     connect(read_, &QPushButton::clicked, this, &ScanBar::readRequested);
     connect(stop_, &QPushButton::clicked, this, &ScanBar::stopRequested);
     connect(live_, &QPushButton::clicked, this, [this] {
@@ -172,6 +188,7 @@ void ScanBar::buildButtons() {
             emit liveRequested();
     });
     connect(&style::Theme::instance(), &style::Theme::changed, this, &ScanBar::refresh);
+
     for (QPushButton* button : {read_, live_, stop_}) firstRow_->addWidget(button);
 }
 
@@ -180,11 +197,13 @@ void ScanBar::enableMultiTopicMode() {
     live_->hide();
     read_->setText(tr("Search"));
     read_->setAccessibleName(tr("Search"));
+
     count_->setSingleStep(100);
     count_->setValue(100);
     debounceTimer_.stop();
     count_->setAccessibleName(tr("Limit per topic"));
     count_->setToolTip(tr("The maximum number of matches in each topic"));
+
     savedFiltersAction_->setToolTip(tr("Saved filters"));
     setFocusProxy(filter_);
     arrange();
@@ -208,6 +227,7 @@ bool ScanBar::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() != QEvent::KeyPress) return QWidget::eventFilter(watched, event);
     const int key = static_cast<QKeyEvent*>(event)->key();
     if (key != Qt::Key_Return && key != Qt::Key_Enter) return QWidget::eventFilter(watched, event);
+
     if (watched == count_) count_->interpretText();
     if (watched == filter_) {
         requestScan();
@@ -233,9 +253,11 @@ void ScanBar::arrange() {
                 taken += widget->sizeHint().width() + row->spacing();
         }
     }
+
     const bool below = taken + filter_->minimumWidth() > width();
     const bool isBelow = firstRow_->indexOf(filter_) < 0;
     if (below == isBelow) return;
+
     for (QWidget* widget :
          std::initializer_list<QWidget*>{partitionsButton_, keyChip_, filter_, read_, live_, stop_}) {
         (below ? firstRow_ : secondRow_)->removeWidget(widget);
@@ -249,30 +271,37 @@ void ScanBar::fillMenu(QMenu& menu) {
         scheduleScan();
     });
     menu.addSeparator();
+
     auto* typed = new QLineEdit(partitionsText(selectedPartitions_), &menu);
     typed->setPlaceholderText(tr("such as 0, 3-5"));
     typed->setAccessibleName(tr("Partitions as a list"));
+
     connect(typed, &QLineEdit::textChanged, this, [this, typed](const QString& text) {
         const auto parsed = parsePartitions(text, partitionCount_);
         style::setStyleProperty(typed, "invalid", !parsed);
         if (!parsed) return;
+
         choosePartitions(*parsed);
         scheduleScan();
     });
     connect(typed, &QLineEdit::returnPressed, &menu, &QMenu::close);
+
     auto* holder = new QWidgetAction(&menu);
     holder->setDefaultWidget(typed);
     menu.addAction(holder);
+
     for (int p = 0; p < partitionCount_ && partitionCount_ <= maxCheckablePartitions; ++p) {
         QAction* action = menu.addAction(tr("Partition %1").arg(p));
         action->setCheckable(true);
         action->setChecked(selectedPartitions_.contains(p));
+
         connect(action, &QAction::toggled, this, [this, p](bool on) {
             auto chosen = selectedPartitions_;
             if (on)
                 chosen.insert(p);
             else
                 chosen.erase(p);
+
             choosePartitions(chosen);
             scheduleScan();
         });
@@ -281,6 +310,7 @@ void ScanBar::fillMenu(QMenu& menu) {
 
 void ScanBar::fillFilters() {
     filtersMenu_->clear();
+
     const QString now = filter_->text().trimmed();
     const bool known = viewSettings_->filters().contains(now);
     QAction* save =
@@ -291,6 +321,7 @@ void ScanBar::fillFilters() {
                 viewSettings_->saveFilter(now);
         });
     save->setEnabled(!now.isEmpty() && !filterProblem_);
+
     filtersMenu_->addSeparator();
     for (const QString& text : viewSettings_->filters()) {
         filtersMenu_->addAction(fontMetrics().elidedText(text, Qt::ElideRight, 420).replace(u'&', "&&"_L1),
@@ -306,6 +337,7 @@ void ScanBar::fillFilters() {
 void ScanBar::readFilter() {
     parsedFilter_.reset();
     filterProblem_.reset();
+
     const std::string text = filter_->text().toStdString();
     if (serde::Filter::looks_like_filter(text)) {
         auto parsed = serde::Filter::parse(text, viewSettings_->decoder(TopicViewSettings::key),
@@ -315,6 +347,7 @@ void ScanBar::readFilter() {
         else
             parsedFilter_ = std::make_shared<const serde::Filter>(std::move(std::get<serde::Filter>(parsed)));
     }
+
     style::setStyleProperty(filter_, "invalid", filterProblem_.has_value());
 }
 
@@ -342,13 +375,16 @@ std::optional<std::set<std::int32_t>> ScanBar::parsePartitions(const QString& te
     std::set<std::int32_t> partitions;
     for (const QString& part : text.split(u',', Qt::SkipEmptyParts)) {
         if (part.trimmed().isEmpty()) continue;
+
         bool fromOk = false, toOk = false;
         const int from = part.section(u'-', 0, 0).trimmed().toInt(&fromOk);
         const int to = part.contains(u'-') ? part.section(u'-', 1).trimmed().toInt(&toOk) : from;
         if (!fromOk || (part.contains(u'-') && !toOk) || from < 0 || to < from || to >= count)
             return std::nullopt;
+
         for (int p = from; p <= to; ++p) partitions.insert(p);
     }
+
     return partitions;
 }
 
@@ -366,6 +402,7 @@ QString ScanBar::partitionsText(const std::set<std::int32_t>& partitions) {
 api::ScanRecords ScanBar::command() const {
     api::ScanRecords scan = liveCommand();
     scan.limit = count_->value();
+
     switch (start_->currentIndex()) {
     case lastWritten:
         scan.start = api::FromNewest{api::RecordOrder::written};
@@ -386,6 +423,7 @@ api::ScanRecords ScanBar::command() const {
         scan.start = api::FromTime{time_->timeMs().value_or(0)};
         break;
     }
+
     return scan;
 }
 
@@ -398,10 +436,12 @@ api::ScanRecords ScanBar::liveCommand() const {
     else
         scan.contains = filter_->text().toStdString();
     scan.key = key_;
+
     const TopicViewSettings::ReadOptions& extras = viewSettings_->readOptions();
     scan.read_committed = extras.committed;
     scan.control = extras.control;
     scan.mark_aborted = extras.markAborted && !extras.committed;
+
     scan.start = api::LiveTail{};
     return scan;
 }
@@ -474,6 +514,7 @@ QString ScanBar::problem() const {
 
 void ScanBar::refresh() {
     if (!stop_) return;
+
     partitionsButton_->setText(
         selectedPartitions_.empty()
             ? tr("All partitions")
@@ -484,17 +525,20 @@ void ScanBar::refresh() {
         keyChip_->setText(
             fontMetrics().elidedText(tr("key %1").arg(cellText(*key_, 60)), Qt::ElideRight, 160) + u"  ✕"_s);
     }
+
     live_->setText(state_ == State::live ? tr("Pause") : state_ == State::paused ? tr("Resume") : tr("Live"));
     live_->setIcon(style::icon(state_ == State::live ? u"pause"_s : u"play"_s));
     stop_->setIcon(style::icon(u"stop"_s));
     read_->setIcon(style::icon(u"refresh"_s));
     savedFiltersAction_->setIcon(style::icon(u"chevron-down"_s));
+
     enableUnless(read_, problem(), tr("Read records (F5)"));
     enableUnless(live_, disabledReason_.isEmpty() && !isTailing() ? filterProblem() : disabledReason_,
                  isTailing() ? tr("Pause or resume the live tail (Ctrl+P)")
                              : tr("Show records as they arrive (Ctrl+P)"));
     enableUnless(stop_, state_ == State::idle ? tr("Nothing is being read.") : QString(),
                  tr("Stop reading and keep the results (Esc)"));
+
     arrange(); // The widths may have changed.
 }
 

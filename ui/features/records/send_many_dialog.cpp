@@ -36,13 +36,16 @@ SendManyDialog::SendManyDialog(ClusterContext& cluster, const QString& topic, co
                           tr("CSV with a header row")}));
     key_ = form().addLine(tr("Key"), {}, tr("from the file, or a field such as $.id"));
     preview_ = form().add(tr("First record"), makeNote({}, this, style::Text::mono));
+
     build(topic);
+
     connect(path_, &QLineEdit::textChanged, this, [this](const QString& text) {
         fileFormat_->choose(static_cast<int>(serde::RecordFile::kind_of(expandUserPath(text).toStdString())));
         preview();
     });
     connect(fileFormat_, &Choice::changed, this, &SendManyDialog::preview);
     connect(key_, &QLineEdit::textChanged, this, &SendManyDialog::preview);
+
     path_->setText(path);
 }
 
@@ -54,26 +57,31 @@ void SendManyDialog::build(const QString& topic) {
     if (!topics.contains(std::pair(topic, QVariant(topic))))
         topics.prepend({tr("Choose a topic"), QString()});
     topic_ = form().addChoice(tr("To topic"), topics, topic);
+
     withoutSchema_ = withName(form().addCheck(tr("Send without the schema")), "withoutSchema");
     keepPartitions_ = form().addCheck(tr("Keep partitions"));
     keepPartitions_->setToolTip(tr("If unchecked, the key determines the partition"));
     keepTimestamps_ = form().addCheck(tr("Keep timestamps"));
     keepTimestamps_->setToolTip(tr("If unchecked, records get the current time"));
+
     progress_ = new QProgressBar(this);
     progress_->setRange(0, 1000);
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Records sent"));
     body().addWidget(progress_);
     progress_->hide();
+
     result_ = addText({});
     setSubmit(tr("Send"), [this] { send(); });
     addRule([this] { return isSending() ? QString() : problem(); });
+
     for (PartSchema* part : {&keys_, &values_})
         connect(&part->watch, &SubjectWatch::changed, this, [this, part] { loadEncoder(*part); });
     const auto followTopic = [this] {
         withoutSchema_->setChecked(false); // The choice was made for another topic.
         for (PartSchema* part : {&keys_, &values_}) part->watch.setTopic(qt(topic_->text()));
     };
+
     connect(topic_, &Choice::changed, this, followTopic);
     connect(withoutSchema_, &QCheckBox::toggled, this, &SendManyDialog::showSchemas);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &DialogFrame::validate);
@@ -83,12 +91,15 @@ void SendManyDialog::build(const QString& topic) {
 void SendManyDialog::loadEncoder(PartSchema& part) {
     part.encoder.reset();
     showSchemas();
+
     const api::SchemaResponse* found = part.watch.schema();
     if (!found) return;
+
     runInPool([schema = *found] { return api::to_encoder(schema); }, this,
               [this, &part, asked = found->schema](base::Result<serde::Encoder> encoder) {
                   const api::SchemaResponse* now = part.watch.schema();
                   if (!now || now->schema.id != asked.id || now->schema.guid != asked.guid) return;
+
                   part.encoder = std::move(encoder);
                   validate();
               });
@@ -104,11 +115,13 @@ void SendManyDialog::showSchemas() {
         }
         failed = failed || (watch->state() == SubjectWatch::State::unknown && !watch->failure().isEmpty());
     }
+
     const bool raw = withoutSchema_->isChecked();
     const QString hint = raw ? tr("Consumers that expect %1 may fail on these records.")
                              : tr("JSON is encoded with %1. Data that has a schema ID is sent unchanged.");
     form().setHint(withoutSchema_, names.isEmpty() ? QString() : hint.arg(names.join(u", "_s)), raw);
     form().setFieldVisible(withoutSchema_, !names.isEmpty() || failed || raw);
+
     validate();
 }
 
@@ -121,10 +134,12 @@ serde::RecordFile SendManyDialog::openFile() const {
 void SendManyDialog::preview() {
     firstRecord_.reset();
     if (job_ && job_->isFinished()) delete std::exchange(job_, nullptr); // It was of another file or format.
+
     QString text;
     if (QFileInfo(expandUserPath(path_->text())).isFile()) {
         std::vector<api::ProduceRecord> first;
         const QString error = makeFileSource(openFile())->next(first, 1);
+
         const auto shown = [](const auto& part) { return part ? cellText(*part, 120) : tr("null"); };
         if (!first.empty()) firstRecord_ = first.front();
         text = firstRecord_      ? tr("key %1, value %2").arg(shown(first[0].key), shown(first[0].value))
@@ -133,6 +148,7 @@ void SendManyDialog::preview() {
     } else if (!path_->text().isEmpty()) {
         text = tr("There is no such file.");
     }
+
     preview_->setText(text);
     style::setTone(preview_, firstRecord_ ? style::Tone::normal : style::Tone::bad);
     showProgress();
@@ -159,11 +175,13 @@ QString SendManyDialog::schemaProblem() const {
     for (const PartSchema* part : {&keys_, &values_}) {
         const SubjectWatch& watch = part->watch;
         if (watch.state() == SubjectWatch::State::absent) continue;
+
         if (!watch.schema() && !watch.failure().isEmpty())
             return tr("The registry failed: %1").arg(watch.failure());
         if (!part->encoder) return tr("Loading the schema…");
         if (!*part->encoder) return qt(part->encoder->error().detail);
     }
+
     api::ProduceRecord record = *firstRecord_;
     return settings().prepare(record, 1);
 }
@@ -181,6 +199,7 @@ void SendManyDialog::startJob() {
     job_ = new Sending(cluster_, path_ ? makeFileSource(openFile()) : makeResendSource(recordsToResend_),
                        settings(), this);
     connect(job_, &Sending::progressChanged, this, &SendManyDialog::showProgress);
+
     if (path_)
         job_->startAfterChecking(std::make_shared<serde::RecordFile>(openFile()));
     else
@@ -191,11 +210,14 @@ void SendManyDialog::startJob() {
 void SendManyDialog::showProgress() {
     submitButton()->setText(isSending() ? tr("Stop") : job_ ? tr("Send again") : tr("Send"));
     validate();
+
     progress_->setVisible(job_ != nullptr);
     result_->setVisible(job_ != nullptr);
     if (!job_) return;
+
     progress_->setValue(static_cast<int>(job_->progress() * 1000));
     dismissButton()->setText(tr("Close"));
+
     const QString written = job_->written() == 1
                                 ? tr("1 record was written.")
                                 : tr("%1 records were written.").arg(format::number(job_->written()));

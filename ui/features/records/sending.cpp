@@ -50,11 +50,13 @@ public:
         const std::size_t end = std::min(nextIndex_ + limit, records_.size());
         for (std::int64_t size = 0; nextIndex_ < end && size < maxChunkBytes; ++nextIndex_) {
             size += records_[nextIndex_].size;
+
             api::ProduceRecord& record = into.emplace_back(toProduceRecord(records_[nextIndex_], {}));
             record.partition = records_[nextIndex_].partition;
             if (records_[nextIndex_].timestamp_ms >= 0)
                 record.timestamp_ms = records_[nextIndex_].timestamp_ms;
         }
+
         return {};
     }
     double progress() const override {
@@ -79,6 +81,7 @@ public:
             const api::ProduceRecord& record = into.emplace_back(recordOfDraft(std::move(**read)));
             size += record.value ? std::ssize(*record.value) : 0;
         }
+
         return {};
     }
     double progress() const override {
@@ -104,12 +107,14 @@ QString Sending::Settings::prepare(api::ProduceRecord& record, qint64 number) co
     record.topic = topic.toStdString();
     if (!keepPartitions) record.partition.reset();
     if (!keepTimes) record.timestamp_ms.reset();
+
     for (const auto part : {serde::RecordPart::key, serde::RecordPart::value}) {
         const bool isKey = part == serde::RecordPart::key;
         auto& payload = isKey ? record.key : record.value;
         const auto& encoder = isKey ? keys : values;
         if (!encoder || !payload || hasSchemaId(*payload, serde::find_schema_header(record.headers, part)))
             continue;
+
         auto encoded = encoder->encode(base::as_text(*payload));
         if (!encoded) {
             return (isKey ? tr("The key of record %1 does not match the schema: %2")
@@ -118,6 +123,7 @@ QString Sending::Settings::prepare(api::ProduceRecord& record, qint64 number) co
         }
         payload = std::move(*encoded);
     }
+
     return {};
 }
 

@@ -15,10 +15,12 @@ SubjectWatch::SubjectWatch(SessionBridge& bridge, serde::RecordPart part, const 
         if (!polledFor) retryTimer_.stop();
         if (polledFor && polledFor->isVisible()) lookUp();
     });
+
     connect(&bridge_, &SessionBridge::clusterChanged, this,
             [this, last = bridge_.cluster().features.get<api::SchemaRegistryRow>()]() mutable {
                 const api::SchemaRegistryRow& now = bridge_.cluster().features.get<api::SchemaRegistryRow>();
                 if (last == now) return;
+
                 const bool hadRegistry = std::exchange(last, now).kind != api::SchemaRegistryRow::Kind::none;
                 // Without a registry, the subject was only assumed to be absent.
                 if (!hadRegistry && state_ == State::absent && !subject_.isEmpty()) {
@@ -26,6 +28,7 @@ SubjectWatch::SubjectWatch(SessionBridge& bridge, serde::RecordPart part, const 
                     failure_.clear();
                     emit changed();
                 }
+
                 lookUp();
             });
 }
@@ -41,12 +44,14 @@ void SubjectWatch::setTopic(const QString& topic) {
 void SubjectWatch::lookUp() {
     using Registry = api::SchemaRegistryRow;
     retryTimer_.stop();
+
     const Registry::Kind kind = bridge_.cluster().features.get<Registry>().kind;
     // AWS's serializers name a Glue schema after the topic.
     const QLatin1StringView suffix = part_ == serde::RecordPart::key ? "-key"_L1
                                      : kind == Registry::Kind::glue  ? ""_L1
                                                                      : "-value"_L1;
     subject_ = topic_.isEmpty() ? QString() : topic_ + suffix;
+
     if (!subject_.isEmpty() && kind != Registry::Kind::none) {
         bridge_.submit(api::GetSchema{.subject = subject_.toStdString()}, this,
                        [this, subject = subject_](const api::ResponseBody& response) {
@@ -63,6 +68,7 @@ void SubjectWatch::onResponse(const api::ResponseBody& response) {
         return std::tuple(state_, schema_.schema.id, schema_.schema.guid, failure_);
     };
     const auto before = shown();
+
     const auto* failed = response.get_if<api::Failed>();
     if (const auto* found = response.get_if<api::SchemaResponse>()) {
         state_ = State::found;
@@ -76,6 +82,7 @@ void SubjectWatch::onResponse(const api::ResponseBody& response) {
         failure_ = qt(failed->detail);
         retryTimer_.start();
     }
+
     if (shown() != before) emit changed();
 }
 

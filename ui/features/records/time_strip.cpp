@@ -35,10 +35,13 @@ QSize TimeStrip::sizeHint() const {
 
 void TimeStrip::requestCounts() {
     if (requestInFlight_ || !consumeDisabledReason(cluster_).isEmpty()) return;
+
     requestInFlight_ = true;
     sinceRequest_.start();
+
     api::CountByTime request;
     request.topic = topic_.toStdString();
+
     cluster_.bridge().submit(std::move(request), this, [this](const api::ResponseBody& response) {
         requestInFlight_ = false;
         // On an error, show no bars. The scan reports the cause.
@@ -95,11 +98,13 @@ void TimeStrip::paintBars(QPainter& painter) const {
     const std::int64_t maxCount = std::max<std::int64_t>(1, *std::ranges::max_element(times_.counts));
     const bool spans = highlight_.first <= highlight_.second;
     const int from = xOf(highlight_.first), to = xOf(highlight_.second);
+
     for (int i = 0; i < count; ++i) {
         const int left = i * width() / count, right = (i + 1) * width() / count - bucket_gap;
         const std::int64_t records = times_.counts[static_cast<std::size_t>(i)];
         const double part = static_cast<double>(records) / static_cast<double>(maxCount);
         const int high = records == 0 ? 1 : std::max(2, static_cast<int>(part * barsHeight));
+
         const bool shown = spans && right >= from && left <= to;
         painter.fillRect(
             QRect(QPoint(left, barsHeight - high), QPoint(std::max(left, right - 1), barsHeight - 1)),
@@ -112,25 +117,30 @@ void TimeStrip::paintBars(QPainter& painter) const {
 void TimeStrip::paintLabels(QPainter& painter) const {
     const style::Colors& c = style::colors();
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
+
     painter.setFont(style::font(style::Text::caption));
     const QFontMetrics metrics(painter.font());
     const QRect line(0, barsHeight + 1, width(), metrics.height());
     const QString first = format::timeWithDate(times_.from_ms, now),
                   last = format::timeWithDate(times_.to_ms, now);
+
     QString pointed;
     int x = 0, wide = 0;
     if (hoverX_) {
         pointed = format::timeWithDate(timeAt(*hoverX_), now);
         wide = metrics.horizontalAdvance(pointed);
         x = std::clamp(*hoverX_ - wide / 2, 0, std::max(0, width() - wide));
+
         painter.fillRect(QRect(*hoverX_, 0, 1, barsHeight), c.text);
         painter.setPen(c.text);
         painter.drawText(line.adjusted(x, 0, 0, 0), Qt::AlignLeft, pointed);
     }
+
     // The time under the pointer takes precedence over the end labels.
     painter.setPen(c.textMuted);
     const int firstWide = metrics.horizontalAdvance(first) + 8,
               lastWide = metrics.horizontalAdvance(last) + 8;
+
     // A timestamp lookup returns the first record at or after that time, so records with out-of-order
     // timestamps are counted in the wrong bar.
     if (const QString warning = tr("timestamps are out of order: bars are approximate");

@@ -17,6 +17,7 @@ TopicViewSettings::TopicViewSettings(const QString& cluster, const QString& topi
     : QObject(parent) {
     QString name = cluster;
     settingsGroup_ = QStringLiteral("records/%1/%2/").arg(name.replace(u'/', u'|'), topic);
+
     const QSettings settings;
     for (const Part part : {key, value}) {
         const QString spec = settings.value(settingsKey(formatKeys[static_cast<int>(part)])).toString();
@@ -24,6 +25,7 @@ TopicViewSettings::TopicViewSettings(const QString& cluster, const QString& topi
         if (auto made = serde::Decoder::from_spec(spec.toStdString()))
             (part == key ? decoder_.keys : decoder_.values) = std::move(*made);
     }
+
     columns_ = settings.value(settingsKey("columns")).toStringList();
     filters_ = settings.value(settingsKey("filters")).toStringList();
     const QStringList extras = settings.value(settingsKey("extras")).toStringList();
@@ -72,12 +74,14 @@ void TopicViewSettings::removeColumn(const QString& path) {
 void TopicViewSettings::setReadOptions(const ReadOptions& extras) {
     if (extras == readOptions_) return;
     readOptions_ = extras;
+
     QStringList words;
     if (extras.committed) words << QStringLiteral("committed");
     if (extras.control) words << QStringLiteral("control");
     if (extras.markAborted) words << QStringLiteral("fates");
     if (extras.batches) words << QStringLiteral("batches");
     remember("extras", words);
+
     emit readOptionsChanged();
 }
 

@@ -27,10 +27,12 @@ QProcess* startCtl(const QStringList& arguments, QObject* context, const CtlCall
     auto* process = new QProcess;
     process->setChildProcessModifier(
         [parent = platform::process_id()] { platform::terminate_with_parent(parent); });
+
     QObject::connect(context, &QObject::destroyed, process, &QProcess::terminate);
     QObject::connect(process, &QProcess::finished, process, &QObject::deleteLater);
     QObject::connect(process, &QProcess::finished, context,
                      [=] { done(process->readAllStandardOutput(), ctlFailure(*process)); });
+
     const auto onError = [process, done, owner = QPointer(context)](QProcess::ProcessError error) {
         if (error != QProcess::FailedToStart) return;
         process->deleteLater();
@@ -40,6 +42,7 @@ QProcess* startCtl(const QStringList& arguments, QObject* context, const CtlCall
         }
     };
     QObject::connect(process, &QProcess::errorOccurred, process, onError, Qt::QueuedConnection);
+
     const QString name = u"ripariumctl"_s;
     const QString beside = QStandardPaths::findExecutable(name, {QCoreApplication::applicationDirPath()});
     process->start(beside.isEmpty() ? name : beside, arguments);
@@ -55,18 +58,21 @@ CtlProcess& CtlProcess::of(QObject& owner) {
 
 void CtlProcess::start(const QStringList& arguments) {
     if (process_) return;
+
     process_ = startCtl(arguments, this, [this](const QByteArray&, const QString& error) {
         process_.clear();
         addEvent({{u"event"_s, u"exited"_s},
                   {u"error"_s, error},
                   {u"time_ms"_s, QDateTime::currentMSecsSinceEpoch()}});
     });
+
     connect(process_, &QProcess::readyReadStandardOutput, this, [this] {
         while (process_ && process_->canReadLine()) {
             if (const auto line = QJsonDocument::fromJson(process_->readLine()); line.isObject())
                 addEvent(line.object());
         }
     });
+
     events_.clear();
     addEvent({{u"event"_s, u"started"_s}});
 }

@@ -23,13 +23,16 @@ QDialog* openFileApproval(const QString& file, const QJsonObject& shown, QWidget
         FileApproval::tr("%1 does this with your user's rights. Approve it only if you trust every line.")
             .arg(file),
         window);
+
     auto* actions = new QPlainTextEdit(shown[u"actions"].toVariant().toStringList().join(u'\n'), dialog);
     actions->setAccessibleName(dialog->windowTitle());
     actions->setReadOnly(true);
     actions->setTabChangesFocus(true);
     actions->setFont(style::font(style::Text::mono));
+
     dialog->body().addWidget(actions, 1);
     dialog->resizeInCharacters(100, 26);
+
     // The ID stands for the actions that are shown, so the grant fails if the file has changed since.
     const auto grant = [dialog, file, id = shown[u"approval_id"].toString()] {
         runCtl({u"approval"_s, u"grant"_s, file, id, u"--yes"_s}, dialog,
@@ -47,11 +50,13 @@ void withFileApproval(const QString& noun, const QString& name, Banner* errors,
                       const std::function<void()>& then) {
     errors->hide();
     if (!name.startsWith(u'/')) return then();
+
     runCtl({noun, u"show"_s, name, u"-o"_s, u"json"_s}, errors,
            [=](const QByteArray& output, const QString& error) {
                if (!error.isEmpty()) return errors->showMessage(Banner::Kind::bad, error);
                const QJsonObject shown = QJsonDocument::fromJson(output).object();
                if (shown[u"approved"].toBool()) return then();
+
                const QDialog* dialog = openFileApproval(name, shown, errors->window());
                QObject::connect(dialog, &QDialog::accepted, errors, then);
                QObject::connect(errors, &QObject::destroyed, dialog, &QObject::deleteLater);

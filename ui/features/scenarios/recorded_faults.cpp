@@ -30,13 +30,16 @@ QString runStep(const QStringList& words) {
 QStringList ruleCommand(const api::FaultRule& rule) {
     using enum api::FaultRule::Close;
     using enum api::FaultRule::When;
+
     QStringList words{u"fault-rule"_s, u"add"_s, u"--api"_s, qt(wire::api_name(rule.api))};
     if (!rule.topic.empty()) words << u"--topic="_s + qt(rule.topic);
     if (!rule.client.empty()) words << u"--client-id="_s + qt(rule.client);
     if (rule.broker != 0) words << u"--broker=%1"_s.arg(rule.broker);
+
     if (rule.delay_ms > 0) words << u"--delay=%1ms"_s.arg(rule.delay_ms);
     if (rule.error != kafka::ErrorCode::none) words << u"--error="_s + qt(kafka::name(rule.error));
     if (rule.close != never) words << (rule.close == before_handling ? u"--close"_s : u"--drop-response"_s);
+
     return words << (rule.when == every ? u"--every=%1"_s
                      : rule.when == nth ? u"--nth=%1"_s
                                         : u"--percent=%1"_s)
@@ -58,11 +61,13 @@ struct FaultCommands {
 
 FaultCommands faultCommands(const api::FaultRow& fault) {
     using enum api::FaultKind;
+
     const api::NodeRef ref = fault.node.value_or(api::NodeRef());
     const QString node = ref.kind == api::NodeKind::broker ? u"broker"_s : u"controller"_s;
     const QString id = QString::number(ref.id), delay = u"--delay=%1ms"_s.arg(fault.disk_delay_ms);
     const QString disk = u"disk"_s, store = u"remote-store"_s;
     const QStringList start{node, u"start"_s, id}, ends{qt(fault.az), qt(fault.to_az), u"--one-way"_s};
+
     switch (fault.kind) {
     case node_killed:
         return {{node, u"kill"_s, id}, start};
@@ -99,6 +104,7 @@ public:
         if (const auto* started = std::get_if<api::FaultStarted>(&event.body)) {
             waitUntil(event.time_ms);
             active_[started->fault.key] = started->fault.kind;
+
             if (started->fault.kind == api::FaultKind::power_lost)
                 return losePower(*started->fault.node, layout);
             append(runStep(faultCommands(started->fault).start));
@@ -138,9 +144,11 @@ private:
     /// One command causes a fault on each node of one AZ, or of all AZs.
     void losePower(api::NodeRef node, const api::ClusterLayout& layout) {
         if (node.kind != api::NodeKind::broker) return;
+
         const QString everywhere = runStep({u"power-loss"_s, u"--yes"_s});
         for (const auto& az : layout.azs) {
             if (std::ranges::none_of(az.brokers, [&](const auto& it) { return it.id == node.id; })) continue;
+
             const QString step = runStep({u"power-loss"_s, u"--yes"_s, qt(az.name)});
             if (steps_.isEmpty() || !steps_.last().startsWith(everywhere.chopped(1)))
                 append(step);
@@ -151,6 +159,7 @@ private:
 
     void lift(const api::FaultRow& fault) {
         active_.erase(fault.key);
+
         if (active_.empty()) {
             steps_.resize(firstLift_);
             append(runStep({u"heal"_s}));
@@ -191,9 +200,11 @@ QString recordedScenario(const QString& dump, const QMap<QString, QString>& appl
     static const QRegularExpression omitted(uR"(^(users|connectors):.*\n(( .*)?\n)*)"_s,
                                             QRegularExpression::MultilineOption);
     QString text = QString(dump).remove(omitted);
+
     if (!application.isEmpty()) text += "application:\n"_L1;
     for (const auto& [key, value] : application.toStdMap())
         text += u"  %1: %2\n"_s.arg(key, yamlString(value));
+
     return text + u"steps:\n  - %1\n  - name: Wait until the application works\n    app: await\n"_s.arg(
                       steps.join("\n  - "_L1));
 }

@@ -31,6 +31,7 @@ ScenarioCard::ScenarioCard(const QJsonObject& scenario, QWidget* parent)
       failures_(new QVBoxLayout), checks_(new QVBoxLayout) {
     header()->insertWidget(1, verdict_);
     showState(*verdict_, u"running"_s);
+
     status_ =
         addResultText(*body(), tr("Waiting until the application processes records…"), style::Text::body);
     if (!scenario[u"warning"].toString().isEmpty()) {
@@ -40,9 +41,11 @@ ScenarioCard::ScenarioCard(const QJsonObject& scenario, QWidget* parent)
                       style::Text::caption, style::Tone::warning);
     }
     body()->addLayout(failures_);
+
     auto* columns = new QHBoxLayout;
     auto* steps = new QVBoxLayout;
     body()->addLayout(columns);
+
     for (QVBoxLayout* list : {steps, checks_}) {
         auto* column = new QVBoxLayout;
         columns->addLayout(column, 1);
@@ -50,6 +53,7 @@ ScenarioCard::ScenarioCard(const QJsonObject& scenario, QWidget* parent)
         column->addLayout(list);
         column->addStretch();
     }
+
     for (const QString& name : scenario[u"steps"].toVariant().toStringList()) steps_ << addRow(*steps, name);
     noChecks_ = addResultText(*checks_, tr("The checks follow the last step."), style::Text::body,
                               style::Tone::muted);
@@ -69,11 +73,13 @@ ScenarioCard::Row ScenarioCard::addRow(QVBoxLayout& list, const QString& title) 
     auto* texts = new QVBoxLayout;
     auto* state = new StatusPill(this);
     list.addLayout(row);
+
     row->addWidget(state, 0, 0, Qt::AlignTop | Qt::AlignLeft);
     row->addLayout(texts, 0, 1);
     row->setColumnMinimumWidth(0, fontMetrics().horizontalAdvance(tr("Running")) + 36);
     row->setColumnStretch(1, 1);
     texts->setSpacing(0);
+
     showState(*state, {});
     addResultText(*texts, scenarioText(title), style::Text::body);
     return {state, addResultText(*texts, {}, style::Text::caption, style::Tone::muted)};
@@ -85,9 +91,11 @@ void ScenarioCard::addCheck(const QJsonObject& check) {
     noChecks_->hide();
     showState(*row.state, state);
     if (state != "failed"_L1) return setOptionalText(row.detail, scenarioText(check[u"detail"].toString()));
+
     auto* frame = new QFrame(this);
     frame->setProperty("banner", u"bad"_s);
     failures_->addWidget(frame);
+
     auto* column = new QVBoxLayout(frame);
     addResultText(*column, tr("Failed: %1").arg(scenarioText(title)), style::Text::strong, style::Tone::bad);
     addResultText(*column, check[u"detail"].toString(), style::Text::body);
@@ -95,13 +103,16 @@ void ScenarioCard::addCheck(const QJsonObject& check) {
         addResultText(*column, tr("Likely cause"), style::Text::strong);
         addResultText(*column, scenarioText(advice), style::Text::body);
     }
+
     if (check[u"record"].toString().isEmpty()) return;
+
     auto* record = new QPlainTextEdit(check[u"record"].toString(), frame); // A label cannot wrap JSON.
     record->setAccessibleName(tr("First bad record"));
     record->setReadOnly(true);
     record->setTabChangesFocus(true);
     record->setFont(style::font(style::Text::mono));
     record->setFixedHeight(record->fontMetrics().lineSpacing() * 5 + 24);
+
     addResultText(*column, record->accessibleName(), style::Text::strong);
     column->addWidget(record);
 }
@@ -116,8 +127,10 @@ void ScenarioCard::finish(const QString& state, const QString& reason) {
 
 void ScenarioCard::apply(const QJsonObject& event) {
     if (isFinished_) return;
+
     const QString name = event[u"event"].toString(), state = event[u"state"].toString();
     const QString elapsed = format::durationMs(1000 * qRound64(event[u"seconds"].toDouble()));
+
     if (name == "sample"_L1) {
         setSubtitle(tr("%1 · input %2 · output %3 · lag %4")
                         .arg(elapsed, format::recordRate(event[u"input_rate"].toDouble()),

@@ -69,24 +69,29 @@ ScenariosPage::ScenariosPage(ClusterContext& cluster, QWidget* parent)
     QPushButton* copy = makeButton(tr("Copy command"), "copyScenarioCommand", this, [this] {
         QGuiApplication::clipboard()->setText(u"ripariumctl "_s + quotedCommand(arguments({})));
     });
+
     openReport_ = makeButton(tr("Open report"), "openReport", this, [this] {
         if (!QDesktopServices::openUrl(QUrl::fromLocalFile(report_))) {
             errors_->showMessage(Banner::Kind::warning,
                                  tr("No browser was found. The report is %1.").arg(report_));
         }
     });
+
     stop_ = makeButton(tr("Stop scenario"), "stopScenario", this, [this] { process_.stop(); });
     run_ = makePrimaryButton(tr("Run scenario"), "runScenario", this, [this] { run(); });
+
     QVBoxLayout* page = beginPage(this, tr("Scenarios"), {save_}, {copy, openReport_, stop_, run_});
     auto* content = new QWidget(this);
     page->addWidget(errors_);
     QScrollArea* area = makeScrollArea(content, this);
     page->addWidget(area, 1);
+
     // A fault opens the Problems tab, which leaves no room for both the form and the steps.
     QScrollBar* bar = area->verticalScrollBar();
     connect(bar, &QScrollBar::rangeChanged, this, [this, bar] {
         if (!cards_.isEmpty()) bar->setValue(form_->parentWidget()->height());
     });
+
     column_ = beginColumn(content);
     column_->addWidget(makeForm());
     column_->addStretch(1);
@@ -98,8 +103,10 @@ ScenariosPage::ScenariosPage(ClusterContext& cluster, QWidget* parent)
     });
     connect(scenario_, &QComboBox::currentIndexChanged, this, &ScenariosPage::refresh);
     connect(&process_, &CtlProcess::eventAdded, this, &ScenariosPage::apply);
+
     for (const QJsonObject& event : process_.events()) apply(event);
     refresh();
+
     Drafts::of(cluster).registerEditor(
         this, u"scenario"_s,
         [this] {
@@ -118,18 +125,22 @@ ScenariosPage::ScenariosPage(ClusterContext& cluster, QWidget* parent)
 QWidget* ScenariosPage::makeForm() {
     auto* card = new Card(this);
     card->body()->addLayout(form_ = new FormLayout);
+
     scenario_ = withName(new Choice(tr("Scenario"), {}, card), "scenario");
     form_->add(tr("Scenario"), scenario_, {makeButton(tr("Open file…"), "openScenario", card, [this] {
                    promptOpenPath(this, tr("Open a scenario file"),
                                   {tr("Scenario files (*.yaml *.yml *.json)")},
                                   [this](const QString& file) { choose(file); });
                })});
+
     input_ = withName(form_->addChoice(tr("Input topic"), {}), "scenarioInput");
     input_->setToolTip(tr("The application reads this topic. The scenario writes sample orders to it."));
     output_ = withName(form_->addChoice(tr("Output topic"), {}), "scenarioOutput");
     output_->setToolTip(tr("The application writes this topic. Each input must appear in it."));
+
     idField_ = form_->addLine(tr("ID field"), {}, u"$.order_id"_s);
     idField_->setToolTip(tr("The JSON path that identifies a record in both topics, or the word key."));
+
     command_ = withName(form_->addLine(tr("Application command"), {}, u"cd ~/billing && python3 app.py"_s),
                         "scenarioCommand");
     form_->setHint(
@@ -153,6 +164,7 @@ void ScenariosPage::listBuiltIn() {
                        listBuiltIn();
                    });
                }
+
                for (const QJsonValue entry : QJsonDocument::fromJson(output).array()) {
                    const QString name = entry[u"name"].toString();
                    descriptions_[name] = scenarioText(entry[u"description"].toString());
@@ -172,12 +184,15 @@ void ScenariosPage::refresh() {
     const QString name = qt(scenario_->text());
     const QString reason =
         process_.isRunning() ? tr("A scenario is running.") : faultsDisabledReason(cluster_);
+
     form_->setHint(scenario_, descriptions_.value(name, name));
     for (Choice* topic : {input_, output_}) topic->setItems(topicItems(cluster_.bridge(), tr("Not set")));
+
     enableUnless(run_, name.isEmpty() ? tr("Choose a scenario first.") : reason);
     enableUnless(save_, reason);
     enableUnless(openReport_, report_.isEmpty() ? tr("A run writes its report when it ends.") : QString(),
                  report_);
+
     stop_->setVisible(process_.isRunning());
     run_->setVisible(!process_.isRunning());
 }
@@ -217,6 +232,7 @@ void ScenariosPage::saveFaults() {
                                     tr("No fault was injected since the cluster's start or the last "
                                        "scenario. Use the Faults menu first."));
     }
+
     errors_->hide();
     const auto save = [this, steps](const QString& file, const QString&) {
         runCtl({u"dump"_s, u"--data-dir"_s, cluster_.dataDir()}, this,
@@ -226,12 +242,14 @@ void ScenariosPage::saveFaults() {
                            file, recordedScenario(QString::fromUtf8(dump), application(), steps).toUtf8());
                    }
                    if (!error.isEmpty()) return errors_->showMessage(Banner::Kind::bad, error);
+
                    choose(file);
                    errors_->showMessage(Banner::Kind::info,
                                         tr("The faults were saved as %1, which is now the selected scenario.")
                                             .arg(QFileInfo(file).fileName()));
                });
     };
+
     promptSavePath(this, tr("Save faults as scenario"), u"faults.yaml"_s,
                    {tr("Scenario files (*.yaml *.yml *.json)")}, save);
 }
@@ -239,6 +257,7 @@ void ScenariosPage::saveFaults() {
 void ScenariosPage::apply(const QJsonObject& event) {
     const QString name = event[u"event"].toString(), error = event[u"error"].toString();
     if (!cards_.isEmpty()) cards_.last()->apply(event);
+
     if (name == "started"_L1) {
         qDeleteAll(std::exchange(cards_, {}));
         report_.clear();
@@ -272,6 +291,7 @@ void addScenarioPanes(PaneRegistry& registry) {
                           .create = makePage<ScenariosPage>,
                           .keywords = u"run scenario, chaos, resilience, verdict"_s,
                           .needs = &api::Capabilities::local_cluster});
+
     registry.add(pageAction(u"scenario.save"_s, ScenariosPage::tr("Save faults as scenario…"), {},
                             {page, {}, u"saveFaults"_s}));
 }

@@ -34,14 +34,18 @@ std::string recordNameOf(const QString& topic) {
 std::vector<std::string> jsonSamples(const std::vector<api::Record>& records, bool keys) {
     std::vector<std::string> samples;
     std::size_t room = 8 << 20;
+
     for (const api::Record& record : records) {
         const auto& payload = keys ? record.key : record.value;
         if (!payload || !record.control.empty()) continue;
+
         serde::Decoded decoded = serde::Decoder(serde::Format::json).decode(payload->bytes(), room);
         if (decoded.cut || decoded.text.size() >= room || !decoded.tree()) continue;
+
         room -= decoded.text.size();
         samples.push_back(std::move(decoded.text));
     }
+
     return samples;
 }
 
@@ -62,6 +66,7 @@ public:
         topic_->choose(topic);
         topic_->setEnabled(records_.empty());
         form().require(topic_, tr("Create a topic first."));
+
         setSubmit(tr("Infer schema"), [this] {
             beginWork();
             topic_->isEnabled() ? read(topic_->text()) : infer(topic_->text());
@@ -72,12 +77,15 @@ private:
     void read(const std::string& topic) {
         records_.clear();
         const api::ScanRecords scan{.topic = topic, .limit = maxRecordsToInfer};
+
         source_.bridge().submit(scan, this, [this, topic](const api::ResponseBody& response) {
             if (const auto* failed = response.get_if<api::Failed>())
                 return showError(failureMessage(*failed));
+
             const auto* page = response.get_if<api::RecordsResponse>();
             if (!page) return;
             if (page->failure) return showError(failureMessage(*page->failure));
+
             records_.insert(records_.end(), page->records.begin(), page->records.end());
             if (page->finished) infer(topic);
         });
@@ -87,15 +95,18 @@ private:
         const bool keys = part_->number() == 1;
         const auto type = static_cast<serde::SchemaType>(type_->number());
         const std::string subject = topic + (keys ? "-key" : usesGlue(source_) ? "" : "-value");
+
         const auto work = [records = records_, name = recordNameOf(qt(topic)), keys, type] {
             const std::vector<std::string> samples = jsonSamples(records, keys);
             return std::pair(samples.size(), serde::infer_schema(type, name, samples));
         };
+
         runInPool(work, this, [this, subject, type](const auto& result) {
             const auto& [used, text] = result;
             if (used == 0)
                 return showError(tr("No JSON records were found. Produce some, or choose another topic."));
             if (!text) return showError(qt(serde::describe(text.error())));
+
             finish();
             SchemaEditor::start(
                 source_, parentWidget(), {subject, {type, *text, {}}},

@@ -27,12 +27,15 @@ protected:
             uR"re(float|double|(?:[su]?int|s?fixed)(?:32|64))\b)re"_s);
         constexpr int open_comment = 2; // The capture group, and the state of a line that ends in a comment.
         constexpr int max_highlighted_length = 2000;
+
         const style::Colors& c = style::colors();
         const QColor byGroup[] = {c.textMuted,  c.textMuted,  c.az[0].text,
                                   c.az[2].text, c.az[1].text, c.az[3].text};
+
         const QString prefix = previousBlockState() == open_comment ? u"/*"_s : QString();
         const QString line = prefix + text.left(max_highlighted_length);
         setCurrentBlockState(0);
+
         for (const QRegularExpressionMatch& match : token.globalMatch(line)) {
             const int start = std::max(0, static_cast<int>(match.capturedStart() - prefix.size()));
             const int end = static_cast<int>(match.capturedEnd() - prefix.size());

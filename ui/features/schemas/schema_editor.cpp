@@ -95,6 +95,7 @@ void SchemaEditor::buildFields() {
     for (const auto& [key, topic] : cluster_.bridge().topics())
         if (!topic.internal) proposals << qt(usesGlue(cluster_) ? key.name : key.name + "-value");
     subject_->setCompleter(new QCompleter(proposals, this));
+
     type_ = new Choice(tr("Format"), schemaTypeItems(), this);
     QPushButton* file = makeButton(tr("Open file…"), "openSchemaFile", this, [this] {
         promptOpenPath(this, tr("Open a schema"),
@@ -103,10 +104,12 @@ void SchemaEditor::buildFields() {
     });
     file->setShortcut(QKeySequence::Open);
     form().add(tr("Subject"), subject_, {type_, file});
+
     code_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::edit, tr("Schema"), this);
     code_->setObjectName(u"schemaInput"_s);
     references_ = new ReferenceTable(this);
     references_->setVisible(!usesGlue(cluster_));
+
     body().addWidget(code_, 1);
     body().addWidget(references_);
 }
@@ -115,19 +118,24 @@ void SchemaEditor::buildVerdict() {
     verdict_ = new QLabel(this);
     verdict_->setObjectName(u"schemaVerdict"_s);
     style::styleLabel(verdict_, style::Text::strong);
+
     goToError_ = makeButton(tr("Go to error (F8)"), "goToSchemaError", this, [this] { code_->goToError(); });
     goToError_->setShortcut(Qt::Key_F8);
     style::setKind(goToError_, "link"_L1);
+
     details_ = new QPlainTextEdit(this);
     details_->setObjectName(u"schemaProblems"_s);
     details_->setAccessibleName(tr("Problems"));
     details_->setReadOnly(true);
     details_->setFixedHeight(fontMetrics().height() * 5);
+
     normalize_ = new QCheckBox(tr("Normalize"), this);
     normalize_->setToolTip(tr("Treat schemas that differ only in insignificant order as the same"));
     normalize_->setVisible(!usesGlue(cluster_));
+
     discard_ = addButton(
         tr("Discard draft"), "discardSchemaDraft", [this] { load(original_); }, QDialogButtonBox::ResetRole);
+
     body().addLayout(lineOf({verdict_}, {goToError_, normalize_}));
     body().addWidget(details_);
 }
@@ -147,6 +155,7 @@ void SchemaEditor::load(const SchemaDraft& shown) {
 
 void SchemaEditor::openFile(const QString& path) {
     constexpr auto limit = static_cast<qint64>(serde::max_schema_bytes);
+
     QFile file(path);
     if (!QFileInfo(path).isFile() || file.size() > limit) {
         return showVerdict(tr("Could not open the file"),
@@ -154,6 +163,7 @@ void SchemaEditor::openFile(const QString& path) {
     }
     if (!file.open(QIODevice::ReadOnly))
         return showVerdict(tr("Could not open the file"), file.errorString());
+
     for (int type = 0; type < type_->count(); ++type)
         if (path.endsWith(schemaFileSuffix(static_cast<serde::SchemaType>(type)))) type_->choose(type);
     code_->selectAll(); // Unlike setCode(), this can be undone.
@@ -174,8 +184,10 @@ void SchemaEditor::onEdited() {
 void SchemaEditor::check() {
     checkTimer_.stop();
     if (checking_) return;
+
     const SchemaDraft sent = draft();
     if (sent.subject.empty() || sent.definition.text.empty()) return showVerdict({});
+
     checking_ = true;
     cluster_.bridge().submit(api::CheckSchema{sent.subject, sent.definition}, this,
                              [this, sent](const api::ResponseBody& response) {
@@ -193,6 +205,7 @@ void SchemaEditor::onChecked(const api::ResponseBody& response) {
     if (const auto* failed = response.get_if<api::Failed>())
         showVerdict(tr("Could not check the schema"), failureMessage(*failed));
     if (!checked) return;
+
     if (const auto& error = checked->invalid) {
         showVerdict(tr("The schema is invalid"), qt(serde::describe(*error)));
         code_->markError(error->line, error->column);
@@ -221,18 +234,23 @@ void SchemaEditor::registerSchema() {
     const SchemaDraft sent = draft();
     checkTimer_.stop();
     beginWork(tr("Registering…"));
+
     const auto onResponse = [this, sent](const api::ResponseBody& response) {
         showError({}); // The verdict has room for a long error.
         if (const auto* failed = response.get_if<api::Failed>())
             showVerdict(tr("Could not register the schema"), failureMessage(*failed));
+
         const auto* registered = response.get_if<api::RegisteredSchemaResponse>();
         if (!registered) return;
+
         cluster_.navigator().open(
             {cluster_.key(), u"schemas"_s, {qt(sent.subject), format::id(registered->version)}});
         if (sent != draft()) return onEdited(); // The user has typed more in the meantime.
+
         schemaDraftsOf(cluster_).erase(original_);
         accept();
     };
+
     cluster_.bridge().submit(api::RegisterSchema{sent.subject, sent.definition, normalize_->isChecked()},
                              this, onResponse);
 }

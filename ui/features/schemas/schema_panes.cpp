@@ -23,9 +23,11 @@ namespace {
 
 void listSubjectItems(ClusterContext& cluster, QObject* context, const PageItemsCallback& done) {
     if (!schemaReadDisabledReason(cluster).isEmpty()) return;
+
     cluster.bridge().submit(api::ListSubjects{}, context, [done](const api::ResponseBody& response) {
         const auto* listed = response.get_if<api::SubjectsResponse>();
         if (!listed) return;
+
         std::vector<PageItem> items;
         for (const api::SubjectSummary& it : listed->subjects)
             items.push_back({qt(it.name), SchemasPage::tr("Subject"), {qt(it.name)}});
@@ -38,6 +40,7 @@ void listSubjectItems(ClusterContext& cluster, QObject* context, const PageItems
 void addSchemaPanes(PaneRegistry& registry) {
     flowContributors()[10] = makeSchemaFlow;
     serviceText(api::SchemaRegistryRow::id) = {.topicWarning = schemasTopicWarning};
+
     registry.add(PaneInfo{.id = u"schemas"_s,
                           .title = SchemasPage::tr("Schemas"),
                           .help = "schemas.md#browse-and-edit-schemas",
@@ -49,6 +52,7 @@ void addSchemaPanes(PaneRegistry& registry) {
                           .keywords = u"Schema Registry, subjects, Avro, Protobuf, JSON Schema, Glue"_s,
                           .data = {},
                           .listItems = listSubjectItems});
+
     const auto addButton = [&](const QString& id, const QString& title, const QString& button) {
         ActionInfo action = pageAction(id, title, u"Schema Registry"_s, {u"schemas"_s, {}, button});
         action.disabledReason = [](const ClusterContext* cluster) {
@@ -56,6 +60,7 @@ void addSchemaPanes(PaneRegistry& registry) {
         };
         registry.add(std::move(action));
     };
+
     addButton(u"schema.register"_s, SchemasPage::tr("Register schema…"), u"registerSchema"_s);
     addButton(u"schema.settings"_s, SchemasPage::tr("Change schema compatibility or mode…"),
               u"globalSchemaSettings"_s);
@@ -89,6 +94,7 @@ ServiceSettings schemaRegistrySettings() {
                     "contextRegistryTruststore"}},
         .problem =
             SchemasPage::tr("Enter the registry's URL with http:// or https://, and without credentials.")};
+
     const ServiceProvider glue{
         .title = u"AWS Glue"_s,
         .fields = {{{"glue.registry.name"},
@@ -100,6 +106,7 @@ ServiceSettings schemaRegistrySettings() {
         .problem = SchemasPage::tr("Enter the name of the Glue registry."),
         .pattern = ".",
         .usesAws = true};
+
     return {.title = u"Schema Registry"_s,
             .objectName = "contextRegistry",
             .providers = {confluent, glue},

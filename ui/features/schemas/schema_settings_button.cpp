@@ -26,6 +26,7 @@ Choice* addSettingChoice(DialogFrame& dialog, const QString& label, std::optiona
         items.emplaceBack(QString(format::none), QString());
     }
     for (const char* name : enum_names(Enum())) items.emplaceBack(qt(name), qt(name));
+
     return dialog.form().addChoice(label, items, value ? qt(serde::name_of(*value)) : QString());
 }
 
@@ -34,6 +35,7 @@ std::vector<api::Command> settingsCommands(const std::string& subject, const api
     std::vector<api::Command> commands;
     if (after.compatibility != before.compatibility)
         commands.emplace_back(api::SetSchemaCompatibility{subject, after.compatibility});
+
     // A read-only mode refuses a change of the level, so it is entered last and left first.
     const bool locks =
         after.mode == serde::RegistryMode::read_only || after.mode == serde::RegistryMode::read_only_override;
@@ -58,6 +60,7 @@ void SchemaSettingsButton::load(const std::string& subject) {
     if (std::exchange(subject_, subject) != subject) settings_.reset();
     failure_ = tr("Loading…");
     refresh();
+
     request_.submit(cluster_, api::DescribeSchemaSettings{subject},
                     [this](const api::ResponseBody& response) {
                         settings_.reset();
@@ -71,12 +74,15 @@ void SchemaSettingsButton::load(const std::string& subject) {
 
 void SchemaSettingsButton::refresh() {
     const auto [global, own] = settings_.value_or(api::SchemaSettingsResponse());
+
     const auto level = own.compatibility ? own.compatibility : global.compatibility;
     const auto mode =
         own.mode && global.mode != serde::RegistryMode::read_only_override ? own.mode : global.mode;
+
     QString value = level ? qt(serde::name_of(*level)) : QString(format::none);
     if (mode && mode != serde::RegistryMode::read_write) value += u" · "_s + qt(serde::name_of(*mode));
     setText((subject_.empty() ? tr("Global compatibility: %1") : tr("Compatibility: %1")).arg(value));
+
     enableUnless(this, settings_ ? schemaWriteDisabledReason(cluster_) : failure_,
                  tr("Change the compatibility level or the mode"));
     if (!settings_) setEnabled(false);
@@ -87,6 +93,7 @@ void SchemaSettingsButton::edit() {
     const api::SchemaSettings before = isGlobal ? settings_->global : settings_->subject;
     const api::SchemaSettings inherited =
         isGlobal || usesGlue(cluster_) ? api::SchemaSettings() : settings_->global;
+
     auto* dialog =
         new DialogFrame(isGlobal ? tr("Global schema settings") : tr("Settings of %1").arg(qt(subject_)),
                         tr("BACKWARD: the new schema reads old data, so upgrade consumers first.\n"
@@ -94,20 +101,24 @@ void SchemaSettingsButton::edit() {
                            "FULL: both. TRANSITIVE checks all versions instead of the latest."),
                         this);
     dialog->setObjectName(u"schemaSettings"_s);
+
     Choice* level =
         addSettingChoice(*dialog, tr("Compatibility"), before.compatibility, inherited.compatibility);
     Choice* mode = addSettingChoice(*dialog, tr("Mode"), before.mode, inherited.mode);
     QCheckBox* force = dialog->form().addCheck(tr("Allow IMPORT although schemas exist"));
     dialog->form().setFieldVisible(mode, !usesGlue(cluster_));
     dialog->form().onChange([=] { dialog->form().setFieldVisible(force, mode->text() == "IMPORT"); });
+
     dialog->openWithAction(cluster_, tr("Save"), [=, this, subject = subject_] {
         const api::SchemaSettings after{serde::parse_name<serde::CompatibilityLevel>(level->text()),
                                         serde::parse_name<serde::RegistryMode>(mode->text())};
+
         auto commands = settingsCommands(subject, before, after, force->isChecked());
         if (commands.empty()) return dialog->finish();
 
         api::Impact impact = commands.front().impact();
         impact.count = commands.size();
+
         confirmJob(cluster_, dialog, impact, [this, dialog, commands]() mutable {
             if (cluster_.bridge().isConfirmed())
                 for (api::Command& command : commands) command.confirm();

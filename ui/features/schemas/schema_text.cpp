@@ -33,19 +33,23 @@ QStringList alignLines(const QStringList& before, const QStringList& after) {
     const auto same = [&](qsizetype i, qsizetype j) {
         return withoutComma(before[i]) == withoutComma(after[j]);
     };
+
     QStringList lines;
     qsizetype i = 0, j = 0;
+
     if (rows * columns <= max_diff_cells) {
         std::vector<std::uint16_t> lengths(static_cast<std::size_t>((rows + 1) * (columns + 1)));
         const auto common = [&](qsizetype row, qsizetype column) -> std::uint16_t& {
             return lengths[static_cast<std::size_t>(row * (columns + 1) + column)];
         };
+
         for (qsizetype r = rows - 1; r >= 0; --r) {
             for (qsizetype c = columns - 1; c >= 0; --c) {
                 common(r, c) = same(r, c) ? static_cast<std::uint16_t>(common(r + 1, c + 1) + 1)
                                           : std::max(common(r + 1, c), common(r, c + 1));
             }
         }
+
         while (i < rows && j < columns) {
             if (same(i, j)) {
                 lines << u"  "_s + after[j++];
@@ -57,6 +61,7 @@ QStringList alignLines(const QStringList& before, const QStringList& after) {
             }
         }
     }
+
     while (i < rows) lines << u"- "_s + before[i++];
     while (j < columns) lines << u"+ "_s + after[j++];
     return lines;
@@ -96,10 +101,12 @@ QStringList diffSchemas(const serde::SchemaDefinition& before, const serde::Sche
         from.removeFirst();
         head << u"  "_s + to.takeFirst();
     }
+
     while (!from.isEmpty() && !to.isEmpty() && from.back() == to.back()) {
         from.removeLast();
         tail.prepend(u"  "_s + to.takeLast());
     }
+
     return head + alignLines(from, to) + tail;
 }
 

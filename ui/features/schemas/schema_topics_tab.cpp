@@ -33,9 +33,11 @@ SchemaTopicsTab::SchemaTopicsTab(ClusterContext& cluster, QWidget* parent)
         u"topics"_s, tr("No topics found"),
         tr("A topic is listed if its name matches the subject, or if its newest records use the schema."),
         {});
+
     QHBoxLayout* row = lineOf({status_}, {scanButton_});
     row->setStretch(0, 1);
     beginTab(this, row)->addWidget(table_, 1);
+
     table_->onActivated([this](const RowKey& topic) { cluster_.go(u"topic"_s, {topic.name()}); });
 }
 
@@ -64,10 +66,12 @@ void SchemaTopicsTab::startScan() {
     pending_.clear();
     idsByTopic_.clear();
     failure_.clear();
+
     for (const auto& [key, row] : cluster_.bridge().topics())
         if (!row.internal && key.name != api::schemas_topic) pending_.push_back(key.name);
     topicsRead_ = 0;
     topicCount_ = static_cast<int>(pending_.size());
+
     refreshTable();
     scanNextTopic();
 }
@@ -89,6 +93,7 @@ void SchemaTopicsTab::scanNextTopic() {
 void SchemaTopicsTab::onRecords(const api::ResponseBody& response) {
     const std::string& topic = pending_.back();
     const api::Failed* failed = response.get_if<api::Failed>();
+
     if (const auto* page = response.get_if<api::RecordsResponse>()) {
         const auto note = [&](const api::Record& record, const auto& payload, serde::RecordPart part) {
             if (!payload) return;
@@ -96,18 +101,22 @@ void SchemaTopicsTab::onRecords(const api::ResponseBody& response) {
                     serde::parse_frame(payload->bytes(), serde::find_schema_header(record.headers, part)))
                 idsByTopic_[topic].insert(frame->id);
         };
+
         for (const api::Record& record : page->records) {
             note(record, record.key, serde::RecordPart::key);
             note(record, record.value, serde::RecordPart::value);
         }
+
         if (!page->finished) return;
         if (page->failure) failed = &*page->failure;
     }
+
     if (failed)
         failure_ = tr("Could not read %1: %2").arg(qt(topic), failureMessage(*failed));
     else
         ++topicsRead_;
     if (idsByTopic_.contains(topic)) refreshTable();
+
     pending_.pop_back();
     scanNextTopic();
 }
@@ -121,6 +130,7 @@ void SchemaTopicsTab::refreshTable() {
                 if (versionsById_.contains(id)) versions << u"v%1"_s.arg(versionsById_.at(id));
         }
         versions.removeDuplicates();
+
         const QString strategy = namingStrategy(subject_, key.name, usesGlue(cluster_));
         if (!strategy.isEmpty() || !versions.isEmpty()) {
             Line line(qt(key.name));
@@ -130,6 +140,7 @@ void SchemaTopicsTab::refreshTable() {
             lines.push_back(std::move(line));
         }
     }
+
     table_->set(std::move(lines));
 }
 

@@ -29,11 +29,13 @@ SchemasPage::SchemasPage(ClusterContext& cluster, QWidget* parent)
     : Page(parent), cluster_(cluster),
       registry_(cluster.bridge().cluster().features.get<api::SchemaRegistryRow>()) {
     buildBody(buildHeader());
+
     poller_ = new Poller(cluster, *this, [this]() -> std::optional<api::Command> {
         if (!schemaReadDisabledReason(cluster_).isEmpty()) return std::nullopt;
         return api::ListSubjects{showDeleted_->isChecked()};
     });
     poller_->pollWhileStopped(); // This also omits the warning about brokers that do not respond.
+
     connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
         poller_->setInterval(std::chrono::minutes(1));
         if (const auto* listed = response.get_if<api::SubjectsResponse>()) onSubjects(listed->subjects);
@@ -42,9 +44,11 @@ SchemasPage::SchemasPage(ClusterContext& cluster, QWidget* parent)
         poller_->setInterval(std::chrono::seconds(5));
         refresh();
     });
+
     reloadTimer_.setSingleShot(true);
     reloadTimer_.setInterval(500);
     connect(&reloadTimer_, &QTimer::timeout, poller_, &Poller::poll);
+
     connect(showDeleted_, &QCheckBox::toggled, poller_, &Poller::poll);
     connect(showDeleted_, &QCheckBox::toggled, view_, &SubjectView::setShowDeleted);
     connect(settings_, &SchemaSettingsButton::saved, poller_, &Poller::poll);
@@ -52,6 +56,7 @@ SchemasPage::SchemasPage(ClusterContext& cluster, QWidget* parent)
     connect(view_, &SubjectView::versionChosen, this,
             [this](int version) { choose(view_->subject(), version); });
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &SchemasPage::onClusterChanged);
+
     refresh();
 }
 
@@ -62,16 +67,20 @@ QVBoxLayout* SchemasPage::buildHeader() {
     switch_->toggle()->setVisible(!cluster_.isExternal());
     connect(switch_, &FeatureSwitch::requested, this,
             [this](bool on) { submitOrShowError(cluster_, api::EnableSchemaRegistry{on}, banner_); });
+
     register_ = makePrimaryButton(tr("Register schema…"), "registerSchema", this,
                                   [this] { SchemaEditor::start(cluster_, window(), {}); });
+
     filter_ = new FilterEdit(tr("Filter subjects"), this);
     filter_->setObjectName(u"subjectFilter"_s);
     showDeleted_ = new QCheckBox(tr("Show deleted"), this);
     showDeleted_->setObjectName(u"showDeletedSchemas"_s);
+
     settings_ = new SchemaSettingsButton(cluster_, this);
     settings_->setObjectName(u"globalSchemaSettings"_s);
     infer_ = makeButton(tr("Infer from records…"), "inferSchema", this,
                         [this] { openInferDialog(cluster_, window()); });
+
     QVBoxLayout* column = beginPage(this, tr("Schemas"), {switch_}, {register_});
     column->addLayout(filterBar(filter_, {showDeleted_}, {settings_, infer_}));
     column->addWidget(banner_ = new Banner(this));
@@ -82,8 +91,10 @@ QVBoxLayout* SchemasPage::buildHeader() {
 
 void SchemasPage::buildBody(QVBoxLayout* column) {
     column->addWidget(stack_ = new QStackedWidget(this), 1);
+
     auto* card = new Card(this);
     card->body()->addWidget(empty_ = new EmptyState(card));
+
     table_ = new TableCard(u"subjects"_s, tr("Subjects"),
                            {{SubjectColumn::subject, tr("Subject")},
                             {SubjectColumn::format, tr("Format")},
@@ -91,8 +102,10 @@ void SchemasPage::buildBody(QVBoxLayout* column) {
                            this);
     table_->setFilter(filter_);
     view_ = new SubjectView(cluster_, this);
+
     stack_->addWidget(card);
     stack_->addWidget(makeSplitter(Qt::Horizontal, table_, 2, view_, 3));
+
     connect(table_, &TableCard::selectionChanged, this, [this] {
         if (!table_->key().isEmpty() && table_->key().name() != view_->subject())
             choose(table_->key().name());
@@ -133,14 +146,17 @@ void SchemasPage::onSubjects(const std::vector<api::SubjectSummary>& subjects) {
     const auto listsShown = [shown = view_->subject().toStdString()](const auto& list) {
         return std::ranges::find(list, shown, &api::SubjectSummary::name) != list.end();
     };
+
     if (view_->subject().isEmpty() || (listsShown(subjects_) && !listsShown(subjects)))
         choose(subjects.empty() ? QString() : qt(subjects.front().name));
     else
         view_->reload();
+
     if (subjects != subjects_) {
         // A reset is much faster than thousands of single insertions.
         if (std::abs(std::ssize(subjects) - std::ssize(subjects_)) > 100) table_->set({});
         subjects_ = subjects;
+
         std::vector<Line> lines;
         for (const api::SubjectSummary& it : subjects) {
             Line line(qt(it.name));
@@ -151,8 +167,10 @@ void SchemasPage::onSubjects(const std::vector<api::SubjectSummary>& subjects) {
                                                : idCell(it.latest_version > 0 ? it.latest_version : -1);
             lines.push_back(std::move(line));
         }
+
         table_->set(std::move(lines));
     }
+
     if (table_->key().name() != view_->subject()) table_->select(view_->subject());
     if (!usesGlue(cluster_)) settings_->load({});
     refresh();
@@ -161,11 +179,13 @@ void SchemasPage::onSubjects(const std::vector<api::SubjectSummary>& subjects) {
 void SchemasPage::refresh() {
     const QString unreadable = schemaReadDisabledReason(cluster_);
     const bool hasSubjects = unreadable.isEmpty() && poller_->hasResponse() && !subjects_.empty();
+
     switch_->setState(cluster_.layout().features.is_enabled(api::schema_registry_setting), qt(registry_.url));
     infer_->setVisible(unreadable.isEmpty());
     filter_->setVisible(hasSubjects);
     settings_->setVisible(unreadable.isEmpty() && !usesGlue(cluster_));
     showDeleted_->setVisible(unreadable.isEmpty() && !usesGlue(cluster_));
+
     enableUnless(register_, schemaWriteDisabledReason(cluster_));
     problemBanner_->setProblem(registry_.problem.empty() && hasSubjects ? poller_->failure()
                                                                         : qt(registry_.problem));
@@ -176,6 +196,7 @@ void SchemasPage::refresh() {
 void SchemasPage::refreshEmptyState() {
     const QString icon = u"document"_s;
     const QString unreadable = schemaReadDisabledReason(cluster_);
+
     if (!cluster_.isExternal() && !cluster_.layout().features.is_enabled(api::schema_registry_setting)) {
         switch_->showOff(
             *empty_, icon, tr("Schema Registry is off"),

@@ -35,10 +35,12 @@ SubjectView::SubjectView(ClusterContext& cluster, QWidget* parent)
     addWidget(pane_ = new DetailPane(this));
     buildHeader();
     buildTabs();
+
     connect(tabs_, &QTabWidget::currentChanged, this, &SubjectView::showTab);
     connect(baseVersion_, &QComboBox::activated, this, &SubjectView::showTab);
     connect(version_, &QComboBox::activated, this, [this] { emit versionChosen(version_->number()); });
     connect(settings_, &SchemaSettingsButton::saved, this, &SubjectView::registryChanged);
+
     connect(&references_->table(), &DataTable::rowActivated, this, [this](const QModelIndex& index) {
         const QModelIndex subjectCell = index.siblingAtColumn(columnIndex(SubjectReferenceColumn::subject));
         const QModelIndex versionCell = index.siblingAtColumn(columnIndex(SubjectReferenceColumn::version));
@@ -53,6 +55,7 @@ void SubjectView::buildHeader() {
                                 readOnlyReason(cluster_));
         }
     });
+
     auto* deleteButton =
         new MenuButton(tr("Delete"), "deleteSchema", this, [this](QMenu& menu) { fillDeleteMenu(menu); });
     const auto refresh = [this, deleteButton] {
@@ -60,10 +63,12 @@ void SubjectView::buildHeader() {
     };
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, refresh);
     refresh();
+
     version_ = new Choice(tr("Version"), {}, this);
     version_->setObjectName(u"schemaVersion"_s);
     settings_ = new SchemaSettingsButton(cluster_, this);
     settings_->setObjectName(u"subjectSettings"_s);
+
     pane_->addActions({edit, deleteButton});
     pane_->body()->addLayout(lineOf({version_}, {settings_}));
     pane_->body()->addWidget(banner_ = new Banner(this));
@@ -113,24 +118,29 @@ void SubjectView::open(const QString& subject, int version) {
         banner_->hide();
         placeholder_->set(u"document"_s, subject.isEmpty() ? tr("Select a subject") : tr("Loading…"), {}, {});
     }
+
     subject_ = subject;
     wantedVersion_ = version;
     pane_->setHeading(subject);
+
     showVersions();
     if (versions_.empty()) reload();
 }
 
 void SubjectView::reload() {
     if (subject_.isEmpty() || !schemaReadDisabledReason(cluster_).isEmpty()) return;
+
     settings_->load(subject_.toStdString());
     versionsRequest_.submit(cluster_, api::DescribeSubject{subject_.toStdString()},
                             [this](const api::ResponseBody& response) {
                                 versions_.clear();
                                 if (const auto* found = response.get_if<api::SubjectResponse>())
                                     versions_ = found->versions;
+
                                 const auto* failed = response.get_if<api::Failed>();
                                 placeholder_->set(u"warning"_s, tr("No versions to show"),
                                                   failed ? failureMessage(*failed) : QString(), {});
+
                                 topics_->setVersions(versions_);
                                 showVersions();
                             });
@@ -150,6 +160,7 @@ void SubjectView::showVersions() {
     int latest = 0;
     for (const api::SchemaVersion& it : versions_)
         if (!it.deleted) latest = it.version;
+
     Choice::Items items;
     for (const api::SchemaVersion& it : versions_) {
         if (it.deleted && !showDeleted_ && latest != 0 && it.version != wantedVersion_) continue;
@@ -158,12 +169,14 @@ void SubjectView::showVersions() {
                                                     : tr("Version %1");
         items.emplaceFront(text.arg(it.version), it.version);
     }
+
     const bool keepsBase = baseVersion_->count() > 1;
     for (Choice* choice : {version_, baseVersion_}) choice->setItems(items);
     version_->choose(latest);
     version_->choose(wantedVersion_);
     if (!keepsBase || baseVersion_->number() == version_->number())
         baseVersion_->setCurrentIndex(std::min(version_->currentIndex() + 1, version_->count() - 1));
+
     tabs_->setTabVisible(references_tab, !usesGlue(cluster_));
     setCurrentIndex(items.isEmpty() ? 0 : 1);
     showTab();
@@ -186,9 +199,11 @@ void SubjectView::showDiff(const api::SchemaVersion& shown) {
     const auto added = std::ranges::count(lines, u'+', sign), removed = std::ranges::count(lines, u'-', sign);
     diffSummary_->setText(added + removed == 0 ? tr("No differences")
                                                : u"+%1  −%2"_s.arg(added).arg(removed));
+
     const QString text = lines.join(u'\n');
     if (text == diff_->code()) return;
     diff_->setCode(text);
+
     if (!diff_->find(QRegularExpression(u"^[+-]"_s))) return;
     diff_->moveCursor(QTextCursor::StartOfBlock);
     diff_->centerCursor();
@@ -196,6 +211,7 @@ void SubjectView::showDiff(const api::SchemaVersion& shown) {
 
 void SubjectView::loadReferences(const api::SchemaVersion& shown) {
     references_->empty().set(u"document"_s, tr("Loading…"), {}, {});
+
     const auto onResponse = [this,
                              outgoing = shown.definition.references](const api::ResponseBody& response) {
         std::vector<Line> lines;
@@ -207,17 +223,20 @@ void SubjectView::loadReferences(const api::SchemaVersion& shown) {
             line[SubjectReferenceColumn::name] = {qt(it.name)};
             lines.push_back(std::move(line));
         };
+
         for (const serde::SchemaReference& it : outgoing) add(tr("Refers to"), it);
         if (const auto* found = response.get_if<api::ReferrersResponse>()) {
             for (const api::SubjectVersion& it : found->referrers)
                 add(tr("Referenced by"), {{}, it.subject, it.version});
         }
+
         if (const auto* failed = response.get_if<api::Failed>())
             banner_->showMessage(Banner::Kind::warning, failureMessage(*failed));
         references_->empty().set(u"document"_s, tr("No references"),
                                  tr("A reference lets a schema use the types of another subject."), {});
         references_->set(std::move(lines));
     };
+
     if (shown.deleted) return onResponse(api::ReferrersResponse()); // A referenced version cannot be deleted.
     referrersRequest_.submit(cluster_, api::ListSchemaReferrers{{subject_.toStdString(), shown.version}},
                              onResponse);
@@ -226,13 +245,16 @@ void SubjectView::loadReferences(const api::SchemaVersion& shown) {
 void SubjectView::fillDeleteMenu(QMenu& menu) {
     const api::SchemaVersion* shown = chosen(version_);
     if (!shown) return;
+
     const auto add = [&](const QString& text, std::optional<std::int32_t> version, bool permanent) {
         const api::DeleteSchema command{subject_.toStdString(), version, permanent};
         if (permanent || !usesGlue(cluster_))
             menu.addAction(text, this, [this, command] { remove(command); });
     };
+
     if (!shown->deleted) add(tr("Soft-delete version %1…").arg(shown->version), shown->version, false);
     add(tr("Permanently delete version %1…").arg(shown->version), shown->version, true);
+
     menu.addSeparator();
     if (!std::ranges::all_of(versions_, &api::SchemaVersion::deleted))
         add(tr("Soft-delete the subject…"), {}, false);
@@ -250,6 +272,7 @@ void SubjectView::remove(const api::DeleteSchema& command) {
                                 : tr("A soft-deleted version is hidden from lists and compatibility checks. "
                                      "Consumers can still fetch it by its ID."),
                             command.permanent ? tr("Delete permanently") : tr("Soft-delete")};
+
     confirmDeletion(cluster_, this, deletion, [this, command] {
         submitOrShowError(cluster_, command, banner_, [this] {
             emit versionChosen(0);

@@ -34,6 +34,7 @@ SearchPage::SearchPage(ClusterContext& cluster, QWidget* parent)
     warnings_ = new Banner(this);
     picker_ = new TopicPicker(cluster_.bridge(), this);
     QSplitter* split = makeSplitter(Qt::Horizontal, picker_, 1, buildResults(), 2);
+
     QVBoxLayout* column = beginPage(this, tr("Search records"), {}, {});
     column->addWidget(bar_);
     column->addWidget(warnings_);
@@ -46,6 +47,7 @@ SearchPage::SearchPage(ClusterContext& cluster, QWidget* parent)
     new QShortcut(Qt::Key_Escape, this, search_, &TopicSearch::cancel, Qt::WidgetWithChildrenShortcut);
     connect(picker_, &TopicPicker::changed, this, &SearchPage::refreshBar);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &SearchPage::refreshBar);
+
     // The table is rebuilt as a whole, so a running search updates it only a few times a second.
     refreshTimer_.setSingleShot(true);
     refreshTimer_.setInterval(200);
@@ -54,12 +56,14 @@ SearchPage::SearchPage(ClusterContext& cluster, QWidget* parent)
         if (!search_->isRunning()) return showResult();
         if (!refreshTimer_.isActive()) refreshTimer_.start();
     });
+
     Drafts::of(cluster_).registerEditor(
         this, u"search"_s, [this] { return std::pair(bar_->filterText(), picker_->draft()); },
         [this](const std::pair<QString, TopicPicker::Draft>& input) {
             bar_->setFilter(input.first);
             picker_->restore(input.second);
         });
+
     showResult();
 }
 
@@ -73,18 +77,23 @@ QWidget* SearchPage::buildResults() {
                            {SearchHitColumn::key, tr("Key")},
                            {SearchHitColumn::value, tr("Value")}},
                           results);
+
     status_ = new ElidedLabel(results);
     status_->setObjectName(u"searchStatus"_s);
     style::setTone(status_, style::Tone::muted);
+
     progress_ = new QProgressBar(results);
     progress_->setObjectName(u"searchProgress"_s);
     progress_->setAccessibleName(tr("Search progress"));
     progress_->setTextVisible(false);
     progress_->setFixedWidth(120);
+
     open_ = makeButton(tr("Open record"), "openRecord", results, [this] { openHit(); });
+
     QVBoxLayout* column = beginColumn(results);
     column->addWidget(hits_, 1);
     column->addLayout(lineOf({progress_, status_}, {open_}));
+
     connect(&hits_->table(), &DataTable::rowActivated, this, &SearchPage::openHit);
     connect(hits_, &TableCard::selectionChanged, this, &SearchPage::refreshBar);
     return results;
@@ -118,6 +127,7 @@ void SearchPage::refreshBar() {
 
 void SearchPage::showResult() {
     refreshTimer_.stop();
+
     const SearchResult& result = search_->result();
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     std::vector<Line> lines;
@@ -134,12 +144,14 @@ void SearchPage::showResult() {
         lines.push_back(std::move(line));
     }
     hits_->set(std::move(lines));
+
     status_->setText(statusText());
     progress_->setVisible(search_->isRunning());
     if (search_->isRunning()) {
         progress_->setValue(qRound(100 * (static_cast<double>(result.topicsDone) + result.topicProgress) /
                                    static_cast<double>(result.topics.size())));
     }
+
     showWarnings();
     refreshBar();
 }
@@ -155,10 +167,12 @@ QString SearchPage::statusText() const {
 
 void SearchPage::showWarnings() {
     constexpr qsizetype maxNamed = 3;
+
     const SearchResult& result = search_->result();
     QStringList messages = result.failures.mid(0, maxNamed);
     if (result.failures.size() > maxNamed)
         messages << tr("Other topics that could not be searched: %1").arg(result.failures.size() - maxNamed);
+
     if (std::ssize(result.hits) >= TopicSearch::maxHits) {
         messages << tr("The search ended at %1 matches. Narrow the filter or select fewer topics.")
                         .arg(format::number(TopicSearch::maxHits));
@@ -169,6 +183,7 @@ void SearchPage::showWarnings() {
                                   ? u" (+%1)"_s.arg(result.limited.size() - maxNamed)
                                   : QString()));
     }
+
     if (messages.isEmpty()) return warnings_->hide();
     warnings_->showMessage(result.failures.isEmpty() ? Banner::Kind::info : Banner::Kind::warning,
                            messages.join(u'\n'));
@@ -177,6 +192,7 @@ void SearchPage::showWarnings() {
 void SearchPage::showEmptyState() {
     const SearchResult& result = search_->result();
     EmptyState& empty = hits_->empty();
+
     if (const QString reason = consumeDisabledReason(cluster_); !reason.isEmpty()) {
         empty.set(u"search"_s, tr("No records to search"), reason, {});
     } else if (search_->isRunning()) {

@@ -17,12 +17,15 @@ TopicPicker::TopicPicker(SessionBridge& bridge, QWidget* parent)
     : QWidget(parent), bridge_(bridge), model_({{TopicPickerColumn::topics, tr("Topics")}}) {
     filtered_.setSourceModel(&model_);
     filtered_.setFilterCaseSensitivity(Qt::CaseInsensitive);
+
     QLineEdit* filter = new FilterEdit(tr("Filter topics"), this);
     filter->setPlaceholderText(filter->accessibleName());
     filterLine_ = filter;
     filter->setMinimumWidth(1);
+
     auto* card = new Card(this);
     card->body()->setContentsMargins(1, 4, 1, 4);
+
     auto* table = new DataTable(QString(), card);
     table->setAccessibleName(tr("Topics to search"));
     table->setSelectionMode(QAbstractItemView::ExtendedSelection);
@@ -30,8 +33,10 @@ TopicPicker::TopicPicker(SessionBridge& bridge, QWidget* parent)
     table->setUp(&checked_, false);
     checked_.toggleOnSpace(*table);
     card->body()->addWidget(table);
+
     auto* all = makeLinkButton(tr("Select all"), "checkAll", this, [this] { checked_.setAll(true); });
     auto* none = makeLinkButton(tr("Select none"), "checkNone", this, [this] { checked_.setAll(false); });
+
     QVBoxLayout* column = beginColumn(this);
     column->addWidget(filter);
     column->addWidget(card, 1);
@@ -45,6 +50,7 @@ TopicPicker::TopicPicker(SessionBridge& bridge, QWidget* parent)
     connect(&bridge_, &SessionBridge::topicsChanged, this, [this] {
         if (isVisible()) refresh();
     });
+
     refresh();
 }
 
@@ -62,6 +68,7 @@ void TopicPicker::refresh() {
             lines.push_back(std::move(line));
         }
     }
+
     model_.set(std::move(lines));
     emit changed();
 }

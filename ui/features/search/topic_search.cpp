@@ -36,12 +36,15 @@ void TopicSearch::cancelScan() {
 void TopicSearch::scanNextTopic() {
     const qint64 room = maxHits - std::ssize(result_.hits);
     if (result_.topicsDone == result_.topics.size() || room <= 0) return;
+
     const QString topic = result_.topics.at(result_.topicsDone);
     settings_ = std::make_unique<TopicViewSettings>(cluster_.name(), topic);
+
     api::ScanRecords scan = scan_;
     scan.topic = topic.toStdString();
     scan.limit = std::min<qint64>(scan.limit, room);
     scan.read_committed = settings_->readOptions().committed;
+
     if (scan.where) {
         auto parsed = serde::Filter::parse(scan.where->text(), settings_->decoder(TopicViewSettings::key),
                                            settings_->decoder(TopicViewSettings::value));
@@ -49,6 +52,7 @@ void TopicSearch::scanNextTopic() {
             return finishTopic(problemMessage(*problem));
         scan.where = std::make_shared<const serde::Filter>(std::move(std::get<serde::Filter>(parsed)));
     }
+
     scannedBefore_ = result_.scanned;
     request_ = cluster_.bridge().submit(std::move(scan), this,
                                         [this, generation = generation_](const api::ResponseBody& response) {
@@ -62,6 +66,7 @@ void TopicSearch::onResponse(const api::ResponseBody& response) {
     if (const auto* failed = response.get_if<api::Failed>()) return finishTopic(failureMessage(*failed));
     const auto* page = response.get_if<api::RecordsResponse>();
     if (!page) return;
+
     settings_->recordDecoder().addSchemas(page->schemas);
     for (const api::Record& record : page->records) addHit(record);
     result_.scanned = scannedBefore_ + page->scanned;
@@ -69,12 +74,14 @@ void TopicSearch::onResponse(const api::ResponseBody& response) {
         result_.topicProgress =
             std::min(1.0, static_cast<double>(page->scanned) / static_cast<double>(page->total));
     }
+
     if (!page->finished) return;
     if (page->cancelled) { // The cluster is stopping.
         request_.reset();
         result_.cancelled = true;
         return;
     }
+
     if (page->undecodable > 0) {
         result_.failures << QStringLiteral("%1: %2").arg(result_.topics.at(result_.topicsDone),
                                                          undecodableText(*page));
@@ -90,6 +97,7 @@ void TopicSearch::addHit(const api::Record& record) {
                                    limit)
                      : tr("null");
     };
+
     result_.hits.push_back({result_.topics.at(result_.topicsDone), record.partition, record.offset,
                             record.timestamp_ms, text(TopicViewSettings::key, record.key),
                             text(TopicViewSettings::value, record.value)});

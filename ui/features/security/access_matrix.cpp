@@ -75,15 +75,18 @@ void AccessMatrix::setRules(const std::vector<api::Acl>& acls, const QString& fi
     for (const api::Acl& acl : acls) {
         const bool named = qt(acl.principal).contains(filter, Qt::CaseInsensitive);
         if (!named && !qt(acl.resource.name).contains(filter, Qt::CaseInsensitive)) continue;
+
         principals.insert(acl.principal);
         resources.insert(acl.resource);
     }
     if (!principals.empty()) principals.insert("User:*");
+
     std::vector<std::string> down(principals.begin(), principals.end());
     std::vector<api::ResourcePattern> across(resources.begin(), resources.end());
     bool wasCut = false;
     truncateToLimit(down, max_principals, wasCut);
     truncateToLimit(across, max_resources, wasCut);
+
     auto withoutAcls = across.empty() ? std::vector<api::ResourcePattern>() : patternsWithoutAcls(acls);
     for (const api::ResourcePattern& pattern : withoutAcls) {
         across.insert(std::ranges::upper_bound(across, pattern.kind, {}, &api::ResourcePattern::kind),
@@ -91,14 +94,17 @@ void AccessMatrix::setRules(const std::vector<api::Acl>& acls, const QString& fi
     }
     if (down == principals_ && across == resources_ && withoutAcls == withoutAcls_ && wasCut == truncated_)
         return;
+
     beginResetModel();
     withoutAcls_ = std::move(withoutAcls);
     principals_ = std::move(down);
     resources_ = std::move(across);
     truncated_ = wasCut;
+
     queries_.clear();
     cells_.clear();
     verdicts_.clear();
+
     for (const std::string& principal : principals_) {
         for (const api::ResourcePattern& resource : resources_) {
             const std::size_t first = queries_.size();
@@ -107,6 +113,7 @@ void AccessMatrix::setRules(const std::vector<api::Acl>& acls, const QString& fi
             cells_.push_back({first, queries_.size() - first});
         }
     }
+
     endResetModel();
 }
 
@@ -154,6 +161,7 @@ bool AccessMatrix::isDenied(const Cell& cell) const {
 QString AccessMatrix::text(const Cell& cell) const {
     if (verdicts_.empty()) return u"…"_s;
     if (isByDefault(cell)) return allows(cell) ? tr("all (by default)") : tr("denied by default");
+
     std::set<api::Operation> allowed;
     QStringList labels, denied;
     for (std::size_t i = cell.first; i < cell.first + cell.count; ++i) {
@@ -161,8 +169,10 @@ QString AccessMatrix::text(const Cell& cell) const {
         if (!verdicts_[i].allowed && verdicts_[i].reason == api::AccessReason::acl)
             denied << operationText(queries_[i].operation);
     }
+
     if (allowed.size() == cell.count) return tr("all");
     if (denied.size() == static_cast<qsizetype>(cell.count)) return tr("denied");
+
     for (const api::Operation operation : allowed)
         if (!isImplied(operation, allowed)) labels << operationText(operation);
     if (!denied.isEmpty()) labels << tr("not %1").arg(denied.join(u", "_s));
@@ -181,10 +191,12 @@ QString AccessMatrix::toolTip(const Cell& cell) const {
 
 QVariant AccessMatrix::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
+
     if (index.column() == principalColumn) {
         if (role == Qt::DisplayRole) return principalText(principal(index.row()));
         return role == Qt::ToolTipRole ? QVariant(qt(principal(index.row()))) : QVariant();
     }
+
     const Cell& it = cell(index);
     const style::Colors& colors = style::colors();
     switch (role) {

@@ -35,20 +35,25 @@ AccessTest::AccessTest(ClusterContext& cluster, QWidget* parent) : QWidget(paren
     principal_->setAccessibleName(tr("Principal"));
     principal_->lineEdit()->setPlaceholderText(tr("User:alice"));
     principal_->setMinimumContentsLength(12);
+
     operation_ = new QComboBox(this);
     operation_->setAccessibleName(tr("Operation"));
     resourceType_ = new QComboBox(this);
     resourceType_->setAccessibleName(tr("Resource type"));
     for (const api::ResourceKind kind : testable_resource_kinds)
         resourceType_->addItem(resourceTitle(kind), int(kind));
+
     name_ = new QLineEdit(this);
     name_->setAccessibleName(tr("Resource name"));
     name_->setPlaceholderText(u"orders"_s);
+
     host_ = new QLineEdit(u"127.0.0.1"_s, this);
     host_->setAccessibleName(tr("Host"));
     host_->setFixedWidth(host_->fontMetrics().horizontalAdvance(u"127.255.255.255"_s) + 24);
+
     resultLabel_ = new ElidedLabel(this);
     resultLabel_->setObjectName(u"verdict"_s);
+
     auto* row = new QHBoxLayout;
     row->setSpacing(6);
     row->addWidget(new QLabel(tr("May", "may alice write orders?"), this));
@@ -58,12 +63,15 @@ AccessTest::AccessTest(ClusterContext& cluster, QWidget* parent) : QWidget(paren
     row->addWidget(name_, 3);
     row->addWidget(new QLabel(tr("from", "an address"), this));
     row->addWidget(host_);
+
     QVBoxLayout* column = beginColumn(this, 6);
     column->addLayout(row);
     column->addWidget(resultLabel_);
+
     debounceTimer_.setSingleShot(true);
     debounceTimer_.setInterval(200);
     connect(&debounceTimer_, &QTimer::timeout, this, qOverload<>(&AccessTest::runCheck));
+
     connect(resourceType_, &QComboBox::currentIndexChanged, this, &AccessTest::fillOperations);
     connect(operation_, &QComboBox::currentIndexChanged, this, &AccessTest::scheduleCheck);
     connect(principal_, &QComboBox::editTextChanged, this, &AccessTest::scheduleCheck);
@@ -73,6 +81,7 @@ AccessTest::AccessTest(ClusterContext& cluster, QWidget* parent) : QWidget(paren
         if (securityDisabledReason(cluster_, &api::SecurityCapabilities::acls) != disabledReason_)
             scheduleCheck();
     });
+
     fillOperations();
 }
 
@@ -80,6 +89,7 @@ void AccessTest::setPrincipals(const QStringList& principals) {
     QStringList known;
     for (int i = 0; i < principal_->count(); ++i) known << principal_->itemText(i);
     if (known == principals) return;
+
     const QString typed = principal_->currentText();
     const QSignalBlocker quiet(principal_);
     principal_->clear();
@@ -91,6 +101,7 @@ void AccessTest::setPrincipals(const QStringList& principals) {
 void AccessTest::fillOperations() {
     const auto kind = static_cast<api::ResourceKind>(resourceType_->currentData().toInt());
     const QVariant before = operation_->currentData();
+
     {
         const QSignalBlocker quiet(operation_);
         operation_->clear();
@@ -98,6 +109,7 @@ void AccessTest::fillOperations() {
             operation_->addItem(operationText(operation), int(operation));
         operation_->setCurrentIndex(std::max(0, operation_->findData(before)));
     }
+
     name_->setVisible(kind != api::ResourceKind::cluster);
     scheduleCheck();
 }
@@ -121,6 +133,7 @@ std::optional<api::AccessQuery> AccessTest::query() const {
     query.resource.name = query.resource.kind == api::ResourceKind::cluster
                               ? std::string(api::cluster_resource)
                               : name_->text().trimmed().toStdString();
+
     if (principalName.isEmpty() || query.host.empty() || query.resource.name.empty()) return std::nullopt;
     return query;
 }
@@ -133,18 +146,21 @@ void AccessTest::scheduleCheck() {
 void AccessTest::runCheck() {
     debounceTimer_.stop();
     const int number = ++requestSequence_;
+
     const QString reason = disabledReason_ =
         securityDisabledReason(cluster_, &api::SecurityCapabilities::acls);
     for (QWidget* field :
          {static_cast<QWidget*>(principal_), static_cast<QWidget*>(operation_),
           static_cast<QWidget*>(resourceType_), static_cast<QWidget*>(name_), static_cast<QWidget*>(host_)})
         enableUnless(field, reason);
+
     const auto wanted = query();
     style::styleLabel(resultLabel_, style::Text::body, style::Tone::muted);
     if (!reason.isEmpty() || !wanted) {
         return resultLabel_->setText(reason.isEmpty() ? tr("Enter a principal and a resource to test access.")
                                                       : reason);
     }
+
     cluster_.bridge().submit(api::CheckAccess{{*wanted}}, this,
                              [this, number](const api::ResponseBody& response) {
                                  if (number != requestSequence_) return;
@@ -152,8 +168,10 @@ void AccessTest::runCheck() {
                                      style::styleLabel(resultLabel_, style::Text::body, style::Tone::bad);
                                      return resultLabel_->setText(failureMessage(*failed));
                                  }
+
                                  const auto* result = response.get_if<api::AccessResponse>();
                                  if (!result || result->verdicts.empty()) return;
+
                                  const api::AccessVerdict& verdict = result->verdicts.front();
                                  style::styleLabel(resultLabel_, style::Text::strong,
                                                    verdict.allowed ? style::Tone::ok : style::Tone::bad);

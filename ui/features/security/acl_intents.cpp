@@ -32,6 +32,7 @@ std::vector<api::Acl> aclsFor(const Access& access) {
     const auto own = [&](ResourceKind kind) {
         return ResourcePattern{kind, access.applicationId, PatternKind::prefixed};
     };
+
     switch (access.intent) {
     case ClientRole::produce:
         rules.allow(topic, {Operation::write, Operation::describe});
@@ -58,6 +59,7 @@ std::vector<api::Acl> aclsFor(const Access& access) {
                     {Operation::all});
         break;
     }
+
     return std::move(rules.acls);
 }
 

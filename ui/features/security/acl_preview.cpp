@@ -20,11 +20,13 @@ AclPreview::AclPreview(ClusterContext& cluster, std::optional<std::vector<api::A
     warning_->setTextFormat(Qt::PlainText);
     column->addWidget(keepOthersAccess_ = new QCheckBox(tr("Keep access for all other principals"), this));
     connect(keepOthersAccess_, &QCheckBox::toggled, this, &AclPreview::refresh);
+
     // Other clients may have changed the ACLs.
     cluster.bridge().submit(api::DescribeAcls{}, this, [this](const api::ResponseBody& response) {
         if (const auto* result = response.get_if<api::AclsResponse>()) existing_ = result->acls;
         refresh();
     });
+
     if (cluster.isExternal()) return;
     cluster.bridge().submit(api::DescribeTraffic{}, this, [this](const api::ResponseBody& response) {
         if (const auto* result = response.get_if<api::TrafficResponse>()) traffic_ = result->traffic;
@@ -78,6 +80,7 @@ std::vector<api::ResourcePattern> AclPreview::newlyRestricted() const {
 QStringList AclPreview::lockedOutClients(const std::vector<api::ResourcePattern>& resources) const {
     std::vector<api::Acl> all = acls();
     if (existing_) all.insert(all.end(), existing_->begin(), existing_->end());
+
     const auto& admins = cluster_.bridge().cluster().security.admins;
     QStringList ids;
     for (const api::Client& client : Health::of(cluster_.bridge()).clients()) {
@@ -85,6 +88,7 @@ QStringList AclPreview::lockedOutClients(const std::vector<api::ResourcePattern>
         if (client.connections == 0 || api::is_internal_client(client.name.id) ||
             std::ranges::count(admins, principal) > 0)
             continue;
+
         const auto loses = [&](const api::ResourcePattern& used, api::Operation operation) {
             const auto allows = [&](const api::Acl& acl) {
                 return acl.allow && covers(acl.resource, used) &&
@@ -94,6 +98,7 @@ QStringList AclPreview::lockedOutClients(const std::vector<api::ResourcePattern>
             return std::ranges::any_of(resources, [&](const auto& it) { return covers(it, used); }) &&
                    std::ranges::none_of(all, allows);
         };
+
         using enum api::Operation;
         const auto losesTopic = [&](const api::TopicTraffic& it) {
             return it.client_id == client.name.id &&
@@ -102,9 +107,11 @@ QStringList AclPreview::lockedOutClients(const std::vector<api::ResourcePattern>
         const auto losesGroup = [&](const std::string& id) {
             return loses({api::ResourceKind::group, id}, read);
         };
+
         if (std::ranges::any_of(traffic_, losesTopic) || std::ranges::any_of(client.groups, losesGroup))
             ids << qt(client.name.id).left(60);
     }
+
     ids.removeDuplicates();
     return ids;
 }
@@ -113,11 +120,13 @@ void AclPreview::refresh() {
     QStringList lines, open;
     for (const api::Acl& acl : planned_) lines << u"• "_s + aclText(acl);
     setOptionalText(list_, lines.join(u'\n'));
+
     bool opensMore = false;
     for (const api::ResourcePattern& resource : newlyRestricted()) {
         open << resourceText(resource);
         for (const api::Acl& other : *existing_) opensMore |= covers(resource, other.resource);
     }
+
     QString warning = tr("There is no ACL for %1, so all clients have access. After the first ACL, only "
                          "allowed principals do.")
                           .arg(open.join(u", "_s));
@@ -126,8 +135,10 @@ void AclPreview::refresh() {
     if (lockedOut.size() > max_named) lockedOut = lockedOut.first(max_named) << u"…"_s;
     if (!lockedOut.isEmpty())
         warning += u' ' + tr("These running clients would be denied: %1.").arg(lockedOut.join(u", "_s));
+
     warning_->setText(warning);
     for (QWidget* part : QWidgetList{warning_, keepOthersAccess_}) part->setVisible(!open.isEmpty());
+
     if (opensMore) keepOthersAccess_->setChecked(false);
     enableUnless(keepOthersAccess_,
                  opensMore ? tr("Some matching resources have ACLs. This would open them to all principals.")

@@ -46,14 +46,17 @@ AclsTab::AclsTab(ClusterContext& cluster, QWidget* parent)
         [] { return api::DescribeAcls{}; }, this);
     buildBar();
     buildMatrix();
+
     accessTest_ = new AccessTest(cluster, this);
     auto* card = new Card(this);
     card->body()->setContentsMargins(12, 10, 12, 10);
     card->body()->addWidget(accessTest_);
+
     QVBoxLayout* column = beginColumn(this);
     column->addWidget(list_, 1);
     // The setting needs a restart of the brokers.
     if (!cluster.isExternal()) column->addWidget(new DefaultAccessBar(cluster, list_->banner(), this));
+
     noAclWarning_ =
         new QLabel(tr("Any client can change ACLs and passwords until the cluster resource has an ACL. "
                       "Allow one principal to administer the cluster."),
@@ -63,11 +66,13 @@ AclsTab::AclsTab(ClusterContext& cluster, QWidget* parent)
     style::styleLabel(noAclWarning_, style::Text::caption, style::Tone::warning);
     column->addWidget(noAclWarning_);
     column->addWidget(card);
+
     connect(list_, &SecurityList::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* result = response.get_if<api::AclsResponse>()) show(result->acls);
     });
     connect(list_, &SecurityList::changed, this, &AclsTab::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &AclsTab::onDefaultAccessChanged);
+
     onDefaultAccessChanged();
     refresh();
 }
@@ -78,6 +83,7 @@ void AclsTab::onDefaultAccessChanged() {
     if (row.maintenance && allowIfNoAcl_) return;
     const bool open = row.security.open_without_acl;
     if (std::exchange(allowIfNoAcl_, open) == open) return;
+
     list_->setEmptyText(
         {tr("No ACLs"),
          cluster_.isExternal() ? tr("The brokers' setting allow.everyone.if.no.acl.found decides who can use "
@@ -86,6 +92,7 @@ void AclsTab::onDefaultAccessChanged() {
                      "restricts it to the clients that an ACL allows.")
                 : tr("Access is denied by default. Clients can use nothing until an ACL allows it."),
          tr("Allow access…")});
+
     matrix_->clearVerdicts();
     showMatrix();
     accessTest_->scheduleCheck();
@@ -95,11 +102,13 @@ void AclsTab::buildBar() {
     filterEdit_ = new FilterEdit(tr("Filter ACLs"), this);
     list_->card().setFilter(filterEdit_);
     list_->bar().insertWidget(0, filterEdit_, 2);
+
     auto* views = new QHBoxLayout;
     list_->bar().insertLayout(1, views);
     QButtonGroup* segments = addSegments(*views, {{0, tr("Matrix")}, {1, tr("List")}}, 0, this);
     connect(segments, &QButtonGroup::idClicked, this, [this](int view) { list_->showOtherView(view == 0); });
     connect(filterEdit_, &QLineEdit::textChanged, this, &AclsTab::showMatrix);
+
     import_ = list_->addButton(tr("Import…"), {}, [this] { importList(); });
     export_ = list_->addButton(tr("Export…"), {}, [this] { exportList(); });
     remove_ = list_->addButton(tr("Remove"), {}, [this] {
@@ -114,22 +123,27 @@ void AclsTab::buildMatrix() {
     auto* table = new DataTable({}, card);
     card->body()->setContentsMargins(1, 4, 1, 4);
     card->body()->addWidget(table);
+
     truncationNote_ =
         makeNote(tr("The matrix omits some principals or resources. Use the filter or the List view."), card,
                  style::Text::caption, style::Tone::warning);
     truncationNote_->setIndent(8);
     card->body()->addWidget(truncationNote_);
+
     table->setAccessibleName(tr("Permission matrix"));
     table->setSelectionBehavior(QAbstractItemView::SelectItems);
     table->setSelectionMode(QAbstractItemView::SingleSelection);
     table->setUp(matrix_, false);
+
     matrixView_ = table;
     list_->setOtherView(card);
     list_->showOtherView(true);
+
     // Selecting a cell fills in the access test, which shows the reason.
     connect(table->selectionModel(), &QItemSelectionModel::currentChanged, this,
             [this](const QModelIndex& at) {
                 if (!at.isValid() || at.column() == AccessMatrix::principalColumn) return;
+
                 const api::ResourcePattern& resource = matrix_->resource(at.column());
                 const auto operations = api::operations_of(resource.kind);
                 accessTest_->runCheck({matrix_->principal(at.row()), "127.0.0.1", operations[1], resource});
@@ -167,11 +181,13 @@ void AclsTab::showMatrix() {
     matrix_->setRules(acls_, filterEdit_->text().trimmed());
     truncationNote_->setVisible(matrix_->isTruncated());
     if (matrix_->queries().empty()) return;
+
     const int number = ++requestSequence_;
     cluster_.bridge().submit(api::CheckAccess{matrix_->queries()}, this,
                              [this, number](const api::ResponseBody& response) {
                                  const auto* result = response.get_if<api::AccessResponse>();
                                  if (number != requestSequence_) return;
+
                                  if (!result) return matrix_->clearVerdicts(); // show() retries the request.
                                  matrix_->setVerdicts(result->verdicts);
                              });
@@ -215,6 +231,7 @@ void AclsTab::remove(const api::Acl& acl) {
                            std::ranges::none_of(left->acls, [&](const api::Acl& other) {
                                return other != acl && covers(other.resource, acl.resource);
                            });
+
         QString message = tr("Removed the ACL “%1”.").arg(aclText(acl));
         if (opens) {
             message += u' ' + tr("It was the last ACL for %1, which is now open to all clients.")
@@ -223,6 +240,7 @@ void AclsTab::remove(const api::Acl& acl) {
         list_->banner().showMessage(opens ? Banner::Kind::warning : Banner::Kind::info, message, tr("Undo"),
                                     [this, acl] { list_->submit(api::AddAcls{{acl}}, {}); });
     };
+
     list_->submit(api::RemoveAcls{{acl}}, {}, [this, removed](const api::ResponseBody&) {
         cluster_.bridge().submit(api::DescribeAcls{}, this, removed);
     });
@@ -244,10 +262,12 @@ void AclsTab::readList(const QString& path) {
         return showMessageBox(window(), tr("Import ACLs"),
                               tr("%1 could not be read: %2").arg(path, file.errorString()));
     }
+
     const auto acls = api::parse_acl_list(file.read(limit).toStdString());
     if (!acls) return list_->banner().showMessage(Banner::Kind::bad, qt(acls.error().detail));
     if (acls->empty())
         return list_->banner().showMessage(Banner::Kind::warning, tr("No ACLs found in %1.").arg(path));
+
     list_->submit(api::AddAcls{*acls},
                   tr("Imported %1 ACLs.").arg(format::number(std::int64_t(acls->size()))));
 }

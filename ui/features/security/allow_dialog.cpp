@@ -33,21 +33,25 @@ AllowDialog::AllowDialog(ClusterContext& cluster, std::vector<api::Acl> known, c
                                           {tr("Cluster administrator"), int(ClientRole::administer)},
                                           {tr("Custom ACL…"), customAclId}});
     buildCustomAclFields();
+
     topic_ = form().addEditableChoice(tr("Name"), aclTopicSuggestions(cluster.bridge()), u"orders"_s);
     prefix_ = form().addCheck(tr("Prefixed"));
     group_ = form().addLine(tr("Group"), {}, u"billing"_s);
     transactionalId_ = form().addLine(tr("Transactional ID"), {}, tr("only for transactions"));
     applicationId_ = form().addLine(u"application.id"_s, {}, u"word-count"_s);
     host_ = form().addLine(tr("Host"), {}, tr("any address"));
+
     form().require(principal_, tr("Enter a principal."));
     for (QWidget* field : QWidgetList{topic_, group_, applicationId_})
         form().require(field, tr("Enter a name."));
+
     auto* preview = new AclPreview(cluster, std::move(known), this);
     body().addWidget(preview);
     form().onChange([this, preview] {
         showFieldsOfRole();
         preview->setAcls(plannedAcls());
     });
+
     addRule([preview] { return preview->problem(); });
     setSubmit(tr("Add ACLs"), [this, &cluster, preview] { run(cluster, api::AddAcls{preview->acls()}); });
 }
@@ -57,12 +61,14 @@ void AllowDialog::buildCustomAclFields() {
     Choice::Items kinds;
     for (const Type kind : {Type::topic, Type::group, Type::transactional_id, Type::cluster})
         kinds.emplaceBack(resourceTitle(kind), int(kind));
+
     const auto operationsOf = [](Type kind) {
         Choice::Items items;
         for (const api::Operation it : api::operations_of(kind))
             items.emplaceBack(operationText(it), int(it));
         return items;
     };
+
     permission_ = form().addChoice(tr("Permission"), {{tr("Allow"), true}, {tr("Deny"), false}});
     operation_ = form().addChoice(tr("Operation"), operationsOf(Type::topic));
     resourceType_ = form().addChoice(tr("Resource type"), kinds);
@@ -89,6 +95,7 @@ api::Acl AllowDialog::customAcl() const {
     acl.resource.pattern = prefix_->isChecked() && acl.resource.kind != api::ResourceKind::cluster
                                ? api::PatternKind::prefixed
                                : api::PatternKind::literal;
+
     acl.operation = static_cast<api::Operation>(operation_->number());
     acl.allow = permission_->currentData().toBool();
     return acl;
@@ -97,8 +104,10 @@ api::Acl AllowDialog::customAcl() const {
 std::vector<api::Acl> AllowDialog::plannedAcls() const {
     const std::string typed = textOf(principal_);
     if (typed.empty()) return {};
+
     const std::string principal = typed.find(':') == typed.npos ? "User:" + typed : typed;
     const std::string host = textOf(host_);
+
     std::vector<api::Acl> acls;
     if (role_->number() == customAclId) {
         acls = {customAcl()};
@@ -108,6 +117,7 @@ std::vector<api::Acl> AllowDialog::plannedAcls() const {
             aclsFor({static_cast<ClientRole>(role_->number()), principal, textOf(topic_),
                      prefix_->isChecked(), textOf(group_), textOf(transactionalId_), textOf(applicationId_)});
     }
+
     if (std::ranges::any_of(acls, [](const api::Acl& acl) { return acl.resource.name.empty(); })) return {};
     for (api::Acl& acl : acls)
         if (!host.empty()) acl.host = host;
@@ -119,6 +129,7 @@ void AllowDialog::showFieldsOfRole() {
     const bool single = intent == customAclId;
     const bool cluster = single && resourceType_->number() == int(api::ResourceKind::cluster);
     const bool named = single ? !cluster : intent != int(ClientRole::administer);
+
     const std::initializer_list<std::pair<QWidget*, bool>> rows{
         {permission_, single},
         {operation_, single},

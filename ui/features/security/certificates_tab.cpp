@@ -66,6 +66,7 @@ QString validityText(const api::Certificate& certificate, qint64 nowMs) {
     const qint64 days = std::abs(certificate.until_ms - nowMs) / day_ms;
     if (certificate.revoked) return CertificatesTab::tr("revoked");
     if (nowMs < certificate.from_ms) return CertificatesTab::tr("not valid yet");
+
     if (nowMs >= certificate.until_ms) {
         return days == 0 ? CertificatesTab::tr("expired today")
                          : CertificatesTab::tr("expired %1 days ago").arg(days);
@@ -92,25 +93,31 @@ CertificatesTab::CertificatesTab(ClusterContext& cluster, QWidget* parent)
          {CertificateColumn::serial, tr("Serial")}},
         [] { return api::DescribeCertificates{}; }, this);
     list_->poller().pollWhileStopped();
+
     QVBoxLayout* column = beginColumn(this);
     column->addWidget(list_, 1);
+
     auto* caption = makeLabel(tr("CA certificate"), this, style::Text::caption, style::Tone::muted);
     caPath_ = new CopyField(tr("CA certificate path"), CopyField::Lines::one, this);
     caPath_->setMinimumWidth(fontMetrics().averageCharWidth() * 30);
+
     import_ = new QPushButton(tr("Import CA…"), this);
     import_->setObjectName(u"importAuthority"_s);
     connect(import_, &QPushButton::clicked, this, &CertificatesTab::importAuthority);
     list_->bar().insertWidget(0, import_);
+
     caRow_ = new QWidget(this);
     auto* foot = new QHBoxLayout(caRow_);
     foot->setContentsMargins(0, 0, 0, 0);
     foot->addWidget(caption);
     foot->addWidget(caPath_, 1);
     column->addWidget(caRow_);
+
     renew_ = list_->addButton(tr("Renew…"), {}, [this] { renew(); });
     revoke_ = list_->addButton(tr("Revoke…"), {}, [this] { confirmRevoke(); });
     issue_ = list_->addButton(tr("Issue certificate…"), "primary"_L1, [this] { issue(); });
     issue_->setObjectName(u"issueCertificate"_s);
+
     connect(list_, &SecurityList::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* result = response.get_if<api::CertificatesResponse>()) show(*result);
     });
@@ -161,18 +168,22 @@ const api::Certificate* CertificatesTab::current() const {
 
 void CertificatesTab::refresh() {
     if (!issue_) return;
+
     const QString file = qt(cluster_.bridge().cluster().security.authority_file);
     caPath_->setText(file);
     caRow_->setVisible(!file.isEmpty());
+
     const api::Certificate* it = current();
     const bool other = !it && !list_->currentKey().isEmpty();
     const QString own = other ? tr("The cluster manages this certificate automatically.") : QString();
     const QString over = it && it->revoked ? tr("The certificate is revoked. Issue a new one.") : own;
+
     if (renewCommands_.contains(list_->currentKey()))
         list_->enable(renew_, true, tr("Replace it with a newly generated certificate"));
     else
         list_->enable(renew_, true, tr("Extend the validity and keep the key"), over);
     list_->enable(revoke_, true, tr("Make brokers reject this certificate"), over);
+
     list_->enable(import_, false, tr("Replace the cluster's CA with your own"));
     list_->enable(issue_, false, tr("Create a client certificate for mTLS"));
 }
@@ -206,6 +217,7 @@ void CertificatesTab::promptCertificate(const std::optional<api::Certificate>& r
                 : tr("For mutual TLS (mTLS) client authentication. The private key is written to the folder "
                      "and stored nowhere else."),
         window());
+
     FormLayout& form = dialog->form();
     QLineEdit* name = form.addLine(tr("Name"), {}, tr("order-service, or CN=order-service,O=Acme"));
     form.require(name, tr("Type a name."));
@@ -214,29 +226,35 @@ void CertificatesTab::promptCertificate(const std::optional<api::Certificate>& r
         const QString typed = name->text().trimmed();
         return typed.isEmpty() || typed.contains(u'=') ? typed : u"CN="_s + typed;
     };
+
     const QSpinBox* days = form.addNumber(tr("Valid for"), {1, 3650}, 365, tr(" days"));
     QLineEdit* folder = form.addPath(tr("Folder"), FormLayout::Path::folder,
                                      QDir::home().filePath(cluster_.name() + u"-client"_s));
     form.addRule(folder, [folder] {
         return QDir::isAbsolutePath(expandUserPath(folder->text())) ? QString() : tr("Choose a folder.");
     });
+
     const QCheckBox* pkcs12 = form.addCheck(tr("Also write PKCS12 files for Java"));
     QLineEdit* password = form.addLine(tr("PKCS12 password"), makePassword());
     password->setFont(style::font(style::Text::mono));
     form.addRule(password, [password] {
         return password->text().size() < 6 ? tr("Java requires at least 6 characters.") : QString();
     });
+
     form.onChange([=, &form] {
         form.setFieldVisible(password, pkcs12->isChecked());
         form.setHint(name, subject().isEmpty() ? tr("The subject is the principal in ACLs.")
                                                : tr("Principal in ACLs: User:%1").arg(subject()));
     });
+
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);
     dialog->openWithAction(cluster_, renewed ? tr("Renew") : tr("Issue certificate"), [=, this] {
         const std::string path = expandUserPath(folder->text()).toStdString();
         const std::string secret = pkcs12->isChecked() ? password->text().toStdString() : std::string();
+
         api::Command command = api::IssueCertificate{subject().toStdString(), days->value(), path, secret};
         if (renewed) command = api::RenewCertificate{renewed->serial, days->value(), path, secret};
+
         dialog->run(cluster_, std::move(command),
                     [self = QPointer(this), renewed](const api::ResponseBody& response) {
                         if (const auto* files = response.get_if<api::FilesResponse>(); files && self) {
@@ -252,9 +270,11 @@ void CertificatesTab::importAuthority() {
                                    tr("Brokers get new certificates immediately. All clients must trust the "
                                       "new CA, and previously issued certificates become invalid."),
                                    window());
+
     QLineEdit* certificate = dialog->form().addPath(tr("Certificate (PEM)"), FormLayout::Path::file);
     QLineEdit* key = dialog->form().addPath(tr("Private key (PEM)"), FormLayout::Path::file);
     for (QLineEdit* path : {certificate, key}) dialog->form().require(path, tr("Choose both files."));
+
     connect(dialog, &QDialog::accepted, this, &CertificatesTab::showReplaced);
     dialog->openWithCommand(
         cluster_, tr("Import"),
@@ -275,6 +295,7 @@ void CertificatesTab::confirmReset(api::ResetCertificate command) {
                               tr("Brokers get new certificates immediately. All clients must trust the new "
                                  "CA, and previously issued certificates become invalid."),
                               window());
+
     connect(dialog, &QDialog::accepted, this, &CertificatesTab::showReplaced);
     dialog->openWithCommand(
         cluster_, command.broker ? tr("Renew") : tr("Replace CA"), [command] { return command; },
@@ -290,6 +311,7 @@ void CertificatesTab::renew() {
 void CertificatesTab::confirmRevoke() {
     const api::Certificate* it = current();
     if (!it) return;
+
     QString what =
         tr("Brokers will reject this certificate. This cannot be undone, but you can issue a new one.");
     what += u' ' + tr("Existing connections stay open until the brokers restart or an ACL denies them.");
@@ -297,6 +319,7 @@ void CertificatesTab::confirmRevoke() {
             return &other != it && other.subject == it->subject && !other.revoked;
         }))
         what += u' ' + tr("Another certificate with this subject, possibly with the same key, stays valid.");
+
     confirmAction(cluster_, this, tr("Revoke the certificate of %1?").arg(qt(it->subject)), what,
                   tr("Revoke"), DialogFrame::danger,
                   [this, serial = it->serial, subjectName = qt(it->subject)] {

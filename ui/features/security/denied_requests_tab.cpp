@@ -117,15 +117,19 @@ DeniedRequestsTab::DeniedRequestsTab(ClusterContext& cluster, QWidget* parent)
 void DeniedRequestsTab::buildDetail() {
     detail_ = new DetailPane(this);
     detail_->setHeading(tr("How to fix"));
+
     quickFix_ = makePrimaryButton({}, "quickFix", this, [this] {
         const Refusal* it = refusals_.find(list_->key().name());
         if (!it) return;
+
         const api::AccessRefused event = it->event; // Copied, because the list may change.
         emit quickFixRequested(quickFixFor(event), event);
     });
+
     detail_->addActions(
         {makeLinkButton(tr("Clear the list"), "clearRefusals", this, [this] { refusals_.clear(); }),
          quickFix_});
+
     for (QLabel** label : {&messageLabel_, &fixLabel_, &summaryLabel_}) {
         *label = new QLabel(detail_);
         (*label)->setWordWrap(true);
@@ -133,6 +137,7 @@ void DeniedRequestsTab::buildDetail() {
         (*label)->setTextInteractionFlags(Qt::TextSelectableByMouse);
         detail_->body()->addWidget(*label);
     }
+
     style::styleLabel(fixLabel_, style::Text::strong);
     style::styleLabel(summaryLabel_, style::Text::caption, style::Tone::muted);
     detail_->body()->addStretch(1);
@@ -162,13 +167,16 @@ void DeniedRequestsTab::refresh() {
                                             tr("Since %1").arg(format::absoluteTime(it.firstMs))};
         lines.push_back(std::move(line));
     }
+
     std::ranges::sort(lines, {}, &Line::key);
+
     // Keep the newest entry selected, unless the mouse is over the tab.
     const bool follows =
         list_->table().currentRow() <= 0 && std::ssize(lines) > list_->count() && !underMouse();
     list_->set(std::move(lines));
     if (follows || !isVisible()) list_->table().clearSelection();
     list_->ensureSelection();
+
     refreshDetail();
     emit countChanged();
 }
@@ -201,9 +209,11 @@ void DeniedRequestsTab::refreshDetail() {
     const Refusal* it = refusals_.find(list_->key().name());
     detail_->setVisible(it != nullptr);
     if (!it) return;
+
     const api::AccessRefused& event = it->event;
     messageLabel_->setText(it->key + u'.');
     fixLabel_->setText(denialRemedy(event));
+
     QStringList summaryParts;
     // A controller does not know the broker and the listener through which a forwarded request came.
     if (!cluster_.bridge().controllers().contains({event.broker}))
@@ -214,6 +224,7 @@ void DeniedRequestsTab::refreshDetail() {
     if (!event.api.empty()) summaryParts << qt(event.api);
     if (event.cause == api::RefusalCause::address_blocked) summaryParts << qt(event.detail);
     summaryLabel_->setText(summaryParts.join(u" · "_s));
+
     const QuickFix fix = quickFixFor(event);
     quickFix_->setVisible(fix != QuickFix::none);
     quickFix_->setText(quickFixLabel(fix));

@@ -52,26 +52,32 @@ KeysTab::KeysTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), cl
                               {EncryptionKeyColumn::created, tr("Created")},
                               {EncryptionKeyColumn::state, tr("State")}},
                              {}, this);
+
     masterKeyLabel_ = makeSummary(this, style::Text::caption);
     copy_ = new QPushButton(tr("Save a copy…"), this);
     copy_->setToolTip(tr("Save the master key for a backup or for ripariumctl --master-key"));
     style::setKind(copy_, "link"_L1);
     connect(copy_, &QPushButton::clicked, this, &KeysTab::saveMasterKey);
+
     QVBoxLayout* column = beginColumn(this);
     column->addWidget(list_, 1);
     column->addLayout(lineOf({masterKeyLabel_}, {copy_}));
+
     decrypt_ = list_->addButton(tr("Decrypt…"), {}, [this] { confirmDecrypt(); });
     reEncrypt_ = list_->addButton(tr("Re-encrypt…"), {}, [this] { confirmReEncrypt(); });
     delete_ =
         list_->addButton(tr("Delete…"), {}, [this] { confirmKeyAction(api::KeyAction::schedule_deletion); });
+
     toggle_ = list_->addButton({}, {}, [this] {
         const api::KeyRow* key = current();
         if (!key || key->use == api::KeyUse::reads) return confirmKeyAction(api::KeyAction::disable);
         list_->submit(api::ChangeKey{api::KeyAction::enable, key->id}, tr("Key %1 is enabled.").arg(key->id));
     });
     toggle_->setObjectName(u"toggleKey"_s);
+
     primaryButton_ = list_->addButton({}, "primary"_L1, [this] { nextStep(); });
     primaryButton_->setObjectName(u"nextKeyStep"_s);
+
     connect(list_, &SecurityList::changed, this, &KeysTab::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &KeysTab::showKeys);
     showKeys();
@@ -91,6 +97,7 @@ const api::KeyRow* KeysTab::current() const {
 void KeysTab::showKeys() {
     const api::AtRestRow row = atRest().value_or(api::AtRestRow());
     primaryButton_->setText(!atRest() ? tr("Encrypt…") : cluster_.isLocked() ? tr("Unlock") : tr("Rotate"));
+
     if (atRest()) {
         list_->setEmptyText({tr("Encrypted and locked"),
                              tr("Provide the master key to list the keys and start the cluster."),
@@ -100,12 +107,14 @@ void KeysTab::showKeys() {
                              tr("Anyone with access to the data folder can read all records."),
                              primaryButton_->text()});
     }
+
     masterKeyLabel_->setText(row.master.entry.empty() ? tr("Master key file: %1").arg(qt(row.master.file))
                                                       : tr("The master key is in the system keyring"));
     masterKeyLabel_->setVisible(row.master != api::MasterKeyLocation());
     copy_->setVisible(!row.master.entry.empty() && cluster_.keyring().read);
     for (QPushButton* button : {decrypt_, reEncrypt_, delete_, toggle_})
         button->setVisible(!row.keys.empty());
+
     std::vector<Line> lines;
     for (const api::KeyRow& key : row.keys) {
         Line line(key.id);
@@ -117,6 +126,7 @@ void KeysTab::showKeys() {
                                                                         : style::colors().warning);
         lines.push_back(std::move(line));
     }
+
     list_->set(std::move(lines));
 }
 
@@ -125,9 +135,11 @@ void KeysTab::refresh() {
     const QString busy = busy_ ? tr("Rewriting files…") : QString();
     const QString needed =
         key && key->use == api::KeyUse::writes ? tr("This is the active key. Rotate it first.") : busy;
+
     toggle_->setText(key && key->use > api::KeyUse::reads ? tr("Enable") : tr("Disable…"));
     list_->enable(toggle_, true, {}, needed);
     list_->enable(delete_, true, {}, needed);
+
     // Rewriting stops the cluster, which might not restart while a key is disabled.
     const bool shut = cluster_.isActive() && atRest() &&
                       std::ranges::count(atRest()->keys, api::KeyUse::disabled, &api::KeyRow::use) > 0;
@@ -149,16 +161,19 @@ void KeysTab::confirmEncrypt() {
         tr("Records and metadata are rewritten with AES-256-GCM. A running cluster is stopped "
            "while this happens. The data cannot be read without the master key."),
         window());
+
     auto* keyring = new QRadioButton(tr("Store the master key in the system keyring"), dialog);
     auto* file = new QRadioButton(tr("Store it in a file that only I can read"), dialog);
     enableUnless(keyring, cluster_.keyring().write ? QString() : tr("No system keyring is available."));
     (keyring->isEnabled() ? keyring : file)->setChecked(true);
     dialog->body().addWidget(keyring);
     dialog->body().addWidget(file);
+
     dialog->openWithAction(cluster_, tr("Encrypt"), [this, dialog, keyring] {
         const bool byKeyring = keyring->isChecked();
         dialog->accept();
         if (byKeyring) return encryptWithKeyring();
+
         promptSavePath(
             this, tr("Master key"), cluster_.name() + u".key"_s, {tr("All files (*)")},
             [this](const QString& path, const QString&) {
@@ -174,6 +189,7 @@ void KeysTab::confirmEncrypt() {
 void KeysTab::encryptWithKeyring() {
     const QString entry = u"master-key-"_s + QUuid::createUuid().toString(QUuid::WithoutBraces);
     list_->banner().progress(tr("Waiting for the system keyring…"));
+
     cluster_.keyring().write(
         entry, newMasterKey(), this, [this, entry](const QString& secret, const QString& failure) {
             if (!failure.isEmpty()) {
@@ -182,6 +198,7 @@ void KeysTab::encryptWithKeyring() {
                                                       "the key (%1). Store it in a file instead.")
                                                        .arg(failure));
             }
+
             rewrite(api::UseMasterKey{{{}, entry.toStdString()}, secret.toStdString()},
                     tr("The cluster is encrypted at rest."));
         });
@@ -210,14 +227,17 @@ void KeysTab::rewrite(const api::Command& command, const QString& done) {
     busy_ = true;
     refresh();
     list_->banner().progress(tr("Rewriting files…"));
+
     const auto rewritten = [this, ran, done](const api::ResponseBody& response) {
         const auto* failed = response.get_if<api::Failed>();
         list_->banner().showMessage(failed ? Banner::Kind::bad : Banner::Kind::info,
                                     failed ? failureMessage(*failed) : done);
+
         busy_ = false;
         refresh();
         if (ran) cluster_.bridge().submit(api::StartCluster{});
     };
+
     cluster_.bridge().submit(api::StopCluster{}, this, [this, command, rewritten](const api::ResponseBody&) {
         cluster_.bridge().submit(command, this, rewritten);
     });
@@ -226,9 +246,11 @@ void KeysTab::rewrite(const api::Command& command, const QString& done) {
 void KeysTab::unlock() {
     cluster_.unlock([self = QPointer(this)](const QString& failure) {
         if (!self || failure.isEmpty()) return;
+
         auto* dialog = new DialogFrame(tr("Locate the master key"), failure, self->window());
         QLineEdit* file = dialog->form().addPath(tr("Master key"), FormLayout::Path::file);
         dialog->form().require(file, tr("Choose the key file."));
+
         dialog->openWithCommand(self->cluster_, tr("Unlock"), [file] {
             return api::UseMasterKey{{expandUserPath(file->text()).toStdString(), {}}, {}};
         });
@@ -238,11 +260,13 @@ void KeysTab::unlock() {
 void KeysTab::confirmKeyAction(api::KeyAction action) {
     const api::KeyRow* key = current();
     if (!key) return;
+
     const bool deletes = action == api::KeyAction::schedule_deletion;
     QString what = tr("Open files remain readable and writable. A node with any file that uses this key "
                       "cannot start until the key is enabled again.");
     if (deletes)
         what = tr("Only a key that no file uses can be deleted. Click Enable to cancel a pending deletion.");
+
     auto* dialog = new DialogFrame((deletes ? tr("Delete key %1?") : tr("Disable key %1?")).arg(key->id),
                                    what, window());
     connect(dialog, &QDialog::accepted, &list_->banner(), &QWidget::hide);
@@ -253,6 +277,7 @@ void KeysTab::confirmKeyAction(api::KeyAction action) {
 
 void KeysTab::saveMasterKey() {
     if (!atRest()) return;
+
     promptSavePath(
         this, tr("Master key"), cluster_.name() + u".key"_s, {tr("All files (*)")},
         [this, entry = qt(atRest()->master.entry)](const QString& path, const QString&) {
@@ -262,6 +287,7 @@ void KeysTab::saveMasterKey() {
                                                       "another cluster. Choose a new name.")
                                                        .arg(path));
             }
+
             cluster_.keyring().read(entry, this, [this, path](const QString& secret, QString failure) {
                 failure = failure.isEmpty()
                               ? savePrivately(path, secret.toLatin1() + '\n')

@@ -44,14 +44,17 @@ ListenersTab::ListenersTab(ClusterContext& cluster, QWidget* parent) : QWidget(p
         pendingPlan_ = form_->plan();
         refresh();
     });
+
     auto* scroll = new QScrollArea(this);
     QVBoxLayout* content = beginScrolling(scroll);
     content->setContentsMargins(0, 0, 0, 0);
     content->addWidget(form_, 1, Qt::AlignTop);
+
     QVBoxLayout* column = beginTab(this);
     column->addWidget(banner_);
     column->addWidget(scroll, 1);
     column->addWidget(buildRules()); // Outside the scroll area, so Apply stays visible.
+
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &ListenersTab::refresh);
     Drafts::of(cluster_).registerEditor(
         this, u"listeners"_s, [this] { return pendingPlan_; },
@@ -61,6 +64,7 @@ ListenersTab::ListenersTab(ClusterContext& cluster, QWidget* parent) : QWidget(p
 
 QWidget* ListenersTab::buildRules() {
     auto* whole = new Card(this);
+
     enforceMskRules_ = new QCheckBox(tr("Enforce MSK's rules"), whole);
     enforceMskRules_->setObjectName(u"onlyAsMsk"_s);
     enforceMskRules_->setChecked(QSettings().value("listeners/as_msk"_L1, true).toBool());
@@ -70,16 +74,19 @@ QWidget* ListenersTab::buildRules() {
         QSettings().setValue("listeners/as_msk"_L1, on);
         refresh();
     });
+
     fixForMsk_ = makeButton(tr("Fix for MSK"), "asMskHasIt", this, [this] {
         pendingPlan_ = api::nearest_msk_plan(form_->plan());
         refresh();
     });
     fixForMsk_->setToolTip(tr("Make the smallest change that MSK accepts"));
+
     discard_ = makeButton(tr("Discard"), "discardListeners", this, [this] {
         pendingPlan_.reset();
         refresh();
     });
     apply_ = makePrimaryButton(tr("Apply"), "applyListeners", this, [this] { apply(form_->plan(), true); });
+
     auto* texts = new QVBoxLayout;
     texts->setSpacing(2);
     texts->addWidget(rules_ = makeNote({}, whole));
@@ -95,9 +102,11 @@ QString ListenersTab::consequence() const {
     if (const api::ClusterRow& row = cluster_.bridge().cluster(); after == before && !row.outdated.empty())
         return tr("The last change is incomplete. Still on the old settings: %1.").arg(outdatedText(row));
     if (after == before) return tr("Enable or disable listeners to control how clients connect.");
+
     QStringList closed;
     for (const api::ListenerKind kind : api::listener_kinds)
         if (before.is_open(kind) && !after.is_open(kind)) closed << listenerTitle(kind);
+
     QString message = !cluster_.isRunning() ? tr("The change takes effect at the next start.")
                       : cluster_.layout().broker_count() == 1
                           ? tr("The broker restarts, and clients wait until it is back.")
@@ -115,18 +124,22 @@ void ListenersTab::refresh() {
     const api::SecurityRow& row = cluster_.bridge().cluster().security;
     if (pendingPlan_ == row.plan) pendingPlan_.reset();
     form_->set(row, pendingPlan_.value_or(row.plan));
+
     QString reason = securityDisabledReason(cluster_, &api::SecurityCapabilities::listeners);
     if (reason.isEmpty() && cluster_.bridge().cluster().maintenance)
         reason = tr("A rolling restart is in progress.");
     form_->setReason(reason);
+
     const std::vector<api::ListenerRule> broken =
         api::violated_listener_rules(form_->plan(), row.open_without_acl);
     QStringList lines;
     for (const api::ListenerRule rule : broken) lines << u"• "_s + ruleText(rule);
+
     const bool impossible =
         !broken.empty() && broken.front() <= api::ListenerRule::network_needs_authentication;
     const bool forbidden = impossible || (enforceMskRules_->isChecked() && !broken.empty());
     const bool changes = pendingPlan_.has_value();
+
     rules_->setText(broken.empty() ? tr("MSK supports these settings.")
                                    : tr("MSK does not allow this:") + u'\n' + lines.join(u'\n'));
     style::styleLabel(rules_, style::Text::body,
@@ -134,6 +147,7 @@ void ListenersTab::refresh() {
                       : forbidden && changes ? style::Tone::warning
                                              : style::Tone::muted);
     fixForMsk_->setVisible(api::nearest_msk_plan(form_->plan()) != form_->plan() && reason.isEmpty());
+
     impactLabel_->setText(reason.isEmpty() ? consequence() : reason);
     discard_->setVisible(changes);
     enableUnless(apply_, !reason.isEmpty()                                           ? reason
@@ -157,9 +171,11 @@ void ListenersTab::showProgress() {
 
 void ListenersTab::apply(const api::ListenerPlan& plan, bool offerBack) {
     const api::ListenerPlan before = cluster_.bridge().cluster().security.plan;
+
     applying_ = true;
     banner_->progress(tr("Updating listeners…"));
     refresh();
+
     cluster_.bridge().submit(api::SwitchListeners{plan}, this,
                              [this, before, offerBack](const api::ResponseBody& response) {
                                  applying_ = false;
@@ -171,6 +187,7 @@ void ListenersTab::apply(const api::ListenerPlan& plan, bool offerBack) {
                                                           offerBack ? tr("Revert") : QString(),
                                                           [this, before] { apply(before, false); });
                                  }
+
                                  refresh();
                              });
 }

@@ -23,6 +23,7 @@ NetworkTab::NetworkTab(ClusterContext& cluster, QWidget* parent) : QWidget(paren
         {{NetworkRuleColumn::addressesAndPorts, tr("Addresses and ports")},
          {NetworkRuleColumn::acceptedConnections, tr("Accepted connections"), true}},
         {}, this);
+
     auto* column = beginColumn(this);
     securityGroups_ = withName(new QLabel(this), "securityGroups");
     securityGroups_->setTextFormat(Qt::PlainText);
@@ -30,8 +31,10 @@ NetworkTab::NetworkTab(ClusterContext& cluster, QWidget* parent) : QWidget(paren
     securityGroups_->setWordWrap(true);
     column->addWidget(securityGroups_);
     column->addWidget(list_);
+
     rejectedCount_ = makeSummary(this);
     list_->bar().insertWidget(0, rejectedCount_, 9);
+
     allowAllButton_ =
         list_->addButton(tr("Allow all"), {}, [this] { change({}, tr("All addresses can connect.")); });
     remove_ = list_->addButton(tr("Remove"), {}, [this] {
@@ -40,8 +43,10 @@ NetworkTab::NetworkTab(ClusterContext& cluster, QWidget* parent) : QWidget(paren
         change(rest, tr("Removed %1. Existing connections stay open.").arg(list_->currentKey().name()));
     });
     remove_->setObjectName(u"removeNetworkRule"_s);
+
     add_ = list_->addButton(tr("Add rule…"), "primary"_L1, [this] { add(u"127.0.0.0/8"_s); });
     add_->setObjectName(u"addNetworkRule"_s);
+
     connect(list_, &SecurityList::changed, this, &NetworkTab::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &NetworkTab::showRules);
     showRules();
@@ -63,16 +68,19 @@ void NetworkTab::showRules() {
         for (const std::string& text : texts) list << qt(text);
         return list.join(u", "_s);
     };
+
     securityGroups_->setHidden(row.security_groups.empty() || !row.network_rules);
     securityGroups_->setText(row.ingress_rules.empty()
                                  ? tr("No client can connect: the security groups %1 have no inbound rule.")
                                        .arg(joined(row.security_groups))
                                  : tr("The security groups %1 allow only these sources and ports: %2.")
                                        .arg(joined(row.security_groups), joined(row.ingress_rules)));
+
     std::vector<Line> lines;
     if (row.network_rules) {
         list_->setEmptyText(
             {tr("No client can connect"), tr("Add a rule to allow inbound connections."), add_->text()});
+
         for (const api::NetworkRuleRow& it : *row.network_rules) {
             if (std::ranges::count(lines, RowKey(qt(it.rule)), &Line::key) == 0) {
                 Line line(qt(it.rule));
@@ -90,6 +98,7 @@ void NetworkTab::showRules() {
              tr("Once there is a rule, only matching addresses can connect, as with a security group."),
              add_->text()});
     }
+
     rejectedCount_->setText(row.network_rules ? tr("Rejected: %1").arg(format::number(row.denied_connections))
                                               : QString());
     list_->set(std::move(lines));
@@ -115,15 +124,18 @@ void NetworkTab::add(const QString& addresses) {
                                    tr("Connections that match no rule are rejected. Local programs connect "
                                       "from 127.0.0.1. The cluster's own nodes are always allowed."),
                                    window());
+
     QLineEdit* from = dialog->form().addLine(tr("Addresses"), addresses, u"172.17.0.0/16"_s);
     dialog->form().require(from, tr("Enter an address or a range."));
     const QLineEdit* ports = dialog->form().addLine(tr("Ports"), {}, tr("all; or 9096, or 9092-9096"));
+
     connect(dialog, &QDialog::accepted, &list_->banner(),
             &QWidget::hide); // Its Undo would restore outdated rules.
     dialog->openWithCommand(cluster_, tr("Add rule"), [this, from, ports] {
         QString rule = from->text().trimmed();
         if (const QString range = ports->text().trimmed(); !range.isEmpty() && range != "all"_L1)
             rule = (rule.contains(u':') ? u"[%1]:%2"_s : u"%1:%2"_s).arg(rule, range);
+
         api::SetNetworkRules more = currentRules();
         if (!more.rules) more.rules.emplace();
         std::erase(*more.rules, rule.toStdString());

@@ -19,12 +19,14 @@ QString makePassword() {
 
 Strength strengthOf(const QString& password) {
     if (password.isEmpty()) return Strength::empty;
+
     int kinds = 0;
     const auto has = [&](auto is) { return std::any_of(password.begin(), password.end(), is); };
     if (has([](QChar c) { return c.isLower(); })) kinds += 26;
     if (has([](QChar c) { return c.isUpper(); })) kinds += 26;
     if (has([](QChar c) { return c.isDigit(); })) kinds += 10;
     if (has([](QChar c) { return !c.isLetterOrNumber(); })) kinds += 30;
+
     const QSet<QChar> different(password.begin(), password.end());
     const double length = std::min<double>(double(password.size()), 2.0 * double(different.size()));
     const double bits = length * std::log2(std::max(2, kinds));

@@ -19,6 +19,7 @@ void Refusals::onEventsAppended(int count) {
     const auto& eventList = history_.events();
     const std::size_t fresh = std::min(static_cast<std::size_t>(count), eventList.size());
     const qint64 clearedMs = QSettings().value(clearedKey()).toLongLong();
+
     bool any = false;
     for (std::size_t i = eventList.size() - fresh; i < eventList.size(); ++i) {
         if (const auto* refused = std::get_if<api::AccessRefused>(&eventList[i].body)) {
@@ -28,6 +29,7 @@ void Refusals::onEventsAppended(int count) {
             any = true;
         }
     }
+
     if (any) emit changed();
 }
 
@@ -35,12 +37,14 @@ void Refusals::add(const api::AccessRefused& event, qint64 timeMs) {
     // Events with the same message are merged.
     const QString key = denialMessage(event);
     auto found = std::ranges::find(entries_, key, &Refusal::key);
+
     if (found == entries_.end()) {
         if (entries_.size() >= max_refusals)
             entries_.erase(std::ranges::min_element(entries_, {}, &Refusal::lastMs));
         entries_.push_back({event, 0, timeMs, timeMs, key});
         found = std::prev(entries_.end());
     }
+
     found->event = event;
     found->times += std::max(1, event.times);
     found->lastMs = std::max(found->lastMs, timeMs);

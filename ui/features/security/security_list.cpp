@@ -93,6 +93,7 @@ void SecurityList::submit(api::Command command, const QString& done,
                                  poller_->poll();
                                  if (const auto* failed = response.get_if<api::Failed>())
                                      return banner_->showMessage(Banner::Kind::bad, failureMessage(*failed));
+
                                  if (!done.isEmpty()) banner_->showMessage(Banner::Kind::info, done);
                                  if (then) then(response);
                              });
@@ -103,10 +104,12 @@ void SecurityList::refresh() {
     card_->setVisible(!showsOther);
     if (alternateView_) alternateView_->setVisible(showsOther);
     emit changed();
+
     if (card_->count() > 0) return;
     EmptyState& empty = card_->empty();
     if (showUnavailable(empty, cluster_, u"lock"_s, tr("Not available"), disabledReason())) return;
     if (pollingEnabled_ && showPending(empty, *poller_, tr("Could not load data"))) return;
+
     empty.offer(u"lock"_s, options_.nothing.title, options_.nothing.message,
                 cluster_.isReadOnly() ? QString() : options_.nothing.action, [this] { primaryAction_(); });
 }

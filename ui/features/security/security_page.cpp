@@ -22,10 +22,12 @@ SecurityPage::SecurityPage(ClusterContext& cluster, QWidget* parent) : Page(pare
     summary_ = makeSummary(this);
     tabs_ = new QTabWidget(this);
     tabs_->setDocumentMode(true);
+
     const auto add = [this](QWidget* tab, const QString& name, const QString& words) {
         tab->setObjectName(name);
         tabs_->addTab(tab, words);
     };
+
     auto* access = new AccessTab(cluster, tabs_);
     add(access, u"access"_s, tr("Access"));
     add(listeners_ = new ListenersTab(cluster, tabs_), u"listeners"_s, tr("Listeners"));
@@ -35,13 +37,16 @@ SecurityPage::SecurityPage(ClusterContext& cluster, QWidget* parent) : Page(pare
     add(network_ = new NetworkTab(cluster, tabs_), u"network"_s, tr("Network"));
     add(new KeysTab(cluster, tabs_), u"keys"_s, tr("Encryption at rest"));
     add(deniedRequests_ = new DeniedRequestsTab(cluster, tabs_), u"refusals"_s, tr("Denied"));
+
     if (cluster.isExternal()) {
         // The other tabs manage the brokers' own files, which Kafka's APIs do not reach.
         tabs_->setCurrentWidget(users_);
         for (int tab = 0; tab < tabs_->count(); ++tab)
             tabs_->setTabVisible(tab, QWidgetList{access, users_, acls_}.contains(tabs_->widget(tab)));
     }
+
     beginPage(this, tr("Security"), {summary_}, {})->addWidget(tabs_, 1);
+
     connect(deniedRequests_, &DeniedRequestsTab::quickFixRequested, this, &SecurityPage::applyQuickFix);
     connect(deniedRequests_, &DeniedRequestsTab::countChanged, this, &SecurityPage::refresh);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &SecurityPage::refresh);
@@ -66,6 +71,7 @@ bool SecurityPage::find() {
 void SecurityPage::refresh() {
     if (const auto& external = cluster_.bridge().cluster().external)
         return summary_->setText(tr("Riparium connects with %1").arg(protocolText(*external)));
+
     const api::SecurityRow& row = cluster_.bridge().cluster().security;
     QStringList open;
     for (const api::ListenerKind kind : api::listener_kinds) {
@@ -76,6 +82,7 @@ void SecurityPage::refresh() {
             open << listenerTitle(kind);
     }
     summary_->setText(tr("Listeners: %1").arg(open.join(u", "_s)));
+
     const int refused = deniedRequests_->count();
     tabs_->setTabText(tabs_->indexOf(deniedRequests_),
                       refused > 0 ? tr("Denied %1").arg(format::number(refused)) : tr("Denied"));
@@ -84,6 +91,7 @@ void SecurityPage::refresh() {
 void SecurityPage::applyQuickFix(QuickFix fix, const api::AccessRefused& refused) {
     const std::string& principal = refused.principal;
     const QString user = qt(principal.starts_with("User:") ? principal.substr(5) : principal);
+
     switch (fix) {
     case QuickFix::none:
         return;

@@ -23,6 +23,7 @@ void addSecurityPanes(PaneRegistry& registry) {
         action.offeredFor = OfferedFor::local;
         registry.add(std::move(action));
     };
+
     registry.add(PaneInfo{.id = u"security"_s,
                           .title = SecurityPanes::tr("Security"),
                           .help = "security.md",
@@ -40,6 +41,7 @@ void addSecurityPanes(PaneRegistry& registry) {
                           .create = makePage<SecurityPage>,
                           .keywords = u"authentication, authorization"_s,
                           .data = {api::DataKind::acls, api::DataKind::scram_users}});
+
     addForLocal(
         pageAction(u"security.listeners"_s, SecurityPanes::tr("Configure listeners: TLS, SCRAM, plaintext"),
                    u"SASL, SSL, mTLS, OAuth, public access"_s, {u"security"_s, {u"listeners"_s}, {}}));
@@ -59,6 +61,7 @@ void addSecurityPanes(PaneRegistry& registry) {
     addForLocal(pageAction(u"security.refusals"_s, SecurityPanes::tr("Show denied requests"),
                            u"authentication failed, authorization failed"_s,
                            {u"security"_s, {u"refusals"_s}, {}}));
+
     registry.add(pageAction(u"user.add"_s, SecurityPanes::tr("Add a SCRAM user…"), u"create user, SASL"_s,
                             {u"security"_s, {u"users"_s}, u"addUser"_s}));
     registry.add(pageAction(u"acl.add"_s, SecurityPanes::tr("Add an ACL…"),

@@ -28,8 +28,10 @@ UserDialog::UserDialog(ClusterContext& cluster, const QString& user, const QStri
     form().addRule(name_, [this] {
         return existingUsers_.contains(name()) ? tr("A user with this name already exists.") : QString();
     });
+
     addPassword();
     setSubmit(isNew ? tr("Add user") : tr("Set password"), [this] { save(); });
+
     if (!isNew) return;
     if (securityDisabledReason(cluster, &api::SecurityCapabilities::acls).isEmpty()) addTopicAccess();
     loadExistingUsers();
@@ -57,12 +59,14 @@ void UserDialog::addPassword() {
     password_ = new QLineEdit(makePassword());
     password_->setFont(style::font(style::Text::mono));
     password_->setMinimumWidth(password_->fontMetrics().horizontalAdvance(u'0') * 27);
+
     form().add(tr("Password"), password_,
                {makeButton(tr("Copy"), "copyPassword", this,
                            [this] { QGuiApplication::clipboard()->setText(password()); }),
                 makeButton(tr("Generate"), "generatePassword", this,
                            [this] { password_->setText(makePassword()); })});
     form().require(password_, tr("Enter a password."));
+
     form().onChange([this] {
         const Strength strength = strengthOf(password());
         form().setHint(password_,
@@ -71,6 +75,7 @@ void UserDialog::addPassword() {
                                                     : tr("Weak: easy to guess"),
                        strength != Strength::strong);
     });
+
     mechanism_ = form().addChoice(tr("Mechanism"), {{u"SCRAM-SHA-512"_s, int(api::ScramMechanism::sha_512)},
                                                     {u"SCRAM-SHA-256"_s, int(api::ScramMechanism::sha_256)}});
     mechanism_->setToolTip(tr("MSK supports only SCRAM-SHA-512."));
@@ -84,19 +89,24 @@ void UserDialog::addTopicAccess() {
         form().setHint(topic, tr("Topics without ACLs stay open to all users. To close them, turn on “Deny "
                                  "by default” on the ACLs tab."));
     }
+
     Choice* role = form().addChoice(
         tr("Role"), Choice::numbered({tr("Producer and consumer"), tr("Producer"), tr("Consumer")}));
     QLineEdit* group = form().addLine(tr("Consumer group"));
+
     body().addWidget(access_ = new AclPreview(cluster_, std::nullopt, this));
     addRule([this] { return access_->problem(); });
+
     form().onChange([=, this] {
         const QString groupId = group->text().trimmed();
         Access access{.principal = "User:" + name().toStdString(),
                       .topic = topic->currentText().trimmed().toStdString(),
                       .group = (groupId.isEmpty() ? name() : groupId).toStdString()};
+
         group->setPlaceholderText(name());
         form().setFieldVisible(role, !access.topic.empty());
         form().setFieldVisible(group, !access.topic.empty() && role->number() != produce);
+
         std::vector<api::Acl> acls;
         for (const auto& [intent, unless] :
              {std::pair(ClientRole::produce, consume), {ClientRole::consume, produce}}) {
@@ -105,6 +115,7 @@ void UserDialog::addTopicAccess() {
             for (const api::Acl& acl : aclsFor(access))
                 if (std::ranges::count(acls, acl) == 0) acls.push_back(acl);
         }
+
         access_->setAcls(std::move(acls));
     });
 }

@@ -31,6 +31,7 @@ UsersTab::UsersTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), 
          {UserColumn::iterations, tr("Iterations"), true}},
         [] { return api::DescribeUsers{}; }, this);
     beginColumn(this)->addWidget(list_);
+
     connect_ = list_->addButton(tr("Client configuration…"), {}, [this] {
         openDialog(cluster_,
                    new ConnectDialog(cluster_, {api::ListenerKind::scram, list_->currentKey().name(), {}},
@@ -42,6 +43,7 @@ UsersTab::UsersTab(ClusterContext& cluster, QWidget* parent) : QWidget(parent), 
     add_ = list_->addButton(tr("Add user…"), "primary"_L1, [this] { add(); });
     add_->setObjectName(u"addUser"_s);
     connect_->setVisible(!cluster.isExternal());
+
     connect(list_, &SecurityList::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* result = response.get_if<api::UsersResponse>()) show(*result);
     });
@@ -83,11 +85,13 @@ void UsersTab::refresh() {
 
 void UsersTab::add(const QString& proposed) {
     if (!list_->changeDisabledReason().isEmpty()) return;
+
     auto* dialog = new UserDialog(cluster_, {}, proposed, window());
     connect(dialog, &QDialog::accepted, this, [this, dialog] {
         list_->poller().poll();
         if (cluster_.isExternal())
             return list_->banner().showMessage(Banner::Kind::info, tr("Added %1.").arg(dialog->name()));
+
         const ConnectAs connectAs{api::ListenerKind::scram, dialog->name(), dialog->password()};
         if (const api::ListenerPlan& plan = cluster_.bridge().cluster().security.plan;
             !plan.scram && !plan.sasl_plaintext) {
@@ -100,11 +104,13 @@ void UsersTab::add(const QString& proposed) {
             Banner::Kind::info, tr("%1 can log in now.").arg(connectAs.user), tr("Client configuration…"),
             [this, connectAs] { openDialog(cluster_, new ConnectDialog(cluster_, connectAs, window())); });
     });
+
     openDialog(cluster_, dialog);
 }
 
 void UsersTab::changePassword(const QString& user) {
     if (user.isEmpty() || !list_->changeDisabledReason().isEmpty()) return;
+
     auto* dialog = new UserDialog(cluster_, user, {}, window());
     connect(dialog, &QDialog::accepted, this, [this, user] {
         list_->poller().poll();
@@ -113,12 +119,14 @@ void UsersTab::changePassword(const QString& user) {
             tr("Changed the password of %1. Existing connections stay open until they reauthenticate.")
                 .arg(user));
     });
+
     openDialog(cluster_, dialog);
 }
 
 void UsersTab::confirmRemove() {
     const QString user = list_->currentKey().name();
     if (user.isEmpty()) return;
+
     const Deletion deletion{
         user, tr("Remove user %1?").arg(user),
         tr("The user can no longer log in. Existing connections stay open until they reauthenticate. "

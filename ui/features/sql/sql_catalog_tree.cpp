@@ -47,17 +47,21 @@ SqlCatalogTree::SqlCatalogTree(ClusterContext& cluster, QWidget* parent)
     : QTreeWidget(parent), cluster_(cluster) {
     setObjectName(u"sqlCatalog"_s);
     setAccessibleName(tr("Streams, tables and queries"));
+
     setColumnCount(catalogColumnCount);
     setHeaderHidden(true);
     setRootIsDecorated(false);
     setIndentation(12);
     setExpandsOnDoubleClick(false);
     setTextElideMode(Qt::ElideMiddle);
+
     header()->setStretchLastSection(false);
     header()->setSectionResizeMode(catalogNameColumn, QHeaderView::Stretch);
     header()->setSectionResizeMode(catalogNoteColumn, QHeaderView::ResizeToContents);
     setItemDelegate(new PillDelegate(this));
+
     setContextMenu(this, [this](QMenu& menu) { fillMenu(&menu); });
+
     const auto diagnose = [this](const QTreeWidgetItem* item) {
         if (const QStringList path = sqlItemPath(item); path.value(0) == "query"_L1)
             emit querySelected(path[1]);
@@ -69,6 +73,7 @@ SqlCatalogTree::SqlCatalogTree(ClusterContext& cluster, QWidget* parent)
             editAndRun(sqlPushQueryOn(path[1].toStdString()));
     });
     connect(&style::Theme::instance(), &style::Theme::changed, this, &SqlCatalogTree::rebuild);
+
     rebuild();
 }
 
@@ -95,23 +100,27 @@ void SqlCatalogTree::rebuild() {
     QList<QStringList> opened;
     for (const QTreeWidgetItem* item : entries())
         if (item->isExpanded()) opened << sqlItemPath(item);
+
     clear();
     QTreeWidgetItem* streams = addSqlItem(invisibleRootItem(), tr("Streams"), {}, u"SHOW STREAMS"_s);
     QTreeWidgetItem* tables = addSqlItem(invisibleRootItem(), tr("Tables"), {}, u"SHOW TABLES"_s);
     QTreeWidgetItem* queries = addSqlItem(invisibleRootItem(), tr("Queries"), {}, u"SHOW QUERIES"_s);
     for (const api::SqlSource& source : catalog_.sources) addSource(source.table ? tables : streams, source);
     for (const api::SqlQuery& query : catalog_.queries) addQuery(queries, query);
+
     for (QTreeWidgetItem* group : {streams, tables, queries}) {
         group->setFont(catalogNameColumn, style::font(style::Text::strong));
         group->setText(catalogNoteColumn, format::number(group->childCount()));
         group->setFlags(Qt::ItemIsEnabled);
         group->setExpanded(true);
     }
+
     for (QTreeWidgetItem* item : entries()) {
         item->setFirstColumnSpanned(item->text(catalogNoteColumn).isEmpty());
         item->setExpanded(opened.contains(sqlItemPath(item)));
         if (sqlItemPath(item) == current) setCurrentItem(item);
     }
+
     setFilter(filter_);
     doItemsLayout();
     verticalScrollBar()->setValue(scrolled);
@@ -123,6 +132,7 @@ void SqlCatalogTree::addSource(QTreeWidgetItem* group, const api::SqlSource& sou
                    tr("Topic %1, key format %2, value format %3")
                        .arg(qt(source.topic), qt(source.key_format), qt(source.value_format)));
     item->setData(catalogNameColumn, Qt::UserRole, QStringList{u"source"_s, qt(source.name)});
+
     for (const api::SqlColumn& column : source.columns) {
         const QString type = qt(column.type.substr(0, column.type.find_first_of("<(")));
         addSqlItem(item, qt(column.name), column.key ? type + u" KEY"_s : type, qt(column.type));
@@ -185,9 +195,11 @@ void SqlCatalogTree::addSourceActions(QMenu* menu, const api::SqlSource& source)
                     [this, name] { editAndRun(u"SELECT * FROM %1 LIMIT 1000;"_s.arg(name)); });
     menu->addAction(tr("Describe"), this,
                     [this, name] { emit runRequested(u"DESCRIBE %1 EXTENDED;"_s.arg(name)); });
+
     menu->addAction(tr("Copy statement to the editor"), this,
                     [this, source] { emit editRequested(qt(source.statement)); });
     menu->addAction(tr("Go to topic"), this, [this, source] { cluster_.go(u"topic"_s, {qt(source.topic)}); });
+
     menu->addSeparator();
     addChange(menu, tr("Drop…"), [this, source] { confirmDrop(qt(source.name)); });
 }
@@ -199,6 +211,7 @@ void SqlCatalogTree::addQueryActions(QMenu* menu, const api::SqlQuery& query) {
             emit runRequested(text);
         };
     };
+
     menu->addAction(tr("Why is there no output?"), this, [this, id] { emit querySelected(id); });
     menu->addAction(tr("Explain"), this, statement(u"EXPLAIN"_s));
     menu->addAction(tr("Copy statement to the editor"), this,
@@ -211,11 +224,13 @@ void SqlCatalogTree::addQueryActions(QMenu* menu, const api::SqlQuery& query) {
         menu->addAction(tr("Go to consumer group"), this,
                         [this, query] { cluster_.go(u"group"_s, {qt(query.group)}); });
     }
+
     menu->addSeparator();
     if (query.state == "PAUSED")
         addChange(menu, tr("Resume"), statement(u"RESUME"_s));
     else if (query.persistent)
         addChange(menu, tr("Pause"), statement(u"PAUSE"_s));
+
     addChange(menu, tr("Terminate…"), [this, id, terminate = statement(u"TERMINATE"_s)] {
         confirmDeletion(cluster_, this,
                         {id, tr("Terminate %1?").arg(id),
@@ -229,6 +244,7 @@ void SqlCatalogTree::confirmDrop(const QString& name) {
     constexpr int max_listed = 20;
     const QStringList statements = sqlDropStatements(catalog_, name.toStdString());
     Deletion deletion{name, tr("Drop %1?").arg(name), tr("Topics and their records are kept."), tr("Drop")};
+
     if (statements.size() > 1) {
         deletion.consequences += u' ' +
                                  tr("Others depend on %1, so these %2 statements will run:")
@@ -237,6 +253,7 @@ void SqlCatalogTree::confirmDrop(const QString& name) {
         if (statements.size() > max_listed) deletion.consequences += u"\n…"_s;
         deletion.actionText = tr("Drop with dependents");
     }
+
     confirmDeletion(cluster_, this, deletion,
                     [this, statements] { emit runRequested(statements.join(u'\n')); });
 }

@@ -33,12 +33,15 @@ void addSqlLines(QChart& chart, const SqlChartData& content) {
         auto* line = new QLineSeries;
         line->setName(it.key().toHtmlEscaped());
         line->replace(*it);
+
         line->setPen({style::azColors(index).line, 1.5, index < 4 ? Qt::SolidLine : Qt::DashLine});
         line->setPointsVisible(it->size() < 40);
         line->setMarkerSize(3);
+
         chart.addSeries(line);
         all += *it;
     }
+
     const QRectF bounds = all.boundingRect();
     chart.addAxis(content.isTime ? sqlTimeAxis(bounds.left(), bounds.right())
                                  : ChartView::valueAxis(bounds.left(), bounds.right()),
@@ -56,6 +59,7 @@ SqlChart::SqlChart(const SqlResultModel& result, QWidget* parent)
                                                 {}));
     column->addWidget(note_ = makeNote("sqlChartNote", style::Tone::muted, this));
     column->addWidget(view_ = new ChartView(tr("Chart"), this), 1);
+
     redrawTimer_.setSingleShot(true);
     connect(&redrawTimer_, &QTimer::timeout, this, &SqlChart::redraw);
     for (Choice* choice : {x_, y_, series_})
@@ -64,6 +68,7 @@ SqlChart::SqlChart(const SqlResultModel& result, QWidget* parent)
     connect(&result, &SqlResultModel::rowsInserted, this, [this] {
         if (!redrawTimer_.isActive()) redrawTimer_.start(500);
     });
+
     offerColumns();
 }
 
@@ -77,25 +82,30 @@ void SqlChart::offerColumns() {
         all.emplaceBack(qt(column.name), static_cast<int>(all.size()));
         if (isNumericSqlColumn(column)) numeric << all.back();
     }
+
     const Choice::Items none{{tr("None"), -1}};
     x_->setItems(Choice::Items{{tr("Row number"), -1}} + all);
     y_->setItems(numeric.isEmpty() ? none : numeric);
     series_->setItems(none + all);
+
     const SqlChartColumns suggested = suggestSqlChart(result_.columns());
     x_->choose(suggested.x);
     y_->choose(suggested.y);
     series_->choose(suggested.series);
+
     redrawTimer_.start(0);
 }
 
 void SqlChart::redraw() {
     if (!isVisible()) return;
     const SqlChartData content = sqlChartData(result_, {x_->number(), y_->number(), series_->number()});
+
     QString note;
     if (content.truncated) note = tr("The chart shows only the most recent series and points.");
     if (content.bars.isEmpty() && content.lines.isEmpty())
         note = tr("A chart needs rows with a numeric column.");
     setOptionalText(note_, note);
+
     series_->setEnabled(content.bars.isEmpty());
     if (content.lines.isEmpty()) return view_->plotBars(content.bars.keys(), content.bars.values());
     view_->plot([content](QChart& chart) { addSqlLines(chart, content); });

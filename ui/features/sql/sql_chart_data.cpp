@@ -22,6 +22,7 @@ std::optional<double> sqlChartNumber(std::string_view json) {
             QDateTime::fromString(qt(json.substr(1, json.size() - 2)) + u'Z', Qt::ISODateWithMs);
         return time.isValid() ? std::optional(static_cast<double>(time.toMSecsSinceEpoch())) : std::nullopt;
     }
+
     bool ok = false;
     const double value = QByteArrayView(json).toDouble(&ok);
     constexpr double max_magnitude = 1e100; // The axes' arithmetic must not overflow.
@@ -39,6 +40,7 @@ SqlChartColumns suggestSqlChart(const std::vector<api::SqlColumn>& columns) {
         const auto found = std::ranges::find_if(columns, matches);
         return found == columns.end() ? -1 : static_cast<int>(found - columns.begin());
     };
+
     const int time = first(isSqlTimeColumn);
     const int label = first([](const api::SqlColumn& it) { return it.type == "STRING"; });
     const int value = first(
@@ -48,11 +50,13 @@ SqlChartColumns suggestSqlChart(const std::vector<api::SqlColumn>& columns) {
 
 SqlChartData sqlChartData(const SqlResultModel& result, SqlChartColumns columns) {
     if (columns.y < 0) return {};
+
     const api::SqlColumn* axis =
         columns.x < 0 ? nullptr : &result.columns()[static_cast<std::size_t>(columns.x)];
     SqlChartData made{.isTime = axis && isSqlTimeColumn(*axis)};
     const bool hasBars = axis && !made.isTime && !isNumericSqlColumn(*axis);
     const int maxGroups = hasBars ? SqlChartData::max_bars : SqlChartData::max_series;
+
     std::map<std::string_view, std::map<double, std::optional<double>>> groups;
     for (auto row = result.rows().rbegin(); row != result.rows().rend(); ++row) {
         const std::string_view name = sqlChartCell(*row, hasBars ? columns.x : columns.series);
@@ -61,6 +65,7 @@ SqlChartData sqlChartData(const SqlResultModel& result, SqlChartColumns columns)
             made.truncated = true;
             continue;
         }
+
         std::optional<double> x = hasBars ? 0 : static_cast<double>(row->number);
         if (axis && !hasBars) x = sqlChartNumber(sqlChartCell(*row, columns.x));
         if (x) {
@@ -68,6 +73,7 @@ SqlChartData sqlChartData(const SqlResultModel& result, SqlChartColumns columns)
                                                         : sqlChartNumber(sqlChartCell(*row, columns.y)));
         }
     }
+
     for (const auto& [json, points] : groups) {
         const QString name = qt(api::sql_value_text(std::string(json))).left(100);
         for (const auto& [x, y] : points) {
@@ -75,6 +81,7 @@ SqlChartData sqlChartData(const SqlResultModel& result, SqlChartColumns columns)
             if (y && !hasBars) made.lines[name] << QPointF(x, *y);
         }
     }
+
     return made;
 }
 

@@ -45,11 +45,14 @@ void SqlCursor::fetch() {
 
 void SqlCursor::onResponse(const api::ResponseBody& response) {
     constexpr int fetch_interval_ms = 100, keep_alive_interval_ms = 10'000;
+
     if (const auto* failed = response.get_if<api::Failed>()) return finish(failureMessage(*failed), true);
     const auto* batch = response.get_if<api::SqlRowsResponse>();
     if (!batch) return;
+
     if (!batch->finished) fetchTimer_.start(paused_ ? keep_alive_interval_ms : fetch_interval_ms);
     if (!paused_) return deliver(*batch);
+
     api::SqlRowsResponse merged = *batch;
     if (held_) merged.rows.insert(merged.rows.begin(), held_->rows.begin(), held_->rows.end());
     held_ = std::move(merged);

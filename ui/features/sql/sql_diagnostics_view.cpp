@@ -14,6 +14,7 @@ namespace {
 QString sqlHtmlTable(const QList<QStringList>& rows) {
     constexpr qsizetype max_table_rows = 65;
     if (rows.size() < 2) return {};
+
     QString html;
     for (const QStringList& row : rows.mid(0, max_table_rows)) {
         const QString tag = html.isEmpty() ? u"th"_s : u"td"_s;
@@ -24,6 +25,7 @@ QString sqlHtmlTable(const QList<QStringList>& rows) {
         }
         html += u"</tr>"_s;
     }
+
     if (rows.size() > max_table_rows) html += u"<tr><td>…</td></tr>"_s;
     return u"<table cellspacing=0 style='margin-top: 10px'>%1</table>"_s.arg(html);
 }
@@ -34,12 +36,14 @@ SqlDiagnosticsView::SqlDiagnosticsView(QWidget* parent) : QScrollArea(parent) {
     QVBoxLayout* column = beginScrolling(this);
     column->addWidget(title_ = new QLabel(this));
     column->addWidget(advice_ = makeNote("sqlAdvice", style::Tone::normal, this));
+
     rerun_ =
         makeLinkButton(tr("Run from the beginning"), "sqlRerun", this, [this] { emit rerunRequested(); });
     column->addWidget(rerun_, 0, Qt::AlignLeft);
     column->addWidget(counts_ = makeNote("sqlCounts", style::Tone::muted, this));
     column->addWidget(details_ = makeNote("sqlDetails", style::Tone::normal, this));
     column->addStretch();
+
     style::styleLabel(title_, style::Text::title);
     title_->setWordWrap(true);
     details_->setTextFormat(Qt::RichText);
@@ -59,11 +63,13 @@ void SqlDiagnosticsView::showQuery(const QString& id, const api::SqlDiagnosticsR
     SqlVerdict verdict = sqlVerdict(query);
     if (verdict.cause == SqlVerdict::Cause::started_at_end && !canRerun)
         verdict.advice += u' ' + tr("To read them, create the query again with “From the beginning”.");
+
     title_->setText(verdict.title);
     style::setTone(title_,
                    verdict.cause == SqlVerdict::Cause::failed ? style::Tone::bad : style::Tone::normal);
     setOptionalText(advice_, verdict.advice.left(2000));
     rerun_->setVisible(canRerun && sqlSkippedRecords(query) > 0);
+
     setOptionalText(counts_, tr("%1 · rows in: %2 · rows out: %3 · start: %4")
                                  .arg(id, format::number(query.rows_in), format::number(query.rows_out),
                                       qt(query.offset_reset)));
@@ -80,6 +86,7 @@ QString SqlDiagnosticsView::dropsHtml(const api::SqlDiagnosticsResponse& query) 
             style::colors().textMuted.name(),
             tr("Example: %1").arg(qt(drop.example).left(600)).toHtmlEscaped());
     }
+
     return html;
 }
 

@@ -36,17 +36,20 @@ protected:
     /// A block's state is the first character of the token that it leaves open, or 0.
     void highlightBlock(const QString& text) override {
         constexpr int max_highlighted_length = 2000;
+
         const int open = previousBlockState();
         std::string line;
         if (open > 0) line = {static_cast<char>(open), '*', ' '};
         int position = -static_cast<int>(line.size());
         line += text.toStdString();
+
         std::size_t offset = 0;
         setCurrentBlockState(0);
         for (const api::SqlToken& token : api::sql_tokens(line)) {
             const int start = std::max(0, position);
             position += static_cast<int>(qt(line.substr(offset, token.end() - offset)).size());
             offset = token.end();
+
             if (start < max_highlighted_length) setFormat(start, position - start, sqlTokenColor(token.kind));
             if (!token.closed) setCurrentBlockState(token.text.front());
         }
@@ -61,9 +64,11 @@ SqlEditor::SqlEditor(Completer complete, QWidget* parent)
     setObjectName(u"sqlEditor"_s);
     setPlaceholderText(tr("Ctrl+Enter runs a statement. Ctrl+Space completes a word."));
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+
     auto* highlighter = new SqlHighlighter(document());
     connect(&style::Theme::instance(), &style::Theme::changed, highlighter, &QSyntaxHighlighter::rehighlight);
     connect(document(), &QTextDocument::contentsChange, this, [this] { markError(0, 0); });
+
     popup_->setWidget(this);
     popup_->popup()->setFont(font());
     popup_->popup()->setProperty("popup", true);
@@ -86,11 +91,13 @@ QTextCursor SqlEditor::selectBytes(std::size_t from, std::size_t to) const {
 std::vector<api::SqlStatement> SqlEditor::currentStatements() const {
     const std::string script = code().toStdString();
     const std::size_t from = byteOffset(textCursor().selectionStart());
+
     if (textCursor().hasSelection()) {
         auto selected = api::split_sql(script.substr(from, byteOffset(textCursor().selectionEnd()) - from));
         for (api::SqlStatement& it : selected) it.offset += from;
         return selected;
     }
+
     std::vector<api::SqlStatement> current;
     const std::size_t lineStart = byteOffset(textCursor().block().position());
     for (const api::SqlStatement& it : api::split_sql(script)) {
@@ -99,6 +106,7 @@ std::vector<api::SqlStatement> SqlEditor::currentStatements() const {
             (current.empty() || current[0].offset + current[0].text.size() <= lineStart);
         if (current.empty() || it.offset <= from || startsCursorLine) current = {it};
     }
+
     return current;
 }
 
@@ -110,6 +118,7 @@ void SqlEditor::insertStatements(QTextCursor at, const QString& text) {
         at.setPosition(start);
         at.setPosition(end, QTextCursor::KeepAnchor);
     }
+
     setTextCursor(at);
     setFocus();
 }
@@ -144,9 +153,11 @@ std::optional<api::SqlPosition> SqlEditor::positionOf(const api::SqlStatement& s
 void SqlEditor::showError(const api::SqlStatement& statement, const api::SqlError& error) {
     const auto position = positionOf(statement, error);
     if (!position) return;
+
     const std::size_t offset = api::sql_offset_at(code().toStdString(), *position);
     const QTextCursor at = selectBytes(offset, offset);
     const QString before = at.block().text().left(at.positionInBlock());
+
     markError(at.blockNumber() + 1, static_cast<int>(before.toUtf8().size()) + 1);
     setTextCursor(at);
     // The error banner is about to make the editor shorter.
@@ -163,18 +174,21 @@ void SqlEditor::replaceStatement(const api::SqlStatement& statement, const QStri
 void SqlEditor::keyPressEvent(QKeyEvent* event) {
     QAbstractItemView* list = popup_->popup();
     const int key = event->key();
+
     if (key == Qt::Key_Space && event->modifiers() == Qt::ControlModifier) return showCompletions(true);
     if ((key == Qt::Key_Return || key == Qt::Key_Enter) && event->modifiers().testFlag(Qt::ControlModifier)) {
         list->hide();
         return emit runRequested(event->modifiers().testFlag(Qt::ShiftModifier));
     }
     if (key == Qt::Key_Shift) return CodeEdit::keyPressEvent(event);
+
     if (list->isVisible()) {
         // Enter still breaks the line unless the user has chosen a candidate.
         const QModelIndex chosen = list->currentIndex();
         if (key == Qt::Key_Tab || (key == Qt::Key_Return && chosen.isValid()))
             return insertCompletion(chosen.isValid() ? chosen : candidates_->index(0, firstColumn));
     }
+
     CodeEdit::keyPressEvent(event);
     const QString typed = event->text();
     const bool continuesWord = !typed.isEmpty() && (typed.back().isLetterOrNumber() || typed.back() == u'_');
@@ -187,11 +201,13 @@ bool SqlEditor::focusNextPrevChild(bool next) {
 
 void SqlEditor::showCompletions(bool requested) {
     constexpr int max_candidates = 200;
+
     const std::size_t offset = byteOffset(textCursor().position());
     const api::SqlCompletion found = complete_(code().toStdString(), offset);
     QAbstractItemView* list = popup_->popup();
     if (found.candidates.empty() || (!requested && !list->isVisible() && offset - found.offset < 2))
         return list->hide();
+
     completedWord_ = selectBytes(found.offset, offset);
     candidates_->clear();
     for (const api::SqlCandidate& it : found.candidates) {
@@ -200,6 +216,7 @@ void SqlEditor::showCompletions(bool requested) {
         candidates_->appendRow(item);
         if (candidates_->rowCount() == max_candidates) break;
     }
+
     QRect area = cursorRect(selectBytes(found.offset, found.offset)).translated(viewport()->pos());
     area.setWidth(list->sizeHintForColumn(firstColumn) + 24);
     popup_->complete(area);

@@ -53,6 +53,7 @@ FlowContributor* makeSqlFlow(FlowSources& sources) {
 FlowStage sqlQueryStage(const api::SqlQuery& query, const FlowGroup& group) {
     const QString id = qt(query.id), lag = lagFact(group.lag());
     const bool fallsBehind = query.state == "RUNNING" && group.isLagRising;
+
     FlowStage stage;
     stage.node = {.id = u"query/"_s + id,
                   .kind = FlowKind::query,
@@ -67,6 +68,7 @@ FlowStage sqlQueryStage(const api::SqlQuery& query, const FlowGroup& group) {
     if (fallsBehind || query.state == "UNRESPONSIVE" || !query.error.empty())
         stage.node.health = FlowHealth::warning;
     if (query.state == "ERROR") stage.node.health = FlowHealth::failed;
+
     for (const std::string& topic : query.source_topics) stage.reads << qt(topic);
     for (const std::string& topic : query.sink_topics) stage.writes << qt(topic);
     stage.applicationId = qt(query.group);

@@ -47,6 +47,7 @@ void SqlHistory::setDraft(const QString& text) {
         if (it->kind == api::SqlToken::Kind::comment && base::statement_has_secret(it->text))
             script.replace(it->offset, it->text.size(), " ");
     }
+
     const auto all = api::split_sql(script);
     for (auto it = all.rbegin(); it != all.rend(); ++it)
         if (base::statement_has_secret(it->text)) script.erase(it->offset, it->text.size());

@@ -26,18 +26,22 @@ SqlOutput::SqlOutput(ClusterContext& cluster, SqlRunner& runner, QWidget* parent
     body()->setContentsMargins(14, 6, 14, 8);
     body()->addWidget(tabs_ = makeTabs("sqlOutputTabs", this), 1);
     body()->addLayout(buildFooter());
+
     tabs_->addTab(resultTab_ = new QStackedWidget(this), tr("Result"));
     resultTab_->addWidget(placeholder_ = new SqlDiagnosticsView(this));
     resultTab_->addWidget(table_ = new SqlResultTable(*model_, this));
+
     tabs_->addTab(new SqlChart(*model_, this), tr("Chart"));
     tabs_->addTab(diagnostics_ = new SqlDiagnosticsView(this), tr("Diagnostics"));
     tabs_->addTab(messages_ = new LogTextView(tr("Messages"), this), tr("Messages"));
     messages_->setObjectName(u"sqlMessages"_s);
     messages_->setMaximumBlockCount(2000);
+
     placeholderPoller_ = pollDiagnostics(placeholder_, pushQueryId_);
     diagnosticsPoller_ = pollDiagnostics(diagnostics_, diagnosedId_);
     placeholder_->showNote(tr("No result yet"),
                            tr("Run a statement, choose an example from the Script menu, or query a topic."));
+
     connect(&runner, &SqlRunner::executed, this, &SqlOutput::showResult);
     connect(&runner, &SqlRunner::stateChanged, this, &SqlOutput::refresh);
     connect(&runner.rows(), &SqlCursor::finished, this, &SqlOutput::onFinished);
@@ -46,6 +50,7 @@ SqlOutput::SqlOutput(ClusterContext& cluster, SqlRunner& runner, QWidget* parent
                 table_->append(rows);
                 refresh();
             });
+
     diagnose({});
     refresh();
 }
@@ -56,11 +61,13 @@ QLayout* SqlOutput::buildFooter() {
         runner_.rows().setPaused(!runner_.rows().isPaused());
         refresh();
     });
+
     export_ = new MenuButton(tr("Export"), "sqlExport", this, [this](QMenu& menu) {
         menu.addAction(u"CSV…"_s, this, [this] { saveAs(this, u"result.csv"_s, model_->csv(), true); });
         menu.addAction(u"JSON Lines…"_s, this,
                        [this] { saveAs(this, u"result.jsonl"_s, model_->jsonLines(), true); });
     });
+
     return lineOf({status_}, {pause_, export_});
 }
 
@@ -69,6 +76,7 @@ Poller* SqlOutput::pollDiagnostics(SqlDiagnosticsView* view, const QString& id) 
         if (id.isEmpty()) return std::nullopt;
         return api::DiagnoseSqlQuery{id.toStdString()};
     });
+
     connect(poller, &Poller::responseReceived, this, [this, view, &id](const api::ResponseBody& response) {
         if (const auto* query = response.get_if<api::SqlDiagnosticsResponse>())
             view->showQuery(id, *query, id == pushQueryId_);
@@ -77,6 +85,7 @@ Poller* SqlOutput::pollDiagnostics(SqlDiagnosticsView* view, const QString& id) 
         view->showNote(view == placeholder_ ? tr("Waiting for rows") : tr("Diagnostics are unavailable"),
                        poller->failure());
     });
+
     connect(view, &SqlDiagnosticsView::rerunRequested, this, [this] {
         runner_.setStartsAtEarliest(true);
         runner_.run({statement_});
@@ -104,10 +113,13 @@ void SqlOutput::showResult(const api::SqlStatement& statement, const api::SqlRes
     for (const api::SqlError& warning : sqlWarnings(statement, result))
         lines << tr("Warning: %1").arg(qt(warning.message));
     lines.removeAll(QString());
+
     messages_->appendPlainText(sqlMessageParagraph(lines.join(u'\n')));
     messages_->moveCursor(QTextCursor::End);
+
     confirmation_.clear();
     if (result.error) return refresh();
+
     if (result.cursor || !result.columns.empty()) {
         startResult(statement, result);
     } else if (!runner_.rows().isOpen()) {
@@ -124,10 +136,12 @@ void SqlOutput::showResult(const api::SqlStatement& statement, const api::SqlRes
 void SqlOutput::startResult(const api::SqlStatement& statement, const api::SqlResultResponse& result) {
     statement_ = statement;
     endMessage_ = result.message.empty() ? QString() : tr("See Messages for details");
+
     table_->start(result.columns);
     table_->append(result.rows);
     tabs_->setCurrentWidget(resultTab_);
     placeholder_->showNote(result.cursor ? tr("Waiting for rows") : tr("No rows"), {});
+
     if (api::sql_statement_kind(statement.text) != api::SqlStatementKind::push_query) return;
     pushQueryId_ = qt(result.query_id);
     diagnose(pushQueryId_);
@@ -148,6 +162,7 @@ void SqlOutput::onFinished(const QString& message, bool failed) {
 void SqlOutput::refresh() {
     const SqlCursor& rows = runner_.rows();
     const int shown = model_->rowCount();
+
     QStringList parts;
     if (rows.isPaused())
         parts << tr("Paused");
@@ -161,8 +176,10 @@ void SqlOutput::refresh() {
         parts << tr("Rows: %1").arg(format::number(shown));
     parts << confirmation_;
     parts.removeAll(QString());
+
     status_->setText(parts.join(u" · "_s));
     status_->setToolTip(qt(statement_.text).left(1000));
+
     resultTab_->setCurrentIndex(shown > 0 ? 1 : 0);
     pause_->setText(rows.isPaused() ? tr("Resume") : tr("Pause"));
     pause_->setVisible(rows.isOpen());

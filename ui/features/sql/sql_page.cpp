@@ -29,9 +29,11 @@ QString sqlSidebarCount(const ClusterContext& cluster) {
 
 void listSqlItems(ClusterContext& cluster, QObject* context, const PageItemsCallback& done) {
     if (cluster.bridge().cluster().features.get<api::SqlRow>().state != api::SqlRow::State::running) return;
+
     cluster.bridge().submit(api::DescribeSqlCatalog{}, context, [done](const api::ResponseBody& response) {
         const auto* listed = response.get_if<api::SqlCatalogResponse>();
         if (!listed) return;
+
         std::vector<PageItem> items;
         for (const api::SqlSource& it : listed->sources) {
             items.push_back({qt(it.name),
@@ -54,6 +56,7 @@ QString sqlTopicWarning(std::string_view topic) {
 
 void addSqlPanes(PaneRegistry& registry) {
     flowContributors()[30] = makeSqlFlow;
+
     serviceText(api::SqlRow::id) = {
         .shortName = u"SQL"_s,
         .unavailable = SqlPage::tr("Streaming SQL is unavailable"),
@@ -65,6 +68,7 @@ void addSqlPanes(PaneRegistry& registry) {
         .urlTitle = u"SQL (ksqlDB REST API)"_s,
         .urlName = u"SQL URL"_s,
         .componentLogs = SqlPage::tr("The logs of the servers are on the SQL page.")};
+
     registry.add(PaneInfo{.id = u"sql"_s,
                           .title = u"SQL"_s,
                           .help = "sql.md#use-the-sql-page",
@@ -76,6 +80,7 @@ void addSqlPanes(PaneRegistry& registry) {
                           .keywords = u"ksqlDB, KSQL, Kafka Streams, SELECT, query"_s,
                           .data = {},
                           .listItems = listSqlItems});
+
     ActionInfo query{.id = u"sql.topic"_s,
                      .title = SqlPage::tr("Query a topic with SQL…"),
                      .keywords = u"CREATE STREAM"_s};
@@ -87,6 +92,7 @@ void addSqlPanes(PaneRegistry& registry) {
                              [cluster](const QString& name) { cluster->go(u"sql"_s, {u"topic"_s, name}); });
     };
     registry.add(std::move(query));
+
     registry.add(pageAction(u"sql.enable"_s, SqlPage::tr("Enable or disable SQL"), {},
                             {u"sql"_s, {}, u"enableSql"_s}));
     registry.add(
@@ -97,20 +103,25 @@ SqlPage::SqlPage(ClusterContext& cluster, QWidget* parent) : Page(parent), clust
     tabs_ = new QTabBar(this);
     tabs_->addTab(tr("Editor"));
     tabs_->addTab(tr("Servers"));
+
     switch_ = new FeatureSwitch(tr("Enable SQL"), "enableSql", tr("REST API URL"), this);
     connect(switch_, &FeatureSwitch::requested, this,
             [this](bool on) { on ? enable() : submitOrShowError(cluster_, api::EnableSql{0}, banner_); });
+
     QVBoxLayout* column = beginPage(this, u"SQL"_s, {switch_}, {tabs_});
     column->addWidget(banner_ = new Banner(this));
+
     column->addWidget(progress_ = new QProgressBar(this));
     progress_->setObjectName(u"sqlProgress"_s);
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Installation progress"));
+
     auto* card = new Card(this);
     card->body()->addWidget(state_ = new EmptyState(card));
     column->addWidget(card, 1);
     column->addWidget(workspace_ = new SqlWorkspace(cluster, this), 1);
     column->addWidget(servers_ = new SqlServersView(cluster, *banner_, this), 2);
+
     connect(tabs_, &QTabBar::currentChanged, this, &SqlPage::refresh);
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this, &SqlPage::refresh);
     refresh();
@@ -133,13 +144,16 @@ void SqlPage::refresh() {
     const bool hasServers = row().managed && (running || state == SqlState::starting);
     const bool showsServers =
         hasServers ? tabs_->currentIndex() == 1 : row().managed && state == SqlState::failed;
+
     tabs_->setVisible(hasServers);
     switch_->setState(row().servers > 0 || !row().managed, running ? qt(row().url) : QString());
     enableUnless(switch_->toggle(),
                  row().managed ? readOnlyReason(cluster_) : tr("This connection uses its own ksqlDB server."),
                  tr("Streams, tables and queries are kept while SQL is off"));
+
     progress_->setVisible(row().state == SqlState::installing);
     progress_->setValue(qRound(row().install_fraction * 100));
+
     if (!running) explainState();
     state_->parentWidget()->setVisible(!running);
     servers_->setVisible(showsServers);
@@ -150,12 +164,14 @@ void SqlPage::refresh() {
 void SqlPage::explainState() {
     const QString icon = u"sql"_s, problem = qt(row().problem).left(600);
     const auto editConnection = [this] { cluster_.run(u"context.edit"_s); };
+
     if (row().state == SqlState::installing) {
         return state_->offer(icon, tr("Installing SQL…"), qt(row().install_step), tr("Cancel"), [this] {
             installCancelled_ = true;
             cluster_.bridge().submit(api::CancelSqlInstall{});
         });
     }
+
     if (showUnavailable(*state_, cluster_, icon, tr("SQL is unavailable"), notRunningReason(cluster_)))
         return;
     if (row().state == SqlState::starting)
@@ -171,6 +187,7 @@ void SqlPage::explainState() {
     }
     if (row().state == SqlState::failed)
         return state_->offer(icon, tr("SQL is unavailable"), problem, tr("Try again"), [this] { enable(); });
+
     QString about = tr("Filter, join and aggregate topics with SQL that is compatible with ksqlDB.");
     if (cluster_.isExternal()) {
         about +=
@@ -178,6 +195,7 @@ void SqlPage::explainState() {
     }
     if (row().download_bytes == 0 && row().state == SqlState::off)
         return switch_->showOff(*state_, icon, tr("SQL is off"), about);
+
     about += u"\n\n"_s + tr("Riparium downloads Kafka Streams and other open-source libraries (%1) into your "
                             "cache folder and verifies their checksums. It needs Java 17 or later.")
                              .arg(format::bytes(row().download_bytes));
@@ -208,6 +226,7 @@ ServiceSettings sqlSettings() {
                    {{"ksql.basic.auth.user.info"}, SqlPage::tr("ksqlDB credentials"), "contextKsqlUserInfo"},
                    {{"ksql.ssl.ca.location"}, SqlPage::tr("ksqlDB CA"), "contextKsqlTruststore"}},
         .problem = SqlPage::tr("Enter the ksqlDB URL with http:// or https://, and without credentials.")};
+
     const ServiceProvider managed{
         .title = SqlPage::tr("Run on this machine"),
         .fields = {{{"sql.servers"}, SqlPage::tr("SQL servers"), "contextSqlServers", u"1"_s},
@@ -215,6 +234,7 @@ ServiceSettings sqlSettings() {
         .problem = SqlPage::tr("Enter the number of SQL servers, at most 10."),
         .pattern = "^([0-9]|10)$",
         .initialValue = u"1"_s};
+
     return {.title = u"SQL"_s,
             .objectName = "contextSql",
             .providers = {ksqldb, managed},

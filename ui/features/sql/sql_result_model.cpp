@@ -62,6 +62,7 @@ void SqlResultModel::start(std::vector<api::SqlColumn> columns) {
 
 void SqlResultModel::append(const std::vector<api::SqlResultRow>& rows) {
     if (rows.empty()) return;
+
     beginInsertRows({}, rowCount(), rowCount() + static_cast<int>(rows.size()) - 1);
     for (const api::SqlResultRow& it : rows) {
         Row& row = rows_.emplace_back(Row{it, ++received_});
@@ -71,11 +72,13 @@ void SqlResultModel::append(const std::vector<api::SqlResultRow>& rows) {
         displayed_.push_back(&row);
     }
     endInsertRows();
+
     std::size_t excess = 0;
     while (rows_.size() - excess > (bytes_ > max_bytes ? 1 : max_rows))
         bytes_ -= sqlRowBytes(rows_[excess++]);
     if (sortColumn_ > numberColumn || descending_) rearrange(rows_[excess].number);
     if (excess == 0) return;
+
     const int removed = static_cast<int>(excess);
     beginRemoveRows({}, 0, removed - 1);
     displayed_.erase(displayed_.begin(), displayed_.begin() + removed);
@@ -104,6 +107,7 @@ void SqlResultModel::sort(int column, Qt::SortOrder order) {
 void SqlResultModel::rearrange(std::int64_t firstKept) {
     emit layoutAboutToBeChanged({}, VerticalSortHint);
     const std::vector<Row*> before = displayed_;
+
     const auto kept = std::partition(displayed_.begin(), displayed_.end(),
                                      [firstKept](const Row* row) { return row->number < firstKept; });
     std::sort(kept, displayed_.end(), [this](const Row* a, const Row* b) {
@@ -115,7 +119,9 @@ void SqlResultModel::rearrange(std::int64_t firstKept) {
                 : 0;
         return order != 0 ? order < 0 : a->number < b->number;
     });
+
     for (int place = 0; Row * row : displayed_) row->place = place++;
+
     const QModelIndexList from = persistentIndexList();
     QModelIndexList to;
     for (const QModelIndex& it : from)
@@ -155,8 +161,10 @@ QVariant SqlResultModel::alignment(int column) const {
 
 QVariant SqlResultModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
+
     const Row& row = *displayed_[static_cast<std::size_t>(index.row())];
     const auto column = static_cast<std::size_t>(index.column());
+
     if (role == Qt::DisplayRole) return cellText(row, column).replace(u'\n', u' ');
     if (role == Qt::TextAlignmentRole) return alignment(index.column());
     if (role == Qt::ToolTipRole) {
@@ -164,6 +172,7 @@ QVariant SqlResultModel::data(const QModelIndex& index, int role) const {
                    ? tr("This key was deleted from the table, or no longer matches WHERE or HAVING.")
                    : cellText(row, column);
     }
+
     if (role != Qt::ForegroundRole) return {};
     if (row.tombstone) return style::colors().warning.text;
     return column == numberColumn || row.values[column - firstValueColumn] == "null"
@@ -182,16 +191,19 @@ QVariant SqlResultModel::headerData(int section, Qt::Orientation orientation, in
 
 QByteArray SqlResultModel::csv() const {
     const bool hasTombstones = std::ranges::any_of(rows_, &Row::tombstone);
+
     QByteArrayList cells;
     for (const api::SqlColumn& column : columns_) cells << spreadsheetField(qt(column.name));
     if (hasTombstones) cells << "_tombstone";
     QByteArray all = cells.join(',') + "\r\n";
+
     for (const Row* row : displayed_) {
         cells.clear();
         for (const std::string& value : row->values) cells << sqlCsvField(value);
         if (hasTombstones) cells << (row->tombstone ? "true" : "false");
         all += cells.join(',') + "\r\n";
     }
+
     return all;
 }
 
@@ -199,6 +211,7 @@ QByteArray SqlResultModel::jsonLines() const {
     std::vector<QByteArray> names;
     for (const api::SqlColumn& column : columns_)
         names.push_back(QByteArray::fromStdString(base::json_text(base::Json(column.name))));
+
     QByteArray all;
     for (const Row* row : displayed_) {
         QByteArrayList members;
@@ -207,6 +220,7 @@ QByteArray SqlResultModel::jsonLines() const {
         if (row->tombstone) members << R"("_tombstone":true)";
         all += '{' + members.join(',') + "}\n";
     }
+
     return all;
 }
 

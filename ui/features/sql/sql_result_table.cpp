@@ -16,9 +16,11 @@ SqlResultTable::SqlResultTable(SqlResultModel& result, QWidget* parent)
     setAccessibleName(tr("Result"));
     setUp(&result, true);
     horizontalHeader()->setSectionsMovable(false);
+
     setContextMenuPolicy(Qt::ActionsContextMenu);
     addAction(tr("Copy"), this, &SqlResultTable::copySelection);
     connect(this, &DataTable::copyRequested, this, &SqlResultTable::copySelection);
+
     QScrollBar* bar = verticalScrollBar();
     connect(bar, &QScrollBar::actionTriggered, this,
             [this, bar] { follows_ = bar->sliderPosition() == bar->maximum(); });

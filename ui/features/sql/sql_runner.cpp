@@ -71,6 +71,7 @@ void SqlRunner::onResult(const api::SqlResultResponse& result) {
     const api::SqlStatement statement = std::move(queue_.front().statement);
     const api::SqlStatementKind kind = api::sql_statement_kind(statement.text);
     queue_.pop_front();
+
     if (result.error) {
         queue_.clear();
     } else if (kind == api::SqlStatementKind::setting) {
@@ -79,9 +80,11 @@ void SqlRunner::onResult(const api::SqlResultResponse& result) {
         if (const auto prefixed = properties_.extract("ksql.streams.auto.offset.reset"))
             properties_[api::sql_offset_reset] = prefixed.mapped();
     }
+
     if (result.cursor || !result.columns.empty()) cursor_.close();
     if (result.cursor) cursor_.open(result.cursor);
     awaitsRows_ = result.cursor && kind == api::SqlStatementKind::pull_query;
+
     emit executed(statement, result);
     sendNext();
 }

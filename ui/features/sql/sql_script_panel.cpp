@@ -22,21 +22,26 @@ SqlScriptPanel::SqlScriptPanel(ClusterContext& cluster, SqlRunner& runner,
         for (const auto& [key, row] : cluster_.bridge().topics()) topics.push_back(key.name);
         return api::complete_sql(script, offset, catalog, topics);
     };
+
     QVBoxLayout* column = beginColumn(this, 6);
     column->addLayout(buildToolbar());
     column->addWidget(editor_ = new SqlEditor(complete, this), 1);
     column->addWidget(banner_ = new Banner(this));
+
     editor_->setCode(history_.draft());
     editor_->moveCursor(QTextCursor::End);
+
     draftTimer_.setSingleShot(true);
     connect(&draftTimer_, &QTimer::timeout, this, [this] { history_.setDraft(editor_->code()); });
     connect(editor_, &SqlEditor::textChanged, &draftTimer_, [this] { draftTimer_.start(1000); });
+
     connect(editor_, &SqlEditor::runRequested, this, [this](bool all) { (all ? runAll_ : run_)->click(); });
     connect(&runner, &SqlRunner::executed, this, &SqlScriptPanel::showOutcome);
     connect(&runner, &SqlRunner::stateChanged, this, &SqlScriptPanel::refresh);
     connect(&runner.rows(), &SqlCursor::finished, this, [this](const QString& message, bool failed) {
         if (failed) banner_->showMessage(Banner::Kind::bad, message.left(600));
     });
+
     refresh();
     Drafts::of(cluster).registerEditor(
         this, u"sql"_s, [this] { return editor_->code(); },
@@ -57,16 +62,19 @@ QLayout* SqlScriptPanel::buildToolbar() {
         runner_.stop();
     });
     stop_->setShortcut(Qt::CTRL | Qt::Key_Period);
+
     start_ = new Choice(tr("Start position"),
                         {{tr("From the beginning"), true}, {tr("New records only"), false}}, this);
     start_->setObjectName(u"sqlStart"_s);
     start_->setToolTip(tr("Where new queries start to read a stream (auto.offset.reset)"));
     connect(start_, &Choice::changed, this,
             [this] { runner_.setStartsAtEarliest(start_->currentData().toBool()); });
+
     auto* recent =
         new MenuButton(tr("History"), "sqlHistory", this, [this](QMenu& menu) { fillHistoryMenu(&menu); });
     recent->setShortcut(Qt::CTRL | Qt::Key_H);
     recent->setToolTip(u"Ctrl+H"_s);
+
     return lineOf({run_, runAll_, stop_, start_},
                   {recent, new MenuButton(tr("Script"), "sqlScript", this,
                                           [this](QMenu& menu) { fillScriptMenu(&menu); })});
@@ -85,13 +93,16 @@ void SqlScriptPanel::refresh() {
 void SqlScriptPanel::confirmAndRun(const std::vector<api::SqlStatement>& statements) {
     constexpr int max_listed = 20;
     editor_->setFocus();
+
     for (const api::SqlStatement& it : statements) {
         if (cluster_.isReadOnly() && api::sql_may_write(it.text))
             return showOutcome(it, {.error = api::SqlError{readOnlyReason(cluster_).toStdString()}});
     }
     if (!cluster_.isProduction()) return run(statements);
+
     const QStringList deletions = sqlDeletions(statements, runner_.variables());
     if (deletions.isEmpty()) return run(statements);
+
     QStringList lines = deletions.mid(0, max_listed);
     if (deletions.size() > max_listed)
         lines << tr("… and %1 more").arg(format::number(deletions.size() - max_listed));
@@ -112,15 +123,18 @@ void SqlScriptPanel::run(const std::vector<api::SqlStatement>& statements) {
 
 void SqlScriptPanel::showOutcome(const api::SqlStatement& statement, const api::SqlResultResponse& result) {
     history_.add(qt(statement.text));
+
     const auto describe = [&](const api::SqlError& problem) {
         const QString message = qt(problem.message).left(600);
         const auto at = editor_->positionOf(statement, problem);
         return at ? tr("Line %1, column %2: %3").arg(at->line).arg(at->column).arg(message) : message;
     };
+
     for (const api::SqlError& warning : sqlWarnings(statement, result))
         if (warnings_.size() < 3) warnings_ << describe(warning);
     if (!result.warnings.empty())
         banner_->showMessage(Banner::Kind::warning, warnings_.join(u'\n').left(600));
+
     if (!result.error) {
         // Drop the selection, so that the next Run does not repeat a CREATE.
         QTextCursor unselected = editor_->textCursor();
@@ -129,6 +143,7 @@ void SqlScriptPanel::showOutcome(const api::SqlStatement& statement, const api::
             editor_->setTextCursor(unselected);
         return;
     }
+
     editor_->showError(statement, *result.error);
     const QString corrected = qt(result.error->corrected_statement);
     banner_->showMessage(Banner::Kind::bad, describe(*result.error),
@@ -152,6 +167,7 @@ void SqlScriptPanel::fillScriptMenu(QMenu* menu) {
     menu->addAction(tr("Open…"), this, [this, filters] {
         promptOpenPath(this, tr("Open a SQL file"), filters, [this](const QString& path) { openFile(path); });
     });
+
     menu->addAction(tr("Save as…"), this, [this, filters] {
         promptSavePath(
             this, tr("Save the SQL file"), file_, filters, [this](const QString& path, const QString&) {
@@ -160,6 +176,7 @@ void SqlScriptPanel::fillScriptMenu(QMenu* menu) {
                     banner_->showMessage(Banner::Kind::bad, tr("Could not write %1: %2").arg(path, why));
             });
     });
+
     menu->addAction(tr("Query a topic with SQL…"), this, [this] { cluster_.run(u"sql.topic"_s); });
     menu->addSeparator();
     for (const SqlExample& example : sqlExamples()) {
@@ -170,6 +187,7 @@ void SqlScriptPanel::fillScriptMenu(QMenu* menu) {
 
 void SqlScriptPanel::openFile(const QString& path) {
     constexpr qint64 max_script_bytes = 1 << 20;
+
     QFile file(path);
     if (!QFileInfo(path).isFile() || file.size() > max_script_bytes) {
         return banner_->showMessage(
@@ -180,6 +198,7 @@ void SqlScriptPanel::openFile(const QString& path) {
         return banner_->showMessage(Banner::Kind::bad,
                                     tr("Could not read %1: %2").arg(path, file.errorString()));
     }
+
     file_ = path;
     editor_->selectAll(); // Unlike setCode(), this lets Undo bring the draft back.
     editor_->insertPlainText(QString::fromUtf8(file.read(max_script_bytes)));

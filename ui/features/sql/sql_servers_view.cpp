@@ -23,16 +23,19 @@ SqlServersView::SqlServersView(ClusterContext& cluster, Banner& banner, QWidget*
     count->setAccessibleName(tr("Number of servers"));
     count->setRange(1, 10);
     count->setValue(cluster.bridge().cluster().features.get<api::SqlRow>().servers);
+
     connect(&cluster.bridge(), &SessionBridge::clusterChanged, this,
             [&cluster, count, saved = count->value()]() mutable {
                 const int now = cluster.bridge().cluster().features.get<api::SqlRow>().servers;
                 if (std::exchange(saved, now) != now) count->setValue(now);
             });
+
     QPushButton* apply = makeButton(tr("Apply"), "sqlScale", this, [&cluster, &banner, count] {
         submitOrShowError(cluster, api::EnableSql{count->value()}, &banner);
     });
     QVBoxLayout* column =
         beginTab(this, lineOf({new QLabel(count->accessibleName(), this), count, apply}, {}));
+
     table_ = new TableCard(u"sqlServers"_s, tr("Servers"),
                            {{SqlServerColumn::url, u"URL"_s},
                             {SqlServerColumn::az, u"AZ"_s},
@@ -43,9 +46,11 @@ SqlServersView::SqlServersView(ClusterContext& cluster, Banner& banner, QWidget*
                            this);
     table_->empty().set(u"sql"_s, tr("No server is running"), {}, {});
     column->addWidget(table_, 1);
+
     column->addWidget(log_ = new LogTextView(tr("Server log"), this), 2);
     log_->setObjectName(u"sqlLog"_s);
     log_->setPlaceholderText(log_->accessibleName());
+
     auto* poller = new Poller(cluster, *this, []() -> api::Command { return api::ListSqlServers{500}; });
     poller->pollWhileStopped();
     connect(poller, &Poller::responseReceived, this, &SqlServersView::showServers);
@@ -55,6 +60,7 @@ SqlServersView::SqlServersView(ClusterContext& cluster, Banner& banner, QWidget*
 
 void SqlServersView::showServers(const api::ResponseBody& response) {
     if (const auto* listed = response.get_if<api::SqlServersResponse>()) servers_ = listed->servers;
+
     const style::Colors& c = style::colors();
     std::vector<Line> lines;
     for (const api::SqlServerStatus& it : servers_) {
@@ -72,6 +78,7 @@ void SqlServersView::showServers(const api::ResponseBody& response) {
         line[SqlServerColumn::pid] = idCell(it.pid > 0 ? it.pid : -1);
         lines.push_back(std::move(line));
     }
+
     table_->set(std::move(lines));
     table_->ensureSelection();
     showLog();

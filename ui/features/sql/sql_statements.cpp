@@ -63,6 +63,7 @@ QStringList sqlDeletions(const std::vector<api::SqlStatement>& script, api::SqlP
 QStringList sqlDropStatements(const api::SqlCatalogResponse& catalog, const std::string& name) {
     const auto root = std::ranges::find(catalog.sources, name, &api::SqlSource::name);
     if (root == catalog.sources.end()) return {};
+
     QStringList terminations, drops;
     std::set<const api::SqlSource*> visited;
     for (std::vector path{&*root}; !path.empty();) {
@@ -72,6 +73,7 @@ QStringList sqlDropStatements(const api::SqlCatalogResponse& catalog, const std:
             path.push_back(derived);
             continue;
         }
+
         for (const auto* ids : {&source.read_queries, &source.write_queries}) {
             for (const std::string& id : *ids) {
                 if (isSqlInsertQuery(catalog, id))
@@ -82,6 +84,7 @@ QStringList sqlDropStatements(const api::SqlCatalogResponse& catalog, const std:
                      .arg(qt(api::quote_sql_name(source.name)));
         path.pop_back();
     }
+
     terminations.removeDuplicates();
     return terminations + drops;
 }
@@ -90,6 +93,7 @@ std::vector<api::SqlError> sqlWarnings(const api::SqlStatement& statement,
                                        const api::SqlResultResponse& result) {
     constexpr std::size_t max_warnings = 20;
     static const QRegularExpression prefix(uR"(^line (\d+):(\d+): )"_s);
+
     std::vector<api::SqlError> warnings;
     for (const std::string& text : result.warnings) {
         const QRegularExpressionMatch at = prefix.match(qt(text));
@@ -99,6 +103,7 @@ std::vector<api::SqlError> sqlWarnings(const api::SqlStatement& statement,
             sent->restore_position(warnings.back());
         if (warnings.size() == max_warnings) break;
     }
+
     return warnings;
 }
 

@@ -24,6 +24,7 @@ public:
             return {Cause::emitting, tr("The query is producing output"),
                     query.emit_final ? windowAdvice(query) : QString()};
         }
+
         if (query.inputs.empty())
             return {Cause::starting, tr("The query is starting"), tr("It has no partitions assigned yet.")};
         return query.rows_in == 0 && query.drops.empty() ? withoutInput(query) : withInput(query);
@@ -77,6 +78,7 @@ public:
 private:
     static SqlVerdict withoutInput(const api::SqlDiagnosticsResponse& query) {
         using Input = api::SqlInputPartition;
+
         if (const std::int64_t skipped = sqlSkippedRecords(query)) {
             return {Cause::started_at_end, tr("The query started at the end of its input"),
                     tr("It reads only new records, because auto.offset.reset is latest. Earlier records: %1.")
@@ -91,6 +93,7 @@ private:
             return {Cause::reading, tr("The query has not read its input yet"),
                     tr("It may be joining its group, restoring state or waiting for an open transaction.")};
         }
+
         return {Cause::waiting, tr("The query is waiting for new records"),
                 tr("The counts begin again when a server restarts.")};
     }
@@ -100,6 +103,7 @@ private:
         // An open window holds rows that were not dropped. HAVING only counts rows of closed windows.
         const bool hasDrops = most != query.drops.end();
         const bool dropsExplain = hasDrops && (most->count >= query.rows_in || most->reason == "HAVING");
+
         if (const QString advice = windowAdvice(query);
             query.emit_final && !advice.isEmpty() && !dropsExplain)
             return {Cause::window_open, tr("EMIT FINAL is waiting for a window to close"), advice};
@@ -107,6 +111,7 @@ private:
             return {Cause::dropped, tr("Rows are dropped: %1").arg(drop(most->reason).title),
                     drop(most->reason).advice};
         }
+
         // A join reads its table from the beginning, even if its stream started at the end.
         if (sqlSkippedRecords(query) > 0) return withoutInput(query);
         return {Cause::waiting, tr("The rows read so far gave no result"),
@@ -118,10 +123,12 @@ private:
         const auto remaining = [](const api::SqlTaskTime& it) {
             return *it.window_close_ms - it.stream_time_ms;
         };
+
         const api::SqlTaskTime* next = nullptr;
         for (const api::SqlTaskTime& task : query.tasks)
             if (task.window_close_ms && (!next || remaining(task) < remaining(*next))) next = &task;
         if (!next) return {};
+
         return tr("The next window closes when partition %1 gets a row from %2 or later, which is %3 after "
                   "its stream time. Only rows advance stream time; the clock does not.")
             .arg(format::id(next->partition), format::dateTime(*next->window_close_ms),

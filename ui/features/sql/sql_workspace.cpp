@@ -19,10 +19,12 @@ SqlWorkspace::SqlWorkspace(ClusterContext& cluster, QWidget* parent) : QSplitter
     script_ = new SqlScriptPanel(cluster, *runner, tree_->catalog(), nullptr);
     output_ = new SqlOutput(cluster, *runner, nullptr);
     addWidget(makeSplitter(Qt::Vertical, script_, 2, output_, 3));
+
     setChildrenCollapsible(false);
     setHandleWidth(8);
     setSizes({1000, 3000});
     setFocusProxy(&script_->editor());
+
     poller_ = new Poller(cluster, *this, [this]() -> api::Command {
         return api::DescribeSqlCatalog{tree_->catalog().functions.empty()};
     });
@@ -32,6 +34,7 @@ SqlWorkspace::SqlWorkspace(ClusterContext& cluster, QWidget* parent) : QSplitter
     connect(runner, &SqlRunner::executed, this, [this, runner] {
         if (!runner->isBusy()) poller_->poll();
     });
+
     connect(tree_, &SqlCatalogTree::runRequested, this,
             [this](const QString& text) { script_->run(api::split_sql(text.toStdString())); });
     connect(tree_, &SqlCatalogTree::editRequested, &script_->editor(), &SqlEditor::appendStatements);
@@ -43,12 +46,14 @@ QWidget* SqlWorkspace::buildCatalog() {
     filter_ = new FilterEdit(tr("Filter"), card);
     auto* more =
         new MenuButton(tr("Actions"), "sqlActions", card, [this](QMenu& menu) { tree_->fillMenu(&menu); });
+
     card->body()->setContentsMargins(8, 8, 8, 8);
     card->body()->addLayout(filterBar(filter_, {}, {more}));
     card->body()->addWidget(catalogFailure_ = makeNote("sqlCatalogFailure", style::Tone::bad, card));
     card->body()->addWidget(tree_ = new SqlCatalogTree(cluster_, card), 1);
     card->setMinimumWidth(fontMetrics().averageCharWidth() * 32);
     catalogFailure_->hide();
+
     connect(filter_, &QLineEdit::textChanged, tree_, &SqlCatalogTree::setFilter);
     return card;
 }
@@ -78,13 +83,16 @@ void SqlWorkspace::queryTopic(const QString& topic) {
             (warnings.mid(0, 3).join(u'\n').left(600) + u'\n' + tr("Review the SQL, then press Run."))
                 .trimmed());
     };
+
     const QString select = u"SELECT * FROM %1 EMIT CHANGES;"_s;
     inference_.discard();
     for (const api::SqlSource& source : tree_->catalog().sources)
         if (qt(source.topic) == topic) return propose(select.arg(qt(api::quote_sql_name(source.name))), {});
+
     const QString print =
         u"PRINT %1 FROM BEGINNING LIMIT 100;"_s.arg(qt(api::quote_sql_string(topic.toStdString())));
     if (cluster_.isReadOnly()) return propose(print, {});
+
     script_->banner().progress(tr("Reading records of %1…").arg(topic));
     inference_.submit(cluster_, api::InferSqlStream{topic.toStdString()},
                       [propose, select, print](const api::ResponseBody& response) {

@@ -17,9 +17,11 @@ RemoteStoreFields::RemoteStoreFields(const api::RemoteStoreConfig& initial, QWid
                         int{initial.is_s3()            ? s3
                             : initial.location.empty() ? defaultFolder
                                                        : otherFolder});
+
     folder_ = form->addPath(tr("Folder"), FormLayout::Path::folder,
                             initial.is_s3() ? QString() : qt(initial.location));
     folder_->setPlaceholderText(u"/mnt/archive"_s);
+
     bucket_ = form->addLine(tr("Bucket"), initial.is_s3() ? qt(initial.location) : QString(),
                             u"s3://bucket/prefix"_s);
     endpoint_ = form->addLine(tr("Endpoint"), qt(initial.s3_endpoint), u"Amazon S3"_s);
@@ -27,6 +29,7 @@ RemoteStoreFields::RemoteStoreFields(const api::RemoteStoreConfig& initial, QWid
     region_ = form->addLine(tr("Region"), qt(initial.s3_region), tr("from the profile"));
     profile_ = form->addLine(tr("AWS profile"), qt(initial.aws_profile), tr("default credentials"));
     profile_->setToolTip(tr("A profile in ~/.aws. The cluster stores only its name."));
+
     form->onChange([this, form] {
         form->setFieldVisible(folder_, kind_->number() == otherFolder);
         for (QLineEdit* line : {bucket_, endpoint_, region_, profile_})

@@ -59,15 +59,19 @@ StoragePage::StoragePage(ClusterContext& cluster, QWidget* parent) : Page(parent
         fillMenu(menu, cluster_, remoteStoreFaults(cluster_), window());
     });
     storeButton_ = makeButton(tr("Change store…"), "chooseRemoteStore", this, [this] { chooseStore(); });
+
     switch_ = new FeatureSwitch(tr("Enable tiered storage"), "enableTieredStorage", {}, this);
     connect(switch_, &FeatureSwitch::requested, this, &StoragePage::chooseStore);
+
     QVBoxLayout* column =
         beginPage(this, tr("Storage"), {switch_}, {dashboardButton_, faultsButton_, storeButton_});
+
     storeLabel_ = new ElidedLabel(Qt::ElideMiddle, this);
     style::setTone(storeLabel_, style::Tone::muted);
     volumeLimit_ = makeVolumeLimitCheckBox(this);
     column->addLayout(lineOf({storeLabel_}, {volumeLimit_}));
     column->addWidget(banner_ = new Banner(this));
+
     volumes_ = new TableCard(u"storage-volumes"_s, tr("Volumes"),
                              {{VolumeColumn::broker, tr("Broker")},
                               {VolumeColumn::volume, tr("Volume")},
@@ -76,11 +80,13 @@ StoragePage::StoragePage(ClusterContext& cluster, QWidget* parent) : Page(parent
                               {VolumeColumn::usage, tr("Usage"), true}},
                              this);
     column->addWidget(volumes_, 1);
+
     list_ = new TableCard(
         u"storage-topics"_s, tr("Tiers by topic"),
         withTierColumns({{TierColumn::name, tr("Topic")}, {TierColumn::detail, tr("Local retention")}}),
         this);
     column->addWidget(list_, 2);
+
     connectSignals();
     showSettings();
 }
@@ -90,14 +96,17 @@ void StoragePage::connectSignals() {
         volumeLimit_->setChecked(!on); // It follows the cluster's row, so it stays correct after an error.
         submitOrReport(cluster_, api::EnforceVolumeSize{on}, window());
     });
+
     list_->onActivated(
         [this](const RowKey& topic) { cluster_.go(u"topic"_s, {topic.name(), u"storage"_s}); });
     connect(&list_->empty(), &EmptyState::triggered, this, [this] { cluster_.run(u"topic.create"_s); });
+
     refreshTimer_.setSingleShot(true);
     connect(&refreshTimer_, &QTimer::timeout, this, &StoragePage::refresh);
     const auto refreshSoon = [this] {
         if (isVisible() && !refreshTimer_.isActive()) refreshTimer_.start(500);
     };
+
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &StoragePage::showSettings);
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, refreshSoon);
     connect(&Health::of(cluster_.bridge()), &Health::changed, this, refreshSoon);
@@ -117,6 +126,7 @@ void StoragePage::refresh() {
         volumes.push_back(volumeLine(broker, cluster_.bridge()));
     volumes_->set(std::move(volumes));
     volumes_->setVisible(cluster_.isRunning());
+
     list_->set(cluster_.isRunning() ? topicTierLines(cluster_.bridge().rows()) : std::vector<Line>());
     const QString reason = topicAdminDisabledReason(cluster_);
     list_->empty().set(
@@ -138,14 +148,17 @@ void StoragePage::showSettings() {
     } else {
         storeLabel_->setText(tr("Tiered storage is off: all records are on the brokers."));
     }
+
     for (QWidget* button : {dashboardButton_, faultsButton_, storeButton_})
         button->setVisible(store.has_value());
+
     const QString busy = pendingStore_ ? tr("A change of the remote store is in progress.") : QString();
     switch_->setState(store.has_value());
     enableUnless(switch_->toggle(),
                  store ? tr("As on MSK, tiered storage cannot be turned off again.") : busy,
                  u"remote.log.storage.system.enable"_s);
     enableUnless(storeButton_, busy);
+
     enableUnless(volumeLimit_, notRunningReason(cluster_), volumeLimit_->accessibleDescription());
     volumeLimit_->setChecked(cluster_.layout().enforce_volume_size);
     if (pendingStore_) showProgress();
@@ -168,12 +181,14 @@ void StoragePage::chooseStore() {
                          : tr("Topics can then move their old segments to the remote store. As on MSK, this "
                               "cannot be turned off again.");
     if (cluster_.isRunning() && !store) what += u' ' + tr("The nodes restart one at a time.");
+
     auto* dialog =
         new DialogFrame(store ? tr("Change the remote store") : tr("Enable tiered storage"), what, window());
     storeDialog_ = dialog;
     auto* fields =
         dialog->form().addWide(new RemoteStoreFields(store.value_or(api::RemoteStoreConfig()), dialog));
     dialog->addRule([fields] { return fields->problem(); });
+
     connect(this, &QObject::destroyed, dialog, &QObject::deleteLater);
     dialog->openWithAction(cluster_, store ? tr("Save") : tr("Enable"),
                            [=, this] { enable(fields->config(), dialog->beginWork()); });
@@ -183,11 +198,13 @@ void StoragePage::enable(const api::RemoteStoreConfig& store,
                          const std::function<void(const QString&)>& reportToDialog) {
     pendingStore_ = store;
     showSettings();
+
     cluster_.bridge().submit(
         api::EnableTieredStorage{store}, this, [this, reportToDialog](const api::ResponseBody& response) {
             pendingStore_.reset();
             showSettings();
             banner_->hide();
+
             const auto* failed = response.get_if<api::Failed>();
             if (storeDialog_ && storeDialog_->isVisible())
                 reportToDialog(failed ? failureMessage(*failed) : QString());
@@ -211,6 +228,7 @@ void addStoragePanes(PaneRegistry& registry) {
                           .create = makePage<StoragePage>,
                           .keywords = u"tiered storage, remote store, copy lag, volumes"_s,
                           .needs = &api::Capabilities::local_cluster});
+
     registry.add(pageAction(u"storage.enable"_s, StoragePage::tr("Enable tiered storage…"),
                             u"remote store, KIP-405"_s, {u"storage"_s, {}, u"enableTieredStorage"_s}));
     registry.add(resourceAction(

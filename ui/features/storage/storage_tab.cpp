@@ -25,13 +25,16 @@ StorageTab::StorageTab(ClusterContext& cluster, const QString& topic, QWidget* p
     note_->setWordWrap(true);
     note_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     note_->setMinimumWidth(1); // A long path in an error must not widen the window.
+
     buildTable();
+
     QHBoxLayout* head = lineOf({retention_}, {editButton_, disableButton_});
     QVBoxLayout* column = beginTab(this);
     column->addLayout(head);
     column->addWidget(banner_);
     column->addWidget(note_);
     column->addWidget(list_, 1);
+
     refreshTimer_.setSingleShot(true);
     connect(&refreshTimer_, &QTimer::timeout, this, &StorageTab::refresh);
     const auto refreshSoon = [this] {
@@ -47,10 +50,12 @@ void StorageTab::buildTable() {
         u"topic-tiers"_s, tr("Tiers by partition"),
         withTierColumns({{TierColumn::name, tr("Partition"), true}, {TierColumn::detail, tr("Offsets")}}),
         this);
+
     DataTable& table = list_->table();
     table.setItemDelegateForColumn(columnIndex(TierColumn::detail), new TierBarDelegate(&table));
     table.setStretchColumn(TierColumn::detail);
     table.verticalHeader()->setDefaultSectionSize(TierBarDelegate::rowHeight());
+
     list_->onActivated([this](const RowKey& partition) {
         cluster_.go(u"xray"_s, {u"topic"_s, qt(topic_), format::id(partition.number().value_or(0))});
     });
@@ -78,9 +83,11 @@ void StorageTab::refresh() {
     for (QWidget* part : std::initializer_list<QWidget*>{retention_, editButton_, disableButton_})
         part->setVisible(isTiered);
     if (isTiered) retention_->setText(tierRetentionText(*topic));
+
     const QString reason = topicAdminDisabledReason(cluster_);
     enableUnless(editButton_, reason, u"retention.*, local.retention.*, segment.*"_s);
     enableUnless(disableButton_, reason, tr("Delete the remote segments (remote.storage.enable=false)"));
+
     if (!isTiered || cluster_.isExternal() || !cluster_.isRunning()) return showEmptyState();
     list_->set(partitionTierLines(cluster_.bridge().rows(), topic_));
     showNote(*topic);
@@ -91,6 +98,7 @@ void StorageTab::showNote(const api::TopicRow& topic) {
     const bool keepsAllLocally =
         api::local_retention(topic.local_retention_ms, topic.retention_ms) == topic.retention_ms &&
         api::local_retention(topic.local_retention_bytes, topic.retention_bytes) == topic.retention_bytes;
+
     QStringList notes;
     if (!totals.remote.copy_disabled && !totals.offline) {
         if (totals.remote.segments + totals.remote.copy_lag_segments == 0) {
@@ -101,6 +109,7 @@ void StorageTab::showNote(const api::TopicRow& topic) {
         }
         if (keepsAllLocally) notes << tr("Set a shorter local retention to free space on the brokers.");
     }
+
     const QString error = totals.error();
     note_->setText(error.isEmpty() ? notes.join(u' ') : error);
     style::setTone(note_, error.isEmpty() ? style::Tone::muted : style::Tone::bad);
@@ -110,6 +119,7 @@ void StorageTab::showNote(const api::TopicRow& topic) {
 void StorageTab::showEmptyState() {
     list_->set({});
     note_->hide();
+
     EmptyState& empty = list_->empty();
     const QString icon = u"storage"_s, title = tr("This topic is not tiered");
     const api::TopicRow* topic = row();
@@ -123,9 +133,11 @@ void StorageTab::showEmptyState() {
                          {});
     }
     if (topic->internal) return empty.set(icon, title, tr("Internal topics stay on the brokers."), {});
+
     const QString unavailable = tieringUnavailableReason(cluster_, topic->cleanup_policy);
     if (topic->cleanup_policy.find("compact") != std::string::npos)
         return empty.set(icon, title, unavailable, {});
+
     empty.set(
         icon, title,
         tr("Tiered storage moves old segments to a folder or to S3. Consumers still read every offset."),

@@ -27,6 +27,7 @@ void drawTierLane(QPainter& painter, const QRectF& track, double from, double to
     painter.setPen(Qt::NoPen);
     painter.setBrush(style::colors().track);
     painter.drawRoundedRect(track, 2, 2);
+
     if (to <= from) return;
     const double width = std::max(3.0, (to - from) * track.width());
     painter.setBrush(color);
@@ -58,8 +59,10 @@ void TierBarDelegate::paintContent(QPainter& painter, const QStyleOptionViewItem
     const auto fraction = [&](qint64 offset) {
         return static_cast<double>(offset - start) / static_cast<double>(std::max<qint64>(1, end - start));
     };
+
     painter.setFont(style::font(style::Text::caption));
     painter.setRenderHint(QPainter::Antialiasing);
+
     const QFontMetrics metrics = painter.fontMetrics();
     const QString names[] = {TierBar::tr("remote"), TierBar::tr("local")};
     const int nameWidth =
@@ -67,16 +70,20 @@ void TierBarDelegate::paintContent(QPainter& painter, const QStyleOptionViewItem
     // A minimum number of digits keeps the bars of most rows aligned.
     const QString widest(std::max<qsizetype>(7, format::id(end).size()), u'0');
     int rangeWidth = metrics.horizontalAdvance(u"%1 – %1"_s.arg(widest)) + padding;
+
     QRectF lane(option.rect.left() + padding, option.rect.center().y() - metrics.height(),
                 option.rect.width() - 2 * padding, metrics.height());
     if (lane.width() < nameWidth + rangeWidth + 60) rangeWidth = 0;
+
     for (const int tier : {0, 1}) {
         const qint64 from = offsets.value(2 * tier).toLongLong(),
                      to = offsets.value(2 * tier + 1).toLongLong();
+
         painter.setPen(style::colors().textMuted);
         painter.drawText(lane, Qt::AlignLeft | Qt::AlignVCenter, names[tier]);
         if (rangeWidth > 0)
             painter.drawText(lane, Qt::AlignRight | Qt::AlignVCenter, tierRangeText(from, to));
+
         drawTierLane(painter, lane.adjusted(nameWidth, 3, -rangeWidth, -3), fraction(from), fraction(to),
                      tier == 0 ? style::colors().controller : style::colors().accent);
         lane.translate(0, lane.height());

@@ -33,9 +33,11 @@ LineCell localRetentionCell(const api::TopicRow& topic) {
 LineCell tierStateCell(const TierTotals& totals) {
     const api::RemoteLogState& remote = totals.remote;
     const style::Colors& c = style::colors();
+
     if (!remote.segment_error.empty()) return pillCell(TierLines::tr("Damaged"), c.bad, totals.error());
     if (!remote.store_error.empty()) return pillCell(TierLines::tr("Store failing"), c.bad, totals.error());
     if (totals.offline) return pillCell(TierLines::tr("No leader"), c.bad);
+
     if (remote.copy_disabled)
         return pillCell(TierLines::tr("Copy disabled"), c.neutral, u"remote.log.copy.disable=true"_s);
     if (remote.copy_lag_segments > 0) return pillCell(TierLines::tr("Copying"), c.info);
@@ -73,6 +75,7 @@ void TierTotals::add(const api::PartitionRow& row) {
     localSize += row.size;
     sizeUnknown |= row.size_unknown;
     offline = offline || row.leader < 0;
+
     if (!row.remote) return;
     remoteOnlyRecords += std::max<std::int64_t>(0, row.remote->local_log_start_offset - row.log_start_offset);
     remote.size += row.remote->size;
@@ -81,6 +84,7 @@ void TierTotals::add(const api::PartitionRow& row) {
     remote.copy_lag_segments += row.remote->copy_lag_segments;
     remote.fetch_bytes_rate += row.remote->fetch_bytes_rate;
     remote.copy_disabled = row.remote->copy_disabled;
+
     if (remote.store_error.empty()) remote.store_error = row.remote->store_error;
     if (remote.segment_error.empty()) remote.segment_error = row.remote->segment_error;
 }

@@ -16,6 +16,7 @@ TieringFields::TieringFields(const api::TopicRow* topic, QWidget* parent)
     : QWidget(parent), grid_(new QGridLayout(this)) {
     grid_->setContentsMargins(0, 0, 0, 0);
     for (const int column : {1, 3}) grid_->setColumnStretch(column, 1);
+
     const api::TopicRow row = topic ? *topic : api::TopicRow();
     if (topic) {
         addRow(tr("Total retention"), "retention", tr("Limits each partition across both tiers."),
@@ -27,6 +28,7 @@ TieringFields::TieringFields(const api::TopicRow* topic, QWidget* parent)
            row.local_retention_ms, row.local_retention_bytes);
     addRow(tr("Roll a segment after"), "segment", tr("Only closed segments are copied to the remote store."),
            row.segment_ms > 0 ? row.segment_ms : -2, row.segment_bytes > 0 ? row.segment_bytes : -2);
+
     QPushButton* demo =
         makeButton(tr("Tier within seconds"), "demoTiering", this, [this] { useDemoValues(); });
     demo->setToolTip(tr("Fill in small values for a demonstration. They are below Amazon MSK's minimums."));
@@ -38,19 +40,23 @@ void TieringFields::addRow(const QString& title, const std::string& stem, const 
                            qint64 bytes) {
     constexpr qint64 hour_ms = 3'600'000, mib = 1 << 20;
     const int row = static_cast<int>(fields_.size() / 2);
+
     const auto add = [&](int column, const std::string& key, Quantity kind, qint64 value,
                          std::initializer_list<qint64> usual) {
         auto* edit = new QuantityEdit(kind, usual, this);
         if (stem == "retention") edit->addItem(unlimitedText());
+
         edit->setObjectName(qt(key));
         edit->setAccessibleName(u"%1 (%2)"_s.arg(title, qt(key)));
         edit->setToolTip(u"%1\n%2"_s.arg(qt(key), help));
         edit->setMinimumContentsLength(14);
         if (value >= -1) edit->setEditText(quantityText(kind, value));
+
         connect(edit, &QuantityEdit::changed, this, &TieringFields::changed);
         grid_->addWidget(edit, row, column);
         fields_[key] = {edit, edit->currentText()};
     };
+
     grid_->addWidget(new QLabel(title, this), row, 0);
     add(1, stem + ".ms", Quantity::duration, ms, {10'000, 600'000, hour_ms, 24 * hour_ms, 168 * hour_ms});
     grid_->addWidget(new QLabel(tr("or"), this), row, 2);

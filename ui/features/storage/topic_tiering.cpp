@@ -73,8 +73,10 @@ void editTopicTiering(ClusterContext& cluster, const api::TopicRow& topic, QWidg
         TopicTiering::tr("Closed segments are copied to the remote store. They leave the brokers after the "
                          "local retention, and are deleted after the total retention."),
         window);
+
     TieringFields* fields = dialog->form().addWide(new TieringFields(&topic, dialog));
     dialog->form().addRule(fields, [fields] { return fields->problem(); });
+
     withName(dialog, "topicTiering")->openWithAction(cluster, verb, [=, &cluster] {
         api::AlterConfig change{{api::ConfigResource::topic, topic.name}, fields->changes()};
         if (!topic.remote_storage) change.changes["remote.storage.enable"] = "true";
@@ -88,12 +90,14 @@ void disableTopicTiering(ClusterContext& cluster, const std::string& topic, Bann
         return confirmDisablingTiering(
             cluster, topic, cluster.layout().broker_config.contains("riparium.kafka.version"), banner);
     }
+
     const auto described = [&cluster, topic, banner](const api::ResponseBody& response) {
         if (const auto* failed = response.get_if<api::Failed>())
             banner->showMessage(Banner::Kind::bad, failureMessage(*failed));
         if (const auto* config = response.get_if<api::ConfigResponse>())
             confirmDisablingTiering(cluster, topic, usesMskDisablePolicy(*config), banner);
     };
+
     cluster.bridge().submit(api::DescribeConfig{{api::ConfigResource::topic, topic}}, banner, described);
 }
 

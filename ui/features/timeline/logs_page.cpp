@@ -32,9 +32,11 @@ constexpr auto component_source_prefix = "component:"_L1, program_source = "prog
 LogsPage::LogsPage(ClusterContext* cluster, QWidget* parent) : Page(parent), cluster_(cluster) {
     follow_ = new QCheckBox(tr("Follow"), this);
     follow_->setChecked(true);
+
     clear_ = makeButton(tr("Clear"), "clearLog", this, [this] { list_->set(lines_ = {}); });
     clear_->setToolTip(tr("Hide the lines shown. The log keeps them"));
     QVBoxLayout* column = beginPage(this, tr("Logs"), {follow_}, {clear_});
+
     Choice::Items categories{{tr("All categories"), QString()}};
     for (const std::string_view category : base::log::categories)
         categories.emplaceBack(qt(category), qt(category));
@@ -44,6 +46,7 @@ LogsPage::LogsPage(ClusterContext* cluster, QWidget* parent) : Page(parent), clu
     level_ = new Choice(tr("Level"),
                         {{tr("All levels"), 0}, {u"≥ info"_s, 2}, {u"≥ warn"_s, 3}, {u"error"_s, 4}}, this);
     column->addLayout(filterBar(searchEdit_, {source_, category_, level_}, {}));
+
     column->addWidget(banner_ = new Banner(this));
     column->addWidget(list_ = new TableCard(u"logs"_s, tr("Logs"),
                                             {{LogColumn::time, tr("Time")},
@@ -55,15 +58,19 @@ LogsPage::LogsPage(ClusterContext* cluster, QWidget* parent) : Page(parent), clu
                       1);
     list_->table().setStretchColumn(LogColumn::message);
     list_->table().setSelectionMode(QAbstractItemView::ExtendedSelection);
+
     if (cluster_) {
         addClusterButtons(*static_cast<QBoxLayout*>(column->itemAt(0)->layout()));
         addClusterSources(*column);
     }
+
     programTimer_.setSingleShot(true);
     programTimer_.setInterval(1000);
     connect(&programTimer_, &QTimer::timeout, this, &LogsPage::readProgramLog);
+
     listSources();
     showSource();
+
     for (Choice* filter : {source_, category_, level_})
         connect(filter, &Choice::changed, this, &LogsPage::reload);
     connect(searchEdit_, &QLineEdit::textChanged, this, &LogsPage::reload);
@@ -73,6 +80,7 @@ LogsPage::LogsPage(ClusterContext* cluster, QWidget* parent) : Page(parent), clu
 void LogsPage::addClusterButtons(QBoxLayout& row) {
     QPushButton* jump =
         makeButton(tr("Show in the timeline"), "showInTimeline", this, [this] { showInTimeline(); });
+
     // The menu opens once the levels have arrived.
     levels_ = new MenuButton(tr("Levels"), "logLevels", this,
                              [this](QMenu&) { withSettings(&LogsPage::showLevels); });
@@ -80,11 +88,13 @@ void LogsPage::addClusterButtons(QBoxLayout& row) {
     QPushButton* delivery = makeButton(tr("Delivery…"), "logDelivery", this,
                                        [this] { withSettings(&LogsPage::promptLogFolder); });
     if (cluster_->isExternal()) enableUnless(delivery, tr("Configure log delivery on the cluster itself."));
+
     QWidget* previous = clear_;
     for (QPushButton* button : {jump, levels_, delivery}) {
         row.addWidget(button);
         setTabOrder(std::exchange(previous, button), button);
     }
+
     connect(&list_->table(), &DataTable::rowActivated, jump, &QPushButton::click);
     const auto offerJump = [this, jump] {
         enableUnless(jump, list_->key().isEmpty() ? tr("Select a line first.") : QString());
@@ -99,9 +109,11 @@ void LogsPage::addClusterSources(QBoxLayout& column) {
                                            "log has the changes that Riparium has observed."),
                                         this));
     }
+
     column.addWidget(componentLog_ = new ComponentLogView(cluster_->account(), this), 1);
     connect(&ComponentMonitor::of(cluster_->account()), &ComponentMonitor::updated, this,
             &LogsPage::listSources);
+
     poller_ = new Poller(*cluster_, *this, [this]() -> std::optional<api::Command> {
         const auto request = nextRequest();
         if (!request || showsProgram() || !component().isEmpty()) return {};
@@ -109,6 +121,7 @@ void LogsPage::addClusterSources(QBoxLayout& column) {
     });
     poller_->pollWhileStopped();
     poller_->setInterval(std::chrono::seconds(1));
+
     connect(poller_, &Poller::reset, this, &LogsPage::showSource);
     connect(poller_, &Poller::responseReceived, this, [this](const api::ResponseBody& response) {
         if (const auto* result = response.get_if<api::LogsResponse>()) onResponse(*result);
@@ -128,6 +141,7 @@ void LogsPage::open(const QStringList& path) {
 void LogsPage::listSources() {
     const Choice::Items::value_type program{tr("This program"), QString(program_source)};
     if (!cluster_) return source_->setItems({program});
+
     Choice::Items sources{{tr("All nodes"), QString()}};
     for (const auto& [key, row] : cluster_->bridge().brokers())
         sources.emplaceBack(nodeName({api::NodeKind::broker, key.id}), u"broker-%1"_s.arg(key.id));
@@ -138,6 +152,7 @@ void LogsPage::listSources() {
             isInstalled(it) && serviceText(*it.name).componentLogs.isEmpty())
             sources.emplaceBack(name, QString(component_source_prefix + name));
     }
+
     source_->setItems(sources << program);
 }
 
@@ -162,12 +177,14 @@ void LogsPage::showSource() {
                        ofBrokers ? tr("Healthy brokers log little. Use Levels for more detail.") : QString(),
                        {});
     readProgramLog();
+
     if (!componentLog_) return;
     const bool inTable = component().isEmpty();
     for (QWidget* part : std::initializer_list<QWidget*>{list_, category_, level_, clear_})
         part->setVisible(inTable);
     componentLog_->setVisible(!inTable);
     componentLog_->setQuery(component(), searchEdit_->text(), follow_->isChecked());
+
     if (inTable) return;
     banner_->hide();
     list_->table().clearSelection();
@@ -205,11 +222,13 @@ void LogsPage::showInTimeline() {
 
 void LogsPage::onResponse(const api::LogsResponse& response) {
     if (std::exchange(failed_, false)) banner_->hide();
+
     const int pageSize = api::ReadLogs().limit;
     const bool isReload = std::exchange(lastSequence_, response.last) < 0, atEnd = list_->isAtEnd(),
                full = std::ssize(response.events) == pageSize;
     if (full && !isReload) return reload(); // Too far behind to append.
     if (!isReload && response.events.empty()) return;
+
     if (isReload) lines_.clear();
     if (isReload) {
         full ? banner_->showMessage(Banner::Kind::info,
@@ -217,6 +236,7 @@ void LogsPage::onResponse(const api::LogsResponse& response) {
                                         .arg(format::number(pageSize)))
              : banner_->hide();
     }
+
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     for (const auto& [id, it] : response.events) {
         Line line(RowKey::of(LogLineKey{id, it.time_ms}));
@@ -231,6 +251,7 @@ void LogsPage::onResponse(const api::LogsResponse& response) {
         line[LogColumn::message] = {qt(it.text), {}, qt(it.text)};
         lines_.push_back(std::move(line));
     }
+
     if (std::ssize(lines_) > 2 * pageSize) lines_.erase(lines_.begin(), lines_.end() - 2 * pageSize);
     list_->set(lines_);
     if (isReload || atEnd) list_->table().scrollToBottom();
@@ -248,11 +269,13 @@ void LogsPage::withSettings(void (LogsPage::*then)(api::MonitoringSettings)) {
 
 void LogsPage::showLevels(api::MonitoringSettings settings) {
     using enum base::log::Level;
+
     auto* menu = new QMenu(this);
     for (const std::string_view category : base::log::categories) {
         const auto now = settings.log_levels.emplace(category, info).first->second;
         QMenu* levels =
             menu->addMenu(qt(category) + u": "_s + qt(base::name_of_enum(base::log::log_level_names, now)));
+
         for (const auto level : {debug, info, warn, error, off}) {
             QAction* action =
                 levels->addAction(qt(base::name_of_enum(base::log::log_level_names, level)), this, [=, this] {
@@ -262,6 +285,7 @@ void LogsPage::showLevels(api::MonitoringSettings settings) {
             action->setChecked(level == now);
         }
     }
+
     popUp(menu, levels_->mapToGlobal(levels_->rect().bottomLeft()));
 }
 
@@ -270,8 +294,10 @@ void LogsPage::promptLogFolder(api::MonitoringSettings settings) {
                                    tr("Logs are written every minute as gzip files, with the same keys that "
                                       "MSK uses in S3. Leave the folder empty to disable delivery."),
                                    window());
+
     QLineEdit* folder = dialog->form().addLine(tr("Folder"), qt(settings.log_folder), u"~/broker-logs"_s);
     folder->setObjectName(u"logFolder"_s);
+
     dialog->openWithCommand(*cluster_, tr("Save"), [folder, shown = folder->text()]() -> api::Command {
         // DeliverLogs marks its folder as trusted, so do not send a path that the user has not entered.
         if (folder->text() == shown) return api::DescribeMonitoring();

@@ -75,8 +75,10 @@ void TimelineAxis::paintTicks(QPainter& painter) const {
     static constexpr std::array<qint64, 15> steps{1'000,     2'000,      5'000,   10'000,     30'000,
                                                   60'000,    120'000,    300'000, 600'000,    1'800'000,
                                                   3'600'000, 21'600'000, day_ms,  3 * day_ms, 7 * day_ms};
+
     const style::Colors& c = style::colors();
     const QRectF area = plot();
+
     const qint64 span = nowMs_ - from();
     qint64 step = steps.back();
     for (const qint64 it : steps) {
@@ -85,11 +87,13 @@ void TimelineAxis::paintTicks(QPainter& painter) const {
             break;
         }
     }
+
     painter.setFont(style::font(style::Text::caption));
     for (qint64 t = (from() / step + 1) * step; t <= nowMs_; t += step) {
         const qreal x = xOf(t);
         painter.setPen(QPen(c.lineSoft, 1));
         painter.drawLine(QPointF(x, area.top()), QPointF(x, area.bottom()));
+
         painter.setPen(c.textMuted);
         const QString time = step < day_ms ? format::clockTime(t).left(8) : format::dateTime(t).left(10);
         // Skip a label that would be cut off.
@@ -104,6 +108,7 @@ void TimelineAxis::paintEvent(QPaintEvent*) {
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF area = plot();
     paintTicks(painter);
+
     const int height = laneHeight();
     painter.setFont(style::font(style::Text::caption));
     for (int lane = 0; lane < static_cast<int>(lanes_.size()); ++lane) {
@@ -111,24 +116,29 @@ void TimelineAxis::paintEvent(QPaintEvent*) {
         painter.setPen(c.textMuted);
         painter.drawText(QRectF(4, y - height / 2.0, left_margin - 10, height),
                          Qt::AlignLeft | Qt::AlignVCenter, lanes_[lane]);
+
         painter.setPen(QPen(c.lineSoft, 1));
         painter.drawLine(QPointF(area.left(), y), QPointF(area.right(), y));
     }
+
     painter.setClipRect(area.adjusted(-6, 0, 6, 0));
     for (const TimelineMark& mark : marks_) {
         const qreal x = xOf(mark.timeMs);
         if (x < area.left() - 6 || x > area.right() + 6) continue;
+
         const QPointF centre(x, area.top() + height * (mark.lane + 0.5));
         if (mark.row == current_) {
             painter.setPen(QPen(c.accentLine, 1.5));
             painter.drawLine(QPointF(x, area.top()), QPointF(x, area.bottom()));
         }
+
         const qreal radius =
             std::min(3.5 + std::log10(static_cast<double>(mark.count)) * 1.2, height / 2.0 - 1);
         painter.setPen(mark.row == current_ ? QPen(c.text, 1.5) : QPen(c.surface, 1));
         painter.setBrush(colorsOf(mark.meaning).shape);
         painter.drawEllipse(centre, radius, radius);
     }
+
     painter.setClipping(false);
     if (hasFocus()) {
         painter.setBrush(Qt::NoBrush);
@@ -148,6 +158,7 @@ void TimelineAxis::mousePressEvent(QMouseEvent* event) {
             nearest = &mark;
         }
     }
+
     if (nearest) emit rowSelected(nearest->row);
 }
 

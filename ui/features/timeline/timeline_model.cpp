@@ -229,12 +229,14 @@ QString TimelineGroup::object() const {
     if (const auto* refused = std::get_if<api::AccessRefused>(&event.body)) return deniedClientText(*refused);
     if (count > 1 && !partitions.empty()) return Timeline::tr("%1 partitions").arg(format::number(count));
     if (!partitions.empty()) return partitionName(partitions.front());
+
     if (count > 1 && kind == TimelineKind::settings &&
         std::holds_alternative<api::BrokerConfigChanged>(event.body))
         return Timeline::tr("%1 brokers").arg(format::number(count));
     if (count > 1 && kind == TimelineKind::groups)
         return Timeline::tr("%1 groups").arg(format::number(count));
     if (count > 1) return Timeline::tr("%1 topics").arg(format::number(count));
+
     return std::visit(
         [](const auto& it) -> QString {
             if constexpr (requires { it.fault.key; })
@@ -266,6 +268,7 @@ void TimelineGroup::addIsr(const api::IsrChanged& isr) {
     const int size = static_cast<int>(isr.after.size());
     const api::PartitionKey key{isr.topic, isr.partition};
     const auto [known, fresh] = isrSizes.try_emplace(key, size);
+
     if (fresh) {
         ++count;
         if (partitions.size() < max_objects) partitions.push_back(key);
@@ -280,12 +283,14 @@ void TimelineGroup::addIsr(const api::IsrChanged& isr) {
 TimelineModel::TimelineModel(SessionBridge& bridge, QObject* parent)
     : QAbstractTableModel(parent), history_(History::of(bridge)) {
     connect(&history_, &History::appended, this, &TimelineModel::onEventsAppended);
+
     const auto load = [this] {
         beginResetModel();
         groups_.clear();
         endResetModel();
         onEventsAppended(static_cast<int>(history_.events().size()));
     };
+
     connect(&InternalItems::instance(), &InternalItems::changed, this, load);
     load();
 }
@@ -301,6 +306,7 @@ TimelineGroup* TimelineModel::findSimilarGroup(const api::Event& event) {
     // A denied client keeps trying, and would otherwise push everything else out of view.
     constexpr qint64 denial_merge_window_ms = 60'000;
     const bool isDenial = std::holds_alternative<api::AccessRefused>(event.body);
+
     const std::size_t end = groups_.size();
     for (std::size_t i = 0; i < std::min(merge_window_rows, end); ++i) {
         TimelineGroup& group = groups_[end - 1 - i];
@@ -312,6 +318,7 @@ TimelineGroup* TimelineModel::findSimilarGroup(const api::Event& event) {
 
 void TimelineModel::add(quint64 number, const api::Event& event) {
     if (isEventHidden(event)) return;
+
     TimelineGroup* into = findSimilarGroup(event);
     const bool fresh = !into;
     if (fresh) {
@@ -320,8 +327,10 @@ void TimelineModel::add(quint64 number, const api::Event& event) {
             groups_.pop_front();
             endRemoveRows();
         }
+
         const int row = static_cast<int>(groups_.size());
         beginInsertRows({}, row, row);
+
         TimelineGroup made;
         made.first = made.last = number;
         made.timeMs = made.lastMs = event.time_ms;
@@ -330,9 +339,11 @@ void TimelineModel::add(quint64 number, const api::Event& event) {
         groups_.push_back(std::move(made));
         into = &groups_.back();
     }
+
     into->last = number;
     into->lastMs = std::max<qint64>(into->lastMs, event.time_ms);
     into->add(event);
+
     if (fresh) return endInsertRows();
     for (int row = rowCount() - 1; row >= 0; --row) {
         if (&groups_[static_cast<std::size_t>(row)] != into) continue;
@@ -350,6 +361,7 @@ int TimelineModel::columnCount(const QModelIndex& parent) const {
 
 QVariant TimelineModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid()) return {};
+
     const TimelineGroup& it = groups_[static_cast<std::size_t>(index.row())];
     switch (role) {
     case Qt::DisplayRole:
@@ -359,6 +371,7 @@ QVariant TimelineModel::data(const QModelIndex& index, int role) const {
     case Qt::ToolTipRole: {
         if (index.column() == time) return format::absoluteTime(it.timeMs);
         if (it.count == 1) return it.message();
+
         QStringList names;
         for (const api::PartitionKey& key : it.partitions) names << partitionName(key);
         if (it.count > static_cast<int>(it.partitions.size())) names << u"…"_s;

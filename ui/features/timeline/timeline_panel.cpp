@@ -40,11 +40,13 @@ protected:
     void paintContent(QPainter& painter, const QStyleOptionViewItem& option,
                       const QModelIndex& index) const override {
         const QRect box = option.rect.adjusted(8, 0, -8, 0);
+
         painter.setRenderHint(QPainter::Antialiasing);
         painter.setPen(Qt::NoPen);
         const auto meaning = static_cast<EventSeverity>(index.data(TimelineModel::severityRole).toInt());
         painter.setBrush(colorsOf(meaning).shape);
         painter.drawEllipse(QPointF(box.left() + 4, box.center().y() + 0.5), 3.5, 3.5);
+
         painter.setFont(option.font);
         painter.setPen(style::colors().text);
         const QRect words = box.adjusted(16, 0, 0, 0);
@@ -62,10 +64,12 @@ void goToObject(ClusterContext& cluster, const TimelineGroup& group) {
         const bool sameTopic =
             std::all_of(group.partitions.begin(), group.partitions.end(),
                         [&](const api::PartitionKey& it) { return it.topic == key.topic; });
+
         if (group.count == 1)
             return cluster.go(u"partitions"_s, {u"partition"_s, topic, QString::number(key.partition)});
         return sameTopic ? cluster.go(u"partitions"_s, {u"topic"_s, topic}) : cluster.go(u"partitions"_s);
     }
+
     std::visit(
         [&](const auto& it) {
             if constexpr (requires { it.listener; }) {
@@ -96,32 +100,39 @@ TimelinePanel::TimelinePanel(ClusterContext& cluster, QWidget* parent)
     buildAxisCard();
     column->addWidget(axisCard_);
     column->addWidget(split_ = new QSplitter(Qt::Vertical, this), 1);
+
     auto* card = new Card(this);
     card->body()->setContentsMargins(1, 2, 1, 2);
     card->body()->addWidget(stack_ = new QStackedWidget(card));
     buildTable();
+
     empty_ = new EmptyState(this);
     empty_->setCompact();
     connect(empty_, &EmptyState::triggered, this, [this] {
         for (FilterChip* chip : chips_) chip->setChecked(false);
         filterEdit_->clear();
     });
+
     stack_->addWidget(table_);
     stack_->addWidget(empty_);
     stack_->setMinimumHeight(3 * table_->verticalHeader()->defaultSectionSize());
+
     split_->setChildrenCollapsible(false);
     split_->addWidget(card);
     split_->addWidget(buildPastStateCard());
     split_->setStretchFactor(0, 1);
     split_->setStretchFactor(1, 1);
+
     // The details cover the page.
     connect(&cluster_.navigator(), &Navigator::moved, this, [this] { details_->setChecked(false); });
+
     refreshTimer_.setSingleShot(true);
     refreshTimer_.setInterval(250);
     connect(&refreshTimer_, &QTimer::timeout, this, &TimelinePanel::refresh);
     connect(&model_, &QAbstractItemModel::rowsInserted, this, &TimelinePanel::refreshSoon);
     connect(&model_, &QAbstractItemModel::rowsRemoved, this, &TimelinePanel::refreshSoon);
     connect(&model_, &QAbstractItemModel::dataChanged, this, &TimelinePanel::refreshSoon);
+
     refresh();
 }
 
@@ -133,6 +144,7 @@ QLayout* TimelinePanel::buildHead() {
         filter_.setText(text);
         refresh();
     });
+
     auto* chips = new WrapLayout;
     for (int kind = 0; kind < timelineKinds; ++kind) {
         auto* chip = new FilterChip(displayName(static_cast<TimelineKind>(kind)), kind, kindColors, this);
@@ -141,10 +153,12 @@ QLayout* TimelinePanel::buildHead() {
         chips_.push_back(chip);
         chips->addWidget(chip);
     }
+
     details_ = makeButton(tr("Details"), "timelineDetails", this, {});
     details_->setCheckable(true);
     details_->setToolTip(tr("Show the events on a time axis, and the cluster's state at the selected event"));
     connect(details_, &QPushButton::toggled, this, &TimelinePanel::showDetails);
+
     auto* row = new QHBoxLayout;
     row->setSpacing(8);
     row->addWidget(filterEdit_);
@@ -163,9 +177,11 @@ void TimelinePanel::buildAxisCard() {
         table_->setCurrentIndex(at);
         table_->scrollTo(at);
     });
+
     range_ = new Choice(tr("Time range of the axis"),
                         {{tr("All"), 0}, {tr("15 min"), 15}, {tr("5 min"), 5}, {tr("1 min"), 1}}, axisCard_);
     connect(range_, &Choice::changed, this, &TimelinePanel::refresh);
+
     auto* row = new QHBoxLayout;
     row->addWidget(axis_, 1);
     row->addWidget(range_, 0, Qt::AlignTop);
@@ -179,10 +195,12 @@ void TimelinePanel::buildTable() {
     table_->setAccessibleName(tr("Events"));
     table_->setSelectionMode(QAbstractItemView::SingleSelection);
     table_->setUp(&filter_, false);
+
     table_->setStretchColumn(TimelineModel::what);
     table_->setItemDelegateForColumn(TimelineModel::what, new EventMessageDelegate(table_));
     table_->horizontalHeader()->hide();
     table_->verticalHeader()->setDefaultSectionSize(fontMetrics().height() + 6);
+
     const auto openRow = [this](const QModelIndex& index) {
         details_->setChecked(false); // The resource's page may be the current one.
         goToObject(cluster_, model_.group(filter_.mapToSource(index).row()));
@@ -193,6 +211,7 @@ void TimelinePanel::buildTable() {
     });
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &TimelinePanel::onCurrentChanged);
+
     const QScrollBar* bar = table_->verticalScrollBar();
     connect(bar, &QScrollBar::valueChanged, this,
             [this, bar](int value) { following_ = value == bar->maximum(); });
@@ -223,12 +242,15 @@ QWidget* TimelinePanel::buildPastStateCard() {
     pastStateCard_ = new Card(tr("Past cluster state"), this);
     pastStateCard_->header()->addWidget(
         makeLinkButton(tr("Back to now"), "backToNow", pastStateCard_, [this] { hidePastState(); }));
+
     canvas_ = new AzCanvas(pastStateCard_);
     canvas_->setReadOnly();
+
     auto* scroll = new QScrollArea(pastStateCard_);
     QVBoxLayout* column = beginScrolling(scroll);
     column->addWidget(canvas_);
     column->addStretch(1);
+
     pastStateCard_->body()->addWidget(scroll, 1);
     pastStateCard_->hide();
     return pastStateCard_;
@@ -236,14 +258,17 @@ QWidget* TimelinePanel::buildPastStateCard() {
 
 void TimelinePanel::open(const QStringList& path) {
     if (path.isEmpty() || model_.rowCount() == 0) return;
+
     emit empty_->triggered(); // Clears the filters.
     details_->setChecked(true);
+
     const auto distance = [&, time = path[0].toLongLong()](int row) {
         return std::max<qint64>({0, model_.group(row).timeMs - time, time - model_.group(row).lastMs});
     };
     int nearest = 0;
     for (int row = 1; row < model_.rowCount(); ++row)
         if (distance(row) < distance(nearest)) nearest = row;
+
     following_ = false;
     QTimer::singleShot(0, this, [this, nearest] { emit axis_->rowSelected(nearest); });
 }
@@ -272,11 +297,13 @@ void TimelinePanel::refresh() {
     std::vector<qint64> counts(timelineKinds);
     for (int row = 0; row < model_.rowCount(); ++row)
         counts[static_cast<std::size_t>(model_.group(row).kind)] += model_.group(row).count;
+
     for (FilterChip* chip : chips_) {
         const qint64 count = counts[static_cast<std::size_t>(chip->key())];
         chip->setCount(count);
         chip->setVisible(count > 0 || chip->isChecked());
     }
+
     std::vector<TimelineMark> marks;
     qint64 last = QDateTime::currentMSecsSinceEpoch();
     for (int row = 0; needsHeight() && row < filter_.rowCount(); ++row) {
@@ -286,10 +313,12 @@ void TimelinePanel::refresh() {
     }
     std::stable_sort(marks.begin(), marks.end(),
                      [](const auto& a, const auto& b) { return a.timeMs < b.timeMs; });
+
     QStringList lanes;
     for (int kind = 0; kind < timelineKinds; ++kind) lanes << displayName(static_cast<TimelineKind>(kind));
     axis_->setMarks(std::move(marks), lanes);
     axis_->setWindow(last, qint64{60'000} * range_->number());
+
     stack_->setCurrentWidget(filter_.rowCount() > 0 ? static_cast<QWidget*>(table_) : empty_);
     if (filter_.rowCount() > 0) return;
     if (model_.rowCount() > 0) {
@@ -303,21 +332,25 @@ void TimelinePanel::refresh() {
 void TimelinePanel::onCurrentChanged(const QModelIndex& index) {
     const QModelIndex at = filter_.mapToSource(index);
     if (!at.isValid()) return pastStateCard_->hide();
+
     following_ = following_ && !needsHeight();
     const TimelineGroup& group = model_.group(at.row());
     axis_->setCurrentRow(at.row());
+
     History& history = History::of(cluster_.bridge());
     // For an earlier run, only the event was saved, not the state of the cluster.
     if (!needsHeight() || history.isReplayed(group.last)) {
         pastMs_ = 0;
         return pastStateCard_->hide();
     }
+
     pastMs_ = history.receivedMs(group.last) + max_update_delay_ms;
     const api::RowStore rows = history.at(pastMs_);
     pastStateCard_->setTitle(
         tr("The cluster at %1").arg(format::timeWithDate(group.lastMs, QDateTime::currentMSecsSinceEpoch())));
     pastStateCard_->setSubtitle(group.message());
     canvas_->setRows(rows, group.lastMs);
+
     if (!pastStateCard_->isHidden()) return;
     pastStateCard_->show();
     // Give the diagram most of the space, but keep a few rows visible.

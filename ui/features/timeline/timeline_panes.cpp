@@ -27,6 +27,7 @@ void addTimelinePanes(PaneRegistry& registry) {
                           .shortcut = QKeySequence(u"Ctrl+9"_s),
                           .create = makePage<TimelinePanel>,
                           .keywords = u"events, history, elections, ISR changes"_s});
+
     registry.add(pageAction(u"logs.levels"_s, TimelinePanes::tr("Set log levels…"), u"log4j, debug"_s,
                             {u"logs"_s, {}, u"logLevels"_s}));
     registry.add(pageAction(u"logs.delivery"_s, TimelinePanes::tr("Configure log delivery…"),

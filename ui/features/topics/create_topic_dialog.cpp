@@ -29,9 +29,11 @@ CreateTopicDialog::CreateTopicDialog(ClusterContext& cluster, QWidget* parent)
     addPartitions();
     addQuantities();
     addCleanupPolicy();
+
     overrides_ = form().addWide(new PairTable(tr("Additional configuration"), tr("Key"), false, this));
     overrides_->makeRoomFor(u"message.timestamp.before.max.ms"_s); // The longest common key.
     form().addRule(overrides_, [this] { return overridesProblem(); });
+
     setSubmit(tr("Create topic"), [this] {
         beginWork(tr("Creating the topic…"));
         cluster_.bridge().submit(command(), this,
@@ -45,12 +47,14 @@ void CreateTopicDialog::addName() {
     name_ = form().addLine(tr("Name"), {}, tr("orders"));
     name_->setMaxLength(300);
     form().require(name_, tr("Type a name first."));
+
     form().addRule(name_, [this] {
         // The new topic can be listed before the response arrives.
         if (isBusy()) return QString();
         const NameValidation verdict = validateTopicName(name_->text(), cluster_.bridge().topics());
         return verdict.kind == NameValidation::Kind::wrong ? verdict.message : QString();
     });
+
     form().onChange([this] {
         const NameValidation verdict = validateTopicName(name_->text(), cluster_.bridge().topics());
         const bool warns = verdict.kind == NameValidation::Kind::warning;
@@ -95,6 +99,7 @@ void CreateTopicDialog::addQuantities() {
         form().onChange([this, edit] { form().setHint(edit, edit->hint()); });
         return edit;
     };
+
     retentionTime_ = add(tr("Retention"), Quantity::duration, {hour, day, 3 * day, 7 * day, 30 * day, -1});
     retentionSize_ = add(tr("Retention per partition"), Quantity::bytes, {100 * mebi, gibi, 10 * gibi, -1});
     messageSize_ = add(tr("Max message size"), Quantity::bytes, {mebi, 5 * mebi, 10 * mebi, 50 * mebi});
@@ -105,9 +110,11 @@ void CreateTopicDialog::addCleanupPolicy() {
                                 {{tr("delete: remove old records by time and size"), u"delete"_s},
                                  {tr("compact: keep the newest record of each key"), u"compact"_s},
                                  {tr("compact and delete: both"), u"compact,delete"_s}});
+
     tiered_ = withName(form().addCheck(tr("Tiered storage")), "tieredTopic");
     tiering_ = form().addWide(new TieringFields(nullptr, this));
     form().addRule(tiering_, [this] { return tiering_->problem(); });
+
     form().onChange([this] {
         enableUnless(tiered_, tieringUnavailableReason(cluster_, cleanup_->text()),
                      tr("Move old segments to the remote store (remote.storage.enable). The retention then "
@@ -120,12 +127,14 @@ void CreateTopicDialog::addCleanupPolicy() {
 QString CreateTopicDialog::overridesProblem() const {
     for (const PairTable::Pair& pair : overrides_->pairs()) {
         if (pair.key.trimmed().isEmpty()) return tr("A setting needs a key.");
+
         api::ConfigEntry entry;
         entry.name = pair.key.trimmed().toStdString();
         const QString value = pair.value.value_or(QString());
         if (const QStringList choices = choicesOf(entry); !choices.isEmpty() && !choices.contains(value))
             return tr("%1 must be one of %2.").arg(pair.key, choices.join(u", "_s));
     }
+
     return {};
 }
 
@@ -134,17 +143,20 @@ api::CreateTopic CreateTopicDialog::command() const {
     command.name = name_->text().toStdString();
     command.partitions = partitions_->value();
     command.replication_factor = static_cast<std::int16_t>(replication_->value());
+
     const auto put = [&](const char* key, const QuantityEdit* edit) {
         if (const auto value = edit->value()) command.configs[key] = std::to_string(*value);
     };
     put("retention.ms", retentionTime_);
     put("retention.bytes", retentionSize_);
     put("max.message.bytes", messageSize_);
+
     if (tiered_->isChecked()) {
         command.configs["remote.storage.enable"] = "true";
         for (const auto& [key, value] : tiering_->changes())
             if (value) command.configs[key] = *value;
     }
+
     if (cleanup_->currentIndex() > 0) command.configs["cleanup.policy"] = cleanup_->text();
     for (const PairTable::Pair& pair : overrides_->pairs()) {
         command.configs[pair.key.trimmed().toStdString()] =
@@ -159,6 +171,7 @@ void CreateTopicDialog::onResponse(const api::ResponseBody& response) {
         finish();
         return cluster_.go(u"topic"_s, {name_->text()});
     }
+
     const std::map<kafka::ErrorCode, QWidget*> fields{
         {kafka::ErrorCode::invalid_topic_exception, name_},
         {kafka::ErrorCode::topic_already_exists, name_},

@@ -54,15 +54,18 @@ QWidget* promptDeleteRecords(ClusterContext& cluster, const api::TopicRow& topic
             "Records before the offset are deleted. The remaining records keep their offsets. This cannot "
             "be undone."),
         window);
+
     FormLayout& form = dialog->form();
     const QSpinBox* partition =
         form.addNumber(DeleteTopicDialog::tr("Partition"), {0, std::max(0, topic.partitions - 1)}, 0);
     QLineEdit* offset = form.addLine(DeleteTopicDialog::tr("Delete before offset"), {},
                                      DeleteTopicDialog::tr("high watermark (all records)"));
+
     const auto command = [=, name = topic.name] {
         return api::DeleteRecords{name, partition->value(),
                                   offset->text().isEmpty() ? -1 : offset->text().remove(u' ').toLongLong()};
     };
+
     const auto isValid = [offset] {
         bool isNumber = false;
         return offset->text().isEmpty() ||
@@ -71,9 +74,11 @@ QWidget* promptDeleteRecords(ClusterContext& cluster, const api::TopicRow& topic
     form.addRule(offset, [=] {
         return isValid() ? QString() : DeleteTopicDialog::tr("The offset must be an integer.");
     });
+
     form.onChange([=, &form, &partitions = cluster.bridge().partitions(), name = topic.name] {
         const auto found = partitions.find({name, partition->value()});
         if (found == partitions.end() || found->second.offsets_unknown) return form.setHint(offset, {});
+
         const qint64 start = found->second.log_start_offset, end = found->second.high_watermark;
         const qint64 to = offset->text().isEmpty() ? end : command().offset;
         form.setHint(
@@ -83,6 +88,7 @@ QWidget* promptDeleteRecords(ClusterContext& cluster, const api::TopicRow& topic
                            .arg(format::number(std::max<qint64>(0, to - start)), format::number(end - start)),
             to > end);
     });
+
     return openTopicDeletion(dialog, cluster, topic, DeleteTopicDialog::tr("Delete records"), command);
 }
 

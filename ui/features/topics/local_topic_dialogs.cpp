@@ -32,16 +32,19 @@ void writeBadRecord(ClusterContext& cluster, const api::BadRecord& bad, DialogFr
     const auto onProduced = [done](const api::ResponseBody& response) {
         done(recordCommandError<api::ProduceResponse>(response));
     };
+
     const auto onScanned = [=, &cluster](const api::ResponseBody& response) {
         const auto* page = response.get_if<api::RecordsResponse>();
         if (!page || page->failure) return done(recordCommandError<api::RecordsResponse>(response));
         scanned->insert(scanned->end(), page->records.begin(), page->records.end());
         if (!page->finished) return;
+
         const auto record = api::make_bad_record(bad, *scanned);
         if (!record)
             return done(LocalTopic::tr("There is no committed record to duplicate. Produce one first."));
         cluster.bridge().submit(*record, dialog, onProduced);
     };
+
     cluster.bridge().submit(api::newest_record_scan(bad), dialog, onScanned);
 }
 
@@ -52,6 +55,7 @@ void promptBadRecord(ClusterContext& cluster, const api::TopicRow& topic, QWidge
         LocalTopic::tr("Write a bad record to %1").arg(qt(topic.name)),
         LocalTopic::tr("It gets the key of the newest record. Undoing faults does not remove it."), window);
     withName(dialog, "badRecord");
+
     // The values are those of api::BadRecordKind.
     const Choice* kind =
         dialog->form().addChoice(LocalTopic::tr("Value"), {{LocalTopic::tr("Duplicate"), 0},
@@ -60,9 +64,11 @@ void promptBadRecord(ClusterContext& cluster, const api::TopicRow& topic, QWidge
     QSpinBox* partition =
         dialog->form().addNumber(LocalTopic::tr("Partition"), {-1, topic.partitions - 1}, -1);
     partition->setSpecialValueText(LocalTopic::tr("Automatic"));
+
     dialog->addRule([isRegistry = topic.name == api::schemas_topic] {
         return isRegistry ? LocalTopic::tr("This would damage the schema registry.") : QString();
     });
+
     dialog->openWithAction(cluster, LocalTopic::tr("Write record"), [=, &cluster, name = topic.name] {
         api::BadRecord bad{static_cast<api::BadRecordKind>(kind->number()), name};
         if (partition->value() >= 0) bad.partition = partition->value();
@@ -77,6 +83,7 @@ void promptCleanTopic(ClusterContext& cluster, const api::TopicRow& topic, QWidg
             "Rolls the active segments, and removes the records that the topic’s configuration allows."),
         window);
     withName(dialog, "cleanTopic");
+
     const auto showResult = [window](const api::ResponseBody& response) {
         const auto* cleaned = response.get_if<api::CleanupResponse>();
         if (!cleaned) return;
@@ -88,6 +95,7 @@ void promptCleanTopic(ClusterContext& cluster, const api::TopicRow& topic, QWidg
                          format::bytes(removed.bytes)));
         }
     };
+
     dialog->openWithAction(cluster, LocalTopic::tr("Run now"), [=, &cluster, name = topic.name] {
         dialog->run(cluster, api::CleanTopics{{name}}, showResult);
     });

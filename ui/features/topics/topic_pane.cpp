@@ -29,6 +29,7 @@ TopicPane::TopicPane(ClusterContext& cluster, QWidget* parent) : Page(parent), c
     produce_ = makeButton(tr("Produce…"), "produceToTopic", this,
                           [this] { ProduceDraft::of(cluster_).proposeTopic(topic_); });
     QHBoxLayout* head = lineOf({name_ = makeItemTitle(this), summaryLabel_ = makeSummary(this)}, {});
+
     const auto addLink = [&](const QString& text, const QString& page) {
         head->addWidget(
             makeLinkButton(text, "", this, [this, page] { cluster_.go(page, {u"topic"_s, topic_}); }));
@@ -38,15 +39,19 @@ TopicPane::TopicPane(ClusterContext& cluster, QWidget* parent) : Page(parent), c
     addLink(tr("Metrics"), u"dashboards"_s);
     if (!cluster_.isExternal()) addLink(tr("Log segments"), u"xray"_s);
     head->addWidget(produce_);
+
     tabs_ = makeTabs("topicTabs", this);
     notFoundState_ = new EmptyState(this);
     connect(notFoundState_, &EmptyState::triggered, this, [this] { cluster_.go(u"topics"_s); });
+
     stack_ = new QStackedWidget(this);
     stack_->addWidget(tabs_);
     stack_->addWidget(notFoundState_);
+
     QVBoxLayout* column = beginColumn(this, 2);
     column->addLayout(head);
     column->addWidget(stack_, 1);
+
     connect(tabs_, &QTabWidget::currentChanged, this, [](int tab) {
         if (tab >= 0) QSettings().setValue(lastTab, tab);
     });
@@ -69,6 +74,7 @@ void TopicPane::open(const QStringList& path) {
 void TopicPane::showTopic(const QString& name) {
     const bool keep = config_ && !config_->model().changes().empty();
     if (keep) unsavedEditors_.insert(topic_, config_);
+
     topic_ = name;
     const int tab = QSettings().value(lastTab, recordsTab).toInt();
     {
@@ -78,29 +84,35 @@ void TopicPane::showTopic(const QString& name) {
             tabs_->removeTab(0);
             if (!keep || old != config_) old->deleteLater();
         }
+
         records_ = new RecordsTab(cluster_, name, tabs_);
         partitions_ = new PartitionsTab(cluster_, name, tabs_);
         config_ = unsavedEditors_.take(name);
         if (!config_)
             config_ = new ConfigEditor(cluster_, {api::ConfigResource::topic, name.toStdString()}, tabs_);
+
         tabs_->addTab(records_, tr("Records"));
         tabs_->addTab(partitions_, tr("Partitions"));
         tabs_->addTab(config_, tr("Configuration"));
         tabs_->addTab(new ConsumersTab(cluster_, name, tabs_), tr("Consumers"));
         tabs_->addTab(new StorageTab(cluster_, name, tabs_), tr("Storage"));
+
         auto* analysis = new AnalysisTab(cluster_, name, records_->viewSettings(), tabs_);
         tabs_->addTab(analysis, tr("Analysis"));
         connect(analysis, &AnalysisTab::keyActivated, this, [this](const std::vector<base::Byte>& key) {
             records_->showKey(key);
             tabs_->setCurrentIndex(recordsTab);
         });
+
         tabs_->setCurrentIndex(std::clamp<int>(tab, recordsTab, analysisTab));
     }
+
     connect(partitions_, &PartitionsTab::partitionActivated, this, [this](int partition) {
         tabs_->setCurrentIndex(recordsTab);
         records_->showPartition(partition);
     });
     connect(&config_->model(), &ConfigModel::changesChanged, this, &TopicPane::refresh, Qt::UniqueConnection);
+
     name_->setText(name);
     ProduceDraft::of(cluster_).follow(name);
 }
@@ -114,6 +126,7 @@ QString TopicPane::summaryText(const api::TopicRow& it) const {
     QStringList parts{it.partitions == 1 ? tr("1 partition")
                                          : tr("%1 partitions").arg(format::number(it.partitions))};
     parts << (it.replication_factor == 1 ? tr("1 replica") : tr("%1 replicas").arg(it.replication_factor));
+
     parts << (it.records == 1
                   ? tr("1 record")
                   : tr("%1 records")
@@ -123,6 +136,7 @@ QString TopicPane::summaryText(const api::TopicRow& it) const {
         parts.last() = tr("at most %1").arg(parts.last());
     if (it.records_unknown || !isKnown(cluster_.bridge().cluster(), api::DataKind::offsets))
         parts.removeLast();
+
     if (!it.size_unknown && isKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes))
         parts << tieredSizeText(it.size, it.remote_size);
     if (it.records_in_rate >= 0.5) parts << tr("%1 in").arg(format::recordRate(it.records_in_rate));
@@ -131,9 +145,11 @@ QString TopicPane::summaryText(const api::TopicRow& it) const {
 
 void TopicPane::refresh() {
     if (topic_.isEmpty()) return;
+
     const api::TopicRow* it = row();
     enableUnless(produce_, it ? produceDisabledReason(cluster_) : tr("This topic no longer exists."),
                  tr("Write a record to this topic (Ctrl+Shift+P)"));
+
     // A stopped cluster may not list its topics. The Records tab explains that case.
     const bool gone = !it && cluster_.isRunning();
     stack_->setCurrentWidget(gone ? static_cast<QWidget*>(notFoundState_) : tabs_);
@@ -141,6 +157,7 @@ void TopicPane::refresh() {
         notFoundState_->set(u"topics"_s, tr("There is no topic “%1”").arg(topic_),
                             tr("It was deleted or has not been created."), tr("Show all topics"));
     }
+
     if (!it) {
         summaryLabel_->clear();
         return;
@@ -151,9 +168,11 @@ void TopicPane::refresh() {
            "transaction markers make the true number smaller.\n%2 bytes on disk, all replicas")
             .arg(format::number(it->records), format::number(it->size)));
     if (it->records_unknown || it->size_unknown) summaryLabel_->setToolTip({});
+
     const int bad = partitions_->unhealthy();
     tabs_->setTabText(partitionsTab, bad > 0 ? tr("Partitions ⚠ %1").arg(bad)
                                              : tr("Partitions %1").arg(format::number(it->partitions)));
+
     const int overridden = it->configs_overridden;
     const auto unsaved = config_->model().changes().size();
     tabs_->setTabText(configTab, unsaved > 0      ? tr("Configuration • %1 unsaved").arg(unsaved)

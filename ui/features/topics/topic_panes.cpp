@@ -35,10 +35,12 @@ using TopicPrompt = std::function<void(ClusterContext&, const api::TopicRow&, QW
 ActionInfo topicDialogAction(const TopicPrompt& prompt, const QString& id, const QString& title,
                              const QString& keywords) {
     ActionInfo action{.id = id, .title = title, .icon = u"trash"_s, .keywords = keywords};
+
     action.disabledReason = [](const ClusterContext* cluster) {
         const QString reason = topicAdminDisabledReason(*cluster);
         return reason.isEmpty() ? noResourceReason(*cluster, ResourceType::topic) : reason;
     };
+
     action.run = [title, prompt](ClusterContext* cluster, QWidget* window) {
         withSelectedResource(*cluster, window, ResourceType::topic, title, [=](const QString& name) {
             const auto& topics = cluster->bridge().topics();
@@ -55,9 +57,11 @@ void addLocalTopicActions(PaneRegistry& registry) {
                           u"poison pill, duplicate, corrupt, unknown schema"_s);
     bad.menu = u"data"_s;
     bad.icon.clear();
+
     ActionInfo clean =
         topicDialogAction(promptCleanTopic, u"topic.clean"_s, TopicPanes::tr("Run retention and compaction…"),
                           u"log cleaner, roll segment"_s);
+
     bad.offeredFor = clean.offeredFor = OfferedFor::local;
     registry.add(std::move(bad));
     registry.add(std::move(clean));
@@ -98,6 +102,7 @@ void addPages(PaneRegistry& registry) {
 void addTopicPanes(PaneRegistry& registry) {
     addPages(registry);
     addLocalTopicActions(registry);
+
     registry.add(ActionInfo{
         .id = u"topic.create"_s,
         .title = TopicPanes::tr("Create topic…"),
@@ -108,11 +113,13 @@ void addTopicPanes(PaneRegistry& registry) {
         .run = [](ClusterContext* cluster,
                   QWidget* window) { openDialog(*cluster, new CreateTopicDialog(*cluster, window)); },
         .keywords = u"new topic, add topic"_s});
+
     registry.add(topicDialogAction(promptDeleteTopic, u"topic.delete"_s, TopicPanes::tr("Delete topic…"),
                                    u"remove topic, drop"_s));
     registry.add(topicDialogAction(promptDeleteRecords, u"topic.delete_records"_s,
                                    TopicPanes::tr("Delete records…"),
                                    u"truncate, purge, log start offset"_s));
+
     registry.add(resourceAction(ResourceType::topic, u"topic.records"_s, TopicPanes::tr("Browse records"),
                                 u"consume, read, messages, live tail, search, filter, export"_s,
                                 {u"records"_s}));

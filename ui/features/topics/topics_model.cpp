@@ -50,6 +50,7 @@ std::pair<int, int> changedColumnRange(const api::TopicRow& a, const api::TopicR
             a.cleanup_policy != b.cleanup_policy,
         a.cleanup_policy != b.cleanup_policy,
         a.last_record_ms != b.last_record_ms};
+
     int first = TopicsModel::columns, last = -1;
     for (int i = 0; i < TopicsModel::columns; ++i) {
         if (!differs[i]) continue;
@@ -79,13 +80,16 @@ void TopicsModel::load() {
 void TopicsModel::merge(const std::vector<api::TopicKey>& changed, const std::vector<api::TopicKey>& gone) {
     // The initial rows arrive in one batch, and one model reset is cheaper than thousands of insertions.
     if (rows_.size() == 0) return load();
+
     for (const api::TopicKey& key : gone) {
         const auto place = rows_.find(key);
         if (!place.found || bridge_.topics().contains(key)) continue;
+
         beginRemoveRows({}, place.row, place.row);
         rows_.remove(place.row);
         endRemoveRows();
     }
+
     for (const api::TopicKey& key : changed) {
         if (const auto found = bridge_.topics().find(key); found != bridge_.topics().end())
             upsert(key, found->second);
@@ -101,6 +105,7 @@ void TopicsModel::upsert(const api::TopicKey& key, const api::TopicRow& row) {
         endInsertRows();
         return;
     }
+
     const auto [first, last] = changedColumnRange(rows_.at(place.row), row);
     rows_.at(place.row) = row;
     if (last >= 0) emit dataChanged(index(place.row, first), index(place.row, last));
@@ -129,6 +134,7 @@ int TopicsModel::columnCount(const QModelIndex& parent) const {
 
 QString TopicsModel::text(const api::TopicRow& row, int column) const {
     if (!isKnown(bridge_.cluster(), dataKindOfColumn(column))) return QString(format::none);
+
     switch (column) {
     case name:
         return readableName(row.name);
@@ -203,6 +209,7 @@ QVariant TopicsModel::sortValue(const api::TopicRow& row, int column) const {
 
 QVariant TopicsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rows_.size()) return {};
+
     const api::TopicRow& row = rows_.at(index.row());
     switch (role) {
     case Qt::DisplayRole:
@@ -224,10 +231,12 @@ QVariant TopicsModel::data(const QModelIndex& index, int role) const {
 
 QVariant TopicsModel::headerData(int section, Qt::Orientation orientation, int role) const {
     if (orientation != Qt::Horizontal) return {};
+
     if (role == Qt::TextAlignmentRole) {
         return QVariant::fromValue(Qt::Alignment(
             (section >= partitions && section <= rate ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter));
     }
+
     if (role != Qt::DisplayRole) return {};
     switch (section) {
     case name:
@@ -253,9 +262,11 @@ QVariant TopicsModel::headerData(int section, Qt::Orientation orientation, int r
 QByteArray TopicsModel::csv(const std::vector<api::TopicRow>& rows) {
     QByteArray out = "name,partitions,replication_factor,records,size_bytes,bytes_in_per_second,retention_ms,"
                      "retention_bytes,cleanup_policy,last_record_ms,remote_size_bytes\r\n";
+
     const auto field = [](qint64 value, bool isUnknown) {
         return isUnknown ? QByteArray() : QByteArray::number(value);
     };
+
     for (const api::TopicRow& row : rows) {
         out += csvField(QString::fromStdString(row.name)) + ',' + QByteArray::number(row.partitions) + ',' +
                QByteArray::number(row.replication_factor) + ',' + field(row.records, row.records_unknown) +
@@ -266,6 +277,7 @@ QByteArray TopicsModel::csv(const std::vector<api::TopicRow>& rows) {
         if (row.last_record_ms) out += QByteArray::number(qint64{*row.last_record_ms});
         out += ',' + QByteArray::number(qint64{row.remote_size}) + "\r\n";
     }
+
     return out;
 }
 

@@ -34,6 +34,7 @@ TopicsPane::TopicsPane(ClusterContext& cluster, QWidget* parent)
     filter_.setSourceModel(&model_);
     buildBar();
     buildTable();
+
     for (auto* model :
          {static_cast<QAbstractItemModel*>(&model_), static_cast<QAbstractItemModel*>(&filter_)}) {
         connect(model, &QAbstractItemModel::rowsInserted, this, &TopicsPane::refreshSoon);
@@ -42,11 +43,13 @@ TopicsPane::TopicsPane(ClusterContext& cluster, QWidget* parent)
     }
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &TopicsPane::refresh);
     connect(&model_, &QAbstractItemModel::dataChanged, this, &TopicsPane::refreshSoon);
+
     refreshTimer_.setInterval(5000);
     connect(&refreshTimer_, &QTimer::timeout, this, [this] {
         if (isVisible()) model_.refreshTimes();
     });
     refreshTimer_.start();
+
     refresh();
 }
 
@@ -71,6 +74,7 @@ void TopicsPane::buildTable() {
     empty_ = &card->empty();
     table_->setTextElideMode(Qt::ElideMiddle); // Names often differ only at one end.
     table_->setItemDelegateForColumn(TopicsModel::rate, new RateDelegate(table_));
+
     connect(table_, &DataTable::rowActivated, this, &TopicsPane::openCurrent);
     connect(table_, &DataTable::deleteRequested, this, &TopicsPane::deleteTopic);
     setContextMenu(table_, [this](QMenu& menu) { fillTopicMenu(menu); });
@@ -79,6 +83,7 @@ void TopicsPane::buildTable() {
             QGuiApplication::clipboard()->setText(QString::fromStdString(topic->name));
     });
     connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this, &TopicsPane::refresh);
+
     static_cast<QVBoxLayout*>(layout())->addWidget(card, 1);
 }
 
@@ -88,12 +93,14 @@ QString TopicsPane::summary() const {
     for (int row = 0; row < model_.rowCount(); ++row) {
         const api::TopicRow& topic = model_.topic(row);
         if (isTopicHidden(topic.name)) continue;
+
         ++topics;
         partitions += topic.partitions;
         bytes += topic.size;
         isSizePartial |= topic.size_unknown;
         remoteBytes += topic.remote_size;
     }
+
     if (topics == 0) return {};
     QString all =
         QStringList{topics == 1 ? tr("1 topic") : tr("%1 topics").arg(format::number(topics)),
@@ -103,6 +110,7 @@ QString TopicsPane::summary() const {
             .join(u" · "_s);
     if (const qint64 hidden = model_.rowCount() - topics; hidden > 0)
         all += u" · "_s + tr("%1 internal hidden").arg(format::number(hidden));
+
     if (filter_.rowCount() == topics) return all;
     return tr("%1 of %2").arg(format::number(filter_.rowCount()), all);
 }
@@ -118,20 +126,24 @@ void TopicsPane::refresh() {
     refreshPending_ = false;
     const QString reason = topicAdminDisabledReason(cluster_);
     enableUnless(create_, reason, tr("Create a topic (Ctrl+N on this page)"));
+
     const api::TopicRow* topic = current();
     const QString deleteDisabledReason = !topic                     ? tr("Select a topic first.")
                                          : isProtectedTopic(*topic) ? tr("Internal topics cannot be deleted.")
                                                                     : reason;
     enableUnless(delete_, deleteDisabledReason, tr("Delete the selected topic with all its records (Del)"));
+
     enableUnless(export_, filter_.rowCount() == 0 ? tr("There is nothing to export.") : QString(),
                  tr("Export the filtered table with unformatted numbers"));
     summary_->setText(summary());
+
     if (filter_.rowCount() > 0) return;
     if (!filterEdit_->text().isEmpty()) {
         return empty_->offer(u"search"_s, tr("Nothing matches “%1”").arg(filterEdit_->text()), {},
                              tr("Clear the filter"), [this] { filterEdit_->clear(); });
     }
     if (showUnavailable(*empty_, cluster_, u"topics"_s, tr("No topics to show"), reason)) return;
+
     empty_->offer(u"topics"_s, tr("No topics yet"),
                   tr("A topic holds records in partitions; producers write to it."), tr("Create topic…"),
                   [this] { createTopic(); });
@@ -171,13 +183,16 @@ void TopicsPane::deleteTopic() {
 void TopicsPane::fillTopicMenu(QMenu& menu) {
     const api::TopicRow* topic = current();
     if (!topic) return;
+
     const QString name = QString::fromStdString(topic->name);
     const QString reason = topicAdminDisabledReason(cluster_);
+
     menu.addAction(tr("Open"), this, &TopicsPane::openCurrent);
     QAction* produce = menu.addAction(tr("Produce to %1").arg(name), this,
                                       [this, name] { ProduceDraft::of(cluster_).proposeTopic(name); });
     produce->setEnabled(produceDisabledReason(cluster_).isEmpty());
     produce->setToolTip(produceDisabledReason(cluster_));
+
     for (const auto& [id, service] : serviceTexts()) {
         if (!service.topicAction.isEmpty()) {
             menu.addAction(service.topicAction, this,
@@ -185,6 +200,7 @@ void TopicsPane::fillTopicMenu(QMenu& menu) {
         }
     }
     menu.addAction(tr("Copy name"), this, [name] { QGuiApplication::clipboard()->setText(name); });
+
     menu.addSeparator();
     const auto addLocalAction = [&](const QString& title, auto prompt) {
         if (cluster_.isExternal() || isProtectedTopic(*topic)) return;
@@ -193,8 +209,10 @@ void TopicsPane::fillTopicMenu(QMenu& menu) {
         action->setEnabled(reason.isEmpty());
         action->setToolTip(reason);
     };
+
     addLocalAction(tr("Write a bad record…"), promptBadRecord);
     addLocalAction(tr("Run retention and compaction…"), promptCleanTopic);
+
     QAction* purge = menu.addAction(tr("Delete records…"), this,
                                     [this, row = *topic] { promptDeleteRecords(cluster_, row, window()); });
     QAction* remove = menu.addAction(tr("Delete topic…"), this, &TopicsPane::deleteTopic);

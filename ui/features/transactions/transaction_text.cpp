@@ -28,6 +28,7 @@ bool isOpen(const api::Transaction& transaction) {
 QString transactionStateText(const api::Transaction& transaction) {
     const std::string& state = transaction.state;
     if (isHanging(transaction)) return TransactionText::tr("Hanging");
+
     if (state == "Ongoing") return TransactionText::tr("Open");
     if (state == "PrepareCommit") return TransactionText::tr("Committing");
     if (state == "PrepareAbort" || state == "PrepareEpochFence") return TransactionText::tr("Aborting");
@@ -49,6 +50,7 @@ QString transactionStateHelp(const api::Transaction& transaction) {
         return TransactionText::tr("Hanging transaction: its coordinator no longer tracks it. "
                                    "read_committed consumers are blocked until you abort it.");
     }
+
     if (state == "Ongoing") {
         return TransactionText::tr(
             "The transaction is in progress. The coordinator aborts it if it times out.");

@@ -67,6 +67,7 @@ void TransactionsPage::buildTables() {
                            {TransactionColumn::partitions, tr("Partitions"), true},
                            {TransactionColumn::blocked, tr("Blocked"), true}},
                           this);
+
     partitions_ = new TableCard(u"transaction-partitions"_s, tr("Partitions"),
                                 {{TransactionPartitionColumn::topic, tr("Topic")},
                                  {TransactionPartitionColumn::partition, tr("Partition"), true},
@@ -77,6 +78,7 @@ void TransactionsPage::buildTables() {
                                 this);
     partitions_->showTitle();
     for (TableCard* card : {list_, partitions_}) card->table().setTextElideMode(Qt::ElideMiddle);
+
     connect(list_->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
             &TransactionsPage::refreshCurrent);
     connect(&list_->table(), &DataTable::copyRequested, this, [this] {
@@ -85,6 +87,7 @@ void TransactionsPage::buildTables() {
                                                                  : qt(it->id));
         }
     });
+
     partitions_->onActivated([this](const RowKey& key) {
         const auto place = key.as<api::PartitionKey>();
         const int offsetColumn = columnIndex(TransactionPartitionColumn::firstOffset);
@@ -107,19 +110,23 @@ api::DescribeTransactions TransactionsPage::nextRequest() const {
 
 void TransactionsPage::refresh() {
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
+
     std::vector<Line> lines;
     qint64 open = 0, hanging = 0, held = 0;
     bool isHeldPartial = false;
     std::map<api::PartitionKey, qint64> heldIn; // The maximum per partition.
+
     for (const api::Transaction& it : transactions_) {
         const std::optional<qint64> behind = blockedRecords(cluster_, it);
         isHeldPartial |= !behind;
         open += isOpen(it) ? 1 : 0;
         hanging += isHanging(it) ? 1 : 0;
+
         for (const api::TransactionPartition& place : it.places) {
             qint64& maxBlocked = heldIn[{place.topic, place.partition}];
             maxBlocked = std::max(maxBlocked, blockedRecords(cluster_, place).value_or(0));
         }
+
         if (onlyOpen_->isChecked() && !isOpen(it)) continue;
         const qint64 age = it.started_ms ? std::max<qint64>(0, now - *it.started_ms) : -1;
         const QString help = tr("Producer ID %1, epoch %2").arg(it.producer_id).arg(it.producer_epoch);
@@ -141,14 +148,17 @@ void TransactionsPage::refresh() {
             countCell(behind, tr("Records that read_committed consumers cannot see yet"));
         lines.push_back(std::move(line));
     }
+
     std::ranges::sort(lines, {}, &Line::key);
     list_->set(std::move(lines));
+
     for (const auto& [key, count] : heldIn) held += count;
     QStringList summary;
     if (!transactions_.empty()) summary << tr("%1 open").arg(format::number(open));
     if (hanging > 0) summary << tr("%1 hanging").arg(format::number(hanging));
     if (held > 0) summary << tr("%1 records blocked").arg(sumText(format::number(held), isHeldPartial));
     summary_->setText(summary.join(u" · "_s));
+
     list_->ensureSelection();
     if (list_->count() == 0) showEmptyState();
     refreshCurrent();
@@ -201,6 +211,7 @@ void TransactionsPage::showEmptyState() {
                                                  : consumeDisabledReason(cluster_);
     EmptyState& empty = list_->empty();
     if (showUnavailable(empty, cluster_, u"transaction"_s, tr("No transactions to show"), reason)) return;
+
     if (!transactions_.empty()) {
         empty.offer(u"search"_s, tr("No open transactions"), {}, tr("Show all"),
                     [this] { onlyOpen_->setChecked(false); });
@@ -218,6 +229,7 @@ void TransactionsPage::showEmptyState() {
 void TransactionsPage::confirmAbort() {
     const api::Transaction* it = current();
     if (!abortDisabledReason(cluster_, it).isEmpty()) return;
+
     const bool hangs = isHanging(*it);
     const Deletion deletion{
         hangs ? QString::number(it->producer_id) : qt(it->id),
@@ -226,6 +238,7 @@ void TransactionsPage::confirmAbort() {
         hangs ? tr("read_committed consumers resume and skip its records.")
               : tr("read_committed consumers will skip its records, and the producer must start over."),
         tr("Abort transaction")};
+
     confirmDeletion(cluster_, this, deletion, [this, transaction = *it] { abort(transaction); });
 }
 
@@ -236,6 +249,7 @@ void TransactionsPage::abort(const api::Transaction& transaction) {
         command = api::AbortHangingTransaction{place.topic, place.partition, transaction.producer_id,
                                                transaction.producer_epoch, place.coordinator_epoch};
     }
+
     cluster_.bridge().submit(std::move(command), this, [this](const api::ResponseBody& response) {
         poller_->poll();
         if (const auto* failed = response.get_if<api::Failed>())

@@ -27,11 +27,13 @@ void addFormatNote(QVBoxLayout& column, const QString& text, style::Tone tone) {
 
 QRadioButton* addExportFormat(QVBoxLayout& column, const ActionInfo& format, const ClusterContext& cluster) {
     const QString disabledReason = format.disabledReason ? format.disabledReason(&cluster) : QString();
+
     auto* button = new QRadioButton(format.shortTitle);
     button->setObjectName(format.id);
     button->setAccessibleDescription(format.exportNote);
     button->setEnabled(disabledReason.isEmpty());
     button->setToolTip(disabledReason);
+
     auto* lines = new QVBoxLayout;
     column.addLayout(lines);
     lines->setSpacing(2);
@@ -43,17 +45,21 @@ QRadioButton* addExportFormat(QVBoxLayout& column, const ActionInfo& format, con
 
 void promptExportFormat(const PaneRegistry& registry, ClusterContext& cluster, QWidget* window) {
     auto* dialog = new DialogFrame(ExportFormats::tr("Export %1").arg(cluster.name()), {}, window);
+
     auto* formats = new QButtonGroup(dialog);
     for (const ActionInfo* action : registry.actionsByGroup()) {
         if (action->exportNote.isEmpty() || !action->appliesTo(&cluster)) continue;
+
         QRadioButton* button = addExportFormat(dialog->body(), *action, cluster);
         formats->addButton(button);
         if (button->isEnabled() && !formats->checkedButton()) button->setChecked(true);
     }
+
     dialog->addRule([formats] {
         return formats->checkedButton() ? QString() : ExportFormats::tr("No format is available.");
     });
     dialog->resizeInCharacters(92);
+
     withName(dialog, "exportFormats")
         ->openWithAction(cluster, ExportFormats::tr("Continue"), [dialog, formats, &cluster] {
             dialog->accept();

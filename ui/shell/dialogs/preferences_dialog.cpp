@@ -21,10 +21,12 @@ void addOptionRows(FormLayout& form, const PaneRegistry& registry, QDialog* dial
     std::map<QString, QComboBox*> combos;
     for (const ActionInfo& option : registry.actions()) {
         if (!option.isChosen) continue;
+
         QComboBox*& combo = combos[option.submenu];
         if (!combo) {
             combo = form.add(option.submenu, new QComboBox);
             combo->setObjectName(option.id.section(u'.', 0, 0));
+
             const auto apply = [&registry, combo, dialog] {
                 const ActionInfo* chosen = registry.action(combo->currentData().toString());
                 if (!chosen->isChosen()) chosen->run(nullptr, dialog->parentWidget());
@@ -35,6 +37,7 @@ void addOptionRows(FormLayout& form, const PaneRegistry& registry, QDialog* dial
             else
                 QObject::connect(combo, &QComboBox::activated, combo, apply);
         }
+
         combo->addItem(option.shortTitle, option.id);
         if (option.isChosen()) combo->setCurrentIndex(combo->count() - 1);
     }
@@ -46,6 +49,7 @@ QWidget* makeGeneralPreferences(const PaneRegistry& registry, QDialog* dialog) {
     form->setContentsMargins(0, 12, 0, 0);
     form->setFieldGrowthPolicy(QFormLayout::FieldsStayAtSizeHint);
     addOptionRows(*form, registry, dialog);
+
     QComboBox* closed = form->add(Preferences::tr("When the window closes"), new QComboBox);
     // In the order of WhenClosed.
     closed->addItems({Preferences::tr("Ask what to do with running clusters"),
@@ -62,6 +66,7 @@ void showPreferences(const PaneRegistry& registry, ClusterContext* cluster, QWid
     QTabWidget* tabs = makeTabs("preferenceTabs", dialog);
     tabs->setAccessibleName(dialog->windowTitle());
     tabs->addTab(makeGeneralPreferences(registry, dialog), Preferences::tr("General"));
+
     QObject::connect(tabs, &QTabWidget::currentChanged, tabs, [tabs] {
         if (auto* page = qobject_cast<Page*>(tabs->currentWidget())) page->open({});
     });
@@ -69,6 +74,7 @@ void showPreferences(const PaneRegistry& registry, ClusterContext* cluster, QWid
         const int index = tabs->addTab(pane->create(cluster, tabs), pane->title);
         if (pane->id == tab) tabs->setCurrentIndex(index);
     }
+
     dialog->body().addWidget(tabs, 1);
     dialog->resize(860, 540);
     cluster ? openDialog(*cluster, dialog) : dialog->openStandalone();
@@ -82,6 +88,7 @@ void addPreferencesActions(PaneRegistry& registry) {
             showPreferences(registry, cluster, window, tab);
         };
     };
+
     registry.add(ActionInfo{.id = u"app.preferences"_s,
                             .title = Preferences::tr("Preferences") + u'…',
                             .menu = u"edit"_s,
@@ -90,6 +97,7 @@ void addPreferencesActions(PaneRegistry& registry) {
                             .needsCluster = false,
                             .run = show({}),
                             .keywords = u"settings, options"_s});
+
     for (const PaneInfo* pane : registry.panes(PaneArea::preferences)) {
         registry.add(ActionInfo{.id = u"preferences."_s + pane->id,
                                 .title = pane->title + u'…',

@@ -42,6 +42,7 @@ protected:
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
         drawCard(painter, rect(), {}, hasFocus() || underMouse() ? c.accentLine : QColor());
+
         const QRectF inside = QRectF(rect()).adjusted(16, 12, -16, -12);
         const int azs = std::clamp(recent_.azs, 1, 3);
         for (int i = 0; i < azs; ++i) {
@@ -50,6 +51,7 @@ protected:
             painter.drawRoundedRect(QRectF(inside.left() + i * 8, inside.top() + 3, 5, inside.height() - 6),
                                     2.5, 2.5);
         }
+
         const QRectF text = inside.adjusted(36, 0, 0, 0);
         painter.setFont(style::font(style::Text::caption));
         painter.setPen(c.textMuted);
@@ -57,6 +59,7 @@ protected:
         painter.drawText(text, Qt::AlignRight | Qt::AlignTop, state_.isEmpty() ? when : state_);
         painter.drawText(text, Qt::AlignLeft | Qt::AlignBottom,
                          painter.fontMetrics().elidedText(line(), Qt::ElideMiddle, qRound(text.width())));
+
         painter.setFont(style::font(style::Text::strong));
         painter.setPen(exists_ ? c.text : c.textFaint);
         painter.drawText(text, Qt::AlignLeft | Qt::AlignTop, recent_.name);
@@ -81,6 +84,7 @@ WelcomePage::WelcomePage(RecentClusters& recent, std::function<QString(const QSt
                          QWidget* parent)
     : Page(parent), recent_(recent), stateLabelOf_(std::move(stateOf)) {
     auto* content = new QWidget;
+
     auto* icon = new QLabel(content);
     icon->setPixmap(style::applicationIcon().pixmap(QSize(72, 72), devicePixelRatioF()));
     auto* title = makeLabel(tr("A Kafka cluster on your desktop"), content, style::Text::display);
@@ -88,6 +92,7 @@ WelcomePage::WelcomePage(RecentClusters& recent, std::function<QString(const QSt
         makeNote(tr("Lay out availability zones and brokers, start them here, and connect any Kafka "
                     "client on this machine."),
                  content);
+
     QHBoxLayout* buttons =
         lineOf({makePrimaryButton(tr("New cluster…"), "welcomeNew", content, [this] { emit newClicked(); }),
                 makeButton(tr("Open…"), "welcomeOpen", content, [this] { emit openClicked(); }),
@@ -95,6 +100,7 @@ WelcomePage::WelcomePage(RecentClusters& recent, std::function<QString(const QSt
                            [this] { emit addExternalClicked(); }),
                 makeButton(tr("Learn with labs"), "welcomeLabs", content, [this] { emit labsClicked(); })},
                {});
+
     caption_ = makeLabel(tr("Recent clusters"), content, style::Text::title);
     list_ = new QWidget(content);
     (new QVBoxLayout(list_))->setContentsMargins(0, 0, 0, 0);
@@ -110,12 +116,14 @@ WelcomePage::WelcomePage(RecentClusters& recent, std::function<QString(const QSt
     column->addWidget(message);
     column->addSpacing(8);
     column->addLayout(buttons);
+
     column->addSpacing(24);
     column->addWidget(caption_);
     column->addWidget(list_);
     column->addWidget(hint);
     column->addLayout(sections_ = new QVBoxLayout);
     column->addStretch(3);
+
     auto* centre = new QHBoxLayout(content);
     centre->addStretch(1);
     centre->addLayout(column, 3);
@@ -141,9 +149,11 @@ void WelcomePage::refresh() {
         line->hide();
         line->deleteLater();
     }
+
     for (const RecentCluster& recent : recent_.all()) {
         auto* line = new RecentClusterRow(recent, stateLabelOf_(recent.document), list_);
         list_->layout()->addWidget(line);
+
         connect(line, &QAbstractButton::clicked, this,
                 [this, document = recent.document] { emit recentClusterClicked(document); });
         setContextMenu(line, [this, document = recent.document](QMenu& menu) {
@@ -151,6 +161,7 @@ void WelcomePage::refresh() {
                            [this, document] { recent_.forget(document); });
         });
     }
+
     caption_->setVisible(!recent_.all().empty());
     list_->setVisible(!recent_.all().empty());
 }

@@ -50,10 +50,12 @@ LabCard::LabCard(CtlProcess& lab, std::function<void()> leave, QWidget* parent) 
     body()->addWidget(caption_ = makeNote({}, this, style::Text::caption));
     body()->addWidget(scroll_ = new QScrollArea(this), 1);
     body()->addWidget(status_ = makeNote("labStatus", style::Tone::muted, this));
+
     progress_->setTextVisible(false);
     progress_->setAccessibleName(tr("Progress"));
     scroll_->setAccessibleName(tr("Lab"));
     setFocusProxy(scroll_);
+
     hint_ = makeButton(tr("Hint"), "labHint", this, [this] {
         addBox(tr("Hint"), hintText_);
         offer(status_->text(), {hint_, solve_});
@@ -62,13 +64,17 @@ LabCard::LabCard(CtlProcess& lab, std::function<void()> leave, QWidget* parent) 
     solve_ = makeButton(tr("Show me"), "labShow", this, [this] { lab_.reply(u"show"_s); });
     solve_->setToolTip(tr("Does the task for you, and shows the commands."));
     next_ = makePrimaryButton(tr("Next"), "labNext", this, [this] { lab_.reply({}); });
+
     terminal_ = makeLabCopyButton(tr("Copy terminal setup"), "labTerminal", &script_, this);
     terminal_->setToolTip(tr("Paste it into a terminal to use command-line tools on the lab's cluster."));
     terminal_->hide();
+
     leave_ = makeLinkButton(tr("Leave"), "labLeave", this, std::move(leave));
     leave_->setToolTip(tr("The lab's cluster is deleted, and your progress is kept."));
+
     body()->addLayout(lineOf({hint_, solve_}, {next_}));
     body()->addLayout(lineOf({terminal_}, {leave_}));
+
     connect(scroll_->verticalScrollBar(), &QScrollBar::rangeChanged, this, &LabCard::scrollToNewBox,
             Qt::QueuedConnection);
     connect(&lab, &CtlProcess::eventAdded, this, &LabCard::apply);
@@ -80,6 +86,7 @@ void LabCard::beginView(const QString& caption, const QString& title, int positi
     progress_->setRange(0, steps_ + questions_);
     progress_->setValue(position);
     offer({});
+
     content_ = beginScrolling(scroll_);
     scroll_->setFocusPolicy(Qt::StrongFocus);
     content_->setContentsMargins(0, 0, 0, 0);
@@ -90,9 +97,11 @@ void LabCard::beginView(const QString& caption, const QString& title, int positi
 QWidget* LabCard::addBox(const QString& heading, const QString& markdown, const QString& banner) {
     auto* box = new QFrame(this);
     box->setProperty(banner.isEmpty() ? "card" : "banner", banner.isEmpty() ? u"code"_s : banner);
+
     auto* column = new QVBoxLayout(box);
     column->addWidget(makeLabHeading(heading, box, style::Text::strong));
     if (!markdown.isEmpty()) column->addWidget(makeLabMarkdown(markdown, box));
+
     // The first box comes with the title and the explanation, which the student has yet to read.
     if (content_->count() > 3) newBox_ = box;
     content_->insertWidget(content_->count() - 1, box);
@@ -120,9 +129,11 @@ void LabCard::showQuestion(const QJsonObject& question) {
                   steps_ + questionsAsked_);
         ++questionsAsked_;
     }
+
     QWidget* box = addBox(isQuiz ? tr("Question") : tr("Predict"), question[u"text"].toString());
     box->layout()->addWidget(choices_ = new QWidget(box));
     QVBoxLayout* list = beginColumn(choices_, 6);
+
     choiceTexts_ = question[u"choices"].toVariant().toStringList();
     for (int number = 1; const QString& text : std::as_const(choiceTexts_)) {
         // A button cannot wrap its own text.
@@ -133,6 +144,7 @@ void LabCard::showQuestion(const QJsonObject& question) {
         (new QVBoxLayout(button))->addWidget(makeLabHeading(text, button, style::Text::body));
         list->addWidget(button);
     }
+
     offer(tr("Choose an answer."));
 }
 
@@ -166,15 +178,18 @@ void LabCard::showSolution() {
 
 void LabCard::applyToStep(const QString& name, const QJsonObject& event) {
     const QString text = event[u"text"].toString();
+
     if (name == "question"_L1) return showQuestion(event);
     if (name == "reply"_L1) return onReply(text);
     if (name == "answer"_L1) return showAnswer(event);
     if (name == "solving"_L1) return showSolution();
     if (name == "pause"_L1) return offer({}, {next_});
+
     if (name == "task"_L1) {
         hint_->setEnabled(true);
         hintText_ = event[u"hint"].toString();
         solution_ = event[u"solution"].toString().trimmed();
+
         addBox(tr("Task"), text, u"info"_s);
         offer(tr("The lab goes on when the task is done."), {hint_, solve_});
     } else if (name == "done"_L1) {
@@ -197,6 +212,7 @@ void LabCard::apply(const QJsonObject& event) {
     const QString name = event[u"event"].toString(), error = event[u"error"].toString();
     const int index = event[u"index"].toInt();
     const QString step = tr("Step %1 of %2").arg(index + 1).arg(steps_);
+
     if (name == "started"_L1) {
         beginView({}, tr("Starting the lab's cluster…"), 0);
     } else if (name == "lab"_L1) {
@@ -221,6 +237,7 @@ void LabCard::apply(const QJsonObject& event) {
             addBox(tr("A command failed"), {}, u"bad"_s)->layout()->addWidget(makeLabCode(error, this));
             progress_->hide();
         }
+
         offer({});
         terminal_->hide();
         leave_->setText(tr("Close"));

@@ -19,6 +19,7 @@ namespace {
 QDockWidget& labDockFrame(MainWindow& window) {
     auto* frame = window.findChild<QDockWidget*>(u"labDockFrame"_s, Qt::FindDirectChildrenOnly);
     if (frame) return *frame;
+
     frame = new QDockWidget(&window);
     frame->setObjectName(u"labDockFrame"_s);
     frame->setFeatures(QDockWidget::NoDockWidgetFeatures);
@@ -33,19 +34,23 @@ public:
     LabDock(MainWindow& window, CtlProcess& lab)
         : QWidget(&labDockFrame(window)), window_(window), lab_(lab) {
         setObjectName(u"labDock"_s);
+
         auto* card = new LabCard(lab, [this] { leave(); }, this);
         card->setMinimumWidth(280);
         beginColumn(this)->addWidget(card);
         layout()->setContentsMargins(0, 8, 8, 8);
+
         labDockFrame(window).setWidget(this);
         parentWidget()->show();
         setFocusProxy(card);
+
         connect(&lab, &CtlProcess::eventAdded, this, &LabDock::apply);
         connect(&window.openClusters(), &OpenClusters::removing, this, [this](ClusterContext* cluster) {
             if (cluster != cluster_) return;
             cluster_.clear();
             leave();
         });
+
         for (const QJsonObject& event : lab.events())
             if (event[u"event"] == "lab"_L1) apply(event);
     }
@@ -81,8 +86,10 @@ private:
     void showPage(const QString& page) {
         page_ = page;
         if (!cluster_ || !wasRunning_) return;
+
         const PaneInfo* pane = window_.registry().pane(page);
         if (pane && (pane->perApplication || !pane->appliesTo(*cluster_))) pane = nullptr;
+
         if (window_.currentCluster() != cluster_) cluster_->go(u"home"_s);
         if (pane && pane->area == PaneArea::panel) window_.panel().reveal(page);
         if (pane && pane->area == PaneArea::page) cluster_->go(page);
@@ -117,8 +124,10 @@ private:
 void showLabDock(MainWindow& window) {
     CtlProcess& lab = CtlProcess::of(window.openClusters());
     if (!lab.isRunning()) return;
+
     delete labDockOf(window);
     new LabDock(window, lab);
+
     constexpr int width_for_pages = 1060, card_width = 300, max_card_width = 440;
     const int wanted = std::min(width_for_pages + card_width, window.screen()->availableSize().width());
     if (window.width() < wanted) window.resize(wanted, window.height());

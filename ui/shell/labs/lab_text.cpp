@@ -39,15 +39,18 @@ QTextEdit* showLabDocument(QTextDocument* document, style::Text role, QWidget* p
     document->setParent(view);
     document->setDocumentMargin(0);
     document->setIndentWidth(20);
+
     view->setStyleSheet(u"QTextEdit { background: transparent; border: none; padding: 0; }"_s);
     view->setDocument(document);
     view->setFont(style::font(role));
     view->setAccessibleName(document->toPlainText().left(80));
+
     view->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     view->setTabChangesFocus(true);
     view->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     view->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+
     const auto fit = [view](const QSizeF& size) { view->setFixedHeight(size.toSize().height() + 1); };
     QObject::connect(document->documentLayout(), &QAbstractTextDocumentLayout::documentSizeChanged, view,
                      fit);
@@ -57,21 +60,25 @@ QTextEdit* showLabDocument(QTextDocument* document, style::Text role, QWidget* p
 
 void restyleLabBlock(const QTextBlock& block) {
     QTextCursor cursor(block);
+
     QTextBlockFormat paragraph = block.blockFormat();
     const bool isCode = paragraph.hasProperty(QTextFormat::BlockCodeLanguage);
     paragraph.setLineHeight(2, QTextBlockFormat::LineDistanceHeight);
     paragraph.setNonBreakableLines(false);
     if (!block.next().isValid()) paragraph.setBottomMargin(0);
     cursor.setBlockFormat(paragraph);
+
     for (const QTextLayout::FormatRange& range : block.textFormats()) {
         cursor.setPosition(block.position() + range.start);
         cursor.setPosition(cursor.position() + range.length, QTextCursor::KeepAnchor);
+
         // The new format keeps only the emphasis, which drops the targets of images and links.
         QTextCharFormat format;
         if (isCode || range.format.fontFixedPitch() || range.format.hasProperty(QTextFormat::FontFamilies))
             format.setFont(style::font(style::Text::mono));
         if (range.format.fontWeight() > QFont::Normal) format.setFontWeight(QFont::DemiBold);
         format.setFontItalic(range.format.fontItalic());
+
         if (range.format.isImageFormat())
             cursor.insertText(QString(range.length, u' '), format);
         else

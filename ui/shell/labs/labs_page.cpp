@@ -51,10 +51,12 @@ LabsPage::LabsPage(MainWindow& window, QWidget* parent)
                       promptOpenPath(this, tr("Open a lab file"), {tr("Lab files (*.yaml *.yml *.json)")},
                                      [this](const QString& file) { open({file}); });
                   })});
+
     page->addWidget(makeNote(tr("Learn Kafka and Amazon MSK by doing. Each lab has its own temporary "
                                 "cluster. You can leave it and resume later."),
                              this));
     page->addWidget(errors_);
+
     auto* content = new QWidget(this);
     page->addWidget(makeScrollArea(content, this), 1);
     QVBoxLayout* column = beginColumn(content);
@@ -63,6 +65,7 @@ LabsPage::LabsPage(MainWindow& window, QWidget* parent)
         column->addWidget(list);
     }
     column->addStretch(1);
+
     connect(&lab_, &CtlProcess::eventAdded, this, [this](const QJsonObject& event) {
         if (event[u"event"] == "exited"_L1) open({});
     });
@@ -78,11 +81,13 @@ void LabsPage::open(const QStringList& path) {
 void LabsPage::load(QWidget* list, const QString& file) {
     QStringList words{u"list"_s};
     if (!file.isEmpty()) words << file;
+
     runCtl(labArguments(words), this, [=, this](const QByteArray& output, const QString& error) {
         if (!error.isEmpty()) {
             if (file == file_) file_.clear();
             errors_->showMessage(Banner::Kind::bad, error, tr("Try again"), [=, this] { open({file}); });
         }
+
         qDeleteAll(list->findChildren<Card*>());
         for (int number = 1; const QJsonValue lab : QJsonDocument::fromJson(output).array()) {
             const QString title = lab[u"title"].toString();
@@ -96,8 +101,10 @@ void LabsPage::load(QWidget* list, const QString& file) {
 Card* LabsPage::makeRow(const QJsonObject& lab, const QString& name, const QString& title) {
     const QStringList missing = lab[u"missing_components"].toVariant().toStringList();
     const int done = lab[u"steps_done"].toInt(), score = lab[u"score"].toInt();
+
     auto* card = new Card(this);
     card->setObjectName(name);
+
     auto* progress = new StatusPill(card);
     if (done > 0) {
         progress->set(tr("Steps done: %1 of %2").arg(done).arg(lab[u"steps"].toInt()), style::colors().info);
@@ -105,12 +112,14 @@ Card* LabsPage::makeRow(const QJsonObject& lab, const QString& name, const QStri
         progress->set(tr("Finished, %1 of %2 correct").arg(score).arg(lab[u"questions"].toInt()),
                       style::colors().ok);
     }
+
     auto* heading = new QHBoxLayout;
     heading->setSpacing(8);
     heading->addWidget(makeNote(title, card, style::Text::title, style::Tone::normal), 1);
     heading->addWidget(progress, 0, Qt::AlignVCenter);
     heading->addWidget(
         makeLabel(tr("%1 min").arg(lab[u"minutes"].toInt()), card, style::Text::body, style::Tone::muted));
+
     const auto addButton = [&](const QString& text, const char* id, const QStringList& words) {
         QPushButton* button = makeButton(text, id, card, [=, this] {
             if (lab_.isRunning())
@@ -120,8 +129,10 @@ Card* LabsPage::makeRow(const QJsonObject& lab, const QString& name, const QStri
         button->setAccessibleName(text + u": "_s + title);
         heading->addWidget(button);
     };
+
     if (done > 0) addButton(tr("Restart"), "restartLab", {u"run"_s, name, u"--restart"_s});
     addButton(done > 0 ? tr("Resume") : tr("Start"), "startLab", {u"run"_s, name});
+
     card->body()->setSpacing(2);
     card->body()->addLayout(heading);
     card->body()->addWidget(makeNote(lab[u"summary"].toString().remove(u'`'), card));

@@ -50,12 +50,14 @@ protected:
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
         drawCard(painter, rect(), style::colors().controller);
+
         const QRectF inside = QRectF(rect()).adjusted(18, 9, -12, -9);
         painter.setFont(style::font(style::Text::strong));
         painter.setPen(style::colors().text);
         painter.drawText(inside, Qt::AlignLeft | Qt::AlignTop,
                          ids_.size() == 1 ? DraftCanvas::tr("Controller %1").arg(ids_.front())
                                           : DraftCanvas::tr("Controllers %1").arg(ids_.join(u", "_s)));
+
         painter.setFont(style::font(style::Text::caption));
         painter.setPen(style::colors().textMuted);
         painter.drawText(inside, Qt::AlignLeft | Qt::AlignBottom,
@@ -76,9 +78,11 @@ DraftCard::DraftCard(LayoutDraft& draft, int id, int az, const QString& address,
     setFocusPolicy(Qt::StrongFocus);
     setCursor(Qt::OpenHandCursor);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+
     setAccessibleName(tr("Broker %1 at %2").arg(id).arg(address));
     setAccessibleDescription(tr("Ctrl+Left and Ctrl+Right move it to another AZ, Delete removes it."));
     setToolTip(tr("Drag it to another AZ, or Ctrl+Left and Ctrl+Right. Delete removes it."));
+
     auto* remove = new QPushButton(u"\u2212"_s, this);
     remove->setObjectName(u"remove%1"_s.arg(id));
     style::setKind(remove, "quiet"_L1);
@@ -89,6 +93,7 @@ DraftCard::DraftCard(LayoutDraft& draft, int id, int az, const QString& address,
     connect(
         remove, &QPushButton::clicked, &draft_, [&d = draft_, id] { d.removeBroker(id); },
         Qt::QueuedConnection);
+
     auto* box = new QHBoxLayout(this);
     box->setContentsMargins(0, 0, 8, 8);
     box->addStretch(1);
@@ -104,11 +109,13 @@ void DraftCard::paintEvent(QPaintEvent*) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     drawCard(painter, rect(), style::azColors(az_).line, hasFocus() ? c.accentLine : QColor());
+
     const QRectF inside = QRectF(rect()).adjusted(18, 10, -12, -10);
     const qreal line = fontMetrics().height() + 4;
     painter.setFont(style::font(style::Text::strong));
     painter.setPen(c.text);
     painter.drawText(inside, Qt::AlignLeft | Qt::AlignTop, tr("Broker %1").arg(id_));
+
     painter.setFont(style::font(style::Text::caption));
     painter.setPen(c.textMuted);
     painter.drawText(inside, Qt::AlignRight | Qt::AlignTop, address_);
@@ -118,6 +125,7 @@ void DraftCard::paintEvent(QPaintEvent*) {
                      draft_.layout().listeners.plaintext
                          ? tr("plaintext %1").arg(draft_.layout().plaintext_port)
                          : QStringLiteral("TLS 9094, 9096"));
+
     // The drag handle.
     painter.setPen(Qt::NoPen);
     painter.setBrush(c.textFaint);
@@ -138,6 +146,7 @@ void DraftCard::mousePressEvent(QMouseEvent* event) {
 void DraftCard::mouseMoveEvent(QMouseEvent* event) {
     if (!event->buttons().testFlag(Qt::LeftButton)) return;
     if ((event->pos() - pressPosition_).manhattanLength() < QApplication::startDragDistance()) return;
+
     // QDrag::exec runs a nested event loop, and the drop deletes this card. Start the drag from the draft,
     // after this event has returned.
     const auto carry = [&draft = draft_, id = id_, look = grab(), at = pressPosition_] {
@@ -146,14 +155,17 @@ void DraftCard::mouseMoveEvent(QMouseEvent* event) {
         static bool dragging = false;
         if (dragging) return;
         const QScopedValueRollback during(dragging, true);
+
         auto* carried = new QMimeData;
         carried->setData(QLatin1StringView(DraftColumn::mime), QByteArray::number(id));
+
         auto* drag = new QDrag(&draft);
         drag->setMimeData(carried);
         drag->setPixmap(look);
         drag->setHotSpot(at);
         drag->exec(Qt::MoveAction);
     };
+
     pressPosition_ = event->pos(); // Start only one drag per movement.
     QMetaObject::invokeMethod(&draft_, carry, Qt::QueuedConnection);
 }
@@ -161,6 +173,7 @@ void DraftCard::mouseMoveEvent(QMouseEvent* event) {
 void DraftCard::keyPressEvent(QKeyEvent* event) {
     const int step = event->key() == Qt::Key_Left ? -1 : event->key() == Qt::Key_Right ? 1 : 0;
     const bool remove = event->key() == Qt::Key_Delete || event->key() == Qt::Key_Backspace;
+
     if (step != 0 && event->modifiers().testFlag(Qt::ControlModifier)) {
         QMetaObject::invokeMethod(
             &draft_, [&d = draft_, id = id_, az = az_ + step] { d.moveBroker(id, az); },
@@ -176,6 +189,7 @@ void DraftCard::keyPressEvent(QKeyEvent* event) {
 void DraftCard::contextMenuEvent(QContextMenuEvent* event) {
     // The dialog owns the menu, because every change rebuilds the cards.
     auto* menu = new QMenu(window());
+
     const auto& azs = draft_.layout().azs;
     for (std::size_t i = 0; i < azs.size(); ++i) {
         const int az = static_cast<int>(i);
@@ -183,6 +197,7 @@ void DraftCard::contextMenuEvent(QContextMenuEvent* event) {
                                         [&d = draft_, id = id_, az] { d.moveBroker(id, az); });
         move->setEnabled(az != az_);
     }
+
     menu->addSeparator();
     menu->addAction(tr("Remove broker %1").arg(id_), &draft_,
                     [&d = draft_, id = id_] { d.removeBroker(id); });
@@ -194,18 +209,23 @@ DraftColumn::DraftColumn(LayoutDraft& draft, int az, QWidget* parent)
     setAcceptDrops(true);
     const QString name = QString::fromStdString(draft.layout().azs[static_cast<std::size_t>(az)].name);
     setTitle(name, draft.subnet(az));
+
     addButton_ = new QPushButton(tr("+  Broker"), this);
     addButton_->setObjectName(u"addBroker%1"_s.arg(az));
     addButton_->setAccessibleName(tr("Add a broker to AZ %1").arg(name));
     style::setKind(addButton_, "dashed"_L1);
+
     errorLabel_ = makeNote({}, this, style::Text::caption, style::Tone::bad);
     errorLabel_->hide();
+
     hint_ = makeLabel({}, this, style::Text::caption, style::Tone::accent);
     hint_->setAlignment(Qt::AlignCenter);
     hint_->hide();
+
     body()->addWidget(addButton_);
     body()->addWidget(hint_);
     body()->addWidget(errorLabel_);
+
     connect(addButton_, &QPushButton::clicked, this, [this] { draft_.addBroker(az_); });
 }
 
@@ -217,8 +237,10 @@ void DraftColumn::dragEnterEvent(QDragEnterEvent* event) {
     if (!event->mimeData()->hasFormat(QLatin1StringView(mime))) return;
     const int id = brokerOf(event->mimeData());
     if (draft_.azOf(id) == az_) return;
+
     event->acceptProposedAction();
     setTarget(true);
+
     QString text = tr("drop to move broker %1 here").arg(id);
     const auto& from = draft_.layout().azs[static_cast<std::size_t>(draft_.azOf(id))];
     if (from.brokers.size() == 1)
@@ -255,21 +277,26 @@ void DraftCanvas::rebuild() {
     QString focused;
     if (const QWidget* focus = QApplication::focusWidget(); focus && isAncestorOf(focus))
         focused = focus->objectName();
+
     while (columns_.size() > azs.size()) {
         delete columns_.back();
         columns_.pop_back();
     }
+
     while (columns_.size() < azs.size()) {
         auto* made = new DraftColumn(draft_, static_cast<int>(columns_.size()), this);
         layout()->addWidget(made);
         static_cast<QHBoxLayout*>(layout())->setStretchFactor(made, 1);
+
         made->controller_ = new ControllerNote(made);
         made->addFoot(made->controller_);
         columns_.push_back(made);
     }
+
     for (std::size_t a = 0; a < azs.size(); ++a) {
         DraftColumn* column = columns_[a];
         static_cast<ControllerNote*>(column->controller_)->set(controllersOf(a, azs.size()), azs.size() == 1);
+
         for (DraftCard* old : column->findChildren<DraftCard*>()) delete old;
         int place = 0;
         for (const api::BrokerLayout& broker : azs[a].brokers) {
@@ -278,6 +305,7 @@ void DraftCanvas::rebuild() {
             column->body()->insertWidget(place++, card);
         }
     }
+
     if (focused.isEmpty()) return;
     // Restore the focus to the rebuilt widget. If its broker was removed, focus the first "+" button.
     auto* again = findChild<QWidget*>(focused);

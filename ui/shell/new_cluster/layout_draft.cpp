@@ -41,11 +41,13 @@ QString LayoutDraft::preset() const {
     for (const std::string_view name : api::preset_names()) {
         const auto shape = api::preset(name);
         if (!shape || shape->azs.size() != layout_.azs.size()) continue;
+
         bool same = true;
         for (std::size_t i = 0; i < layout_.azs.size(); ++i)
             same = same && shape->azs[i].brokers.size() == layout_.azs[i].brokers.size();
         if (same) return QString::fromUtf8(name.data(), static_cast<qsizetype>(name.size()));
     }
+
     return {};
 }
 
@@ -72,6 +74,7 @@ void LayoutDraft::setSecure(bool secure) {
         plan.certificate = api::ClientCertificate::required;
         plan = api::nearest_msk_plan(plan);
     }
+
     layout_.listeners = plan;
     emit changed();
 }
@@ -79,18 +82,22 @@ void LayoutDraft::setSecure(bool secure) {
 void LayoutDraft::setAzCount(int count) {
     const auto wanted = static_cast<std::size_t>(std::clamp(count, 1, 3));
     if (wanted == layout_.azs.size()) return;
+
     pushUndoStep(wanted == 1 ? tr("one AZ") : tr("%1 AZs").arg(wanted));
+
     while (layout_.azs.size() > wanted) {
         std::vector<api::BrokerLayout> homeless = std::move(layout_.azs.back().brokers);
         layout_.azs.pop_back();
         auto& last = layout_.azs.back().brokers;
         last.insert(last.end(), homeless.begin(), homeless.end());
     }
+
     const std::int64_t storage = storageGib() * gib;
     while (layout_.azs.size() < wanted) {
         layout_.azs.push_back({azName(layout_.azs.size()), {}});
         if (layout_.broker_count() < max_brokers) layout_.azs.back().brokers.push_back({freeId(), storage});
     }
+
     emit changed();
 }
 
@@ -128,14 +135,17 @@ void LayoutDraft::removeBroker(int id) {
 void LayoutDraft::moveBroker(int id, int az) {
     const int from = azOf(id);
     if (from < 0 || from == az || az < 0 || az >= static_cast<int>(layout_.azs.size())) return;
+
     pushUndoStep(tr("Broker %1 moved to AZ %2")
                      .arg(id)
                      .arg(QString::fromStdString(layout_.azs[static_cast<std::size_t>(az)].name)));
+
     auto& source = layout_.azs[static_cast<std::size_t>(from)].brokers;
     const auto found = std::ranges::find(source, id, &api::BrokerLayout::id);
     const api::BrokerLayout moved = *found;
     source.erase(found);
     layout_.azs[static_cast<std::size_t>(az)].brokers.push_back(moved);
+
     emit changed();
 }
 

@@ -31,12 +31,15 @@ protected:
         const QColor color = level_ == ToleranceLevel::full   ? c.ok.shape
                              : level_ == ToleranceLevel::half ? c.warning.shape
                                                               : c.bad.shape;
+
         QPainter painter(this);
         painter.setRenderHint(QPainter::Antialiasing);
+
         const QRectF circle(2, 4, 10, 10);
         painter.setPen(QPen(color, 1.4));
         painter.setBrush(level_ == ToleranceLevel::full ? QBrush(color) : QBrush(Qt::NoBrush));
         painter.drawEllipse(circle);
+
         if (level_ != ToleranceLevel::half) return;
         painter.setBrush(color);
         painter.drawPie(circle, 90 * 16, 180 * 16);
@@ -60,10 +63,12 @@ public:
         icon_ = new ToleranceIcon(this);
         title_ = makeLabel({}, this, style::Text::strong);
         message_ = makeNote({}, this, style::Text::caption);
+
         auto* words = new QVBoxLayout;
         words->setSpacing(2);
         words->addWidget(title_);
         words->addWidget(message_);
+
         auto* row = new QHBoxLayout(this);
         row->setContentsMargins(0, 0, 0, 0);
         row->setSpacing(10);
@@ -91,9 +96,11 @@ FaultToleranceCard::FaultToleranceCard(QWidget* parent) : Card(tr("Fault toleran
         body()->addWidget(makeSeparatorLine(this));
         body()->addWidget(line);
     }
+
     topicDefaultsLabel_ = makeNote({}, this, style::Text::caption);
     body()->addWidget(makeSeparatorLine(this));
     body()->addWidget(topicDefaultsLabel_);
+
     processKillRow_->set(ToleranceLevel::full, tr("Riparium is killed"),
                          tr("all acknowledged records survive the restart"));
 }
@@ -102,6 +109,7 @@ void FaultToleranceCard::setClusterLayout(const api::ClusterLayout& layout) {
     // Matches the engine's default: one replica per AZ, or per broker in a single AZ, up to three.
     const std::size_t spread = layout.azs.size() > 1 ? layout.azs.size() : layout.broker_count();
     const std::size_t replicas = std::min<std::size_t>(spread, 3);
+
     if (replicas > 1) {
         brokerFailureRow_->set(ToleranceLevel::full, tr("One broker fails"),
                                tr("a new leader is elected within a second; writes continue"));
@@ -112,6 +120,7 @@ void FaultToleranceCard::setClusterLayout(const api::ClusterLayout& layout) {
         brokerFailureRow_->set(ToleranceLevel::none, tr("The broker fails"),
                                tr("the cluster is down until it returns; no data is lost"));
     }
+
     if (layout.azs.size() > 2) {
         azFailureRow_->set(ToleranceLevel::full, tr("One AZ fails"),
                            tr("leaders move to the other AZs, writes continue, and the quorum survives"));
@@ -123,6 +132,7 @@ void FaultToleranceCard::setClusterLayout(const api::ClusterLayout& layout) {
         azFailureRow_->set(ToleranceLevel::none, tr("The AZ fails"),
                            tr("the cluster is down until it returns; no data is lost"));
     }
+
     topicDefaultsLabel_->setText(
         replicas > 2 ? tr("New topics have 3 replicas; 2 must be in sync to accept acks=all.")
         : replicas == 2
@@ -133,10 +143,12 @@ void FaultToleranceCard::setClusterLayout(const api::ClusterLayout& layout) {
 ClientsCard::ClientsCard(QWidget* parent) : Card(tr("Clients connect to"), parent) {
     servers_ = new CopyField(tr("bootstrap servers"), CopyField::Lines::one, this);
     body()->addWidget(servers_);
+
     auto* form = new FormLayout;
     body()->addLayout(form);
     form->addRow(tr("Security"), security_ = makeNote({}, this));
     form->addRow(u"Kafka"_s, makeNote(tr("the 4.x protocol, with MSK's defaults"), this));
+
     body()->addWidget(makeNote(
         tr("If these addresses are taken, the next free ones are used. The Overview page shows them."), this,
         style::Text::caption));

@@ -43,8 +43,10 @@ QCheckBox* addOption(Card& card, const QString& title, const char* name, const Q
     QCheckBox* box = withName(new QCheckBox(title, &card), name);
     box->setToolTip(toolTip);
     box->setAccessibleDescription(summary);
+
     QLabel* note = makeNote(summary, &card, style::Text::caption);
     note->setContentsMargins(22, 0, 0, 0); // Aligned with the text of the check box.
+
     auto* lines = new QVBoxLayout;
     lines->setSpacing(0);
     lines->addWidget(box);
@@ -59,20 +61,25 @@ NewClusterDialog::NewClusterDialog(int addressRange, QWidget* parent)
     : DialogFrame(tr("New cluster"), {}, parent) {
     draft_.setAddressRange(addressRange);
     setObjectName(u"newCluster"_s);
+
     auto* forms = new QHBoxLayout;
     body().addLayout(forms);
     forms->setSpacing(24);
     forms->addWidget(buildIdentity(), 1);
     forms->addWidget(buildSize());
+
     body().addWidget(buildBody(), 1);
     addButtons();
+
     addRule([this] { return draft_.layout().tiered_storage ? remoteStore_->problem() : QString(); });
     addRule([this] {
         const std::vector<api::LayoutProblem> problems = api::problems_of(draft_.layout());
         return problems.empty() ? QString() : qt(problems.front().message);
     });
+
     connect(&draft_, &LayoutDraft::changed, this, &NewClusterDialog::refresh);
     refresh();
+
     resizeInCharacters(168, 48);
     if (parent) resize(size().boundedTo(parent->size() - QSize(24, 24)));
     name_->setFocus();
@@ -82,9 +89,11 @@ NewClusterDialog::NewClusterDialog(int addressRange, QWidget* parent)
 QWidget* NewClusterDialog::buildIdentity() {
     auto* page = new QWidget(this);
     identity_ = &addForm(page);
+
     name_ = withName(identity_->addLine(tr("Name"), qt(draft_.layout().name)), "name");
     name_->setMaxLength(100);
     folder_ = withName(identity_->addPath(tr("Data folder"), FormLayout::Path::folder), "folder");
+
     identity_->addRule(name_, [this] { return nameProblem(); });
     identity_->addRule(folder_, [this] {
         const QFileInfo existing(nearestExistingFolder(folder()));
@@ -92,6 +101,7 @@ QWidget* NewClusterDialog::buildIdentity() {
                    ? QString()
                    : tr("This folder cannot be written. Choose another one.");
     });
+
     connect(name_, &QLineEdit::textChanged, &draft_, &LayoutDraft::setName);
     connect(folder_, &QLineEdit::textEdited, this, [this] {
         folderEditedByUser_ = true;
@@ -103,6 +113,7 @@ QWidget* NewClusterDialog::buildIdentity() {
 QWidget* NewClusterDialog::buildSize() {
     auto* page = new QWidget(this);
     auto* fields = new FormLayout(page);
+
     presets_ = new QButtonGroup(this);
     const QStringList titles = {tr("Single broker"), tr("Three brokers, one AZ"), tr("High availability"),
                                 tr("High availability × 2")};
@@ -115,12 +126,14 @@ QWidget* NewClusterDialog::buildSize() {
     connect(presets_, &QButtonGroup::idClicked, this, [this](int preset) {
         draft_.usePreset(qt(api::preset_names()[static_cast<std::size_t>(preset)]));
     });
+
     azCountButtons_ = new QButtonGroup(this);
     for (int n = 1; n <= 3; ++n) {
         zones << makeSegmentButton(QString::number(n), u"azs%1"_s.arg(n), *azCountButtons_, n);
         zones.back()->setAccessibleName(tr("%n availability zone(s)", nullptr, n));
     }
     connect(azCountButtons_, &QButtonGroup::idClicked, &draft_, &LayoutDraft::setAzCount);
+
     storage_ = withName(new QSpinBox, "storage");
     storage_->setAccessibleName(tr("Storage per broker"));
     storage_->setRange(1, 16384);
@@ -128,6 +141,7 @@ QWidget* NewClusterDialog::buildSize() {
     storage_->setValue(draft_.storageGib());
     storage_->setToolTip(tr("The size of each broker's volume. No disk space is reserved."));
     connect(storage_, &QSpinBox::valueChanged, &draft_, &LayoutDraft::setStorageGib);
+
     auto* storageLabel = new QLabel(storage_->accessibleName());
     storageLabel->setIndent(16);
     fields->add(tr("Zones"), zones.front(), zones.mid(1) << storageLabel << storage_);
@@ -142,6 +156,7 @@ QLayout* NewClusterDialog::buildOptions() {
                 &QCheckBox::toggled, this,
                 [this, setting = option.setting](bool on) { draft_.setService(setting, on); });
     }
+
     requireTlsCheckBox_ =
         addOption(*brokers, tr("Require TLS and authentication"), "secure",
                   tr("Clients need a password or a certificate."),
@@ -153,6 +168,7 @@ QLayout* NewClusterDialog::buildOptions() {
     connect(addOption(*brokers, tr("Refuse writes on a full volume"), "enforceVolumeSize",
                       tr("Enforces the storage size, as MSK does."), u"enforce_volume_size"_s),
             &QCheckBox::toggled, &draft_, &LayoutDraft::setEnforceVolumeSize);
+
     auto* row = new QHBoxLayout;
     for (Card* card : {services, brokers}) {
         card->body()->addStretch();
@@ -165,12 +181,14 @@ QWidget* NewClusterDialog::buildRemoteStore() {
     auto* card = new Card(tr("Tiered storage"), this);
     card->body()->addWidget(remoteStore_ = new RemoteStoreFields({}, card));
     card->hide();
+
     const auto apply = [this, card] {
         const bool isOn = tieredCheckBox_->isChecked();
         card->setVisible(isOn);
         draft_.setTieredStorage(isOn ? std::optional(remoteStore_->config()) : std::nullopt);
         refresh();
     };
+
     connect(tieredCheckBox_, &QCheckBox::toggled, this, apply);
     connect(remoteStore_, &RemoteStoreFields::changed, this, apply);
     return card;
@@ -181,14 +199,17 @@ QWidget* NewClusterDialog::buildBody() {
     canvas_ = new DraftCanvas(draft_, content);
     faultTolerance_ = new FaultToleranceCard(content);
     clients_ = new ClientsCard(content);
+
     auto *main = new QVBoxLayout, *side = new QVBoxLayout;
     for (QVBoxLayout* column : {main, side}) column->setSpacing(12);
     main->addWidget(canvas_, 1);
     main->addLayout(buildOptions());
+
     side->addWidget(buildRemoteStore());
     side->addWidget(faultTolerance_);
     side->addWidget(clients_);
     side->addStretch(1);
+
     auto* row = new QHBoxLayout(content);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(12);
@@ -202,11 +223,14 @@ void NewClusterDialog::addButtons() {
         reject();
         emit mskDialogRequested();
     };
+
     addButton(tr("MSK-style…"), "asOnMsk", switchToMsk, QDialogButtonBox::ResetRole)
         ->setToolTip(tr("Choose the instance type, version, storage and access control, and see the price"));
+
     undoButton_ = addButton({}, "undo", [this] { draft_.undo(); }, QDialogButtonBox::ResetRole);
     undoButton_->setShortcut(QKeySequence::Undo);
     style::setKind(undoButton_, "link"_L1);
+
     createButton_ = addButton(tr("Create"), "create", [this] { emit createRequested(false); });
     withName(setSubmit(tr("Create and start"), [this] { emit createRequested(true); }), "createAndStart");
 }

@@ -36,38 +36,47 @@ CommandPalette::CommandPalette(const PaneRegistry& registry, OpenClusters& openC
     setAccessibleName(tr("Go to"));
     setAttribute(Qt::WA_DeleteOnClose);
     setAttribute(Qt::WA_StyledBackground);
+
     queryEdit_ = new QLineEdit(this);
     queryEdit_->setPlaceholderText(tr("Search pages, actions, topics, groups and configuration keys"));
     queryEdit_->setAccessibleName(queryEdit_->placeholderText());
+
     list_ = new QListWidget(this);
     list_->setFocusPolicy(Qt::NoFocus);
     list_->setMouseTracking(true);
     list_->setItemDelegate(new NavigationRowDelegate(list_));
     list_->setAccessibleName(tr("Matches"));
+
     noMatches_ = new EmptyState(this);
     noMatches_->setObjectName(u"nothingFound"_s);
     results_ = new QStackedLayout;
     results_->addWidget(list_);
     results_->addWidget(noMatches_);
+
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(10, 10, 10, 10);
     column->addWidget(queryEdit_);
     column->addLayout(results_, 1);
+
     disabledReasonLabel_ = new QLabel(this);
     disabledReasonLabel_->setObjectName(u"whyNot"_s);
     disabledReasonLabel_->setWordWrap(true);
     style::styleLabel(disabledReasonLabel_, style::Text::caption, style::Tone::warning);
     column->addWidget(disabledReasonLabel_);
+
     // The entries hold pointers to open clusters.
     connect(&openClusters, &OpenClusters::removing, this, &QDialog::reject);
+
     if (cluster) addPanes(registry, *cluster, window);
     if (cluster) addResources(*cluster, window);
+
     for (const ActionInfo& action : registry.actions()) {
         if (!action.appliesTo(cluster)) continue;
         const PaneInfo* page = registry.pane(action.page);
         if (cluster ? !page || page->appliesTo(*cluster) : !action.needsCluster)
             addActionEntry(action, cluster, window);
     }
+
     if (cluster) {
         for (const ActionInfo& action : registry.actionsFor(*cluster))
             addActionEntry(action, cluster, window);
@@ -94,6 +103,7 @@ CommandPalette::CommandPalette(const PaneRegistry& registry, OpenClusters& openC
     connect(queryEdit_, &QLineEdit::textChanged, this, &CommandPalette::filter);
     connect(queryEdit_, &QLineEdit::returnPressed, this, &CommandPalette::accept);
     connect(list_, &QListWidget::itemClicked, this, &CommandPalette::accept);
+
     filter({});
     const int width = std::min(window->width() - 80, fontMetrics().averageCharWidth() * 90);
     resize(width, std::min(window->height() - 120, fontMetrics().height() * 24));
@@ -104,10 +114,12 @@ void CommandPalette::addPanes(const PaneRegistry& registry, ClusterContext& clus
     for (const PaneArea area : {PaneArea::page, PaneArea::panel}) {
         for (const PaneInfo* pane : registry.panes(area)) {
             if (pane->perApplication || !pane->appliesTo(cluster)) continue;
+
             const auto show = [&cluster, window, area, id = pane->id] {
                 if (area == PaneArea::panel) return showPanelTab(window, id);
                 openTarget(cluster, window, {id, {}, {}});
             };
+
             entries_.push_back({.title = pane->title,
                                 .kind = area == PaneArea::page ? tr("Page") : tr("Panel"),
                                 .trailing = pane->shortcut.toString(QKeySequence::NativeText),
@@ -129,11 +141,13 @@ void CommandPalette::addResources(ClusterContext& cluster, QWidget* window) {
              .run = [&cluster, window, page, name] { openTarget(cluster, window, {page, {name}, {}}); },
              .icon = icon});
     };
+
     const auto& topics = cluster.bridge().topics();
     for (const auto& [key, row] : topics)
         if (!isTopicHidden(key.name)) add(key.name, tr("Topic"), u"topic"_s, u"topics"_s);
     for (const auto& [key, row] : cluster.bridge().groups())
         if (!isGroupHidden(key.id)) add(key.id, tr("Group"), u"group"_s, u"groups"_s);
+
     if (!cluster.isRunning() || !cluster.bridge().cluster().capabilities.manage_topics) return;
     loadConfigKeys(cluster, {api::ConfigResource::all_brokers, {}}, window);
     // All topics have the same keys.
@@ -157,6 +171,7 @@ void CommandPalette::loadItems(const PaneInfo& pane, ClusterContext& cluster) {
 void CommandPalette::loadConfigKeys(ClusterContext& cluster, const api::ConfigResource& resource,
                                     QWidget* window) {
     const bool ofTopic = resource.kind == api::ConfigResource::topic;
+
     const auto show = [&cluster, window, ofTopic](const QString& key) {
         if (!ofTopic) return openTarget(cluster, window, {u"configuration"_s, {QString(), key}, {}});
         withSelectedResource(
@@ -164,9 +179,11 @@ void CommandPalette::loadConfigKeys(ClusterContext& cluster, const api::ConfigRe
                 openTarget(cluster, window, {u"topic"_s, {topic, u"configuration"_s, key}, {}});
             });
     };
+
     const auto onResponse = [this, ofTopic, show](const api::ResponseBody& response) {
         const auto* config = response.get_if<api::ConfigResponse>();
         if (!config) return;
+
         for (const api::ConfigEntry& entry : config->entries) {
             const QString key = QString::fromStdString(entry.name);
             entries_.push_back({.title = key,
@@ -177,6 +194,7 @@ void CommandPalette::loadConfigKeys(ClusterContext& cluster, const api::ConfigRe
         }
         showLoadedEntries();
     };
+
     cluster.bridge().submit(api::DescribeConfig{resource}, this, onResponse);
 }
 
@@ -204,6 +222,7 @@ void CommandPalette::filter(const QString& text) {
         std::pair<int, qsizetype> rank; ///< The match score, then the title's length.
         const Entry* entry;
     };
+
     std::vector<RankedEntry> found;
     const bool typed = !text.trimmed().isEmpty();
     for (const Entry& entry : entries_) {
@@ -213,9 +232,11 @@ void CommandPalette::filter(const QString& text) {
         if (fit) found.push_back({{*fit + entry.penalty, typed ? entry.title.size() : 0}, &entry});
     }
     std::ranges::stable_sort(found, {}, &RankedEntry::rank);
+
     list_->clear();
     for (const auto& [rank, entry] : found) {
         if (list_->count() == max_shown_results) break;
+
         auto* item = new QListWidgetItem(entry->title, list_);
         item->setData(NavigationRowDelegate::trailing,
                       entry->trailing.isEmpty() ? entry->kind : entry->kind + u"   "_s + entry->trailing);
@@ -226,17 +247,20 @@ void CommandPalette::filter(const QString& text) {
             item->setToolTip(entry->disabledReason);
         }
     }
+
     // If the best match is disabled, do not select a worse one: Enter would run something the user did not
     // type.
     disabledReasonLabel_->setText(found.empty() ? QString() : found.front().entry->disabledReason);
     for (int i = 0; i < list_->count(); ++i) {
         if (found[static_cast<std::size_t>(i)].rank.first != found.front().rank.first) break;
         if (!list_->item(i)->flags().testFlag(Qt::ItemIsEnabled)) continue;
+
         list_->setCurrentRow(i);
         disabledReasonLabel_->clear();
         break;
     }
     disabledReasonLabel_->setVisible(!disabledReasonLabel_->text().isEmpty());
+
     if (found.empty()) {
         noMatches_->set(u"search"_s, tr("Nothing matches “%1”").arg(text.trimmed()),
                         tr("Type a Kafka term or part of a name, such as “lag”, “kill 2” or “retention.ms”."),
@@ -247,6 +271,7 @@ void CommandPalette::filter(const QString& text) {
 
 bool CommandPalette::eventFilter(QObject* watched, QEvent* event) {
     if (event->type() == QEvent::WindowDeactivate && isVisible()) reject();
+
     if (watched == queryEdit_ && event->type() == QEvent::KeyPress) {
         const int key = static_cast<QKeyEvent*>(event)->key();
         if (key == Qt::Key_Down || key == Qt::Key_Up || key == Qt::Key_PageDown || key == Qt::Key_PageUp) {
@@ -254,6 +279,7 @@ bool CommandPalette::eventFilter(QObject* watched, QEvent* event) {
             return true;
         }
     }
+
     return QDialog::eventFilter(watched, event);
 }
 

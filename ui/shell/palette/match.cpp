@@ -39,8 +39,10 @@ MatchQuality matchQualityOf(const QString& title, const QString& word) {
 std::optional<int> titleMatchScore(const QString& titled, const QString& kind, const QString& query) {
     const QString title = normalizeForMatching(titled), typed = normalizeForMatching(query);
     if (typed.isEmpty() || title == typed) return 0;
+
     const MatchQuality phraseFit = matchQualityOf(title, typed);
     if (title.startsWith(typed)) return phraseFit == wholeWord ? 2 : 3;
+
     int sum = phraseFit == wholeWord ? 4 : phraseFit == beginning ? 5 : 6;
     for (const QString& word : typed.split(u' ')) {
         const MatchQuality fit = matchQualityOf(title, word);
@@ -52,9 +54,11 @@ std::optional<int> titleMatchScore(const QString& titled, const QString& kind, c
 
 std::optional<int> keywordMatchScore(const QString& title, const QString& keywords, const QString& query) {
     if (keywords.isEmpty()) return std::nullopt;
+
     const QString terms = normalizeForMatching(keywords), typed = normalizeForMatching(query),
                   all = normalizeForMatching(title) + u' ' + terms;
     if (terms.split(u", "_s).contains(typed)) return 1;
+
     // Partial keywords rank below titles whose words start with the query.
     int sum = 10;
     for (const QString& word : typed.split(u' ')) {

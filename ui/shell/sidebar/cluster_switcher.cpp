@@ -52,6 +52,7 @@ ClusterSwitcher::ClusterSwitcher(OpenClusters& openClusters, QWidget* parent)
     setAttribute(Qt::WA_Hover);
     setFocusPolicy(Qt::TabFocus);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+
     connect(this, &QAbstractButton::clicked, this, &ClusterSwitcher::showMenu);
     connect(&openClusters_, &OpenClusters::added, this, &ClusterSwitcher::refresh);
     connect(&openClusters_, &OpenClusters::removed, this, &ClusterSwitcher::refresh);
@@ -75,9 +76,11 @@ void ClusterSwitcher::refresh() {
     } else {
         summary_ = tr("Create or open one");
     }
+
     const QString name = cluster_ ? cluster_->name() : tr("No cluster");
     const QString description = tr("Switch cluster: %1, %2").arg(name, summary_);
     const QColor color = cluster_ ? switcherColor(*cluster_) : style::colors().textFaint;
+
     if (std::exchange(paintedColor_, color) != color || description != accessibleName()) update();
     setAccessibleName(description);
     setToolTip(cluster_ ? QStringList{name, summary_, switcherPlace(*cluster_)}.join(u'\n') : QString());
@@ -91,21 +94,26 @@ void ClusterSwitcher::paintEvent(QPaintEvent*) {
     const style::Colors& c = style::colors();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
+
     painter.setPen(hasFocus() || underMouse() ? c.accentLine : c.line);
     painter.setBrush(c.raised);
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 7, 7);
+
     painter.setPen(Qt::NoPen);
     painter.setBrush(cluster_ ? switcherColor(*cluster_) : c.textFaint);
     painter.drawEllipse(QPointF(15, height() / 2.0), 4.5, 4.5);
+
     const int lineHeight = fontMetrics().height();
     painter.drawPixmap(width() - 20, 6 + (lineHeight - 12) / 2,
                        style::iconPixmap(u"chevron-down"_s, c.textMuted, 12, devicePixelRatioF()));
+
     const auto drawLine = [&](const QRect& box, const QString& line, style::Text role, const QColor& color) {
         painter.setFont(style::font(role));
         painter.setPen(color);
         painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter,
                          painter.fontMetrics().elidedText(line, Qt::ElideRight, box.width()));
     };
+
     drawLine({28, 6, width() - 52, lineHeight}, cluster_ ? cluster_->name() : tr("No cluster"),
              style::Text::strong, c.text);
     drawLine({28, 8 + lineHeight, width() - 32, lineHeight}, summary_, style::Text::caption, c.textMuted);
@@ -116,10 +124,12 @@ void ClusterSwitcher::showMenu() {
     menu->setObjectName(u"clusterSwitcherMenu"_s);
     menu->setMinimumWidth(width());
     menu->setToolTipsVisible(true);
+
     for (const auto& open : openClusters_.clusters()) {
         ClusterContext* cluster = open.get();
         QString text = tr("%1: %2").arg(cluster->name().replace(u'&', "&&"_L1), switcherState(*cluster));
         if (const QString tag = switcherTag(*cluster); !tag.isEmpty()) text += u" · "_s + tag;
+
         QAction* action = menu->addAction(text);
         action->setToolTip(switcherPlace(*cluster));
         action->setCheckable(true);
@@ -128,6 +138,7 @@ void ClusterSwitcher::showMenu() {
             if (guarded) emit clusterSelected(guarded);
         });
     }
+
     menu->addSeparator();
     for (const api::Context& context : openClusters_.contexts().all()) {
         const QString key = OpenClusters::contextKey(qt(context.name));
@@ -136,6 +147,7 @@ void ClusterSwitcher::showMenu() {
         action->setToolTip(qt(context.bootstrap_servers));
         connect(action, &QAction::triggered, this, [this, key] { openClusters_.show(key); });
     }
+
     emit menuOpening(menu);
     popUp(menu, mapToGlobal(QPoint(0, height() + 2)));
 }

@@ -42,17 +42,20 @@ PageList::PageList(const PaneRegistry& registry, QWidget* parent) : QTreeWidget(
     setVerticalScrollMode(ScrollPerPixel);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setItemDelegate(new NavigationRowDelegate(this));
+
     using enum PaneSection;
     for (const PaneSection section : {cluster, data, pipelines, monitor, account}) {
         QTreeWidgetItem* header = addSection(section);
         for (const PaneInfo* pane : registry.panes(PaneArea::page)) {
             if (pane->perApplication || !pane->parent.isEmpty() || pane->section != section) continue;
+
             auto* row = new QTreeWidgetItem(header ? header : invisibleRootItem(), {pane->title});
             row->setData(firstColumn, NavigationRowDelegate::iconName, pane->icon);
             rows_.emplace_back(pane, row);
         }
         if (header) header->setExpanded(QSettings().value(sectionKeys_.at(header), true).toBool());
     }
+
     const auto remember = [this](QTreeWidgetItem* header) {
         if (sectionKeys_.contains(header))
             QSettings().setValue(sectionKeys_.at(header), header->isExpanded());
@@ -79,6 +82,7 @@ void PageList::refresh(const ClusterContext* cluster) {
         if (listed) row->setData(firstColumn, page_role, tabs.front()->id);
         if (row->isHidden() == listed) row->setHidden(!listed);
         used[row->parent()] |= listed;
+
         QString count;
         for (const PaneInfo* tab : tabs) {
             const QString ofTab = tab->count ? tab->count(*cluster) : QString();
@@ -87,6 +91,7 @@ void PageList::refresh(const ClusterContext* cluster) {
         row->setData(firstColumn, NavigationRowDelegate::trailing, count);
         row->setData(firstColumn, Qt::AccessibleDescriptionRole, count);
     }
+
     for (const auto& [header, key] : sectionKeys_)
         if (header->isHidden() == used[header]) header->setHidden(!used[header]);
 }
@@ -119,6 +124,7 @@ void PageList::keyPressEvent(QKeyEvent* event) {
     if (before && (key == Qt::Key_Return || key == Qt::Key_Enter || key == Qt::Key_Space))
         return activate(before);
     if (before && before->parent() && key == Qt::Key_Left) return setCurrentItem(before->parent());
+
     QTreeWidget::keyPressEvent(event);
     QTreeWidgetItem* now = currentItem();
     if (now && now != before && !sectionKeys_.contains(now))
@@ -135,6 +141,7 @@ void PageList::drawRow(QPainter* painter, const QStyleOptionViewItem& option,
     row.state.setFlag(QStyle::State_Open, isExpanded(index));
     row.state.setFlag(QStyle::State_MouseOver,
                       underMouse() && row.rect.contains(viewport()->mapFromGlobal(QCursor::pos())));
+
     itemDelegate()->paint(painter, row, index);
 }
 

@@ -65,6 +65,7 @@ void Sidebar::setCluster(ClusterContext* cluster) {
         cluster_->bridge().disconnect(this);
         Health::of(cluster_->bridge()).disconnect(this);
     }
+
     cluster_ = cluster;
     if (cluster_) {
         SessionBridge& bridge = cluster_->bridge();
@@ -75,6 +76,7 @@ void Sidebar::setCluster(ClusterContext* cluster) {
         connect(&bridge, &SessionBridge::topicsChanged, this, &Sidebar::refresh);
         connect(&Health::of(bridge), &Health::changed, this, &Sidebar::refresh);
     }
+
     switcher_->setCluster(cluster);
     setFocusProxy(cluster ? static_cast<QWidget*>(clusterPages_) : switcher_);
     clusterPages_->setFocusPolicy(cluster ? Qt::StrongFocus : Qt::NoFocus);

@@ -25,6 +25,7 @@ std::filesystem::path default_account_folder() {
         const char* const profiles = std::getenv("AWS_SHARED_CREDENTIALS_FILE");
         if (profiles && std::filesystem::path(profiles).parent_path() == own.lexically_normal()) return own;
     }
+
     const char* const data = std::getenv("XDG_DATA_HOME");
     const char* const home = std::getenv("HOME");
     return (data && *data ? std::filesystem::path(data)
@@ -48,6 +49,7 @@ aws_sdk::ServiceRequest service_request_of(const aws::OperationName& operation, 
                 .target = fmt::format("{}.{}", operation.service, operation.name),
                 .json = base::json_text(input)};
     }
+
     const std::size_t space = operation.route.find(' ');
     std::string path(operation.route.substr(space + 1));
     for (std::size_t open = path.find('{'); open != path.npos; open = path.find('{')) {
@@ -55,6 +57,7 @@ aws_sdk::ServiceRequest service_request_of(const aws::OperationName& operation, 
         path.replace(open, label.size() + 2, iam::percent_encoded(base::text_at(input, label)));
         input.erase(label);
     }
+
     if (operation.route.starts_with("GET ")) return {.path = path, .query = parameters_as_text(input)};
     return {.path = path,
             .json = input.empty() ? "" : base::json_text(input),
@@ -74,8 +77,10 @@ base::Result<AccountClient> AccountClient::open(const Invocation& call) {
             "There is no AWS account in {}. Pass the folder of 'ripariumctl aws serve' as --account DIR.",
             client.folder_.string()));
     }
+
     const auto store = gateway::load_account_store(client.folder_);
     if (!store) return store.error();
+
     client.url_ = fmt::format("http://127.0.0.1:{}", store->journal.port);
     if (!store->iam.root_keys.empty()) {
         std::tie(client.credentials_.access_key_id, client.credentials_.secret_access_key) =
@@ -90,6 +95,7 @@ base::Result<std::string> AccountClient::cluster_arn(const std::string& name) co
     std::vector<std::string> found;
     for (const auto& [cluster, arn] : clusters_)
         if (cluster == name || arn == name) found.push_back(arn);
+
     if (found.size() == 1) return found[0];
     if (found.empty()) {
         return account_client_error(fmt::format(
@@ -121,11 +127,13 @@ base::Result<std::string> AccountClient::call_by_name(const std::string& service
                         "ListClustersV2'. For S3, give a route, such as 'PUT /bucket'.",
                         service, operation));
     }
+
     aws_sdk::ServiceRequest request = service_request_of({service, operation, format->route}, input);
     if (format->takes_form) {
         request = {.path = "/", .form = parameters_as_text(input)};
         request.form.emplace_back("Action", operation);
     }
+
     return fetch(service, region, request, std::chrono::seconds(90));
 }
 
@@ -138,6 +146,7 @@ base::Result<std::string> AccountClient::fetch(std::string_view service, const s
         http::Authority::proxy; // The port comes from account.json, which is untrusted.
     signed_request.timeout = timeout;
     signed_request.max_response_bytes = 256 << 20;
+
     const auto response = http::fetch(signed_request);
     if (!response) {
         return account_client_error(
@@ -146,6 +155,7 @@ base::Result<std::string> AccountClient::fetch(std::string_view service, const s
                         response.error().detail, folder_.string()));
     }
     if (response->status / 100 == 2) return response->body;
+
     const auto [name, message] = aws_sdk::parse_service_error(*response);
     return account_client_error(fmt::format("{} ({})", message.empty() ? "The request failed." : message,
                                             name.empty() ? std::to_string(response->status) : name));

@@ -59,6 +59,7 @@ ClusterAccount::~ClusterAccount() {
 base::Result<> ClusterAccount::open() {
     const fs::path data_dir = fs::absolute(runner_.cluster().data_dir).lexically_normal();
     folder_ = data_dir / cluster_account_folder;
+
     auto link = local::read_account_file(data_dir);
     if (!link) return link.error();
     std::error_code error;
@@ -70,6 +71,7 @@ base::Result<> ClusterAccount::open() {
                 "This cluster belongs to the AWS account in {}. To give it its own account, delete {}.",
                 other.string(), (data_dir / local::account_file).string()));
     }
+
     cluster_arn_ = options_.declared ? options_.declared->cluster_arn : base::text_at(*link, "arn");
     if (cluster_arn_.empty()) {
         cluster_arn_ =
@@ -78,12 +80,14 @@ base::Result<> ClusterAccount::open() {
         std::ranges::replace(cluster_arn_, '_', '-');
     }
     if (const auto updated = update_store(); !updated) return updated;
+
     auto opened = gateway::Account::open({.folder = folder_,
                                           .address = options_.address,
                                           .port = options_.port,
                                           .published = options_.published});
     if (!opened) return opened.error();
     account_ = std::move(*opened);
+
     const auto store =
         gateway::load_account_store(folder_); // It now has the keys that the account generates.
     if (!store) return store.error();
@@ -95,6 +99,7 @@ base::Result<> ClusterAccount::open() {
     (*link)["endpoint"] = account_->endpoint();
     (*link)["iam"] = base::to_json(store->iam);
     if (const auto linked = runner_.execute(api::UseAccount{base::json_text(*link)}); !linked) return linked;
+
     return adopt_cluster();
 }
 
@@ -104,9 +109,11 @@ base::Result<> ClusterAccount::update_store() {
     platform::PosixDisk disk;
     const auto lock = disk.lock(folder_ / ".lock");
     if (!lock) return lock.error();
+
     const fs::path file = folder_ / local::account_store_file;
     auto store = disk.exists(file) ? gateway::load_account_store(folder_) : gateway::AccountStore();
     if (!store) return store.error();
+
     const gateway::AccountStore before = *store;
     store->iam.any_credentials = false;
     if (const auto& key = options_.root_key) {
@@ -115,12 +122,14 @@ base::Result<> ClusterAccount::update_store() {
         if (std::exchange(store->iam.root_keys, keys) != keys) store->iam.session_key.clear();
     }
     if (options_.declared) gateway::apply_declared_identities(*options_.declared, store->iam);
+
     std::vector<std::string> outdated; // The ARN has changed, or the data folder has moved.
     for (const auto& [arn, cluster] : store->msk.clusters) {
         if (cluster.adopted && (arn != cluster_arn_ || cluster.folder != folder_.parent_path()))
             outdated.push_back(arn);
     }
     for (const std::string& arn : outdated) store->erase_cluster(arn);
+
     if (*store == before) return {}; // A write ends the approval of MSK Connect's plugins (decision 0115).
     return platform::write_private_file(file, base::json_text(gateway::store_document(*store)));
 }
@@ -129,6 +138,7 @@ base::Result<> ClusterAccount::write_profiles(const gateway::IamStore& store) {
     auto profiles = gateway::declared_credentials(store);
     if (!profiles) return profiles.error();
     default_credentials_ = (*profiles)["default"] = profiles->at(options_.identity);
+
     std::string text;
     for (const auto& [name, key] : *profiles) {
         // In a stranger's folder, a line break could add credential_process, which runs a command.
@@ -151,6 +161,7 @@ base::Result<> ClusterAccount::adopt_cluster() {
                  {{"folder", data_dir}, {"document", data_dir}, {"region", iam::region_of(cluster_arn_)}});
         !adopted)
         return adopted;
+
     // The account attaches through the control socket, and refuses this call until then.
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
     for (;; std::this_thread::sleep_for(std::chrono::milliseconds(5))) {
@@ -168,6 +179,7 @@ base::Result<> ClusterAccount::call(const char* service, const char* operation,
         result->set_value(base::Error(base::ErrorCategory::aborted,
                                       base::text_at(base::parse_object(json).value(), "message")));
     });
+
     return future.get();
 }
 
@@ -187,6 +199,7 @@ base::JsonObject ClusterAccount::environment() const {
     const auto or_unset = [](const std::string& text) {
         return text.empty() ? base::Json() : base::Json(text);
     };
+
     base::JsonObject variables{
         {"AWS_ENDPOINT_URL", account_->endpoint()},
         {"AWS_REGION", iam::region_of(cluster_arn_)},

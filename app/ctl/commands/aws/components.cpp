@@ -19,6 +19,7 @@ std::string approximate_megabytes(std::int64_t byte_count) {
 int components_list(const Invocation& call) {
     boost::json::array all;
     Table table{"NAME", "STATE", "PROGRAM", "DOWNLOAD", "ON DISK", "PROVIDES"};
+
     for (const components::Component& component : components::catalogue()) {
         const bool installed = components::is_installed(component, components::default_cache_folder());
         all.push_back(base::to_json(gateway::describe_component(component, installed)));
@@ -27,6 +28,7 @@ int components_list(const Invocation& call) {
                    approximate_megabytes(component.download_bytes),
                    approximate_megabytes(component.installed_bytes), std::string(component.summary)});
     }
+
     return call.wants_json() ? print_json(all) : print(table.text());
 }
 
@@ -39,6 +41,7 @@ base::Result<> install_with_progress(const components::Component& component,
                                  approximate_megabytes(component.download_bytes),
                                  approximate_megabytes(component.installed_bytes), component.licence);
     }
+
     ProgressLine line;
     const auto show = [&](const components::InstallProgress& progress) {
         line.update(fmt::format("{:3.0f}% {}", progress.fraction * 100, progress.step));
@@ -52,6 +55,7 @@ int components_change(const Invocation& call) {
         return report_failure(fmt::format(
             "There is no component named {}. Run 'ripariumctl components list'.", call.arguments[0]));
     }
+
     const std::filesystem::path cache = components::default_cache_folder();
     const bool installs = call.command_name == "components install";
     const bool was_installed = components::is_installed(*component, cache);
@@ -59,6 +63,7 @@ int components_change(const Invocation& call) {
     const auto result =
         installs ? install_with_progress(*component, cache) : components::remove(*component, cache);
     if (!result) return report_failure(result.error().detail);
+
     if (call.wants_json())
         return print_json(base::to_json(gateway::describe_component(*component, installs)));
     if (installs == was_installed)

@@ -26,6 +26,7 @@ struct CostBasis {
 base::Result<CostBasis> read_cost_basis(const api::ClusterRow& cluster) {
     const auto membership = local::read_account_file(cluster.data_dir);
     if (!membership) return membership.error();
+
     CostBasis basis;
     if (const std::string folder = base::text_at(*membership, "account"); !folder.empty()) {
         const auto store = gateway::load_account_store(folder);
@@ -37,6 +38,7 @@ base::Result<CostBasis> read_cost_basis(const api::ClusterRow& cluster) {
             if (!basis.provisioned) return basis;
         }
     }
+
     if (!basis.provisioned) {
         basis.provisioned.emplace().instance_type = "kafka.m5.large";
         basis.provisioned->subnets.resize(cluster.layout->azs.size());
@@ -67,6 +69,7 @@ std::string cost_text(const aws::riparium::CostReport& report, bool has_details)
         {*report.kinesis, "Kinesis on-demand"},
         {*report.kinesis_provisioned, "Kinesis provisioned"}};
     Table totals{"OPTION", "BROKERS", "USD/MONTH"}, bill{"OPTION", "ITEM", "QUANTITY", "RATE", "USD/MONTH"};
+
     for (const auto& [option, title] : options) {
         const std::string& type = *option.instance_type;
         totals.row({title, type.empty() ? "-" : fmt::format("{} x {}", *option.brokers, type),
@@ -77,6 +80,7 @@ std::string cost_text(const aws::riparium::CostReport& report, bool has_details)
                       line.rate.is_set() ? fmt::format("{:.2f}", *line.rate * *line.quantity) : "-"});
         }
     }
+
     return fmt::format(
         "{}{}{}\nMean traffic: {:.0f} bytes/s written, {:.0f} bytes/s read.\n"
         "Unless you have edited them, rates are list prices for {} as of {}.\n"
@@ -91,14 +95,17 @@ int show_cost(const Invocation& call) {
     ValueReader values(call);
     const std::int32_t span_s = values.duration_ms("--last", 10'000, 24 * 86'400'000, 3'600'000) / 1000;
     if (!values.ok()) return exit_usage;
+
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
+
     auto basis = read_cost_basis(cluster.rows().cluster);
     if (!basis) return report_failure(basis.error().detail);
     const auto usage =
         msk::usage_of(basis->provisioned, cluster.rows(),
                       {call.value("--broker-type").value_or(""), 0, call.has("--follower-fetching")});
     if (!usage) return usage_error(usage.error().detail);
+
     const std::int64_t until_s = base::SystemClock().wall_ms() / 1000 - 1;
     std::vector<api::SeriesResponse> responses;
     for (const api::ReadSeries& query : msk::traffic_queries(until_s, span_s)) {
@@ -106,6 +113,7 @@ int show_cost(const Invocation& call) {
         if (!response) return cluster.exit_code();
         responses.push_back(std::move(*response));
     }
+
     const base::JsonObject report =
         msk::cost_report(*usage, msk::rates_with(basis->edited_rates), responses, until_s);
     if (call.wants_json()) return print_json(report);

@@ -24,12 +24,14 @@ int stay_attached(local::Attachment& attachment, const platform::Signals& signal
     for (bool was_connected = true;;) {
         const auto signal = platform::wait_for_signal(signals, refresh_interval);
         if (const auto ended = command > 0 ? platform::poll_child(command) : std::nullopt) return ended->code;
+
         if (signal && signal->number != platform::sigchld) {
             if (command < 0) return 0;
             // The terminal signals the command directly.
             if (!signal->is_from_terminal) platform::send_signal(command, signal->number);
             continue;
         }
+
         const auto refreshed = attachment.refresh();
         if (!refreshed && !refreshed.error().is(base::ErrorCategory::network))
             return report_failure(refreshed.error().detail);
@@ -52,9 +54,11 @@ int attach(const Invocation& call) {
     // Block the signals before any thread starts, so that only this thread receives them.
     const platform::Signals signals{SIGINT, SIGTERM, platform::sighup, platform::sigchld};
     const platform::Signals before = platform::block_signals(signals);
+
     base::log::start(base::log::Level::warn);
     local::Attachment attachment(*server, *token, RIPARIUM_VERSION);
     if (const auto attached = attachment.refresh(); !attached) return report_failure(attached.error().detail);
+
     const std::vector<std::string> command(call.arguments.begin() + 1, call.arguments.end());
     if (command.empty()) {
         std::cout << base::json_text(

@@ -53,12 +53,14 @@ base::Result<local::ContainerConfig> read_environment(bool has_layout) {
     base::Result<> read;
     if (platform::can_access(mounted_properties, platform::Access::exists) || errno != ENOENT)
         read = read_mounted_file(mounted_properties, inputs.properties);
+
     const std::string& options = inputs.variables["KAFKA_OPTS"];
     if (const std::size_t at = options.find(jaas_option); read && at != options.npos) {
         const std::string rest = options.substr(at + jaas_option.size());
         read = read_mounted_file(rest.substr(0, rest.find_first_of(" \t\n\"'")), inputs.jaas);
     }
     if (!read) return read.error();
+
     return local::read_container_config(inputs);
 }
 
@@ -119,6 +121,7 @@ base::Result<std::string> read_token() {
     std::string text = value ? value : "";
     if (const char* const file = std::getenv("RIPARIUM_TOKEN_FILE"); file && text.empty())
         if (const auto read = read_mounted_file(file, text); !read) return read.error();
+
     const std::string token(base::trimmed(text));
     if (token.empty() || token.size() >= net::min_token_length) return token;
     return container_error(
@@ -132,6 +135,7 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
     auto config = read_environment(call.has("--preset") || !call.arguments.empty());
     auto token = config ? read_token() : config.error();
     if (!token) return token.error();
+
     config_ = std::move(*config);
     token_ = std::move(*token);
     if (call.has("--listeners") && (config_.plan || config_.certificate)) {
@@ -140,6 +144,7 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
             "KAFKA_ADVERTISED_LISTENERS and KAFKA_SSL_CLIENT_AUTH. Use either it or the variables.");
     }
     platform::unset_variable("RIPARIUM_TOKEN"); // Keeps it out of what helpers log about their environment.
+
     for (local::PublishedListener& listener : config_.listeners) {
         listener.addresses =
             platform::own_addresses_of(listener.bound.is_wildcard() ? "" : listener.bound.host);
@@ -150,10 +155,12 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
                                                listener.bound.port));
         }
     }
+
     // A volume can hold other files, such as lost+found.
     if (options.data_dir.empty()) options.data_dir = std::filesystem::path(config_.log_dir) / "riparium";
     data_dir_ = options.data_dir;
     mark_own_advertised_addresses(config_);
+
     options.published = config_.listeners;
     options.adapt_defaults =
         ContainerDefaults{file_names_plaintext(call), call.has("--aws"), config_.certificate};
@@ -163,9 +170,11 @@ base::Result<> ContainerMode::configure(const Invocation& call, local::EmbeddedO
     }
     options.cluster_id = config_.cluster_id;
     options.default_port = local::DefaultPortPolicy::never;
+
     if (auto usable = prepare_volume(); !usable) return usable;
     if (const auto approval = local::advertised_approval(data_dir_, config_.broker_config))
         local::ApprovalStore().grant(*approval);
+
     for (const std::string& warning : config_.warnings) std::cerr << "Warning: " << warning << '\n';
     return {};
 }
@@ -179,6 +188,7 @@ base::Result<> ContainerMode::prepare_volume() {
             "and bring the topics over with 'ripariumctl copy'.",
             volume.string()));
     }
+
     create_directories(data_dir_, error);
     if (!error && !platform::can_access(data_dir_, platform::Access::all))
         error.assign(errno, std::generic_category());
@@ -192,11 +202,14 @@ base::Result<> ContainerMode::prepare_volume() {
             "container as its owner with --user.",
             platform::user_id(), data_dir_.string(), error.message()));
     }
+
     if (auto safe = local::check_safe_to_write(data_dir_); !safe) return safe;
     remove(data_dir_ / ready_marker, error);
+
     // `attach` listens on the same addresses, so avoid the low ranges that the host's own clusters take.
     if (!exists(data_dir_ / local::node_list_name, error))
         first_range_ = 100 + static_cast<std::int32_t>(base::Rng::from_system().below(150));
+
     const auto text = read_input_file(data_dir_ / environment_names_file, 1);
     const base::JsonObject names = base::parse_object(text ? *text : "").value_or(base::JsonObject());
     removed_keys_ = base::texts_at(names, "broker_config");
@@ -205,6 +218,7 @@ base::Result<> ContainerMode::prepare_volume() {
                   [this](const std::string& key) { return config_.broker_config.contains(key); });
     std::erase_if(removed_users_,
                   [this](const std::string& user) { return config_.passwords.contains(user); });
+
     return save_names();
 }
 
@@ -214,9 +228,11 @@ base::Result<> ContainerMode::save_names() const {
         for (const auto& [name, value] : values) names.push_back(name);
         return base::array_of(names);
     };
+
     const std::string text =
         base::json_text(base::JsonObject{{"broker_config", with_keys(removed_keys_, config_.broker_config)},
                                          {"users", with_keys(removed_users_, config_.passwords)}});
+
     // An unchanged container must also start on a full volume.
     if (const auto stored = read_input_file(data_dir_ / environment_names_file, 1); stored && *stored == text)
         return {};
@@ -242,21 +258,25 @@ void ContainerMode::apply(api::ClusterLayout& layout) const {
             layout.broker_config[key] = declared_.broker_config.at(key);
     }
     for (const auto& [key, value] : config_.broker_config) layout.broker_config[key] = value;
+
     api::ListenerPlan& plan = layout.listeners;
     const api::ClientCertificate certificate = config_.certificate.value_or(plan.certificate);
     plan = config_.plan.value_or(plan);
     if (plan.tls) plan.certificate = certificate;
     plan.in_cluster_tls |= declared_.listeners.in_cluster_tls;
     plan.reach = api::ListenerReach::machine;
+
     if (layout.address_range == 0) layout.address_range = first_range_;
 }
 
 base::Result<> ContainerMode::update_users(const api::ClusterLayout& layout, local::EmbeddedOptions options) {
     if (removed_users_.empty() && config_.passwords.empty()) return {};
+
     options.published.clear();
     options.entry_points.clear();
     ClusterRunner runner(layout, options);
     if (auto started = runner.execute(api::StartCluster{}); !started) return started;
+
     for (const std::string& user : std::exchange(removed_users_, {})) {
         if (auto removed = runner.execute(api::RemoveUser{user});
             !removed && !removed.error().is(base::ErrorCategory::not_found))
@@ -274,11 +294,13 @@ base::Result<> ContainerMode::update_users(const api::ClusterLayout& layout, loc
 base::Result<> ContainerMode::on_ready(const ClusterRunner& runner) {
     removed_keys_.clear();
     if (auto saved = save_names(); !saved) return saved;
+
     if (!token_.empty()) {
         auto opened = local::open_remote_access(data_dir_, token_, RIPARIUM_VERSION);
         if (!opened) return opened.error();
         remote_access_ = std::move(*opened);
     }
+
     const std::int32_t broker = runner.first_broker_id();
     for (const auto& [kind, bound, advertised, addresses, is_own] : config_.listeners) {
         if (runner.cluster().security.plan.is_open(kind)) {
@@ -286,6 +308,7 @@ base::Result<> ContainerMode::on_ready(const ClusterRunner& runner) {
                             bound.port_of(broker), advertised.host_of(broker), advertised.port_of(broker));
         }
     }
+
     const std::ofstream marker(data_dir_ / ready_marker);
     return {};
 }

@@ -23,18 +23,23 @@ int write_bad_record(const Invocation& call) {
             return usage_error("--partition must be a partition number.");
         bad.partition = static_cast<std::int32_t>(partition);
     }
+
     if (bad.topic == api::schemas_topic)
         return report_failure("A bad record in this topic would damage the schema registry. Choose another.");
+
     const std::string subject = "topic " + bad.topic;
     BlockingSession cluster(call);
     const auto scanned = cluster.send_request<api::RecordsResponse>(api::newest_record_scan(bad), subject);
     if (!scanned) return cluster.exit_code();
     if (scanned->failure) return report_error(*scanned->failure, subject);
+
     const auto record = api::make_bad_record(bad, scanned->records);
     if (!record) return report_failure("There is no committed record to duplicate. Produce one first.");
+
     const auto written = cluster.send_request<api::ProduceResponse>(*record, subject);
     if (!written) return cluster.exit_code();
     if (written->failure) return report_error(*written->failure, subject);
+
     if (call.wants_json()) {
         return print_json(boost::json::object{
             {"topic", bad.topic}, {"partition", written->partition}, {"offset", written->offset}});
@@ -49,6 +54,7 @@ Commands bad_record_commands() {
     using enum api::BadRecordKind;
     const std::vector<Option> options{
         {"--partition", "N", "The partition (default: that of the newest record)"}, output_option};
+
     return {
         {section::nodes, "bad-record duplicate", "TOPIC", "Write a topic's newest record again",
          Target::local_cluster, write_bad_record<duplicate>, options,

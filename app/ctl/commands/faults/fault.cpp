@@ -26,6 +26,7 @@ int az_action(const Invocation& call) {
 /// Without options, this restores the link.
 int link_set(const Invocation& call) {
     if (call.arguments.size() != 2) return usage_error(call.command_name + " requires two AZs, e.g. a b.");
+
     ValueReader values(call);
     api::SetLink command{call.arguments[0], call.arguments[1], {}, !call.has("--one-way")};
     command.state.latency_ms = values.duration_ms("--latency", 0, max_injected_delay_ms, 0);
@@ -33,6 +34,7 @@ int link_set(const Invocation& call) {
     command.state.bandwidth = values.bytes_per_second("--bandwidth");
     command.state.cut = call.has("--cut");
     if (!values.ok()) return exit_usage;
+
     const char* const verb = command.state.ok() ? "Restored" : command.state.cut ? "Cut" : "Degraded";
     return BlockingSession(call).execute(command,
                                          fmt::format("{} the link {} {} {}.", verb, command.from_az,
@@ -54,9 +56,11 @@ int link_heal(const Invocation& call) {
 int disk_set(const Invocation& call) {
     constexpr std::int32_t first_controller_id = 100;
     const std::string_view state = split_words(call.command_name)[1];
+
     ValueReader values(call);
     const std::int32_t id = values.id(0, "node");
     const bool is_broker = id < first_controller_id;
+
     api::SetDisk command;
     command.node = {is_broker ? api::NodeKind::broker : api::NodeKind::controller, id};
     command.state = state == "slow"   ? api::DiskState::slow
@@ -64,12 +68,14 @@ int disk_set(const Invocation& call) {
                                       : api::DiskState::ok;
     command.delay_ms = values.duration_ms("--delay", 1, max_injected_delay_ms, command.delay_ms);
     if (!values.ok()) return exit_usage;
+
     return BlockingSession(call).execute(
         command, fmt::format("The disk of {} {} is now {}.", is_broker ? "broker" : "controller", id, state));
 }
 
 int remote_store_set(const Invocation& call) {
     const std::string_view state = split_words(call.command_name)[1];
+
     ValueReader values(call);
     api::SetRemoteStore command;
     command.state = state == "slow" ? api::RemoteStoreState::slow
@@ -77,14 +83,17 @@ int remote_store_set(const Invocation& call) {
                                     : api::RemoteStoreState::unavailable;
     command.delay_ms = values.duration_ms("--delay", 1, max_injected_delay_ms, command.delay_ms);
     if (!values.ok()) return exit_usage;
+
     return BlockingSession(call).execute(command, fmt::format("The remote store is now {}.", state));
 }
 
 int power_loss(const Invocation& call) {
     const api::LosePower command{call.arguments.empty() ? "" : call.arguments[0]};
     const std::string where = command.az.empty() ? "all AZs" : "AZ " + command.az;
+
     BlockingSession cluster(call);
     if (!cluster) return cluster.exit_code();
+
     if (!confirm(call,
                  fmt::format("Records of the last {} ms are lost if all in-sync replicas lose power, even "
                              "with acks=all.\nCut the power in {}?",

@@ -19,15 +19,18 @@ namespace {
 int rule_add(const Invocation& call) {
     using enum api::FaultRule::When;
     using enum api::FaultRule::Close;
+
     if (!call.has("--api")) return usage_error("fault-rule add requires --api, e.g. --api Produce.");
     if (call.has("--once") + call.has("--every") + call.has("--nth") + call.has("--percent") > 1)
         return usage_error("Use only one of --once, --every, --nth and --percent.");
     if (call.has("--drop-response") && (call.has("--close") || call.has("--error")))
         return usage_error("Use only one of --error, --close and --drop-response.");
+
     const auto close = call.has("--close")           ? before_handling
                        : call.has("--drop-response") ? after_handling
                                                      : never;
     const auto when = call.has("--percent") ? percent : call.has("--once") || call.has("--nth") ? nth : every;
+
     const auto api = api_key_option(call);
     const auto broker = positive_int_option(call, "--broker", 0),
                amount = positive_int_option(call,
@@ -36,16 +39,19 @@ int rule_add(const Invocation& call) {
                                                             : "--every",
                                             1);
     if (!api || !broker || !amount) return exit_usage;
+
     const auto error =
         call.has("--error") ? capture::find_error_code(*call.value("--error")) : kafka::ErrorCode::none;
     if (!error) return usage_error("--error must be a Kafka error name, e.g. NOT_ENOUGH_REPLICAS.");
     const auto delay = milliseconds(call.value("--delay").value_or("0"));
     if (!delay) return usage_error("--delay must be a duration, e.g. 200ms.");
+
     BlockingSession cluster(call);
     const auto added = cluster.send_request<api::RulesResponse>(api::AddRule{
         {*api, call.value("--topic").value_or(""), call.value("--client-id").value_or(""), *broker,
          static_cast<std::int32_t>(std::min(*delay, 1e9)), *error, close, when, *amount}});
     if (!added) return cluster.exit_code();
+
     report_done(fmt::format("Created fault rule: {}.", capture::describe_rule(added->rules.at(0).rule)));
     return print(fmt::format("{}\n", added->rules.at(0).key.id));
 }
@@ -54,6 +60,7 @@ int rule_list(const Invocation& call) {
     BlockingSession cluster(call);
     const auto response = cluster.send_request<api::RulesResponse>(api::DescribeRules{});
     if (!response) return cluster.exit_code();
+
     boost::json::array all;
     Table table{"ID", "RULE", "MATCHED", "TRIGGERED"};
     for (const api::RuleStatus& it : response->rules) {
@@ -64,6 +71,7 @@ int rule_list(const Invocation& call) {
         table.row({std::to_string(it.key.id), capture::describe_rule(it.rule), std::to_string(it.matched),
                    std::to_string(it.triggered)});
     }
+
     if (call.wants_json()) return print_json(all);
     return print(all.empty() ? "There are no fault rules. Create one with 'ripariumctl fault-rule add'.\n"
                              : table.text());

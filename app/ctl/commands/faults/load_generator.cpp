@@ -41,19 +41,23 @@ int generator_produce(const Invocation& call) {
         const std::int64_t value = call.has(option) ? integer(*call.value(option)).value_or(-1) : otherwise;
         return value < 0 || value > INT32_MAX ? -1 : static_cast<std::int32_t>(value);
     };
+
     api::ProducerPlan plan{.topic = call.arguments[0]};
     plan.rate = count("--rate", plan.rate);
     plan.size = count("--size", plan.size);
     plan.keys = count("--keys", plan.keys);
     if (plan.rate < 0 || plan.size < 0 || plan.keys < 0)
         return usage_error("--rate, --size and --keys must be non-negative integers.");
+
     plan.acks = static_cast<std::int16_t>(integer(call.value("--acks").value_or("all")).value_or(-1));
     plan.delivery =
         chosen_enumerator(call, generator_delivery, plan.acks < 0 ? plan.delivery : api::Delivery::plain);
     if (plan.acks >= 0 && plan.delivery != api::Delivery::plain)
         return usage_error("Idempotent and transactional delivery require --acks all.");
+
     plan.compression = chosen_enumerator(call, generator_compression, plan.compression);
     plan.value_subject = call.value("--value-subject").value_or("");
+
     ValueReader values(call);
     plan.timeout_ms = values.duration_ms("--timeout", 1000, 3'600'000, plan.timeout_ms);
     return values.ok() ? start_generators(call, "producer", plan) : exit_usage;
@@ -100,6 +104,7 @@ boost::json::object generator_json(const api::LoadGeneratorRow& row) {
         errors.push_back(
             {{"message", it.what}, {"detail", it.detail}, {"count", it.count}, {"last_ms", it.last_ms}});
     }
+
     const auto or_null = [](auto us) { return us ? boost::json::value(*us) : boost::json::value(); };
     return {{"name", row.name},
             {"kind", generator_kind(row)},
@@ -122,6 +127,7 @@ boost::json::object generator_json(const api::LoadGeneratorRow& row) {
 int generator_list(const Invocation& call) {
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
+
     boost::json::array all;
     Table table{"NAME", "KIND", "STATE", "RECORDS", "FAILED", "DUPLICATES", "MISSING", "LAST ERROR"};
     for (const auto& [key, row] : cluster.rows().load_generators) {
@@ -131,6 +137,7 @@ int generator_list(const Invocation& call) {
                    std::to_string(row.read_again + row.written_twice), std::to_string(row.missing),
                    row.errors.empty() ? "" : row.errors.front().what});
     }
+
     if (call.wants_json()) return print_json(all);
     return print(all.empty()
                      ? "There are no load generators. Start one with 'ripariumctl load-generator produce'.\n"
@@ -141,20 +148,25 @@ template <api::LoadGeneratorAction Action>
 int control_generator(const Invocation& call) {
     using enum api::LoadGeneratorAction;
     constexpr std::array verbs{"Paused", "Resumed", "Stopped", "Killed", "Started", "Removed"};
+
     const std::string& name = call.arguments[0];
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
+
     const auto& rows = cluster.rows().load_generators;
     const auto found = std::ranges::find(rows, name, [](const auto& entry) { return entry.second.name; });
     if (found == rows.end()) {
         return report_failure(fmt::format(
             "There is no load generator {}. 'ripariumctl load-generator list' lists them.", name));
     }
+
     const api::LoadGeneratorKey key = found->first;
     if (!cluster.send_request(api::ControlLoadGenerator{key.id, Action})) return cluster.exit_code();
+
     // Wait for the end, so that the counters are final and `start` or `remove` can follow.
     while ((Action == stop || Action == kill) && rows.contains(key) && !api::has_ended(rows.at(key).state))
         if (cluster.take_events(true).empty()) break;
+
     return report_done(fmt::format("{} load generator {}.", verbs[static_cast<std::size_t>(Action)], name));
 }
 

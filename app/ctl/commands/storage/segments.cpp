@@ -18,6 +18,7 @@ namespace {
 int print_segment_list(const Invocation& call, BlockingSession& cluster, api::ReadLogFiles request) {
     const auto files = cluster.send_request<api::LogFilesResponse>(std::move(request));
     if (!files) return cluster.exit_code();
+
     Table table{"BASE OFFSET", "BYTES", "TIER", "REMOTE LOCATION"};
     boost::json::array all;
     for (const api::SegmentFile& file : files->segments) {
@@ -28,6 +29,7 @@ int print_segment_list(const Invocation& call, BlockingSession& cluster, api::Re
                        {"tier", tier},
                        {"remote_location", file.remote_location}});
     }
+
     const int code = call.wants_json() ? print_json(all) : print(table.text());
     return files->remote_error.empty() ? code : report_failure(printable(files->remote_error));
 }
@@ -37,6 +39,7 @@ int print_segment_batches(const Invocation& call, BlockingSession& cluster, api:
     Table table{"POSITION", "BYTES", "FIRST", "LAST", "RECORDS", "EPOCH", "COMPRESSION", "CRC", "MARKER"};
     boost::json::array all;
     std::string error;
+
     while (request.position >= 0 && error.empty()) {
         const auto page = cluster.send_request<api::LogFilesResponse>(request);
         if (!page) return cluster.exit_code();
@@ -47,6 +50,7 @@ int print_segment_batches(const Invocation& call, BlockingSession& cluster, api:
                                             request.segment)
                               : error);
         }
+
         for (const api::StoredBatch& batch : page->batches) {
             if (call.wants_json()) {
                 all.push_back({{"position", batch.position},
@@ -65,10 +69,12 @@ int print_segment_batches(const Invocation& call, BlockingSession& cluster, api:
                            batch.compression, batch.crc_matches ? "ok" : "WRONG", batch.control});
             }
         }
+
         if (page->torn_at >= 0)
             error = fmt::format("The batch at position {} is incomplete or malformed.", page->torn_at);
         request.position = page->next_position;
     }
+
     const int code = call.wants_json() ? print_json(all) : print(table.text());
     return error.empty() ? code : report_failure(error);
 }
@@ -81,20 +87,24 @@ int show_segments(const Invocation& call) {
     if (!segment || *segment < 0) return usage_error("--segment must be the base offset of a segment.");
     const auto broker = positive_int_option(call, "--broker", 0);
     if (!broker) return exit_usage;
+
     BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
+
     api::ReadLogFiles request{call.arguments[0], static_cast<std::int32_t>(*partition), *broker};
     const auto found = cluster.rows().partitions.find({request.topic, request.partition});
     if (found == cluster.rows().partitions.end()) {
         return report_error(base::Error(kafka::ErrorCode::unknown_topic_or_partition),
                             fmt::format("partition {}-{}", request.topic, request.partition));
     }
+
     const api::PartitionRow& row = found->second;
     if (request.broker == 0) request.broker = row.leader >= 0 ? row.leader : row.replicas.front();
     if (std::ranges::count(row.replicas, request.broker) == 0) {
         return report_failure(fmt::format("Broker {} has no replica of this partition. Choose one of {}.",
                                           request.broker, fmt::join(row.replicas, ", ")));
     }
+
     if (!call.has("--segment")) return print_segment_list(call, cluster, request);
     request.segment = *segment;
     return print_segment_batches(call, cluster, request);

@@ -31,6 +31,7 @@ int tiered_storage_enable(const Invocation& call) {
         !confirm(call,
                  "This restarts the nodes one at a time, and cannot be undone.\nEnable tiered storage?"))
         return exit_failed;
+
     const api::EnableTieredStorage command{
         remote_store_options(call).value_or(current.value_or(api::RemoteStoreConfig()))};
     return cluster.execute_with_progress(
@@ -46,9 +47,11 @@ int tiered_storage_take_over(const Invocation& call) {
     platform::PosixDisk disk;
     const auto lock = local::DataDir(disk, *data_dir).lock();
     if (!lock) return report_failure(lock.error().detail);
+
     if (!confirm(call, "This data folder's retention will apply to the remote segments, and no other copy of "
                        "the cluster can use them any more.\nTake over the remote store?"))
         return exit_failed;
+
     const auto store = local::open_offline_store(*data_dir, local::StoreAccess::take_over);
     if (!store) return report_failure(store.error().detail);
     return report_done("This data folder now owns the remote store.");
@@ -59,6 +62,7 @@ std::string tiers_table(const api::RowStore& rows, const std::string& topic) {
     Table table{"PARTITION", "FIRST",    "FIRST LOCAL", "END",         "LOCAL",
                 "REMOTE",    "SEGMENTS", "COPY LAG",    "REMOTE READS"};
     const auto size = [](std::int64_t count) { return size_text(static_cast<double>(count)); };
+
     for (const auto& [key, row] : rows.partitions) {
         if (!row.remote || (!topic.empty() && key.topic != topic)) continue;
         const api::RemoteLogState& remote = *row.remote;
@@ -68,15 +72,18 @@ std::string tiers_table(const api::RowStore& rows, const std::string& topic) {
                    remote.copy_disabled ? "disabled" : size(remote.copy_lag_bytes),
                    size_text(remote.fetch_bytes_rate) + "/s"});
     }
+
     return table.text();
 }
 
 int tiered_storage_status(const Invocation& call) {
     const BlockingSession cluster(call, BlockingSession::Rows::with);
     if (!cluster) return cluster.exit_code();
+
     const std::string topic = call.arguments.empty() ? "" : call.arguments[0];
     if (!topic.empty() && !cluster.rows().topics.contains({topic}))
         return report_error(base::Error(kafka::ErrorCode::unknown_topic_or_partition), "topic " + topic);
+
     const std::string store = local::remote_store_location(cluster.rows().cluster);
     const api::Reach reach(cluster.rows());
     boost::json::array partitions, problems;
@@ -84,6 +91,7 @@ int tiered_storage_status(const Invocation& call) {
         if (row.remote && (topic.empty() || key.topic == topic))
             partitions.push_back(local::partition_json(row, reach));
     }
+
     std::string problem_lines;
     for (const api::Problem& problem : api::problems_of(cluster.rows())) {
         if (const std::string line = remote_problem_text(problem); !line.empty()) {
@@ -91,12 +99,14 @@ int tiered_storage_status(const Invocation& call) {
             problem_lines += line;
         }
     }
+
     if (call.wants_json()) {
         return print_json(boost::json::object{{"enabled", !store.empty()},
                                               {"remote_store", store},
                                               {"partitions", partitions},
                                               {"problems", problems}});
     }
+
     if (store.empty()) return print("Tiered storage is off. Run 'ripariumctl tiered-storage enable'.\n");
     if (!topic.empty() && !cluster.rows().topics.at({topic}).remote_storage)
         return print(fmt::format("Topic {} is not tiered. Set remote.storage.enable=true on it.\n", topic));

@@ -20,6 +20,7 @@ bool await_default_workers(BlockingSession& session) {
     for (;; session.pause()) {
         const auto listed = session.send_request<api::WorkerGroupsResponse>(api::ListWorkerGroups{});
         if (!listed) return false;
+
         const auto group = std::ranges::find(listed->groups, "", &api::WorkerGroupStatus::name);
         const auto is_pending = [](const api::WorkerStatus& worker) {
             return worker.state == State::stopping ||
@@ -33,12 +34,14 @@ int connect_enable(const Invocation& call) {
     BlockingSession session(call, BlockingSession::Rows::with);
     if (!session.send_request<api::WorkerGroupsResponse>(api::ListWorkerGroups{}))
         return exit_failed; // The rows arrive with it.
+
     const auto workers = positive_int_option(
         call, "--workers",
         std::max(1, session.rows().cluster.layout->features.count(api::connect_workers_setting)));
     if (!workers) return exit_usage;
     if (!session.send_request(api::EnableConnect{*workers}) || !await_default_workers(session))
         return exit_failed;
+
     const api::ConnectRow& row = session.rows().cluster.features.get<api::ConnectRow>();
     if (row.state != api::ConnectRow::State::running)
         return report_failure("Kafka Connect is enabled, but no worker runs. " + row.problem);
@@ -57,12 +60,14 @@ int connect_workers(const Invocation& call) {
     const auto listed =
         BlockingSession(call).send_request<api::WorkerGroupsResponse>(api::ListWorkerGroups{});
     if (!listed) return exit_failed;
+
     boost::json::array groups;
     Table table{"GROUP", "WORKER", "AZ", "STATE", "PID", "RESTARTS", "MEMORY", "CPU"};
     std::string problems;
     for (const api::WorkerGroupStatus& group : listed->groups) {
         const std::string name = group.name.empty() ? "(default)" : group.name;
         if (!group.problem.empty()) problems += fmt::format("{}: {}\n", name, group.problem);
+
         boost::json::array workers;
         for (const api::WorkerStatus& worker : group.workers) {
             const char* const state = state_names[static_cast<std::size_t>(worker.state)];
@@ -80,11 +85,13 @@ int connect_workers(const Invocation& call) {
                        fmt::format("{:.0f}%", worker.cpu_cores * 100)});
             if (!worker.problem.empty()) problems += fmt::format("{}: {}\n", worker.id, worker.problem);
         }
+
         groups.push_back({{"group", group.name},
                           {"connector_arn", group.connector_arn},
                           {"problem", group.problem},
                           {"workers", workers}});
     }
+
     if (call.wants_json()) return print_json(groups);
     return print(groups.empty() ? "No workers. Start one with 'ripariumctl connect enable'.\n"
                                 : table.text() + problems);
@@ -93,10 +100,12 @@ int connect_workers(const Invocation& call) {
 int connect_logs(const Invocation& call) {
     const auto count = positive_int_option(call, "--tail", 100);
     if (!count) return exit_usage;
+
     api::ReadWorkerLog query{call.value("--group").value_or(""), {}, -1, *count};
     for (BlockingSession session(call);; session.pause()) {
         const auto log = session.send_request<api::WorkerLogResponse>(query);
         if (!log) return session.exit_code();
+
         std::string text;
         for (const api::WorkerLogEvent& event : log->events) {
             text += fmt::format("{:%F %T}.{:03} {} {:5} {}{}\n", fmt::localtime(event.time_ms / 1000),
@@ -104,6 +113,7 @@ int connect_logs(const Invocation& call) {
                                 event.connector.empty() ? "" : '[' + event.connector + "] ", event.message);
             query.after = event.sequence;
         }
+
         if (const int code = print(text); code != 0 || !call.has("--follow")) return code;
         query.max_events = 10'000;
     }

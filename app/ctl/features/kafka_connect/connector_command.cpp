@@ -33,11 +33,13 @@ std::optional<api::ConnectorsResponse> list_connectors(BlockingSession& session)
 std::optional<api::ConnectorStatus> select_connector(const Invocation& call, BlockingSession& session) {
     auto listed = list_connectors(session);
     if (!listed) return std::nullopt;
+
     const std::string& name = call.arguments[0];
     const auto group = call.value("--worker-group");
     std::erase_if(listed->connectors, [&](const api::ConnectorStatus& it) {
         return it.ref.name != name || (group && group != (it.ref.group.empty() ? "default" : it.ref.group));
     });
+
     if (listed->connectors.size() == 1) return std::move(listed->connectors[0]);
     report_failure(printable(
         listed->connectors.empty()
@@ -52,10 +54,12 @@ int connector_list(const Invocation& call) {
     BlockingSession session(call, BlockingSession::Rows::with);
     const auto listed = list_connectors(session);
     if (!listed) return session.exit_code();
+
     if (!call.wants_json()) {
         return listed->connectors.empty() ? report_done("No connectors.")
                                           : print(connector_table(listed->connectors));
     }
+
     boost::json::array list;
     for (const api::ConnectorStatus& it : listed->connectors) list.push_back(connector_json(it));
     return print_json(list);
@@ -73,17 +77,21 @@ int connector_status(const Invocation& call) {
 int await_new_connector(BlockingSession& session, const api::ConnectorRef& ref) {
     const std::string name = printable(ref.name);
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(2);
+
     for (; std::chrono::steady_clock::now() < deadline; session.pause()) {
         const auto listed = session.send_request<api::ConnectorsResponse>(api::ListConnectors{});
         if (!listed) return exit_failed;
+
         const auto found = std::ranges::find(listed->connectors, ref, &api::ConnectorStatus::ref);
         if (found == listed->connectors.end() || found->health == api::ConnectorHealth::starting) continue;
+
         if (!found->failure)
             return report_done(fmt::format("Connector {} is {}.", name, printable(found->state)));
         return report_failure(fmt::format("Connector {} was created, but it is not working.\n{}Change it "
                                           "with 'ripariumctl connector update'.",
                                           name, connector_failure_text(*found->failure)));
     }
+
     return report_failure(fmt::format("Connector {0} was created, but has not started within 2 minutes. Run "
                                       "'ripariumctl connector logs {0}'.",
                                       name));
@@ -111,9 +119,11 @@ int validate_connector(BlockingSession& session, api::ValidateConnector command)
 int connector_create(const Invocation& call) {
     auto config = key_value_options(call, "--config");
     if (!config) return exit_usage;
+
     auto file = read_connector_file(call);
     if (!file) return report_failure(printable(file.error().detail));
     config->merge(*file);
+
     if (!call.arguments.empty()) (*config)["name"] = call.arguments[0];
     const api::ConnectorRef ref{(*config)["name"], {}};
     if (ref.name.empty())
@@ -122,9 +132,11 @@ int connector_create(const Invocation& call) {
         return usage_error("Set connector.class with --config or in the --file. 'ripariumctl connector "
                            "classes' lists them.");
     }
+
     BlockingSession session(call);
     if (call.has("--dry-run")) return validate_connector(session, {ref, *config});
     if (!save_connector(session, {ref, *config, call.has("--replace"), false})) return session.exit_code();
+
     // After a replacement, Connect reports the state of the old tasks until they have restarted.
     if (call.has("--no-wait") || call.has("--replace"))
         return report_done(fmt::format("Saved connector {}.", printable(ref.name)));
@@ -136,14 +148,17 @@ int connector_update(const Invocation& call) {
     if (!config) return exit_usage;
     if (config->empty() && !call.has("--unset"))
         return usage_error("connector update requires --config or --unset.");
+
     BlockingSession session(call);
     auto connector = select_connector(call, session);
     if (!connector) return session.exit_code();
+
     for (const std::string& key : call.values("--unset")) {
         if (connector->config.erase(key) == 0)
             return report_failure(printable(fmt::format("{} is not set. Nothing was changed.", key)));
     }
     config->merge(connector->config);
+
     if (!save_connector(session, {connector->ref, *config, true, false})) return session.exit_code();
     return report_done(fmt::format("Updated connector {}.", printable(connector->ref.name)));
 }
@@ -151,9 +166,11 @@ int connector_update(const Invocation& call) {
 int connector_classes(const Invocation& call) {
     constexpr const char* types[] = {"source",           "sink",           "converter",
                                      "header_converter", "transformation", "predicate"};
+
     BlockingSession session(call);
     const auto listed = session.send_request<api::ConnectPluginsResponse>(api::ListConnectPlugins{});
     if (!listed) return session.exit_code();
+
     Table table{"CLASS", "TYPE", "VERSION"};
     boost::json::array list;
     for (const api::ConnectPlugin& it : listed->plugins) {
@@ -162,6 +179,7 @@ int connector_classes(const Invocation& call) {
         table.row({printable(it.class_name), type, printable(it.version)});
         list.push_back({{"class", it.class_name}, {"type", type}, {"version", it.version}});
     }
+
     return call.wants_json() ? print_json(list) : print(table.text());
 }
 
@@ -170,12 +188,14 @@ int control_connector(const Invocation& call, ConnectorAction action, std::strin
     BlockingSession session(call);
     const auto connector = select_connector(call, session);
     if (!connector) return session.exit_code();
+
     const std::string name = printable(connector->ref.name);
     const api::ControlConnector command{connector->ref, action, task, false};
     if (action == ConnectorAction::remove &&
         !confirm(call, fmt::format("Delete connector {}? Its topics and offsets are kept.", name),
                  {command.impact()}))
         return exit_failed;
+
     return session.execute(command, fmt::format("{} connector {}.", done, name));
 }
 
@@ -198,6 +218,7 @@ int connector_restart(const Invocation& call) {
     if (call.has("--only-failed"))
         return control_connector(call, ConnectorAction::restart_failed, "Restarted the failed tasks of");
     if (!call.has("--task")) return control_connector(call, ConnectorAction::restart, "Restarted");
+
     const std::int64_t task = integer(*call.value("--task")).value_or(-1);
     if (task < 0 || task > INT32_MAX) return usage_error("--task must be the number of a task, such as 0.");
     return control_connector(call, ConnectorAction::restart, fmt::format("Restarted task {} of", task),
@@ -220,22 +241,27 @@ std::string worker_log_line(const api::WorkerLogEvent& event, bool as_json) {
 int connector_logs(const Invocation& call) {
     const auto tail = positive_int_option(call, "--tail", 100);
     if (!tail) return exit_usage;
+
     BlockingSession session(call);
     api::ReadWorkerLog query{call.value("--worker-group").value_or(""), {}, -1, *tail};
     if (query.group == "default") query.group.clear();
+
     if (!call.arguments.empty()) {
         const auto connector = select_connector(call, session);
         if (!connector) return session.exit_code();
         query.group = connector->ref.group;
         query.connector = connector->ref.name;
     }
+
     for (;; session.pause()) {
         const auto log = session.send_request<api::WorkerLogResponse>(query);
         if (!log) return session.exit_code();
+
         std::string text;
         for (const api::WorkerLogEvent& event : log->events)
             text += worker_log_line(event, call.wants_json());
         if (const int exit_code = print(text); exit_code != 0 || !call.has("--follow")) return exit_code;
+
         query.after =
             log->events.empty() ? std::max<std::int64_t>(query.after, 0) : log->events.back().sequence;
         query.max_events = api::ReadWorkerLog().max_events;
@@ -246,6 +272,7 @@ int print_connector_offsets(const Invocation& call, BlockingSession& session, co
     const auto described =
         session.send_request<api::ConnectorOffsetsResponse>(api::DescribeConnectorOffsets{ref});
     if (!described) return session.exit_code();
+
     Table table{"PARTITION", "OFFSET"};
     boost::json::array list;
     for (const auto& [partition, offset] : described->offsets) {
@@ -254,6 +281,7 @@ int print_connector_offsets(const Invocation& call, BlockingSession& session, co
         list.push_back({{"partition", boost::json::parse(partition, ignored)},
                         {"offset", boost::json::parse(offset, ignored)}});
     }
+
     if (call.wants_json()) return print_json(boost::json::object{{"offsets", list}});
     return list.empty() ? report_done("The connector has no committed offsets.") : print(table.text());
 }
@@ -265,10 +293,12 @@ base::Result<api::ConnectorOffset> offset_after_failed_record(BlockingSession& s
         return base::Error(base::ErrorCategory::invalid_argument,
                            "No record is known to have stopped this connector. Use --set instead.");
     }
+
     const api::FailedRecord& record = *connector.failure->record;
     const auto committed =
         session.request<api::ConnectorOffsetsResponse>(api::DescribeConnectorOffsets{connector.ref});
     if (!committed) return committed.error();
+
     const auto is_at_record = [at = sink_connector_offset(record.topic, record.partition, record.offset)](
                                   const api::ConnectorOffset& it) {
         boost::system::error_code ignored;
@@ -283,6 +313,7 @@ base::Result<api::ConnectorOffset> offset_after_failed_record(BlockingSession& s
                         "--set {}:{}={}.",
                         record.topic, record.partition, record.offset + 1));
     }
+
     return sink_connector_offset(record.topic, record.partition, record.offset + 1);
 }
 
@@ -292,19 +323,23 @@ int connector_offsets(const Invocation& call) {
         return usage_error("connector offsets takes only one of --set, --file, --reset and --skip.");
     auto offsets = read_connector_offsets(call);
     if (!offsets) return usage_error(printable(offsets.error().detail));
+
     BlockingSession session(call);
     const auto connector = select_connector(call, session);
     if (!connector) return session.exit_code();
+
     if (changes == 0) return print_connector_offsets(call, session, connector->ref);
     if (call.has("--set") && connector->type == api::ConnectorType::source) {
         return report_failure(
             "--set is for sinks. For a source, edit what --output json prints, and pass it with --file.");
     }
+
     if (call.has("--skip")) {
         const auto next = offset_after_failed_record(session, *connector);
         if (!next) return report_failure(printable(next.error().detail));
         offsets->push_back(*next);
     }
+
     const std::string name = printable(connector->ref.name);
     const api::AlterConnectorOffsets command{connector->ref, *offsets, call.has("--reset")};
     if (!confirm(call, fmt::format("Change the offsets of {}? It may skip or repeat records.", name),

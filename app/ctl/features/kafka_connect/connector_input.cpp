@@ -31,6 +31,7 @@ base::Result<base::JsonObject> parse_connector_json(const std::string& path, std
         return connector_file_error(path, fmt::format("line {} is not valid JSON.",
                                                       1 + std::ranges::count(text.substr(0, end), '\n')));
     }
+
     boost::json::value json = parser.release();
     if (!json.is_object()) return connector_file_error(path, "a JSON object is expected.");
     return std::move(json.get_object());
@@ -41,15 +42,19 @@ base::Result<base::JsonObject> parse_connector_json(const std::string& path, std
 base::Result<api::ConnectProperties> read_connector_file(const Invocation& call) {
     const auto path = call.value("--file");
     if (!path) return api::ConnectProperties();
+
     const auto text = read_connector_text(*path);
     if (!text) return text.error();
+
     if (const std::size_t first = text->find_first_not_of(" \t\r\n");
         first == text->npos || (*text)[first] != '{') {
         const auto properties = contexts::parse_properties(*text);
         return properties ? properties : connector_file_error(*path, properties.error().detail);
     }
+
     const auto json = parse_connector_json(*path, *text);
     if (!json) return json.error();
+
     api::ConnectProperties config;
     for (const auto& [key, value] : json->contains("config") ? base::object_at(*json, "config") : *json) {
         if (value.is_structured() || value.is_null()) {
@@ -61,6 +66,7 @@ base::Result<api::ConnectProperties> read_connector_file(const Invocation& call)
                                    : value.is_double() ? fmt::format("{}", value.get_double())
                                                        : boost::json::serialize(value);
     }
+
     if (json->contains("name")) config["name"] = base::text_at(*json, "name");
     return config;
 }
@@ -83,11 +89,13 @@ base::Result<std::vector<api::ConnectorOffset>> read_connector_offsets(const Inv
         }
         offsets.push_back(sink_connector_offset(text.substr(0, colon), partition, offset));
     }
+
     const auto path = call.value("--file");
     if (!path) return offsets;
     const auto text = read_connector_text(*path);
     const auto json = text ? parse_connector_json(*path, *text) : text.error();
     if (!json) return json.error();
+
     for (const base::Json& entry : base::array_at(*json, "offsets")) {
         const base::JsonObject* members = entry.if_object();
         if (!members || !members->contains("partition") || !members->contains("offset"))
@@ -95,6 +103,7 @@ base::Result<std::vector<api::ConnectorOffset>> read_connector_offsets(const Inv
         offsets.push_back({boost::json::serialize(members->at("partition")),
                            boost::json::serialize(members->at("offset"))});
     }
+
     if (offsets.empty())
         return connector_file_error(*path, "it has no offsets. Use the format that --output json prints.");
     return offsets;

@@ -63,11 +63,14 @@ boost::json::object connector_json(const api::ConnectorStatus& connector) {
                              {"skipped_records", known_or_null(connector.skipped_records)},
                              {"consumer_group", connector.consumer_group},
                              {"dead_letter_topic", connector.dead_letter_topic}};
+
     if (connector.failure) json["failure"] = connector_failure_json(*connector.failure);
     json["topics"] = boost::json::array(connector.topics.begin(), connector.topics.end());
     json["notices"] = boost::json::array(connector.notices.begin(), connector.notices.end());
+
     boost::json::object& config = json["config"].emplace_object();
     for (const auto& [key, value] : connector.config) config[key] = value;
+
     boost::json::array& tasks = json["tasks"].emplace_array();
     for (const api::ConnectorTask& task : connector.tasks) {
         tasks.push_back({{"id", task.id},
@@ -82,6 +85,7 @@ boost::json::object connector_json(const api::ConnectorStatus& connector) {
 
 std::string connector_table(const std::vector<api::ConnectorStatus>& connectors) {
     Table table{"NAME", "TYPE", "HEALTH", "TASKS", "LAG", "CLASS", "WORKER-GROUP"};
+
     for (const api::ConnectorStatus& it : connectors) {
         const auto running =
             std::ranges::count(it.tasks, api::ConnectorHealth::running, &api::ConnectorTask::health);
@@ -90,6 +94,7 @@ std::string connector_table(const std::vector<api::ConnectorStatus>& connectors)
                    printable(it.connector_class.substr(it.connector_class.rfind('.') + 1)),
                    it.ref.group.empty() ? "default" : printable(it.ref.group)});
     }
+
     return table.text();
 }
 
@@ -107,6 +112,7 @@ std::string connector_text(const api::ConnectorStatus& connector) {
     std::string text = connector_line("Connector:", connector.ref.name) +
                        connector_line("Health:", connector_health_name(connector.health));
     if (connector.failure) text += connector_failure_text(*connector.failure);
+
     text += connector_line("Reported state:", connector.state) + connector_line("ARN:", connector.arn) +
             connector_line("Topics:", fmt::format("{}", fmt::join(connector.topics, ", ")));
     if (connector.lag) text += connector_line("Lag:", pluralize(*connector.lag, "record"));
@@ -114,12 +120,14 @@ std::string connector_text(const api::ConnectorStatus& connector) {
         text += connector_line("Skipped:", pluralize(*connector.skipped_records, "record"));
     text += connector_line("Dead letter queue:", connector.dead_letter_topic);
     for (const std::string& notice : connector.notices) text += connector_line("Notice:", notice);
+
     Table tasks{"TASK", "HEALTH", "WORKER", "AZ", "RECORDS"};
     for (const api::ConnectorTask& task : connector.tasks) {
         tasks.row({std::to_string(task.id), connector_health_name(task.health), printable(task.worker),
                    task.az.empty() ? "-" : task.az, known_or_dash(task.records)});
     }
     if (!connector.tasks.empty()) text += '\n' + tasks.text();
+
     text += '\n';
     for (const auto& [key, value] : connector.config) text += printable(key + '=' + value) + '\n';
     return text;

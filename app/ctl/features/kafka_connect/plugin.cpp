@@ -49,6 +49,7 @@ boost::json::object plugin_json(const api::PluginPackage& package) {
 int plugin_list(const Invocation& call) {
     boost::json::array all;
     Table table{"NAME", "STATE", "VERSION", "ORIGIN", "DOWNLOAD", "PROVIDES", "TESTED WITH"};
+
     for (const api::PluginPackage& package : user_plugin_store().list()) {
         all.push_back(plugin_json(package));
         const bool installed = is_plugin_installed(package);
@@ -59,6 +60,7 @@ int plugin_list(const Invocation& call) {
                    installed ? "-" : fmt::format("{} MB", package.download_bytes / 1'000'000), package.title,
                    package.tested_with.empty() ? untested : package.tested_with});
     }
+
     return call.wants_json() ? print_json(all) : print(table.text());
 }
 

@@ -23,9 +23,11 @@ struct SelectedStream {
         auto account = AccountClient::open(call);
         auto all = account ? account->pipeline_statuses("firehose") : account.error();
         if (!all) return all.error();
+
         const std::string& name = call.arguments[0];
         std::erase_if(*all,
                       [&](const pipelines::PipelineStatus& it) { return it.id != name && it.arn != name; });
+
         if (all->size() == 1) return SelectedStream{std::move(*account), std::move(all->front())};
         return base::Error(base::ErrorCategory::not_found,
                            all->empty()
@@ -40,12 +42,15 @@ std::optional<aws::firehose::ExtendedS3DestinationConfiguration>
 firehose_destination(const Invocation& call, const std::string& region) {
     const auto megabytes = positive_int_option(call, "--buffer-mb", 5);
     if (!megabytes) return std::nullopt;
+
     ValueReader values(call);
     const std::int32_t interval_ms = values.duration_ms("--buffer-interval", 0, 900'000, 300'000);
     if (!values.ok()) return std::nullopt;
+
     aws::StreamProcessing processing{.newlines = call.has("--newline")};
     if (const auto function = call.value("--function"))
         processing.function_arn = aws::function_arn(*function, region);
+
     return aws::firehose::ExtendedS3DestinationConfiguration{
         .role_arn = call.value("--role"),
         .bucket_arn = aws::bucket_arn(*call.value("--bucket")),
@@ -66,8 +71,10 @@ int firehose_create(const Invocation& call) {
     if (call.has("--cluster") != call.has("--topic") ||
         (call.has("--from-beginning") && !call.has("--topic")))
         return usage_error("To read a topic, give both --cluster NAME and --topic TOPIC.");
+
     const auto account = AccountClient::open(call);
     if (!account) return report_failure(account.error().detail);
+
     aws::firehose::CreateDeliveryStream request{.delivery_stream_name = call.arguments[0]};
     std::string region = "us-east-1";
     if (const auto cluster = call.value("--cluster")) {
@@ -77,9 +84,11 @@ int firehose_create(const Invocation& call) {
         aws::set_msk_source(request, *arn, *call.value("--topic"), call.has("--from-beginning"),
                             call.value("--role"));
     }
+
     auto destination = firehose_destination(call, region);
     if (!destination) return exit_usage;
     request.extended_s3_destination_configuration = std::move(*destination);
+
     const auto created = account->call(request, region);
     if (!created) return report_failure(created.error().detail);
     return call.wants_json() ? print_json(base::to_json(*created))
@@ -90,6 +99,7 @@ int firehose_list(const Invocation& call) {
     const auto account = AccountClient::open(call);
     const auto all = account ? account->pipeline_statuses("firehose") : account.error();
     if (!all) return report_failure(all.error().detail);
+
     base::JsonArray json;
     Table table{"NAME", "STATE", "SOURCE", "DESTINATION", "LAG", "DELIVERED", "FAILED", "PROBLEM"};
     for (const pipelines::PipelineStatus& status : *all) {
@@ -97,11 +107,13 @@ int firehose_list(const Invocation& call) {
         one.erase("batches");
         one.erase("log");
         json.push_back(std::move(one));
+
         table.row({status.id, status.state, status.topics.empty() ? "Direct PUT" : status.topics[0],
                    status.target, pipeline_lag_text(status), std::to_string(status.delivered_records),
                    std::to_string(status.failed_records),
                    status.problem.substr(0, status.problem.find(':'))});
     }
+
     if (call.wants_json()) return print_json(json);
     return print(all->empty() ? "No streams. Create one with 'ripariumctl firehose create'.\n"
                               : table.text());
@@ -110,20 +122,24 @@ int firehose_list(const Invocation& call) {
 int firehose_describe(const Invocation& call) {
     const auto stream = SelectedStream::find(call);
     if (!stream) return report_failure(stream.error().detail);
+
     const pipelines::PipelineStatus& status = stream->status;
     if (call.wants_json()) {
         const auto described =
             stream->account.call(aws::firehose::DescribeDeliveryStream{status.id}, status.region);
         if (!described) return report_failure(described.error().detail);
+
         base::JsonObject json = base::to_json(status);
         json["configuration"] =
             base::to_json(*described->delivery_stream_description, aws::write_epoch_seconds);
         return print_json(json);
     }
+
     std::string text;
     const auto line = [&](std::string_view label, const std::string& value) {
         if (!value.empty()) text += fmt::format("{:<13}{}\n", label, value);
     };
+
     line("ARN:", status.arn);
     line("State:", status.state);
     line("Source:", status.source.empty() ? "Direct PUT" : status.source);
@@ -136,22 +152,26 @@ int firehose_describe(const Invocation& call) {
                         (status.next_flush > 0 ? ", written by " + time_text(status.next_flush) : ""));
     line("Problem:", status.problem);
     line("Fix:", status.fix);
+
     Table table{"TIME", "RECORDS", "BYTES", "OBJECT"};
     for (const pipelines::BatchSummary& batch : status.batches) {
         table.row({time_text(batch.time), std::to_string(batch.records), std::to_string(batch.bytes),
                    batch.key.empty() ? batch.error : fmt::format("s3://{}/{}", batch.bucket, batch.key)});
     }
     if (!status.batches.empty()) text += '\n' + table.text();
+
     return print(text + pipeline_log_text(status));
 }
 
 int firehose_delete(const Invocation& call) {
     const auto stream = SelectedStream::find(call);
     if (!stream) return report_failure(stream.error().detail);
+
     const auto lag = stream->status.lag;
     if (!confirm(call, fmt::format("Delete the stream {}? It has not delivered {}.", stream->status.id,
                                    lag ? pluralize(*lag, "record") : "an unknown number of records")))
         return exit_failed;
+
     const auto deleted =
         stream->account.call(aws::firehose::DeleteDeliveryStream{stream->status.id}, stream->status.region);
     if (!deleted) return report_failure(deleted.error().detail);

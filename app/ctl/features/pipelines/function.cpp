@@ -53,6 +53,7 @@ int function_list(const Invocation& call) {
     const auto account = AccountClient::open(call);
     const auto listed = account ? account->call(aws::riparium::ListLocalFunctions{}) : account.error();
     if (!listed) return report_failure(listed.error().detail);
+
     base::JsonArray json;
     Table table{"NAME", "STATE", "TIMEOUT", "TARGET"};
     for (const aws::riparium::LocalFunction& function : *listed->functions) {
@@ -60,6 +61,7 @@ int function_list(const Invocation& call) {
         table.row({*function.name, *function.approved ? "approved" : "blocked",
                    fmt::format("{}s", *function.timeout_seconds), *function.command + *function.url});
     }
+
     if (call.wants_json()) return print_json(json);
     if (json.empty()) return print("No local functions. Add one with 'ripariumctl function add'.\n");
     return print(table.text());

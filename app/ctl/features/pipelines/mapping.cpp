@@ -29,6 +29,7 @@ struct SelectedMapping {
         auto account = AccountClient::open(call);
         auto all = account ? account->pipeline_statuses("mapping") : account.error();
         if (!all) return all.error();
+
         const std::string& name = call.arguments[0];
         const auto has_function = [&](const PipelineStatus& it) {
             return pipelines::function_name(it.target) == name;
@@ -37,6 +38,7 @@ struct SelectedMapping {
         std::erase_if(*all, [&](const PipelineStatus& it) {
             return by_function ? !has_function(it) : name.size() < 4 || !it.id.starts_with(name);
         });
+
         if (all->size() == 1) return SelectedMapping{std::move(*account), std::move(all->front())};
         return base::Error(base::ErrorCategory::not_found,
                            fmt::format("{} {}. Use a UUID from 'ripariumctl mapping list'.",
@@ -54,6 +56,7 @@ std::optional<aws::lambda::CreateEventSourceMapping> mapping_request(const Invoc
     aws::lambda::CreateEventSourceMapping request{.function_name = call.arguments[0],
                                                   .enabled = !call.has("--disabled")};
     request.topics.edit() = {call.arguments[1]};
+
     for (const auto& [option, member] : {std::pair{"--batch-size", &request.batch_size},
                                          {"--max-retries", &request.maximum_retry_attempts}}) {
         const auto text = call.value(option);
@@ -63,6 +66,7 @@ std::optional<aws::lambda::CreateEventSourceMapping> mapping_request(const Invoc
         }
         if (text) *member = *integer(*text);
     }
+
     ValueReader values(call);
     if (call.has("--window")) {
         request.maximum_batching_window_in_seconds =
@@ -73,6 +77,7 @@ std::optional<aws::lambda::CreateEventSourceMapping> mapping_request(const Invoc
             values.duration_ms("--max-record-age", 60'000, 604'800'000, 0) / 1000;
     }
     if (!values.ok()) return std::nullopt;
+
     request.starting_position = call.has("--from-beginning") ? "TRIM_HORIZON" : "LATEST";
     if (const auto text = call.value("--from-time")) {
         const auto time = parse_timestamp_ms(*text, base::SystemClock().wall_ms());
@@ -81,9 +86,11 @@ std::optional<aws::lambda::CreateEventSourceMapping> mapping_request(const Invoc
                 "--from-time must be a time or a duration such as 10min, and excludes --from-beginning.");
             return std::nullopt;
         }
+
         request.starting_position = "AT_TIMESTAMP";
         request.starting_position_timestamp = *time;
     }
+
     for (const std::string& pattern : call.values("--filter"))
         request.filter_criteria.edit().filters.edit().push_back({pattern});
     if (const auto destination = call.value("--on-failure"))
@@ -91,6 +98,7 @@ std::optional<aws::lambda::CreateEventSourceMapping> mapping_request(const Invoc
     if (call.has("--bisect")) request.bisect_batch_on_function_error = true;
     if (call.has("--report-item-failures"))
         request.function_response_types.edit() = {"ReportBatchItemFailures"};
+
     const aws::MappingErrorHandling handling{
         request.maximum_retry_attempts.value_or(-1), request.maximum_record_age_in_seconds.value_or(-1),
         call.has("--bisect"), call.has("--report-item-failures"), call.value("--on-failure").value_or("")};
@@ -106,8 +114,10 @@ int mapping_create(const Invocation& call) {
         return usage_error("mapping create requires either --cluster NAME or --bootstrap-server HOST:PORT.");
     auto request = mapping_request(call);
     if (!request) return exit_usage;
+
     const auto account = AccountClient::open(call);
     if (!account) return report_failure(account.error().detail);
+
     const auto group = call.value("--group");
     std::string regional_arn = call.arguments[0];
     if (cluster) {
@@ -120,6 +130,7 @@ int mapping_create(const Invocation& call) {
             base::split(*servers, ',');
         if (group) request->self_managed_kafka_event_source_config.edit().consumer_group_id = group;
     }
+
     const auto created = account->call(
         *request, std::string(regional_arn.starts_with("arn:") ? iam::region_of(regional_arn) : "us-east-1"));
     if (!created) return report_failure(created.error().detail);
@@ -131,6 +142,7 @@ int mapping_list(const Invocation& call) {
     const auto account = AccountClient::open(call);
     const auto all = account ? account->pipeline_statuses("mapping") : account.error();
     if (!all) return report_failure(all.error().detail);
+
     base::JsonArray json;
     Table table{"UUID", "STATE", "FUNCTION", "TOPIC", "LAG", "DELIVERED", "FAILED", "PROBLEM"};
     for (const PipelineStatus& status : *all) {
@@ -138,11 +150,13 @@ int mapping_list(const Invocation& call) {
         one.erase("batches");
         one.erase("log");
         json.push_back(std::move(one));
+
         table.row({status.id, status.state, pipelines::function_name(status.target),
                    fmt::format("{}", fmt::join(status.topics, ",")), pipeline_lag_text(status),
                    std::to_string(status.delivered_records), std::to_string(status.failed_records),
                    status.problem.substr(0, status.problem.find(':'))});
     }
+
     if (call.wants_json()) return print_json(json);
     return print(all->empty() ? "No mappings. Create one with 'ripariumctl mapping create'.\n"
                               : table.text());
@@ -162,18 +176,22 @@ int mapping_describe(const Invocation& call) {
     const auto mapping = SelectedMapping::find(call);
     if (!mapping) return report_failure(mapping.error().detail);
     if (call.has("--batch")) return describe_mapping_batch(call, *mapping);
+
     const PipelineStatus& status = mapping->status;
     const auto configuration = mapping->send(aws::lambda::GetEventSourceMapping{status.id});
     if (!configuration) return report_failure(configuration.error().detail);
+
     if (call.wants_json()) {
         base::JsonObject json = base::to_json(status);
         json["configuration"] = base::to_json(*configuration, aws::write_epoch_seconds);
         return print_json(json);
     }
+
     std::string text;
     const auto line = [&](std::string_view label, const std::string& value) {
         if (!value.empty()) text += fmt::format("{:<13}{}\n", label, value);
     };
+
     line("UUID:", status.id);
     line("State:", status.state);
     line("Last result:", *configuration->last_processing_result);
@@ -186,6 +204,7 @@ int mapping_describe(const Invocation& call) {
                                  status.failed_records, pipeline_lag_text(status)));
     line("Problem:", status.problem);
     line("Fix:", status.fix);
+
     Table table{"BATCH", "TIME", "RECORDS", "MS", "ATTEMPTS", "OFFSETS", "ERROR"};
     for (const pipelines::BatchSummary& batch : status.batches) {
         table.row({std::to_string(batch.id), time_text(batch.time), std::to_string(batch.records),
@@ -193,16 +212,19 @@ int mapping_describe(const Invocation& call) {
                    batch.error});
     }
     if (!status.batches.empty()) text += '\n' + table.text();
+
     return print(text + pipeline_log_text(status));
 }
 
 int mapping_change(const Invocation& call) {
     const auto mapping = SelectedMapping::find(call);
     if (!mapping) return report_failure(mapping.error().detail);
+
     const bool deletes = call.command_name == "mapping delete",
                enables = call.command_name == "mapping enable";
     const std::string& uuid = mapping->status.id;
     if (deletes && !confirm(call, fmt::format("Delete the mapping {}?", uuid))) return exit_failed;
+
     const auto changed =
         deletes ? mapping->send(aws::lambda::DeleteEventSourceMapping{uuid})
                 : mapping->send(aws::lambda::UpdateEventSourceMapping{.uuid = uuid, .enabled = enables});
@@ -217,6 +239,7 @@ int mapping_change(const Invocation& call) {
 int mapping_replay(const Invocation& call) {
     const auto mapping = SelectedMapping::find(call);
     if (!mapping) return report_failure(mapping.error().detail);
+
     std::int64_t batch_id = 0;
     for (const pipelines::BatchSummary& batch : mapping->status.batches)
         if (!batch.error.empty()) batch_id = batch.id;
@@ -227,9 +250,11 @@ int mapping_replay(const Invocation& call) {
     }
     if (batch_id == 0)
         return report_failure("No batch has failed. Choose one from 'mapping describe' with --batch N.");
+
     const auto result = mapping->account.call(aws::riparium::ReplayBatch{mapping->status.id, batch_id},
                                               mapping->status.region, std::chrono::hours(25));
     if (!result) return report_failure(result.error().detail);
+
     const int printed =
         call.wants_json() ? print_json(base::to_json(*result)) : print(*result->response + '\n');
     if (const std::string log = *result->log; !log.empty() && !call.wants_json())

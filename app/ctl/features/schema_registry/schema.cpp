@@ -30,6 +30,7 @@ public:
             if (!session_.emplace(call)) exit_code_ = session_->exit_code();
             return;
         }
+
         const auto context = registry_context_of(call);
         const auto client = context ? schema_registry::registry_client(*context) : context.error();
         if (client) client_ = *client;
@@ -94,11 +95,13 @@ base::Result<serde::SchemaDefinition, int> schema_definition_of(const Invocation
     const auto type = call.has("--type") ? serde::parse_name<serde::SchemaType>(*call.value("--type"))
                                          : schema_registry::schema_type_of_file(path);
     if (!type) return usage_error("Pass --type, because the file does not end in .avsc, .proto or .json.");
+
     serde::SchemaDefinition definition{*type, std::string(serde::max_schema_bytes + 1, '\0'), {}};
     for (const std::string& text : call.values("--reference")) {
         const std::size_t equals = text.find('='), colon = text.rfind(':');
         if (equals == 0 || equals == text.npos)
             return usage_error("--reference must be NAME=SUBJECT or NAME=SUBJECT:VERSION.");
+
         const std::int64_t version =
             colon != text.npos && colon > equals ? integer(text.substr(colon + 1)).value_or(0) : 0;
         const bool has_version = version > 0 && version <= INT32_MAX;
@@ -106,6 +109,7 @@ base::Result<serde::SchemaDefinition, int> schema_definition_of(const Invocation
             {text.substr(0, equals), text.substr(equals + 1, has_version ? colon - equals - 1 : text.npos),
              has_version ? static_cast<std::int32_t>(version) : serde::latest_version});
     }
+
     std::ifstream file;
     if (path != "-") file.open(path, std::ios::binary);
     std::istream& in = path == "-" ? std::cin : file;
@@ -115,6 +119,7 @@ base::Result<serde::SchemaDefinition, int> schema_definition_of(const Invocation
             fmt::format("Cannot read {}: {}.", path,
                         in ? "a schema has at most 1 MiB" : "it is missing or not a readable file")));
     }
+
     definition.text.resize(static_cast<std::size_t>(in.gcount()));
     return definition;
 }
@@ -134,17 +139,20 @@ int schema_list(const Invocation& call) {
     SelectedRegistry registry(call);
     Table table{"SUBJECT", "VERSION", "ID", "TYPE"};
     boost::json::array list;
+
     const auto add = [&](const api::SubjectSummary& it, const base::Uuid& guid) {
         if (it.deleted && !call.has("--deleted")) return;
         table.row({printable(it.name) + (it.deleted ? " (deleted)" : ""),
                    it.latest_version > 0 ? std::to_string(it.latest_version) : "-",
                    schema_id_text(it.latest_id, guid),
                    std::string(it.type ? serde::name_of(*it.type) : "-")});
+
         boost::json::object json = schema_identity_json(it.name, it.latest_version, it.latest_id, guid);
         json["type"] = schema_enum_json(it.type);
         json["deleted"] = it.deleted;
         list.push_back(std::move(json));
     };
+
     if (call.arguments.empty()) {
         if (const auto all = registry.request(&RegistryClient::list_subjects, {call.has("--deleted")}))
             for (const api::SubjectSummary& it : all->subjects) add(it, {});
@@ -153,6 +161,7 @@ int schema_list(const Invocation& call) {
             add({it.subject, it.definition.type, it.version, it.id, it.deleted}, it.guid);
     }
     if (registry.exit_code() != 0) return registry.exit_code();
+
     if (call.wants_json()) return print_json(list);
     return list.empty() ? report_done("No schemas.") : print(table.text());
 }
@@ -162,6 +171,7 @@ int schema_get(const Invocation& call) {
         return usage_error("schema get requires either a subject or --id.");
     const auto version = schema_version_option(call);
     if (!version) return exit_usage;
+
     api::GetSchema command{{}, call.has("--id") ? "" : call.arguments[0], *version};
     if (const base::Uuid guid = serde::parse_guid(call.value("--id").value_or("")); !guid.is_zero()) {
         command.id = guid;
@@ -170,15 +180,19 @@ int schema_get(const Invocation& call) {
         if (!id) return exit_usage;
         command.id = *id;
     }
+
     SelectedRegistry registry(call);
     const auto found = registry.request(&RegistryClient::get_schema, command);
     if (!found) return registry.exit_code();
+
     const api::SchemaVersion& it = found->schema;
     if (!call.wants_json())
         return print(it.definition.text + (it.definition.text.ends_with('\n') ? "" : "\n"));
+
     boost::json::object json = schema_identity_json(it.subject, it.version, it.id, it.guid);
     json["type"] = serde::name_of(it.definition.type);
     json["schema"] = it.definition.text;
+
     boost::json::array& references = json["references"].emplace_array();
     for (const auto& [name, subject, number] : it.definition.references)
         references.push_back({{"name", name}, {"subject", subject}, {"version", number}});
@@ -188,14 +202,17 @@ int schema_get(const Invocation& call) {
 int schema_register(const Invocation& call) {
     auto definition = schema_definition_of(call);
     if (!definition) return definition.error();
+
     api::RegisterSchema command{call.arguments[0], std::move(*definition), call.has("--normalize"), {}, {}};
     for (const auto& [option, value] :
          {std::pair("--id", &command.id), std::pair("--version", &command.version)})
         if (call.has(option) && !(*value = positive_int_option(call, option, 1))) return exit_usage;
+
     SelectedRegistry registry(call);
     pin_schema_references(registry, command.definition);
     const auto done = registry.request(&RegistryClient::register_schema, command);
     if (!done) return registry.exit_code();
+
     if (call.wants_json())
         return print_json(schema_identity_json(command.subject, done->version, done->id, done->guid));
     return print(fmt::format("The schema is version {} of {}, with ID {}.\n", done->version, command.subject,
@@ -206,15 +223,18 @@ int schema_check(const Invocation& call) {
     constexpr int exit_trouble = 2; // As in `compare`.
     auto definition = schema_definition_of(call);
     if (!definition) return exit_trouble;
+
     SelectedRegistry registry(call);
     pin_schema_references(registry, *definition);
     const auto check = registry.request(&RegistryClient::check_schema, {call.arguments[0], *definition});
     if (!check) return exit_trouble;
+
     std::vector<std::string> messages = check->incompatibilities;
     if (check->invalid) {
         messages.push_back(
             fmt::format("{} is invalid: {}", call.arguments[1], serde::describe(*check->invalid)));
     }
+
     const int printed =
         call.wants_json()  ? print_json({{"valid", !check->invalid},
                                          {"compatible", messages.empty()},
@@ -242,14 +262,17 @@ int schema_delete(const Invocation& call) {
         if (!command.version) return exit_usage;
         what = fmt::format("version {} of {}", *call.value("--version"), what);
     }
+
     SelectedRegistry registry(call);
     if (registry.exit_code() != 0) return registry.exit_code();
+
     if (!confirm(call,
                  command.permanent
                      ? fmt::format("Permanently delete {}? Records that use it may become unreadable.", what)
                      : fmt::format("Soft-delete {}?", what),
                  {command.impact()}))
         return exit_failed;
+
     if (!registry.request(&RegistryClient::delete_schema, command)) return registry.exit_code();
     return report_done(
         fmt::format("{} {}.", command.permanent ? "Permanently deleted" : "Soft-deleted", what));
@@ -268,10 +291,12 @@ bool read_schema_setting(const Invocation& call, std::string_view option, std::o
 int schema_config(const Invocation& call) {
     const std::string subject = call.arguments.empty() ? "" : call.arguments[0];
     if (subject.empty() && !call.arguments.empty()) return usage_error("The subject is empty.");
+
     api::SchemaSettings wanted;
     if (!read_schema_setting(call, "--compatibility", wanted.compatibility) ||
         !read_schema_setting(call, "--mode", wanted.mode))
         return exit_usage;
+
     SelectedRegistry registry(call);
     // The level cannot be changed in a read-only mode.
     const bool mode_last = wanted.mode == serde::RegistryMode::read_only ||
@@ -281,19 +306,24 @@ int schema_config(const Invocation& call) {
     if (call.has("--compatibility"))
         (void)registry.request(&RegistryClient::set_compatibility, {subject, wanted.compatibility});
     if (mode_last) (void)registry.request(&RegistryClient::set_mode, mode);
+
     const auto settings = registry.request(&RegistryClient::describe_settings, {subject});
     if (!settings) return registry.exit_code();
+
     Table table{"SETTING", "VALUE", "SOURCE"};
     boost::json::object json;
+
     const auto add = [&](const char* name, auto own, auto global) {
         const auto value = own ? own : global;
         const char* source = own ? "subject" : "global";
         json[name] = {{"value", schema_enum_json(value)}, {"source", source}};
         table.row({name, std::string(value ? serde::name_of(*value) : "-"), value ? source : "-"});
     };
+
     add("compatibility", settings->subject.compatibility, settings->global.compatibility);
     const bool is_overridden = settings->global.mode == serde::RegistryMode::read_only_override;
     add("mode", is_overridden ? std::nullopt : settings->subject.mode, settings->global.mode);
+
     return call.wants_json() ? print_json(json) : print(table.text());
 }
 

@@ -12,6 +12,7 @@ std::vector<std::string> silence_reasons(const api::SqlDiagnosticsResponse& quer
     std::vector<std::string> reasons;
     if (!query.error.empty()) reasons.push_back(printable("The query failed: " + query.error));
     if (query.state == "PAUSED") reasons.emplace_back("The query is paused. Continue it with RESUME.");
+
     const auto has_skipped = [](const api::SqlInputPartition& it) {
         return it.start_offset.value_or(it.position) > it.log_start_offset;
     };
@@ -22,10 +23,12 @@ std::vector<std::string> silence_reasons(const api::SqlDiagnosticsResponse& quer
         reasons.emplace_back(sql_offset_hint);
     if (!query.inputs.empty() && std::ranges::all_of(query.inputs, is_empty))
         reasons.emplace_back("The input topics have no records.");
+
     for (const api::SqlDrop& drop : query.drops) {
         reasons.push_back(printable(
             fmt::format("{}: {}. Example: {}", drop.reason, pluralize(drop.count, "row"), drop.example)));
     }
+
     const auto open =
         std::ranges::find_if(query.tasks, [](const auto& it) { return it.window_close_ms.has_value(); });
     if (query.emit_final && open != query.tasks.end()) {
@@ -44,11 +47,13 @@ std::string diagnostics_text(const api::SqlDiagnosticsResponse& query) {
                     it.start_offset ? std::to_string(*it.start_offset) : "-", std::to_string(it.position),
                     std::to_string(it.log_start_offset), std::to_string(it.end_offset)});
     }
+
     Table tasks{"PARTITION", "STREAM TIME", "NEXT WINDOW CLOSES"};
     for (const api::SqlTaskTime& it : query.tasks) {
         tasks.row({std::to_string(it.partition), time_text(it.stream_time_ms),
                    it.window_close_ms ? time_text(*it.window_close_ms) : "-"});
     }
+
     std::string out =
         fmt::format("State: {}\nauto.offset.reset: {}\nRows: {} in, {} out\n\n{}", printable(query.state),
                     printable(query.offset_reset), query.rows_in, query.rows_out, inputs.text());
@@ -60,6 +65,7 @@ std::string diagnostics_text(const api::SqlDiagnosticsResponse& query) {
 
 base::JsonObject diagnostics_json(const api::SqlDiagnosticsResponse& query) {
     const auto or_null = [](std::optional<std::int64_t> it) { return it ? base::Json(*it) : base::Json(); };
+
     base::JsonArray inputs, drops, tasks;
     for (const api::SqlInputPartition& it : query.inputs) {
         inputs.push_back({{"topic", it.topic},
@@ -69,13 +75,16 @@ base::JsonObject diagnostics_json(const api::SqlDiagnosticsResponse& query) {
                           {"log_start_offset", it.log_start_offset},
                           {"end_offset", it.end_offset}});
     }
+
     for (const api::SqlDrop& it : query.drops)
         drops.push_back({{"reason", it.reason}, {"count", it.count}, {"example", it.example}});
+
     for (const api::SqlTaskTime& it : query.tasks) {
         tasks.push_back({{"partition", it.partition},
                          {"stream_time_ms", it.stream_time_ms},
                          {"window_close_ms", or_null(it.window_close_ms)}});
     }
+
     return {{"state", query.state},
             {"error", query.error},
             {"offset_reset", query.offset_reset},

@@ -27,6 +27,7 @@ char** readline_matches(const char* word, int start, int end) {
     *rl_attempted_completion_over = 1; // Do not fall back to file names.
     matches = readline_hooks.complete(*rl_line_buffer, static_cast<std::size_t>(start),
                                       static_cast<std::size_t>(end));
+
     return rl_completion_matches(word, [](const char*, int) -> char* {
         if (matches.empty()) return nullptr;
         char* const next = ::strdup(matches.back().c_str());
@@ -50,15 +51,18 @@ LineEditor::LineEditor(std::filesystem::path history_file, Hooks hooks)
     : history_file_(std::move(history_file)) {
     static char word_breaks[] = " \t\n(),;=.<>+*/|[]";
     readline_hooks = std::move(hooks);
+
     *rl_readline_name = "ripariumctl";
     *rl_outstream = stderr;
     *rl_change_environment = 0; // Other threads read it.
     *rl_completer_word_break_characters = word_breaks;
     *rl_attempted_completion_function = readline_matches;
+
     *rl_event_hook = [] {
         if (readline_hooks.is_interrupted()) *rl_done = 1;
         return 0;
     };
+
     for (const std::string& entry : base::split(saved_history(history_file_), history_separator))
         if (!entry.empty()) add_history(entry.c_str());
 }
@@ -76,10 +80,12 @@ void LineEditor::remember(const std::string& entry, bool saves) {
     constexpr std::size_t max_file_bytes = 256 << 10;
     if (const HIST_ENTRY* last = history_get(*history_length); last && entry == last->line) return;
     add_history(entry.c_str());
+
     if (!saves || history_file_.empty() || entry.size() > max_file_bytes / 8) return;
     std::error_code ignored; // The shell works without a saved history.
     std::filesystem::create_directories(history_file_.parent_path(), ignored);
     const platform::DirectoryLock lock(history_file_.parent_path()); // Other shells add entries too.
+
     std::string text = saved_history(history_file_) + entry + history_separator;
     if (text.size() > max_file_bytes)
         text.erase(0, text.find(history_separator, text.size() - max_file_bytes) + 1);

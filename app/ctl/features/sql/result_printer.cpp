@@ -54,11 +54,13 @@ std::string ResultPrinter::text(const std::vector<api::SqlResultRow>& rows) {
         for (const api::SqlResultRow& row : rows) out += json_line(row);
         return out;
     }
+
     std::vector<Cells> lines;
     if (!std::exchange(has_header_, true)) {
         Cells& names = lines.emplace_back();
         for (const api::SqlColumn& column : columns_) names.push_back(cell(column.name));
     }
+
     const bool is_table = format_ == Format::table;
     for (const api::SqlResultRow& row : rows) {
         Cells& cells = lines.emplace_back();
@@ -66,10 +68,12 @@ std::string ResultPrinter::text(const std::vector<api::SqlResultRow>& rows) {
             cells.push_back(value != "null" ? cell(api::sql_value_text(value)) : is_table ? "NULL" : "");
         if (row.tombstone && is_table) cells.emplace_back("(tombstone)");
     }
+
     for (const Cells& cells : lines) {
         for (std::size_t i = 0; i < widths_.size(); ++i)
             widths_[i] = std::clamp(width_of(cells[i]), widths_[i], max_width);
     }
+
     for (const Cells& cells : lines) out += line(cells);
     return out;
 }

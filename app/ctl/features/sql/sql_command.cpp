@@ -25,17 +25,21 @@ int run_sql(const Invocation& call) {
     const auto variables = properties ? key_value_options(call, "--define") : std::nullopt;
     if (!variables) return exit_usage;
     if (call.has("--from-beginning")) (*properties)[api::sql_offset_reset] = "earliest";
+
     BlockingSession session(call);
     if (!session) return session.exit_code();
+
     StatementRunner runner(call, session, *properties, *variables);
     const bool has_script = call.has("--execute") || call.has("--file");
     if (!has_script && is_interactive()) {
         interrupt_sql_on(SIGINT, false);
         return run_sql_shell(session, runner);
     }
+
     for (const int signal : {SIGINT, SIGTERM}) interrupt_sql_on(signal, true);
     std::signal(platform::sigpipe, SIG_IGN);
     if (!has_script) return runner.run_file("-");
+
     int code = 0;
     for (const auto& [option, value] : call.options) {
         if (code == 0 && option == "--execute") code = runner.run_script(value, "<execute>");

@@ -19,9 +19,11 @@ constexpr const char* no_sql_servers_text = "No SQL servers. Start one with 'rip
 /// Waits until each server runs, has failed or has ended. Returns false after an error.
 bool scale_sql_servers(BlockingSession& session, std::int32_t servers) {
     if (!session.send_request(api::EnableSql{servers})) return false;
+
     const auto is_pending = [](const api::SqlServerStatus& server) {
         return server.state == "starting" || server.state == "stopping";
     };
+
     for (;; session.pause()) {
         const auto listed = session.send_request<api::SqlServersResponse>(api::ListSqlServers{});
         if (!listed) return false;
@@ -37,11 +39,13 @@ int sql_enable(const Invocation& call) {
     BlockingSession session(call, BlockingSession::Rows::with);
     if (!session.send_request<api::SqlServersResponse>(api::ListSqlServers{}))
         return exit_failed; // The rows arrive with it.
+
     const auto servers = positive_int_option(
         call, "--servers",
         std::max(1, session.rows().cluster.layout->features.count(api::sql_servers_setting)));
     if (!servers) return exit_usage;
     if (!scale_sql_servers(session, *servers)) return exit_failed;
+
     const api::SqlRow& row = session.rows().cluster.features.get<api::SqlRow>();
     if (row.state != api::SqlRow::State::running)
         return report_failure("Streaming SQL is enabled, but no server runs. " + row.problem);
@@ -59,9 +63,11 @@ int sql_list_servers(const Invocation& call) {
     BlockingSession session(call, BlockingSession::Rows::with);
     const auto listed = session.send_request<api::SqlServersResponse>(api::ListSqlServers{});
     if (!listed) return exit_failed;
+
     boost::json::array servers;
     Table table{"SERVER", "AZ", "STATE", "PID", "RESTARTS", "MEMORY"};
     std::string problems;
+
     for (const api::SqlServerStatus& server : listed->servers) {
         servers.push_back({{"url", server.url},
                            {"az", server.az},
@@ -74,6 +80,7 @@ int sql_list_servers(const Invocation& call) {
                    std::to_string(server.restarts), fmt::format("{} MB", server.memory_bytes / 1'000'000)});
         if (!server.problem.empty()) problems += fmt::format("{}: {}\n", server.url, server.problem);
     }
+
     if (call.wants_json()) return print_json(servers);
     if (!servers.empty()) return print(table.text() + problems);
     const std::string& problem = session.rows().cluster.features.get<api::SqlRow>().problem;
@@ -83,9 +90,11 @@ int sql_list_servers(const Invocation& call) {
 int sql_logs(const Invocation& call) {
     const auto count = positive_int_option(call, "--tail", 100);
     if (!count) return exit_usage;
+
     const auto listed =
         BlockingSession(call).send_request<api::SqlServersResponse>(api::ListSqlServers{*count});
     if (!listed) return exit_failed;
+
     std::string text = listed->servers.empty() ? no_sql_servers_text : "";
     for (const api::SqlServerStatus& server : listed->servers) {
         if (listed->servers.size() > 1) text += fmt::format("==> {} <==\n", server.url);

@@ -46,7 +46,9 @@ public:
     int run() {
         if (!session_.send_request<api::SqlCatalogResponse>(api::DescribeSqlCatalog{}))
             return session_.exit_code();
+
         std::cerr << "Streaming SQL, compatible with ksqlDB. Type help for examples, or exit.\n";
+
         while (const auto line = editor_.read(input_.empty() ? "sql> " : "  -> ")) {
             if (!sql_interrupt && !accept(*line)) return 0;
             if (sql_interrupt.exchange(0) == 0) continue;
@@ -54,6 +56,7 @@ public:
             std::cin.clear(); // The signal may have interrupted a confirmation.
             std::cerr << '\n';
         }
+
         std::cerr << '\n';
         return 0;
     }
@@ -64,8 +67,10 @@ private:
         const std::string text = std::exchange(input_, {}) + line;
         const std::vector<api::SqlToken> tokens = api::sql_tokens_without_comments(text);
         if (tokens.empty()) return true;
+
         const bool is_complete = tokens.back().is(";"), is_one_word = tokens.size() == 1U + is_complete;
         if (is_one_word && (tokens[0].is("EXIT") || tokens[0].is("QUIT"))) return false;
+
         if (is_one_word && tokens[0].is("HELP")) {
             std::cerr << sql_shell_help;
         } else if (is_complete) {
@@ -94,9 +99,11 @@ private:
 
     std::vector<std::string> complete(const std::string& line, std::size_t start, std::size_t cursor) {
         if (!catalog_) load_names();
+
         const std::string script = input_ + line;
         const api::SqlCompletion completion =
             api::complete_sql(script, input_.size() + cursor, *catalog_, topics_);
+
         std::vector<std::string> matches;
         for (const api::SqlCandidate& candidate :
              completion.candidates) { // Readline has its own word breaks.

@@ -26,9 +26,11 @@ std::string sql_excerpt(std::string_view script, api::SqlPosition position) {
     const std::size_t begin = api::sql_offset_at(script, {position.line, position.column - context}),
                       end = api::sql_offset_at(script, {position.line, position.column + context});
     std::string_view line = script.substr(begin, end - begin);
+
     std::string indent;
     for (auto before = line.substr(0, api::sql_offset_at(script, position) - begin); !before.empty();)
         indent += base::take_utf8(before) == '\t' ? '\t' : ' ';
+
     if (line.ends_with('\r')) line.remove_suffix(1);
     return fmt::format("  {}\n  {}^", line, indent);
 }
@@ -110,11 +112,13 @@ int StatementRunner::run_file(const std::string& path) {
         return report_failure(printable(path) +
                               ": RUN SCRIPT is nested too deeply. Does a script run itself?");
     }
+
     const auto text = read_input_file(path, max_script_mib);
     if (!text) {
         return sql_interrupt ? exit_code_of_interrupt()
                              : report_failure(printable(path + ": " + text.error().detail));
     }
+
     ++open_files_;
     const int code = run_script(*text, path == "-" ? "<stdin>" : path);
     --open_files_;
@@ -143,19 +147,23 @@ int StatementRunner::run_script(std::string_view text, const std::string& origin
 int StatementRunner::run(const Place& place) {
     const auto sql = api::ExpandedSql::of(place.statement.text, variables_);
     if (!sql) return place.fail_request(sql.error());
+
     if (const auto tokens = api::sql_tokens_without_comments(sql->text()); tokens[0].is("RUN")) {
         if (tokens.size() != 4 || !tokens[1].is("SCRIPT") || tokens[2].kind != api::SqlToken::Kind::string)
             return place.fail({.message = "Write the statement as RUN SCRIPT 'file';"});
         return run_file(tokens[2].value());
     }
+
     const auto result = session_.request<api::SqlResultResponse>(
         api::ExecuteSql{place.statement.text, properties_, variables_});
     if (!result) return place.fail_request(result.error());
     if (result->error) return place.fail(*result->error);
+
     properties_ = result->properties;
     variables_ = result->variables;
     for (const std::string& warning : result->warnings)
         print_sql_note(fmt::format("{}:{}: warning: {}", place.origin, place.statement.start.line, warning));
+
     if (result->cursor != 0) {
         const int code = print_cursor(*result, place);
         const int signal = sql_interrupt.exchange(0); // Only a further signal interrupts the closing.
@@ -163,6 +171,7 @@ int StatementRunner::run(const Place& place) {
         if (signal != 0) sql_interrupt = signal;
         return code;
     }
+
     const bool is_description =
         !result->columns.empty() && !result->message.empty() && format_ == ResultPrinter::Format::table;
     if (!is_description) print_sql_note(result->message);
@@ -174,22 +183,27 @@ int StatementRunner::run(const Place& place) {
 int StatementRunner::print_cursor(const api::SqlResultResponse& result, const Place& place) {
     using Clock = std::chrono::steady_clock;
     ResultPrinter printer(format_, result.columns, true);
+
     for (auto hint_time = Clock::now() + std::chrono::seconds(5); !sql_interrupt;) {
         const auto fetched = session_.request<api::SqlRowsResponse>(api::FetchSqlRows{result.cursor});
         if (!fetched) return place.fail_request(fetched.error());
+
         if (!fetched->rows.empty() || fetched->finished) {
             hint_time = Clock::time_point::max();
             if (print(printer.text(fetched->rows)) != 0) return exit_failed;
         }
+
         if (fetched->error) return place.fail(*fetched->error);
         // The first line only says that the query ended. Further lines report skipped records.
         if (const auto line_end = fetched->message.find('\n'); line_end != std::string::npos)
             print_sql_note(fetched->message.substr(line_end + 1));
         if (fetched->finished) return 0;
+
         if (Clock::now() < hint_time) continue;
         hint_time = Clock::time_point::max();
         explain_silence(result.query_id, place.statement.text);
     }
+
     return exit_code_of_interrupt();
 }
 
@@ -200,8 +214,10 @@ void StatementRunner::explain_silence(const std::string& query_id, const std::st
             "No records yet. Without FROM BEGINNING, PRINT shows only new records. Ctrl+C stops it.");
     }
     if (kind != api::SqlStatementKind::push_query) return;
+
     const auto diagnostics = session_.request<api::SqlDiagnosticsResponse>(api::DiagnoseSqlQuery{query_id});
     if (sql_interrupt) return;
+
     print_sql_note("No rows yet. Ctrl+C stops the query.");
     if (diagnostics)
         for (const std::string& reason : silence_reasons(*diagnostics)) print_sql_note(reason);

@@ -32,6 +32,7 @@ std::string_view region_title(std::string_view region) {
         {"ap-northeast-2", "Asia Pacific (Seoul)"},
         {"ap-southeast-1", "Asia Pacific (Singapore)"},
         {"ap-southeast-2", "Asia Pacific (Sydney)"}};
+
     for (const auto& [code, title] : titles)
         if (code == region) return title;
     return region;
@@ -63,6 +64,7 @@ JsonObject alarm_trigger(const JsonObject& alarm) {
                      "DatapointsToAlarm", "ComparisonOperator", "Threshold", "ThresholdMetricId"});
     for (const char* name : {"TreatMissingData", "EvaluateLowSampleCountPercentile"})
         trigger[name] = text_at(alarm, name);
+
     JsonArray queries = base::array_at(alarm, "Metrics");
     for (Json& one : queries) {
         JsonObject* query = one.if_object();
@@ -71,10 +73,12 @@ JsonObject alarm_trigger(const JsonObject& alarm) {
         JsonObject& metric = base::make_object_at(*query, "MetricStat.Metric");
         metric["Dimensions"] = message_dimensions(metric);
     }
+
     if (!queries.empty()) {
         trigger["Metrics"] = std::move(queries);
         return trigger;
     }
+
     const std::string statistic = text_at(alarm, "Statistic");
     trigger["StatisticType"] = statistic.empty() ? "ExtendedStatistic" : "Statistic";
     if (!statistic.empty())
@@ -96,6 +100,7 @@ std::string alarm_message(const MetricAlarm& alarm, std::string_view old_state,
                        {"Region", region_title(iam::region_of(alarm.arn))},
                        {"AlarmArn", alarm.arn},
                        {"OldStateValue", old_state}};
+
     if (const std::int64_t updated = number_at(definition, alarm_updated_member); updated > 0)
         message[alarm_updated_member] = alarm_message_time(updated);
     for (const char* list : alarm_action_lists) message[list] = base::array_at(definition, list);
@@ -118,10 +123,12 @@ std::string topic_access_problem(const AlarmActions::Notification& notification,
                                  base::TimestampMs now) {
     auto entries = aws_sdk::xml_entries(xml, "entry");
     if (!entries) return "The topic's attributes are not valid XML.";
+
     for (aws_sdk::XmlEntry& entry : *entries) {
         if (entry["key"] == "KmsMasterKeyId" && entry["value"].ends_with("alias/aws/sns"))
             return "CloudWatch cannot use the key alias/aws/sns. Encrypt the topic with a key of your own.";
         if (entry["key"] != "Policy" || entry["value"].empty()) continue;
+
         const auto policy = iam::Policy::parse(entry["value"], iam::Policy::Kind::resource);
         if (!policy) return "The topic's policy cannot be evaluated. " + policy.error().detail;
         const auto ruling = policy->evaluate({.caller = "cloudwatch.amazonaws.com",
@@ -156,6 +163,7 @@ std::string alarm_action_problem(const std::string& alarm_arn, const std::string
         return "Riparium supports only SNS topics as alarm actions. Name a topic, and subscribe the target "
                "to it.";
     }
+
     if (const std::string_view region = iam::region_of(alarm_arn); fields[3] != region)
         return fmt::format("The topic must be in the alarm's region, {}.", region);
     if (fields[4] != iam::account_id)
@@ -168,6 +176,7 @@ void AlarmActions::run(const MetricAlarm& alarm, std::string_view old_state,
                        const AlarmTransition& transition) {
     constexpr std::size_t max_queued = 1000;
     if (!flag_at(alarm.other_members, "ActionsEnabled", true)) return;
+
     const char* const list = transition.state == "OK"      ? "OKActions"
                              : transition.state == "ALARM" ? "AlarmActions"
                                                            : "InsufficientDataActions";

@@ -19,11 +19,13 @@ std::vector<aws::monitoring::MetricDataQuery> alarm_queries(const aws::monitorin
     if (alarm.metrics->empty() == alarm.metric_name->empty())
         throw MathError{"Exactly one of the parameters MetricName and Metrics must be specified."};
     if (!alarm.metrics->empty()) return *alarm.metrics;
+
     if (!alarm.namespace_.is_set() || !alarm.period.is_set() ||
         alarm.statistic.is_set() == alarm.extended_statistic.is_set()) {
         throw MathError{"An alarm on one metric needs a Namespace, a Period and either a Statistic or an "
                         "ExtendedStatistic."};
     }
+
     const aws::monitoring::MetricStat stat{
         .metric = aws::monitoring::Metric{alarm.namespace_, alarm.metric_name, alarm.dimensions},
         .period = alarm.period,
@@ -37,17 +39,22 @@ AlarmRule AlarmRule::parse(const base::JsonObject& definition) {
     constexpr std::string_view comparisons[] = {"GreaterThanThreshold", "GreaterThanOrEqualToThreshold",
                                                 "LessThanThreshold", "LessThanOrEqualToThreshold"};
     constexpr std::size_t max_queries = 20;
+
     aws::monitoring::PutMetricAlarm alarm;
     if (const auto read = base::read_json(definition, alarm, {}); !read) throw MathError{read.error().detail};
     if (alarm.metrics->size() > max_queries) throw MathError{"An alarm can have at most 20 queries."};
+
     AlarmRule rule{parse_queries(alarm_queries(alarm))};
+
     const auto missing = base::parse_enum<MissingData>(metrics::missing_data_words,
                                                        alarm.treat_missing_data.value_or("missing"));
     if (!missing) throw MathError{"TreatMissingData must be breaching, notBreaching, ignore or missing."};
     rule.missing_data = *missing;
+
     rule.period_s = rule.queries[0].period_s;
     if (std::ranges::count(rule.queries, rule.period_s, &MetricQuery::period_s) != std::ssize(rule.queries))
         throw MathError{"All metrics of an alarm must have the same period."};
+
     const std::int64_t periods = alarm.evaluation_periods,
                        needed = alarm.datapoints_to_alarm.value_or(periods);
     if (periods < 1 || periods > 1440 || periods * rule.period_s > 7 * 86'400)
@@ -56,6 +63,7 @@ AlarmRule AlarmRule::parse(const base::JsonObject& definition) {
         throw MathError{"DatapointsToAlarm must not be greater than EvaluationPeriods."};
     rule.periods = static_cast<std::int32_t>(periods);
     rule.datapoints_to_alarm = static_cast<std::int32_t>(needed);
+
     if (alarm.threshold_metric_id.is_set())
         throw MathError{"Riparium does not support anomaly detection.", true};
 
@@ -66,6 +74,7 @@ AlarmRule AlarmRule::parse(const base::JsonObject& definition) {
     }
     rule.comparison = *comparison;
     rule.threshold = *alarm.threshold;
+
     if (std::ranges::count(rule.queries, true, &MetricQuery::returns_data) != 1)
         throw MathError{"Exactly one element of the metrics list should return data."};
     rule.watched = static_cast<std::size_t>(
@@ -95,6 +104,7 @@ AlarmVerdict AlarmRule::evaluate(const Datapoints& points, const TimeRange& with
     constexpr std::string_view words[] = {"greater than", "greater than or equal to", "less than",
                                           "less than or equal to"};
     const auto which = static_cast<std::size_t>(comparison);
+
     std::int32_t real = 0, breaches = 0;
     std::int64_t oldest_age = 0; // In periods; the latest period has age 1.
     for (auto point = points.rbegin(); point != points.rend() && real < periods; ++point, ++real) {
@@ -104,6 +114,7 @@ AlarmVerdict AlarmRule::evaluate(const Datapoints& points, const TimeRange& with
         breaches += each[which];
         oldest_age = (within.end_s - point->first) / period_s;
     }
+
     const std::int32_t absent = periods - real;
     AlarmVerdict verdict{
         api::AlarmState::ok,
@@ -116,6 +127,7 @@ AlarmVerdict AlarmRule::evaluate(const Datapoints& points, const TimeRange& with
             fmt::format(" {} of {} periods had no data, and TreatMissingData is {}.", absent, periods,
                         metrics::missing_data_words[static_cast<std::size_t>(missing_data)]);
     }
+
     if (real == 0)
         verdict.state = metrics::state_without_data(missing_data, current);
     else if (breaches + (missing_data == MissingData::breaching ? absent : 0) >= datapoints_to_alarm)

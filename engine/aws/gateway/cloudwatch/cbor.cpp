@@ -51,6 +51,7 @@ cbor_callbacks cbor_token_callbacks() {
         if (std::isfinite(number)) return on_cbor_scalar(token, double{number});
         on_cbor_scalar(token, std::isnan(number) ? "NaN" : number > 0 ? "Infinity" : "-Infinity");
     };
+
     cbor_callbacks on = cbor_empty_callbacks;
     std::tie(on.uint8, on.uint16, on.uint32, on.uint64) = std::tie(positive, positive, positive, positive);
     std::tie(on.negint8, on.negint16, on.negint32, on.negint64) =
@@ -59,10 +60,12 @@ cbor_callbacks cbor_token_callbacks() {
     on.float8 = real;
     on.boolean = on_cbor_scalar;
     on.null = on.undefined = on_cbor_head<CborToken::scalar>;
+
     on.byte_string = on_cbor_string<CborToken::bytes>;
     on.byte_string_start = on_cbor_head<CborToken::bytes>;
     on.string = on_cbor_string<CborToken::text>;
     on.string_start = on_cbor_head<CborToken::text>;
+
     on.array_start = on_cbor_head<CborToken::array, std::size_t>;
     on.indef_array_start = on_cbor_head<CborToken::array>;
     on.map_start = on_cbor_head<CborToken::map, std::size_t>;
@@ -121,6 +124,7 @@ private:
     base::Json item(int depth) {
         constexpr int max_depth = 32;
         if (depth > max_depth) return fail();
+
         const CborToken it = next();
         switch (it.kind) {
         case CborToken::scalar:
@@ -173,6 +177,7 @@ void append_cbor_text(std::string& out, std::string_view bytes) {
 
 void append_cbor(std::string& out, const base::Json& value, bool is_time) {
     if (is_time && value.is_number()) append_encoded(out, cbor_encode_tag, cbor_epoch_tag);
+
     if (const auto* object = value.if_object()) {
         append_encoded(out, cbor_encode_map_start, object->size());
         for (const auto& member : *object) {

@@ -21,6 +21,7 @@ JsonObject parse_cbor_request(const http::Request& request, Call& call) {
             fmt::format("Riparium supports CBOR only for CloudWatch, not for {}.", call.service->name),
             {}};
     }
+
     call.numeric_times = true;
     constexpr std::string_view marker = "/operation/";
     const std::string path = request.target.substr(0, request.target.find('?'));
@@ -30,6 +31,7 @@ JsonObject parse_cbor_request(const http::Request& request, Call& call) {
             404, "UnknownOperationException", "Send a POST to /service/SERVICE/operation/NAME.", {}};
     }
     call.operation = &call.service->operation(base::as_utf8(path.substr(at + marker.size())));
+
     auto body = request.body.empty() ? std::optional(JsonObject()) : parse_cbor(request.body);
     if (!body) throw_api_error("SerializationException", "The request body is not a CBOR map.");
     return std::move(*body);

@@ -59,6 +59,7 @@ void CloudWatchMonitor::set_state(const MetricAlarm& alarm, AlarmVerdict verdict
 
 void CloudWatchMonitor::evaluate(const std::shared_ptr<Evaluation>& evaluation) {
     evaluation->due = gateway_.clock().now() + max_evaluation_interval;
+
     AlarmRule rule;
     try {
         rule = AlarmRule::parse(to_json(evaluation->alarm));
@@ -66,6 +67,7 @@ void CloudWatchMonitor::evaluate(const std::shared_ptr<Evaluation>& evaluation) 
         return apply(*evaluation,
                      {api::AlarmState::insufficient_data, "The alarm is not evaluated. " + error.message});
     }
+
     const std::string region(iam::region_of(evaluation->alarm.arn));
     // A starting cluster cannot read its history yet. That must not change the state and repeat the actions.
     for (const MetricQuery& query : rule.queries) {
@@ -75,12 +77,14 @@ void CloudWatchMonitor::evaluate(const std::shared_ptr<Evaluation>& evaluation) 
             return;
         }
     }
+
     // Ticks are about a second apart, so half a second of slack keeps the interval.
     evaluation->due = gateway_.clock().now() +
                       std::min(max_evaluation_interval, std::chrono::seconds(rule.period_s)) -
                       std::chrono::milliseconds(500);
     evaluation->is_running = true;
     const TimeRange range = rule.range(gateway_.now() / 1000);
+
     // Only this object owns the entry, so the entry's life also guards `this`.
     read_metrics(
         gateway_, region, rule.queries, range, rule.step_s(),
@@ -88,6 +92,7 @@ void CloudWatchMonitor::evaluate(const std::shared_ptr<Evaluation>& evaluation) 
             const auto entry = weak.lock();
             if (!entry) return;
             entry->is_running = false;
+
             AlarmVerdict verdict;
             try {
                 verdict =
@@ -96,6 +101,7 @@ void CloudWatchMonitor::evaluate(const std::shared_ptr<Evaluation>& evaluation) 
             } catch (const MathError& error) {
                 verdict.reason = error.message;
             }
+
             for (const MetricQuery& query : rule.queries) {
                 if (const std::string problem =
                         query.expression.empty() ? find_cluster_metric(gateway_, region, query.metric).problem
@@ -111,16 +117,19 @@ void CloudWatchMonitor::apply(Evaluation& evaluation, AlarmVerdict verdict) {
     const api::AlarmState before = std::exchange(evaluation.status.verdict, std::move(verdict)).state,
                           after = evaluation.status.verdict.state;
     if (before == after) return;
+
     evaluation.status.since = gateway_.now();
     CloudWatchStore& store = gateway_.store().cloudwatch;
     const AlarmTransition& transition = store.transitions[evaluation.alarm.arn] = {
         std::string(base::name_of_enum(metrics::state_words, after)), evaluation.status.verdict.reason,
         evaluation.status.since};
     has_unsaved_transitions_ = true;
+
     if (before == api::AlarmState::alarm || after == api::AlarmState::alarm) {
         gateway_.add_note("CloudWatch", fmt::format("The alarm {} is in the state {}.", evaluation.alarm.name,
                                                     transition.state));
     }
+
     // The actions may have been changed or disabled since the evaluation began.
     for (const auto& [key, alarm] : store.alarms) {
         if (alarm.arn == evaluation.alarm.arn)

@@ -14,6 +14,7 @@ std::optional<CloudWatchMetric> lag_metric_of(const pipelines::PipelineStatus& s
         return CloudWatchMetric{
             "AWS/Firehose", "KafkaOffsetLag", {MetricDimension{"DeliveryStreamName", status.id}}};
     }
+
     // The target is arn:aws:lambda:REGION:ACCOUNT:function:NAME, and may end with a version or an alias.
     const std::vector<std::string> parts = base::split(status.target, ':');
     if (status.state != "Enabled" || parts.size() < 7) return std::nullopt;
@@ -30,6 +31,7 @@ void MetricHistory::record(std::int64_t second, const std::vector<pipelines::Pip
             one.samples.pop_front();
     }
     std::erase_if(series_, [](const Series& one) { return one.samples.empty(); });
+
     for (const pipelines::PipelineStatus& status : statuses) {
         if (const auto metric = lag_metric_of(status); metric && status.lag)
             add(status.region, *metric, {second, static_cast<double>(*status.lag)});
@@ -45,12 +47,14 @@ void MetricHistory::add(const std::string& region, const CloudWatchMetric& metri
         known->samples.back().value = std::max(known->samples.back().value, sample.value);
         return;
     }
+
     if (series_.size() >= max_series) {
         const auto stalest = std::ranges::min_element(
             series_, {}, [](const Series& one) { return one.samples.back().second; });
         if (stalest->samples.back().second > sample.second - 60) return;
         series_.erase(stalest);
     }
+
     series_.push_back({region, metric, {sample}});
 }
 

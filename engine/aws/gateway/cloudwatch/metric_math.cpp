@@ -71,10 +71,12 @@ MathValue apply_operator(double (*apply)(double, double), const MathValue& left,
                  "An operator needs numbers or time series.");
     require_math(left.kind != MathValue::array || right.kind != MathValue::array,
                  "An operator cannot combine two arrays.");
+
     const bool left_leads = left.kind >= right.kind;
     const MathValue& other = left_leads ? right : left;
     MathValue result = left_leads ? left : right;
     result.number = apply(left.number, right.number);
+
     for (std::size_t i = 0; i < result.all.size(); ++i) {
         Datapoints times = std::exchange(result.all[i].points, {});
         if (other.has_series()) times.insert(other.all[0].points.begin(), other.all[0].points.end());
@@ -93,9 +95,11 @@ double reduce_values(std::string_view function, const std::vector<double>& value
     if (values.empty()) return std::nan("");
     if (function == "MIN") return std::ranges::min(values);
     if (function == "MAX") return std::ranges::max(values);
+
     const double sum = std::accumulate(values.begin(), values.end(), 0.0);
     if (function == "SUM") return sum;
     if (function == "AVG") return sum / count;
+
     double squares = 0;
     for (const double value : values) squares += (value - sum / count) * (value - sum / count);
     return std::sqrt(squares / count);
@@ -108,9 +112,11 @@ MathValue aggregate_series(std::string_view function, const MathValue& input) {
         for (const auto& [time, value] : input.all[0].points) values.push_back(value);
         return {MathValue::scalar, reduce_values(function, values)};
     }
+
     std::map<std::int64_t, std::vector<double>> columns;
     for (const MetricSeries& one : input.all)
         for (const auto& [time, value] : one.points) columns[time].push_back(value);
+
     MetricSeries result{{}, input.all.empty() ? 60 : input.all[0].period_s};
     for (const auto& [time, values] : columns) {
         // AVG treats missing values as 0.
@@ -126,6 +132,7 @@ MathValue transform_series(std::string_view function, MathValue input) {
     for (MetricSeries& one : input.all) {
         double sum = 0, before = std::nan("");
         std::int64_t time_before = 0;
+
         for (const auto& [time, value] : std::exchange(one.points, {})) {
             sum += value;
             set_point(one.points, time,
@@ -141,6 +148,7 @@ MathValue transform_series(std::string_view function, MathValue input) {
             time_before = time;
         }
     }
+
     return input;
 }
 
@@ -148,11 +156,13 @@ MathValue fill_series(MathValue input, const MathValue& filler, const TimeRange&
     const bool repeats = filler.word == "REPEAT", interpolates = filler.word == "LINEAR";
     require_math(filler.kind <= MathValue::series || repeats || interpolates,
                  "FILL fills with a number, a time series, REPEAT or LINEAR.");
+
     for (MetricSeries& one : input.all) {
         const Datapoints known = one.points;
         for (std::int64_t time = range.first_period(one.period_s); time < range.end_s; time += one.period_s) {
             const auto next = known.lower_bound(time);
             if (next != known.end() && next->first == time) continue;
+
             if (filler.kind != MathValue::text) {
                 set_point(one.points, time, filler.at(0, time).value_or(std::nan("")));
             } else if (next != known.begin() && (repeats || next != known.end())) {
@@ -171,12 +181,14 @@ MathValue choose_series(const MathArguments& given) {
         (given.size() == 2 || given.size() == 3) &&
             std::ranges::all_of(given, [](const MathValue& it) { return it.kind <= MathValue::series; }),
         "IF takes a condition and one or two values, each a number or a time series.");
+
     if (given[0].kind == MathValue::scalar) {
         require_math(given[1].has_series() && given.back().has_series(),
                      "IF with a constant condition chooses between time series.");
         if (given[0].number != 0) return given[1];
         return given.size() == 3 ? given[2] : MathValue{MathValue::series, 0, {MetricSeries()}};
     }
+
     MathValue result = given[0];
     for (const auto& [time, condition] : std::exchange(result.all[0].points, {})) {
         if (condition != 0)
@@ -202,15 +214,19 @@ public:
         require_math(query != queries_.end(), fmt::format("There is no query with the ID \"{}\".", id));
         if (query->expression.empty()) return {MathValue::series, 0, {query->series}};
         if (const auto known = results_.find(id); known != results_.end()) return known->second;
+
         require_math(started_.insert(id).second, fmt::format("The expression {} depends on itself.", id));
         const std::string_view outer = std::exchange(rest_, query->expression);
         const std::int32_t outer_period_s = std::exchange(period_s_, query->series.period_s);
+
         MathValue value = expression(0);
         skip_spaces();
         require_math(rest_.empty(), fmt::format("Unexpected text: {}", rest_));
         require_math(value.has_series(), "The result must be a time series or an array of time series.");
+
         rest_ = outer;
         period_s_ = outer_period_s;
+
         for (MetricSeries& one : value.all) {
             one.label =
                 value.kind == MathValue::array ? query->series.label + ' ' + one.label : query->series.label;
@@ -245,12 +261,14 @@ private:
     MathValue expression(int min_precedence) {
         constexpr int max_depth = 64;
         require_math(++depth_ <= max_depth, "The expression is nested too deeply.");
+
         MathValue left = charged(operand());
         for (;;) {
             skip_spaces();
             const auto next = std::ranges::find_if(
                 math_operators, [this](const MathOperator& it) { return rest_.starts_with(it.token); });
             if (next == std::end(math_operators) || next->precedence < min_precedence) break;
+
             take(next->token);
             const MathValue right = expression(next->precedence + (next->token != "^"));
             // One time series is combined with every series of an array.
@@ -263,6 +281,7 @@ private:
             }
             left = charged(apply_operator(next->apply, left, right));
         }
+
         --depth_;
         return left;
     }
@@ -281,11 +300,13 @@ private:
             return apply_operator([](double a, double b) { return a - b; }, {},
                                   expression(unary_minus_precedence));
         }
+
         if (take("(")) {
             MathValue inner = expression(0);
             require_math(take(")"), "\")\" is missing.");
             return inner;
         }
+
         if (take("[")) {
             MathValue array{MathValue::array};
             for (const MathValue& item : list("]")) {
@@ -294,6 +315,7 @@ private:
             }
             return array;
         }
+
         for (const std::string_view quote : {"\"", "'"}) {
             if (take(quote)) {
                 const std::string text(rest_.substr(0, rest_.find(quote)));
@@ -302,6 +324,7 @@ private:
                 return {MathValue::text, 0, {}, text};
             }
         }
+
         if (!rest_.empty() && (rest_[0] == '.' || (rest_[0] >= '0' && rest_[0] <= '9'))) {
             MathValue number;
             const auto read = std::from_chars(rest_.data(), rest_.data() + rest_.size(), number.number);
@@ -309,10 +332,12 @@ private:
             rest_.remove_prefix(static_cast<std::size_t>(read.ptr - rest_.data()));
             return number;
         }
+
         const std::string name(rest_.substr(0, rest_.find_first_not_of(math_name_characters)));
         require_math(!name.empty(), rest_.empty() ? "The expression ends too early."
                                                   : fmt::format("Unexpected text: {}", rest_));
         rest_.remove_prefix(name.size());
+
         if (name == "REPEAT" || name == "LINEAR") return {MathValue::text, 0, {}, name};
         if (is_listed(name, {"ANOMALY_DETECTION_BAND",
                              "DATE",
@@ -342,6 +367,7 @@ private:
         const auto takes = [&](bool holds, std::string_view what) {
             require_math(holds, fmt::format("{} takes {}.", name, what));
         };
+
         const bool of_series = given.size() == 1 && given[0].has_series();
         if (is_listed(name, {"SUM", "AVG", "MIN", "MAX", "STDDEV", "DATAPOINT_COUNT"})) {
             takes(of_series, "one time series or one array, such as [m1, m2]");
@@ -351,6 +377,7 @@ private:
             takes(of_series, "one time series or one array");
             return transform_series(name, given[0]);
         }
+
         if (name == "IF") return choose_series(given);
         if (name == "FILL") {
             takes(given.size() == 2 && given[0].has_series(), "a time series or an array, and a filler");
@@ -360,6 +387,7 @@ private:
             }
             return fill_series(given[0], given[1], range_);
         }
+
         if (name == "TIME_SERIES") {
             takes(given.size() == 1 && given[0].kind == MathValue::scalar, "one number");
             return fill_series({MathValue::series, 0, {MetricSeries{{}, period_s_}}}, given[0], range_);
@@ -372,10 +400,12 @@ private:
             takes(of_series, "one array");
             return {MathValue::scalar, static_cast<double>(given[0].all.size())};
         }
+
         require_math(name == "METRICS",
                      fmt::format("There is no function {}. Function names are in upper case.", name));
         takes(given.empty() || (given.size() == 1 && given[0].kind == MathValue::text),
               "nothing or one string");
+
         MathValue array{MathValue::array};
         for (const MathQuery& query : queries_) {
             if (query.expression.empty() &&
@@ -407,6 +437,7 @@ std::vector<std::vector<MetricSeries>> evaluate_math(const std::vector<MathQuery
                                                      const TimeRange& range) {
     MathEvaluator evaluator(queries, range);
     std::vector<std::vector<MetricSeries>> results;
+
     for (const MathQuery& query : queries) {
         try {
             results.push_back(evaluator.charged(evaluator.value_of(query.id)).all);

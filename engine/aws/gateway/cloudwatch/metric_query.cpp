@@ -9,6 +9,7 @@ namespace gateway {
 std::vector<MetricQuery> parse_queries(const std::vector<aws::monitoring::MetricDataQuery>& given) {
     std::vector<MetricQuery> queries;
     std::int32_t first_period_s = 0;
+
     for (const aws::monitoring::MetricDataQuery& one : given) {
         MetricQuery query{*one.id, {}, *one.expression, one.return_data.value_or(true)};
         if (query.id.empty() || query.id[0] < 'a' || query.id[0] > 'z')
@@ -20,13 +21,17 @@ std::vector<MetricQuery> parse_queries(const std::vector<aws::monitoring::Metric
             throw MathError{
                 fmt::format("The query {} must have either an Expression or a MetricStat.", query.id)};
         }
+
         query.label = one.label.value_or(query.expression.empty() ? query.metric.name : query.id);
         query.statistic = *one.metric_stat->stat;
+
         const std::int64_t period_s = one.metric_stat->period.value_or(*one.period);
         query.period_s = static_cast<std::int32_t>(std::clamp<std::int64_t>(period_s, 0, 86'400));
         if (first_period_s == 0) first_period_s = query.period_s;
+
         queries.push_back(std::move(query));
     }
+
     for (MetricQuery& query : queries)
         if (query.period_s == 0) query.period_s = first_period_s > 0 ? first_period_s : 60;
     return queries;
@@ -53,6 +58,7 @@ std::vector<std::vector<MetricSeries>> evaluate_queries(const std::vector<Metric
                        query.expression,
                        {query.label, query.period_s, data.empty() ? Datapoints() : data[all.size()]}});
     }
+
     return evaluate_math(all, range);
 }
 
@@ -64,6 +70,7 @@ Datapoints period_statistics(const std::vector<MetricSample>& samples, const Met
         if (sample.second >= first && sample.second < range.end_s)
             periods[range.period_start(sample.second, query.period_s)].add(sample.value);
     }
+
     const double minutes = std::max(1, query.period_s / 60);
     Datapoints points;
     for (const auto& [start, tally] : periods) {

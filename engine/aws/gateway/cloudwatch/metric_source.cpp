@@ -24,6 +24,7 @@ bool is_gateway_metric(const CloudWatchMetric& metric) {
 std::vector<MetricSample> gateway_samples(AwsGateway& gateway, const std::string& region,
                                           const CloudWatchMetric& metric) {
     if (!is_gateway_metric(metric)) return {};
+
     std::vector<MetricSample> samples = gateway.cloudwatch().history().samples(region, metric);
     for (const auto& [arn, entry] : gateway.store().msk.replicators) {
         if (const Replicator* replicator = gateway.replicator(arn);
@@ -39,6 +40,7 @@ std::vector<MetricSample> cluster_samples(const api::ResponseBody& body, std::in
     std::vector<MetricSample> samples;
     const auto* response = body.get_if<api::SeriesResponse>();
     if (!response) return samples;
+
     for (const api::TimeSeries& history : response->timeseries) {
         std::int64_t second = response->from_s;
         for (const double value : history.values) {
@@ -67,12 +69,14 @@ ClusterMetric find_cluster_metric(AwsGateway& gateway, const std::string& region
         found.what.by = api::Dimension::partition;
         found.partition = std::atoi(partition.c_str());
     }
+
     if (is_gateway_metric(metric)) return found;
     found.problem =
         metric.metric_namespace == msk_namespace
             ? metrics::problem_of(found.what)
             : fmt::format("Riparium does not publish {} in {}.", metric.name, metric.metric_namespace);
     if (!found.problem.empty()) return found;
+
     const std::string name = metric.dimension("Cluster Name");
     const api::MetricLevel needed =
         metrics::find_metric(metric.name)->min_monitoring_level(!found.what.topic.empty());
@@ -81,11 +85,13 @@ ClusterMetric find_cluster_metric(AwsGateway& gateway, const std::string& region
         if (cluster.info.name != name ||
             !(region.empty() || cluster.adopted || iam::region_of(arn) == region))
             continue;
+
         if (needed > monitoring_level_of(cluster)) {
             found.problem = fmt::format("{} needs the monitoring level {}.", metric.name,
                                         base::name_of_enum(metrics::log_level_names, needed));
             continue;
         }
+
         found.reconciler = gateway.reconciler(arn);
         found.problem.clear();
         break;
@@ -105,23 +111,27 @@ void read_metrics(AwsGateway& gateway, const std::string& region, const std::vec
             if (--missing == 0) then(data);
         }
     };
+
     const auto gathered =
         std::make_shared<Gathered>(Gathered{std::vector<Datapoints>(queries.size()), 1, std::move(then)});
     for (std::size_t i = 0; i < queries.size(); ++i) {
         const MetricQuery& query = queries[i];
         if (!query.expression.empty()) continue;
+
         const ClusterMetric source = find_cluster_metric(gateway, region, query.metric);
         if (!source.reconciler) {
             gathered->data[i] =
                 period_statistics(gateway_samples(gateway, region, query.metric), query, range);
             continue;
         }
+
         const std::int64_t until = range.end_s - 1,
                            span = std::clamp<std::int64_t>(until - range.first_period(query.period_s), 1,
                                                            31 * 86'400);
         const api::Statistic statistic = query.statistic == "Maximum"   ? api::Statistic::maximum
                                          : query.statistic == "Minimum" ? api::Statistic::minimum
                                                                         : api::Statistic::average;
+
         ++gathered->missing;
         source.reconciler->send_command(
             api::ReadSeries{source.what, until, static_cast<std::int32_t>(span),
@@ -131,6 +141,7 @@ void read_metrics(AwsGateway& gateway, const std::string& region, const std::vec
                 gathered->count_down();
             });
     }
+
     gateway.loop().post([gathered] { gathered->count_down(); });
 }
 

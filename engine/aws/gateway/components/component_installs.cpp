@@ -12,10 +12,12 @@ namespace gateway {
 
 void ComponentInstalls::start(const components::Component& component) {
     if (status(component).is_running) return;
+
     const auto publish = [this, name = component.name](InstallStatus status) {
         const std::lock_guard lock(mutex_);
         statuses_[name] = std::move(status);
     };
+
     publish({true, {"Starting", 0}, {}});
     threads_[component.name] = std::jthread([this, &component, publish](const std::stop_token& stop) {
         platform::set_thread_name("installer");
@@ -75,9 +77,11 @@ aws::riparium::ComponentProcess describe_process(const components::ProcessStatus
 aws::riparium::ListComponents::Response list_components(Call& call, const aws::riparium::ListComponents&) {
     const ComponentInstalls& installs = call.gateway.component_installs();
     std::vector<aws::riparium::ComponentStatus> all;
+
     for (const components::Component& component : components::catalogue()) {
         const InstallStatus install = installs.status(component);
         const bool installed = components::is_installed(component, installs.cache);
+
         aws::riparium::ComponentStatus row = describe_component(component, installed);
         if (install.is_running) row.state = "INSTALLING";
         row.step = install.progress.step;
@@ -87,6 +91,7 @@ aws::riparium::ListComponents::Response list_components(Call& call, const aws::r
             row.process = describe_process(supervisor->status());
         all.push_back(std::move(row));
     }
+
     return {.components = std::move(all)};
 }
 
@@ -101,6 +106,7 @@ void cancel_component_install(Call& call, const aws::riparium::CancelComponentIn
 JsonObject remove_component(Call& call, const aws::riparium::RemoveComponent& in) {
     const components::Component& component = component_to_change(call, in.name);
     Upstream& upstream = call.gateway.upstream();
+
     upstream.run_in_background([&upstream, &component, cache = call.gateway.component_installs().cache,
                                 self = call.shared_from_this()](const std::stop_token&) {
         if (component.name == components::aws_emulator) upstream.stop_component();
@@ -111,6 +117,7 @@ JsonObject remove_component(Call& call, const aws::riparium::RemoveComponent& in
             });
         });
     });
+
     call.is_deferred = true;
     return {};
 }

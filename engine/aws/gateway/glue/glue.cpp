@@ -101,6 +101,7 @@ Out describe_schema(const GlueSchema& schema) {
     out.data_format = base::enum_name(schema.format);
     out.compatibility = base::enum_name(schema.compatibility);
     out.next_schema_version = schema.next_version;
+
     if (schema.versions.empty()) return out;
     out.schema_checkpoint = schema.checkpoint;
     out.latest_schema_version = schema.latest_version();
@@ -111,19 +112,23 @@ aws::glue::CreateSchema::Response create_schema(Call& call, const aws::glue::Cre
     GlueStore& store = call.store().glue;
     const std::string registry = registry_arn(call, *in.registry_id),
                       arn = glue_schema_prefix(registry) + in.schema_name;
+
     if (registry == call.arn("glue", fmt::format("registry/{}", default_registry)) && !store.find(registry))
         add_registry(call, {.arn = registry, .created = call.now, .updated = call.now});
     registry_of(call, *in.registry_id);
     if (store.find(arn))
         throw_api_error("AlreadyExistsException", "Schema already exists. SchemaName: " + glue_name(arn));
     if (count_in_region(call, store.schemas) >= max_versions) throw_quota_exceeded("schemas");
+
     GlueSchema& schema = store.schemas[arn] = GlueSchema{new_resource(call, in, arn)};
     call.read("DataFormat", schema.format);
     call.read("Compatibility", schema.compatibility);
     if (in.schema_definition.is_set()) register_definition(call, {.schema_arn = arn}, *in.schema_definition);
+
     auto out = describe_schema<aws::glue::CreateSchema::Response>(schema);
     out.description = in.description;
     out.tags = in.tags;
+
     if (schema.versions.empty()) return out;
     out.schema_version_id = schema.versions[0].id;
     out.schema_version_status = schema.versions[0].status();
@@ -142,6 +147,7 @@ aws::glue::UpdateSchema::Response update_schema(Call& call, const aws::glue::Upd
         throw_invalid_input(
             "At least one of Compatibility, Description or SchemaVersionNumber has to be provided.");
     }
+
     if (moves_checkpoint) {
         const GlueVersion& checkpoint =
             *version_of(call, {in.schema_id, {}, in.schema_version_number}).version;
@@ -149,9 +155,11 @@ aws::glue::UpdateSchema::Response update_schema(Call& call, const aws::glue::Upd
             throw_invalid_input("The checkpoint must be a version with the status AVAILABLE.");
         schema.checkpoint = checkpoint.number;
     }
+
     call.read("Compatibility", schema.compatibility);
     if (in.description.is_set()) schema.description = *in.description;
     schema.updated = call.now;
+
     return {.schema_arn = schema.arn,
             .schema_name = glue_name(schema.arn),
             .registry_name = glue_name(glue_registry_of(schema.arn))};
@@ -167,10 +175,12 @@ JsonObject list_schemas(Call& call, const aws::glue::ListSchemas& in) {
     const std::string prefix = *in.registry_id == aws::glue::RegistryId()
                                    ? call.arn("glue", "")
                                    : glue_schema_prefix(registry_of(call, *in.registry_id).arn);
+
     // Only the schemas of the page are described, because there can be 10,000.
     JsonArray arns;
     for (const auto& entry : call.store().glue.schemas)
         if (entry.first.starts_with(prefix)) arns.emplace_back(entry.first);
+
     JsonObject out = page(call, "Schemas", arns);
     for (Json& item : make_array_at(out, "Schemas")) {
         const GlueSchema& schema = call.store().glue.schemas.at(std::string(item.as_string()));
@@ -206,6 +216,7 @@ Service glue_service() {
         new_registry{Resource::Type::glue_registry, "RegistryName"},
         schema{Resource::Type::glue_schema, "SchemaId"},
         new_schema{Resource::Type::glue_schema, "SchemaName"}, tagged{Resource::Type::arn, "ResourceArn"};
+
     std::vector<Operation> operations{
         {writes, needs("glue:CreateRegistry", new_registry), glue::create_registry},
         {reads, needs("glue:GetRegistry", registry), glue::get_registry},

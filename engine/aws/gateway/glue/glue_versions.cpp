@@ -66,6 +66,7 @@ aws::glue::DeleteSchemaVersions::Response delete_versions(Call& call,
     GlueSchema& schema = schema_of(call, in.schema_id);
     const std::string& range = in.versions; // The model allows "N" and "N-M", with up to six digits.
     const std::int32_t first = std::stoi(range), last = std::stoi(range.substr(range.find('-') + 1));
+
     if (last < first || last - first >= max_deleted_versions) {
         throw_invalid_input(
             fmt::format("Versions must be an ascending range of at most {} versions.", max_deleted_versions));
@@ -76,6 +77,7 @@ aws::glue::DeleteSchemaVersions::Response delete_versions(Call& call,
             fmt::format("Cannot delete checkpoint version {}. Move the checkpoint with UpdateSchema first.",
                         schema.checkpoint));
     }
+
     const aws::glue::ErrorDetails missing{"EntityNotFoundException", "Schema version is not found."};
     std::vector<aws::glue::SchemaVersionErrorItem> errors;
     for (std::int32_t number = first; number <= last; ++number) {
@@ -129,6 +131,7 @@ typename Request::Response metadata_response(const Request& in, const GlueSchema
 aws::glue::PutSchemaVersionMetadata::Response put_metadata(Call& call,
                                                            const aws::glue::PutSchemaVersionMetadata& in) {
     const auto [schema, version] = selected_version(call, in);
+
     if (std::ranges::any_of(version->metadata, std::bind_front(metadata_matches, in.metadata_key_value))) {
         throw_api_error("AlreadyExistsException",
                         "Resource already exist for " + describe_pair(in.metadata_key_value, *version));
@@ -137,6 +140,7 @@ aws::glue::PutSchemaVersionMetadata::Response put_metadata(Call& call,
         throw_api_error("ResourceNumberLimitExceededException",
                         "Your resource limits for Schema Version Metadata have been exceeded.");
     }
+
     version->metadata.push_back(
         {*in.metadata_key_value.metadata_key, *in.metadata_key_value.metadata_value, call.now});
     return metadata_response(in, *schema, *version);
@@ -154,6 +158,7 @@ remove_metadata(Call& call, const aws::glue::RemoveSchemaVersionMetadata& in) {
 JsonObject query_metadata(Call& call, const aws::glue::QuerySchemaVersionMetadata& in) {
     const GlueVersion& version = *selected_version(call, in).version;
     const auto& filters = *in.metadata_list;
+
     std::map<std::string, aws::glue::MetadataInfo> by_key;
     for (auto pair = version.metadata.rbegin(); pair != version.metadata.rend(); ++pair) {
         if (!filters.empty() &&
@@ -163,10 +168,12 @@ JsonObject query_metadata(Call& call, const aws::glue::QuerySchemaVersionMetadat
         if (!by_key.emplace(pair->key, aws::glue::MetadataInfo{pair->value, created}).second)
             by_key[pair->key].other_metadata_value_list.edit().push_back({pair->value, created});
     }
+
     JsonArray keys;
     for (const auto& entry : by_key) keys.emplace_back(entry.first);
     JsonObject out = page(call, "MetadataInfoMap", keys), infos;
     for (const std::string& key : texts_at(out, "MetadataInfoMap")) infos[key] = call.encode(by_key[key]);
+
     out["MetadataInfoMap"] = std::move(infos);
     out["SchemaVersionId"] = version.id;
     return out;
@@ -178,6 +185,7 @@ JsonObject query_metadata(Call& call, const aws::glue::QuerySchemaVersionMetadat
 std::vector<Operation> glue_version_operations() {
     using enum Effect;
     constexpr Resource schema{Resource::Type::glue_schema, "SchemaId"};
+
     return {{writes, needs("glue:RegisterSchemaVersion", schema), glue::register_version},
             {reads, needs("glue:GetSchemaVersion", schema), glue::get_version},
             {reads, needs("glue:GetSchemaByDefinition", schema), glue::get_by_definition},

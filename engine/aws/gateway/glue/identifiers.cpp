@@ -78,11 +78,14 @@ GlueVersionRef version_of(const Call& call, const VersionSelector& selector) {
         throw_entity_not_found("Schema version is not found. SchemaVersionId: " +
                                *selector.schema_version_id);
     }
+
     GlueSchema& schema = schema_of(call, *selector.schema_id);
     const bool latest = *selector.schema_version_number->latest_version;
     const std::int64_t number = *selector.schema_version_number->version_number;
+
     if (latest && number > 0) throw_invalid_input("Only one of VersionNumber or LatestVersion is required.");
     if (!latest && number == 0) throw_invalid_input("One of version number (or) latest version is required.");
+
     const auto found =
         std::ranges::find(schema.versions, latest ? schema.latest_version() : number, &GlueVersion::number);
     if (found != schema.versions.end()) return {&schema, &*found};
@@ -95,9 +98,11 @@ std::vector<std::string> authorized_arns(const Call& call) {
     aws::glue::RegistryId registry;
     call.read(registry); // CreateRegistry has a RegistryName instead of a RegistryId.
     call.read("RegistryId", registry);
+
     if (call.operation->name == "ListSchemas" && registry == aws::glue::RegistryId()) return {"*"};
     if (call.operation->permission.resource.type == Resource::Type::glue_registry)
         return {registry_arn(call, registry)};
+
     VersionSelector selector;
     call.read(selector);
     if (!selector.schema_version_id.is_set()) {
@@ -107,6 +112,7 @@ std::vector<std::string> authorized_arns(const Call& call) {
                 : schema_arn(call, *selector.schema_id);
         return {glue_registry_of(arn), arn};
     }
+
     // AWS authorizes GetSchemaVersion by ID only on "*", as the IAM examples for its deserializers show.
     const GlueSchema* schema =
         call.operation->name == "GetSchemaVersion" ? nullptr : find_version_by_id(call, selector).schema;

@@ -41,6 +41,7 @@ std::string first_incompatibility(const GlueSchema& schema, const serde::Schema&
                                   const base::Clock& clock) {
     const serde::CompatibilityLevel level = level_of(schema.compatibility);
     if (level == serde::CompatibilityLevel::none) return {};
+
     const std::int32_t first = serde::is_transitive(level) ? schema.checkpoint : schema.latest_version();
     const base::Instant deadline = clock.now() + max_check_time;
     for (const GlueVersion& earlier : schema.versions) {
@@ -50,6 +51,7 @@ std::string first_incompatibility(const GlueSchema& schema, const serde::Schema&
                             "The schema has too many versions to check. Move its checkpoint to a later "
                             "version with UpdateSchema.");
         }
+
         const std::vector<std::string> messages = serde::check_compatibility(
             level, proposed, *parse_definition(schema.format, earlier.definition), earlier.number);
         if (!messages.empty()) return messages[0];
@@ -64,6 +66,7 @@ void check_version_quotas(const Call& call, const GlueSchema& schema, std::size_
         if (arn.starts_with(region_prefix)) count += stored.versions.size();
         for (const GlueVersion& version : stored.versions) bytes += version.definition.size();
     }
+
     if (count >= max_versions || schema.next_version > max_version_number)
         throw_quota_exceeded("schema versions");
     if (bytes > max_stored_bytes) {
@@ -89,6 +92,7 @@ const GlueVersion& register_definition(const Call& call, const aws::glue::Schema
                                        const std::string& definition) {
     GlueSchema& schema = schema_of(call, id);
     if (const GlueVersion* known = find_by_definition(schema, definition)) return *known;
+
     if (schema.compatibility == GlueCompatibility::disabled && !schema.versions.empty()) {
         throw_invalid_input(fmt::format("Compatibility DISABLED does not allow versioning. SchemaId: "
                                         "SchemaId(schemaArn={}, schemaName={}, registryName={})",
@@ -96,6 +100,7 @@ const GlueVersion& register_definition(const Call& call, const aws::glue::Schema
                                         id.registry_name.value_or("null")));
     }
     check_version_quotas(call, schema, definition.size());
+
     const serde::SchemaPtr parsed = parse_definition(schema.format, definition);
     const std::string reason = first_incompatibility(schema, *parsed, call.gateway.clock());
     // Glue's responses have no member for the reason.
@@ -104,6 +109,7 @@ const GlueVersion& register_definition(const Call& call, const aws::glue::Schema
                                   schema.next_version, glue_name(schema.arn),
                                   base::as_utf8(reason.substr(0, 1000))));
     }
+
     schema.updated = call.now;
     schema.versions.push_back({.id = random_uuid(),
                                .number = schema.next_version++,

@@ -94,12 +94,14 @@ class ShapeCollector:
     def type_of(self, name, model=None):
         """`model` is the shape's part of a request's model, or None in a response."""
         source = self.converter.source['shapes'][name]
+
         if source['type'] == 'list':
             return f"[{self.type_of(source['member']['shape'], model and model['item'])}]"
         if source['type'] == 'map':
             return f"{{{self.type_of(source['value']['shape'], model and model['item'])}}}"
         if source['type'] != 'structure':
             return source['type']
+
         self.structures.setdefault(name, {}).update(self.members(name, model))
         return name
 
@@ -128,6 +130,7 @@ def formatted(value, indent=''):
     """Return JSON with one operation or member per line, so that a diff shows what changed."""
     if not isinstance(value, dict):
         return json.dumps(value)
+
     parts = []
     for key, member in value.items():
         if key in ('operations', 'members', 'structures') and member:
@@ -141,16 +144,19 @@ def formatted(value, indent=''):
 def main():
     if sys.argv[1:] not in ([], ['--check']):
         sys.exit(__doc__)
+
     stale = []
     for name in served.OPERATIONS:
         converter = ServiceConverter(name)
         model = converter.model()
+
         for folder, content in (FOLDER, model), (FOLDER.parents[1] / 'types/shapes', ShapeCollector(converter).shapes(model)):
             file, text = folder / f'{name}.json', formatted(content) + '\n'
             if not file.exists() or file.read_text() != text:
                 stale.append(f'{folder.name}/{file.name}')
                 if not sys.argv[1:]:
                     file.write_text(text)
+
     if stale and sys.argv[1:]:
         sys.exit(f'These models differ from botocore {botocore.__version__} and served.py: {", ".join(stale)}. Run generate.py.')
 

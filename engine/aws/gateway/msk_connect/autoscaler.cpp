@@ -28,15 +28,18 @@ std::int32_t Autoscaler::decide(const AutoScaling& policy, std::int32_t workers,
         *this = {};
         return workers;
     }
+
     if (!settled_since_) settled_since_ = now;
     samples_.emplace_back(now, cpu_percent(group, policy.mcus));
     while (now - samples_.front().first > scale_in_period) samples_.pop_front();
+
     const auto recent = mean(scale_out_period, now), lasting = mean(scale_in_period, now);
     const std::int32_t running = running_workers(group);
     const bool scales_out = workers < policy.max_workers && recent && *recent > policy.scale_out_percent;
     // The remaining workers take over the load, which must not make them scale out again.
     const bool scales_in = workers > policy.min_workers && lasting && *lasting < policy.scale_in_percent &&
                            *lasting * running < policy.scale_out_percent * (running - 1.0);
+
     if (!scales_out && !scales_in) return workers;
     *this = {};
     return scales_out ? workers + 1 : workers - 1;

@@ -37,6 +37,7 @@ ConnectReconciler::ConnectReconciler(AwsGateway& gateway)
 void ConnectReconciler::reconcile() {
     plugins_.reconcile();
     auto& connectors = gateway_.store().connect.connectors;
+
     std::set<std::string> clusters;
     for (auto next = connectors.begin(); next != connectors.end();) {
         Connector& connector = next++->second;
@@ -45,16 +46,19 @@ void ConnectReconciler::reconcile() {
             step(connector, without_cluster(gateway_.store(), connector.cluster_arn));
             continue;
         }
+
         clusters.insert(connector.cluster_arn);
         if (std::exchange(runs_[connector.arn].polled_state, connector.state()) != connector.state())
             polls_[connector.cluster_arn].due = {};
     }
+
     // A cluster can have the workers of a connector that was deleted while the cluster was out of reach.
     for (const auto& [arn, entry] : gateway_.store().msk.clusters) {
         if (const ClusterReconciler* cluster = gateway_.reconciler(arn);
             cluster && cluster->rows().cluster.features.get<api::ConnectRow>().billed_mcus > 0)
             clusters.insert(arn);
     }
+
     std::erase_if(polls_,
                   [&](const auto& it) { return !it.second.is_pending && !clusters.contains(it.first); });
     for (const std::string& arn : clusters) poll(arn);
@@ -69,7 +73,9 @@ void ConnectReconciler::poll(const std::string& cluster_arn) {
     const base::Instant now = gateway_.clock().now();
     Poll& state = polls_[cluster_arn];
     if (state.is_pending || now < state.due) return;
+
     state = {now, now + std::chrono::milliseconds(900), true}; // The next tick is in a second.
+
     gateway_.reconciler(cluster_arn)
         ->send_command(api::ListConnectors(), [this, cluster_arn](const api::ResponseBody& connectors) {
             const auto then = [this, cluster_arn, connectors](const api::ResponseBody& groups) {
@@ -92,12 +98,14 @@ void ConnectReconciler::on_polled(const std::string& cluster_arn, const api::Res
     ClusterReconciler* cluster = gateway_.reconciler(cluster_arn);
     const auto* listed = groups.get_if<api::WorkerGroupsResponse>();
     if (!cluster || !listed) return;
+
     auto& stored = gateway_.store().connect.connectors;
     std::map<std::string, Observation> observations;
     for (const auto& [arn, connector] : stored) {
         if (connector.cluster_arn == cluster_arn && runs_[arn].idle_since <= polls_[cluster_arn].began)
             observations[arn] = {};
     }
+
     for (const api::WorkerGroupStatus& group : listed->groups) {
         if (Observation* seen = find_in(observations, group.connector_arn))
             seen->group = group;
@@ -111,6 +119,7 @@ void ConnectReconciler::on_polled(const std::string& cluster_arn, const api::Res
                 seen->status = status;
         }
     }
+
     const Problem unapproved = missing_approval(gateway_.options().folder);
     for (auto& [arn, seen] : observations) {
         seen.suspension = unapproved;
@@ -123,6 +132,7 @@ void ConnectReconciler::on_polled(const std::string& cluster_arn, const api::Res
 void ConnectReconciler::step(Connector& connector, Observation seen) {
     ConnectStore& store = gateway_.store().connect;
     if (runs_[connector.arn].idle_since == base::Instant::max()) return;
+
     const Connector before = connector;
     if (connector.phase == ConnectorPhase::deleting && !seen.group) {
         runs_.erase(before.arn);
@@ -130,6 +140,7 @@ void ConnectReconciler::step(Connector& connector, Observation seen) {
         gateway_.end_orphaned_sessions();
         return gateway_.save_progress();
     }
+
     api::WorkerGroupSpec spec = worker_group_spec(store, connector);
     spec.environment = worker_environment(gateway_, connector);
     const CustomPlugin& plugin = store.plugins.at(connector.settings.plugin_arn);
@@ -140,12 +151,14 @@ void ConnectReconciler::step(Connector& connector, Observation seen) {
             "UnsupportedClassVersionError: " + loadable.error().detail +
                 " Strict mode is on, so your newer Java does not help. Use an older release of the plugin."};
     }
+
     seen.now = gateway_.clock().now();
     seen.wall_ms = gateway_.now();
     if (connector.phase == ConnectorPhase::creating && !seen.fatal)
         seen.fatal = missing_worker_permission(gateway_, connector, spec);
     if (const auto command = runs_[connector.arn].lifecycle.step(connector, spec, seen))
         send(connector, *command);
+
     if (connector == before) return;
     if (connector.failure != before.failure) {
         gateway_.add_note("MSK Connect", fmt::format("The connector {} has failed: {}", connector.name,
@@ -159,6 +172,7 @@ void ConnectReconciler::step(Connector& connector, Observation seen) {
 
 void ConnectReconciler::send(const Connector& connector, const api::Command& command) {
     runs_.at(connector.arn).idle_since = base::Instant::max();
+
     const auto then = [this, command, arn = connector.arn, name = connector.name,
                        cluster_arn = connector.cluster_arn](const api::ResponseBody& response) {
         Run& run = runs_.at(arn);
@@ -170,18 +184,21 @@ void ConnectReconciler::send(const Connector& connector, const api::Command& com
                 gateway_.add_note("MSK Connect", name + ": " + notice);
         }
     };
+
     gateway_.reconciler(connector.cluster_arn)->send_command(command, then);
 }
 
 void ConnectReconciler::publish(const Connector& connector, const Observation& seen) {
     Run& run = runs_.at(connector.arn);
     if (gateway_.clock().now() < run.publish_at && connector.phase != ConnectorPhase::deleting) return;
+
     run.publish_at =
         gateway_.clock().now() + std::chrono::seconds(3); // Each delivery saves the account store.
     for (const auto& [metric, value] : connector_metrics(connector, seen)) {
         gateway_.cloudwatch().history().add(std::string(iam::region_of(connector.arn)), metric,
                                             {gateway_.now() / 1000, value});
     }
+
     ClusterReconciler& cluster = *gateway_.reconciler(connector.cluster_arn);
     for (const auto& read : run.logs.begin_reads(connector)) {
         cluster.send_command(read.second, [this, arn = connector.arn,

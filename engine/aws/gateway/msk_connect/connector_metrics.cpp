@@ -13,17 +13,20 @@ std::map<std::string, std::optional<double>>
 metric_values(const api::WorkerGroupStatus& group, const api::ConnectorStatus& status, std::int32_t mcus) {
     using enum api::ConnectorHealth;
     constexpr double bytes_per_mcu = 4.0 * (1 << 30);
+
     const auto tasks = [&](api::ConnectorHealth health) {
         return static_cast<double>(std::ranges::count(status.tasks, health, &api::ConnectorTask::health));
     };
     const auto rate_of = [&](api::ConnectorType type) {
         return status.type == type ? status.records_rate : std::nullopt;
     };
+
     double memory = 0;
     for (const api::WorkerStatus& worker : group.workers) {
         if (worker.state == api::WorkerStatus::State::running)
             memory += static_cast<double>(worker.memory_bytes);
     }
+
     return {
         {"WorkerCount", running_workers(group)},
         {"CpuUtilization", cpu_percent(group, mcus)},
@@ -44,6 +47,7 @@ std::vector<std::pair<CloudWatchMetric, double>> connector_metrics(const Connect
                                                                    const Observation& seen) {
     std::vector<std::pair<CloudWatchMetric, double>> all;
     if (!seen.group) return all;
+
     for (const auto& [name, value] : metric_values(*seen.group, seen.status.value_or(api::ConnectorStatus()),
                                                    connector.settings.capacity.mcus())) {
         if (value) {

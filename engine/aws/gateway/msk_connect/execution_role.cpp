@@ -20,10 +20,12 @@ api::ConnectProperties worker_environment(AwsGateway& gateway, const Connector& 
     environment["AWS_REGION"] = environment["AWS_DEFAULT_REGION"] = iam::region_of(connector.arn);
     // Without a URL, an SDK would send the records to AWS while the endpoint is off.
     environment["AWS_ENDPOINT_URL"] = gateway.endpoint().empty() ? "http://127.0.0.1:1" : gateway.endpoint();
+
     const net::Placement& placement = connector.placement;
     if (!placement.subnet.empty()) environment[net::subnet_variable] = placement.subnet;
     if (!placement.groups.empty())
         environment[net::security_groups_variable] = fmt::format("{}", fmt::join(placement.groups, ","));
+
     // The workers trust every cluster of the account, as Amazon's CA makes them do. See RipariumWorker.java.
     environment["RIPARIUM_ACCOUNT_CA_FILE"] =
         local::Secrets(gateway.options().folder, gateway.clock()).trusted();
@@ -35,12 +37,14 @@ Problem missing_worker_permission(AwsGateway& gateway, const Connector& connecto
     using wire::AclOperation;
     using wire::ResourceType;
     if (!connector.uses_iam || connector.role_arn.empty()) return {};
+
     const std::string session = role_session_arn(connector.role_arn, connector.name);
     std::string denial;
     const auto require = [&](ResourceType type, AclOperation operation, std::string_view name) {
         if (denial.empty())
             denial = session_denial(gateway, session, connector.cluster_arn, type, operation, name);
     };
+
     require(ResourceType::cluster, AclOperation::unknown, {});
     require(ResourceType::topic, AclOperation::create, spec.properties.at("config.storage.topic"));
     for (const char* key : {"config.storage.topic", "offset.storage.topic", "status.storage.topic"}) {
@@ -49,6 +53,7 @@ Problem missing_worker_permission(AwsGateway& gateway, const Connector& connecto
     }
     for (const AclOperation operation : {AclOperation::describe, AclOperation::read})
         require(ResourceType::group, operation, spec.properties.at("group.id"));
+
     if (denial.empty()) return {};
     return {"AccessDenied",
             denial +

@@ -44,6 +44,7 @@ Summary plugin_summary(const CustomPlugin& plugin) {
     auto out = revisioned_summary<Summary>(plugin);
     out.custom_plugin_arn = plugin.arn;
     out.custom_plugin_state = base::enum_name(plugin.state);
+
     auto& revision = out.latest_revision.edit();
     revision.content_type = plugin.content_type;
     revision.location.edit().s3_location =
@@ -56,6 +57,7 @@ void check_plugin_location(const Call& call, const S3Location& location) {
     constexpr std::string_view prefix = "arn:aws:s3:::";
     if (!location.bucket_arn.starts_with(prefix) || !is_valid_name(location.bucket_arn.substr(prefix.size())))
         throw_bad_request({}, "bucketArn must have the form arn:aws:s3:::BUCKET.");
+
     // An HTTP client or server may resolve these segments, which would read another object than the
     // authorized one.
     const std::string path = '/' + location.key + '/';
@@ -63,6 +65,7 @@ void check_plugin_location(const Call& call, const S3Location& location) {
         if (path.find(segment) != path.npos)
             throw_bad_request({}, "fileKey must not have an empty segment, \".\" or \"..\".");
     }
+
     check_plugin_bucket(call, location);
     if (!location.is_installed_plugin()) {
         require_api_action(call, location.version.empty() ? "s3:GetObject" : "s3:GetObjectVersion",
@@ -80,10 +83,12 @@ aws::kafkaconnect::CreateCustomPlugin::Response
 create_custom_plugin(Call& call, const aws::kafkaconnect::CreateCustomPlugin& in) {
     approve_if_unused(call);
     ConnectStore& store = call.store().connect;
+
     CustomPlugin& plugin = add_resource(call, store.plugins, "custom-plugin", in.name, *in.description);
     plugin.content_type = in.content_type;
     call.read("location.s3Location", plugin.location);
     check_plugin_location(call, plugin.location);
+
     return {.custom_plugin_arn = plugin.arn,
             .custom_plugin_state = base::enum_name(plugin.state),
             .name = plugin.name,
@@ -127,12 +132,14 @@ auto create_worker_configuration(Call& call, const aws::kafkaconnect::CreateWork
     approve_if_unused(call);
     WorkerConfiguration& configuration = add_resource(call, call.store().connect.worker_configurations,
                                                       "worker-configuration", in.name, *in.description);
+
     const auto properties =
         base::read_properties(decode_blob(call, "propertiesFileContent", in.properties_file_content));
     if (!properties) throw_bad_request({}, "propertiesFileContent, " + properties.error().detail);
     configuration.content = in.properties_file_content;
     for (const base::Property& property : *properties)
         configuration.properties[property.key] = property.value;
+
     const auto unlisted = check_worker_properties(configuration.properties);
     if (!unlisted) throw_bad_request({}, unlisted.error().detail);
     if (!unlisted->empty()) {
@@ -141,6 +148,7 @@ auto create_worker_configuration(Call& call, const aws::kafkaconnect::CreateWork
         if (call.is_strict()) throw_bad_request({}, message + " Remove them.");
         call.add_note(message);
     }
+
     return worker_summary<aws::kafkaconnect::CreateWorkerConfiguration::Response>(configuration);
 }
 
@@ -207,6 +215,7 @@ NamedResource new_resource(const Call& call, std::string_view type, NamedResourc
                            const std::vector<const NamedResource*>& others) {
     constexpr std::size_t quota = 100;
     const std::string& name = resource.name;
+
     if (!is_valid_name(name) || !is_valid_name(call.region)) {
         throw_bad_request({},
                           "A name can have letters, digits, '.', '_' and '-', and must not start with '.'.");
@@ -219,8 +228,10 @@ NamedResource new_resource(const Call& call, std::string_view type, NamedResourc
         throw_bad_request(
             {}, fmt::format("The quota is {} resources of the type {}. Delete one first.", quota, type));
     }
+
     resource.arn = call.arn("kafkaconnect", fmt::format("{}/{}/{}-1", type, name, random_uuid()));
     resource.creation_time = base::iso_time(call.now);
+
     ResourceTags tags;
     call.read("tags", tags);
     add_resource_tags(call, resource.tags, tags);
@@ -233,6 +244,7 @@ Service kafkaconnect_service() {
     constexpr Resource plugin{Resource::Type::arn, "customPluginArn"},
         configuration{Resource::Type::arn, "workerConfigurationArn"},
         tagged{Resource::Type::arn, "resourceArn"};
+
     Service service{
         "kafkaconnect",
         "BadRequestException",

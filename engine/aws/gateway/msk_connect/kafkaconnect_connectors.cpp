@@ -37,6 +37,7 @@ std::string referenced_arn(const std::string& arn, std::int64_t revision) {
 std::string requested_plugin(const Call& call, const Connector& connector, const auto& plugins) {
     if (plugins.size() != 1)
         throw_bad_request({}, "Specify exactly one plugin. To use several, put them into one ZIP file.");
+
     const auto& reference = *plugins[0].custom_plugin;
     const CustomPlugin& plugin =
         resource_in(call, call.store().connect.plugins,
@@ -45,6 +46,7 @@ std::string requested_plugin(const Call& call, const Connector& connector, const
         throw_bad_request({}, fmt::format("The plugin {} is {}. A connector needs an ACTIVE plugin.",
                                           plugin.name, base::enum_name(plugin.state)));
     }
+
     if (const auto loadable = check_java_version(connector, plugin); !loadable)
         call.add_note(loadable.error().detail);
     return plugin.arn;
@@ -75,6 +77,7 @@ ConnectorSettings requested_settings(const Call& call, const Request& in, const 
         if (in.plugins.is_set()) settings.plugin_arn = requested_plugin(call, connector, *in.plugins);
         if (*in.use_default_worker_configuration) settings.worker_configuration_arn.clear();
     }
+
     call.read("capacity", settings.capacity);
     if (in.worker_configuration.is_set()) {
         const auto& reference = *in.worker_configuration;
@@ -82,6 +85,7 @@ ConnectorSettings requested_settings(const Call& call, const Request& in, const 
         require_resource(call, arn, call.store().connect.worker_configurations.contains(arn));
         settings.worker_configuration_arn = arn;
     }
+
     settings.strict = call.is_strict();
     check_plugin_bucket(call, call.store().connect.plugins.at(settings.plugin_arn).location);
     call.require_valid(check_connector_settings(settings));
@@ -105,6 +109,7 @@ void add_worker_setting(auto& out, const ConnectorSettings& settings) {
 std::pair<std::string, api::ListenerKind> find_bootstrap_servers(const Call& call, const std::string& given) {
     std::set<std::string> addresses;
     for (const std::string& address : base::split(given, ',')) addresses.emplace(base::trimmed(address));
+
     for (const auto& [arn, entry] : call.store().msk.clusters) {
         const ClusterReconciler* cluster = call.gateway.reconciler(arn);
         if (!cluster || !cluster->is_running()) continue;
@@ -114,6 +119,7 @@ std::pair<std::string, api::ListenerKind> find_bootstrap_servers(const Call& cal
                 if (!address.empty() && addresses.contains(address)) return {arn, listener.kind};
         }
     }
+
     throw_bad_request(
         {}, fmt::format("The bootstrap servers {} belong to no running cluster of this account. Riparium "
                         "runs connectors only on its own clusters: use a result of GetBootstrapBrokers.",
@@ -127,6 +133,7 @@ void resolve_connector_cluster(const Call& call, const aws::kafkaconnect::Create
     connector.uses_tls = *in.kafka_cluster_encryption_in_transit.encryption_type == "TLS";
     if (connector.uses_iam && !connector.uses_tls)
         throw_bad_request({}, "IAM authentication needs the encryptionType TLS.");
+
     const auto [arn, listener] =
         find_bootstrap_servers(call, *in.kafka_cluster.apache_kafka_cluster->bootstrap_servers);
     const auto [needed, suffix] = connector.uses_iam   ? std::pair(ListenerKind::iam, "SaslIam")
@@ -144,6 +151,7 @@ void resolve_connector_cluster(const Call& call, const aws::kafkaconnect::Create
         throw_bad_request({}, "The cluster requires a client certificate, which MSK Connect does not "
                               "support. Use IAM authentication.");
     }
+
     connector.cluster_arn = arn;
 }
 
@@ -153,9 +161,11 @@ void resolve_worker_azs(const Call& call, const aws::kafkaconnect::Vpc& vpc, Con
     const std::vector<std::string>& subnets = *vpc.subnets;
     resolve_network(call, subnets, *vpc.security_groups);
     if (!subnets.empty()) connector.placement = {subnets.front(), *vpc.security_groups};
+
     const auto& azs = call.gateway.reconciler(connector.cluster_arn)->rows().cluster.layout->azs;
     const std::vector<std::string> zones = zone_ids_of(call, subnets);
     const auto indexes = call.store().ec2.all_subnet_azs();
+
     for (std::size_t i = 0; i < zones.size() && !azs.empty(); ++i) {
         const bool is_shared = std::ranges::count(azs, zones[i], &api::AzLayout::name) > 0;
         connector.azs.push_back(
@@ -169,6 +179,7 @@ template <class Summary>
 Summary connector_summary(const Connector& connector) {
     auto out = from_store<Summary>(connector.request);
     add_worker_setting(out, connector.settings);
+
     out.connector_arn = connector.arn;
     out.connector_name = connector.name;
     out.connector_description = connector.description;
@@ -184,6 +195,7 @@ aws::kafkaconnect::CreateConnector::Response create_connector(Call& call,
                                         *in.connector_description);
     connector.role_arn =
         check_service_role(call, in.service_execution_role_arn, "kafkaconnect.amazonaws.com", connector.arn);
+
     connector.request =
         only(call.in, {"kafkaCluster", "kafkaClusterClientAuthentication", "kafkaClusterEncryptionInTransit",
                        "kafkaConnectVersion", "logDelivery", "serviceExecutionRoleArn"});
@@ -191,11 +203,13 @@ aws::kafkaconnect::CreateConnector::Response create_connector(Call& call,
     if (call.is_strict() && in.kafka_connect_version != "2.7.1" && in.kafka_connect_version != "3.7.x")
         throw_bad_request({}, "kafkaConnectVersion must be 2.7.1 or 3.7.x.");
     connector.current_version = 'C' + random_id(13);
+
     connector.settings = requested_settings(call, in, connector);
     resolve_connector_cluster(call, in, connector);
     resolve_worker_azs(call, *in.kafka_cluster.apache_kafka_cluster->vpc, connector);
     call.read("logDelivery.workerLogDelivery", connector.logs);
     resolve_log_destinations(call, connector.logs);
+
     return {.connector_arn = connector.arn,
             .connector_name = connector.name,
             .connector_state = connector.state()};
@@ -235,6 +249,7 @@ typename Request::Response start_operation(const Call& call, const Request& in,
         throw_bad_request({}, fmt::format("The connector is {}, but {} needs the state {}.",
                                           connector.state(), call.operation->name, required_state));
     }
+
     operation.arn =
         fmt::format("arn:aws:kafkaconnect:{}:{}:connector-operation/{}/{}/{}", iam::region_of(connector.arn),
                     iam::account_id, connector.name, connector.id(), random_uuid());
@@ -249,6 +264,7 @@ auto update_connector(Call& call, const aws::kafkaconnect::UpdateConnector& in) 
                skips_validation = *in.skip_health_validation,
                of_workers = uses_default || in.capacity.is_set() || in.plugins.is_set() ||
                             in.worker_configuration.is_set();
+
     if (of_workers == in.connector_configuration.is_set()) {
         throw_bad_request({}, "Specify either connectorConfiguration or a worker setting: capacity, plugins "
                               "or the worker configuration.");
@@ -257,6 +273,7 @@ auto update_connector(Call& call, const aws::kafkaconnect::UpdateConnector& in) 
         throw_bad_request({}, "Specify either workerConfiguration or useDefaultWorkerConfiguration.");
     if (connector.paused && !skips_validation)
         throw_bad_request({}, "To update a paused connector, set skipHealthValidation.");
+
     auto out = start_operation(
         call, in, connector.paused ? "PAUSED" : "RUNNING",
         {.type = of_workers ? ConnectorOperationType::update_workers : ConnectorOperationType::update_config,
@@ -298,12 +315,14 @@ void add_update_details(aws::kafkaconnect::DescribeConnectorOperation::Response&
     const auto add = [&](std::string_view type, const char* state) {
         out.operation_steps.edit().push_back({.step_type = type, .step_state = state});
     };
+
     add("INITIALIZE_UPDATE", "COMPLETED");
     add(base::enum_name(operation.type), operation.failure ? "FAILED"
                                          : is_complete     ? "COMPLETED"
                                                            : "IN_PROGRESS");
     if (!operation.skips_validation) add("VALIDATE_UPDATE", later);
     add("FINALIZE_UPDATE", later);
+
     if (operation.type == ConnectorOperationType::update_config) {
         out.origin_connector_configuration = operation.origin.config;
         out.target_connector_configuration = operation.target.config;
@@ -318,6 +337,7 @@ auto describe_connector_operation(Call& call, const aws::kafkaconnect::DescribeC
     for (const Connector* connector : resources_in(call, call.store().connect.connectors)) {
         const auto found = std::ranges::find(connector->operations, arn, &ConnectorOperation::arn);
         if (found == connector->operations.end()) continue;
+
         auto out =
             connector_operation_summary<aws::kafkaconnect::DescribeConnectorOperation::Response>(*found);
         out.connector_arn = connector->arn;
@@ -325,6 +345,7 @@ auto describe_connector_operation(Call& call, const aws::kafkaconnect::DescribeC
         if (found->is_update()) add_update_details(out, *found);
         return out;
     }
+
     throw_not_found({}, fmt::format("The operation {} does not exist.", arn));
 }
 
@@ -343,6 +364,7 @@ std::vector<Operation> connector_operations() {
     using enum Effect;
     constexpr Resource connector{Resource::Type::arn, "connectorArn"},
         operation{Resource::Type::arn, "connectorOperationArn"};
+
     return {
         {writes, needs_to_run_code("kafkaconnect:CreateConnector", any_resource), create_connector},
         {reads, needs("kafkaconnect:DescribeConnector", connector), describe_connector},

@@ -39,11 +39,13 @@ void fail_attempt(Connector& connector, const Problem& cause, base::TimestampMs 
     if (connector.phase == ConnectorPhase::creating) return fail_connector(connector, cause, now);
     ConnectorOperation& operation = connector.operations.back();
     if (!operation.failure) operation.failure = cause;
+
     if (operation.is_update() && !operation.rolls_back) {
         operation.rolls_back = true;
         connector.settings = operation.origin;
         return;
     }
+
     if (operation.type == ConnectorOperationType::pause) connector.paused = false;
     end_connector_operation(connector, Progress::failed, now);
 }
@@ -77,6 +79,7 @@ void begin_connector_operation(Connector& connector, ConnectorOperation operatio
         operation.origin = std::exchange(connector.settings, operation.target);
     else
         connector.paused = operation.type == ConnectorOperationType::pause;
+
     if (connector.operations.size() >= max_operations)
         connector.operations.erase(connector.operations.begin());
     connector.operations.push_back(std::move(operation));
@@ -92,21 +95,25 @@ std::optional<api::Command> Lifecycle::step(Connector& connector, const api::Wor
         problem_ = seen.suspension;
         return seen.group ? std::optional<api::Command>(api::DeleteWorkerGroup{spec.name}) : std::nullopt;
     }
+
     if (std::string key = attempt_key(connector); key != attempt_.key)
         attempt_ = {.key = std::move(key), .began = seen.now};
     if (seen.rejection && is_changing(connector)) {
         fail_attempt(connector, seen.rejection, seen.wall_ms);
         return std::nullopt;
     }
+
     if (!seen.group) applied_ = {};
     const bool has_workers = applied_.spec == spec, is_ready = has_workers && is_settled(*seen.group);
     const auto health = seen.status ? std::optional(seen.status->health) : std::nullopt;
     if (std::exchange(attempt_.health, health) != health || !is_ready) attempt_.health_since = seen.now;
+
     // Somebody has deleted the connector through Connect's REST API.
     if (!health && seen.now - attempt_.health_since >= failed_period) applied_ = {.spec = spec};
     problem_ = attempt_.error ? attempt_.error : observed_problem(seen);
     const bool cannot_start =
         has_workers && running_workers(*seen.group) == 0 && worker_problem(*seen.group, 2);
+
     if (is_changing(connector) &&
         (attempt_.is_rejected || cannot_start || seen.now - attempt_.began > timeout)) {
         const Problem timed_out{"ConnectorNotReady",
@@ -114,6 +121,7 @@ std::optional<api::Command> Lifecycle::step(Connector& connector, const api::Wor
         fail_attempt(connector, problem_ ? problem_ : timed_out, seen.wall_ms);
         return std::nullopt;
     }
+
     if (auto command = missing_command(connector, spec, seen))
         return seen.now < attempt_.retry_at ? std::nullopt : std::move(command);
     if (is_changing(connector) && is_ready)
@@ -128,15 +136,18 @@ std::optional<api::Command> Lifecycle::missing_command(const Connector& connecto
                                                        const Observation& seen) const {
     if (applied_.spec != spec) return api::PutWorkerGroup{spec};
     if (!is_settled(*seen.group)) return std::nullopt;
+
     const api::ConnectorRef ref{connector.name, spec.name};
     const auto control = [&](Action action) {
         return api::ControlConnector{.ref = ref, .action = action, .as_owner = true};
     };
+
     if (auto config = effective_config(connector); applied_.config != config)
         return api::PutConnector{.ref = ref, .config = std::move(config), .replace = true, .as_owner = true};
     if (connector.phase == ConnectorPhase::creating) return std::nullopt;
     if (applied_.paused != connector.paused)
         return control(connector.paused ? Action::pause : Action::resume);
+
     if (connector.has_active_operation() &&
         connector.operations.back().type == ConnectorOperationType::restart && !attempt_.has_restarted) {
         return control(connector.operations.back().only_failed_tasks ? Action::restart_failed
@@ -149,6 +160,7 @@ void Lifecycle::validate(Connector& connector, const Observation& seen) const {
     const base::Duration lasted = seen.now - attempt_.health_since;
     const bool is_healthy = attempt_.health == Health::running || attempt_.health == Health::stalled,
                has_failed = attempt_.health == Health::failed;
+
     if (connector.phase == ConnectorPhase::creating) {
         if (has_failed)
             fail_attempt(connector, problem_, seen.wall_ms);
@@ -156,6 +168,7 @@ void Lifecycle::validate(Connector& connector, const Observation& seen) const {
             connector.phase = ConnectorPhase::created;
         return;
     }
+
     const ConnectorOperation& operation = connector.operations.back();
     const bool is_paused =
                    attempt_.health == Health::paused || (has_failed && seen.status->state == "PAUSED"),
@@ -171,6 +184,7 @@ void Lifecycle::on_response(const api::Command& command, const api::ResponseBody
                             base::Instant now) {
     attempt_.health_since = now;
     autoscaler_ = {};
+
     if (const auto* failed = response.get_if<api::Failed>()) {
         const bool is_invalid = failed->is(base::ErrorCategory::invalid_config);
         attempt_.error = {is_invalid ? "InvalidInput.InvalidConnectorConfiguration" : "ConnectorNotReady",
@@ -181,6 +195,7 @@ void Lifecycle::on_response(const api::Command& command, const api::ResponseBody
         if (!attempt_.is_rejected) applied_ = {.spec = applied_.spec};
         return;
     }
+
     attempt_.error = {};
     if (const auto* group = command.get_if<api::PutWorkerGroup>()) {
         // The stored configuration has the repairs of the old workers, which may not have been strict.
@@ -188,6 +203,7 @@ void Lifecycle::on_response(const api::Command& command, const api::ResponseBody
         applied_.spec = group->spec;
     }
     if (const auto* put = command.get_if<api::PutConnector>()) applied_.config = put->config;
+
     if (const auto* control = command.get_if<api::ControlConnector>()) {
         applied_.paused = control->action == Action::pause;
         attempt_.has_restarted =

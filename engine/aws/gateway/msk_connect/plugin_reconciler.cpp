@@ -35,6 +35,7 @@ base::Result<> sync_plugin(const std::filesystem::path& folder) {
         const auto file = disk.open(folder / jar.name, platform::OpenMode::read);
         if (const auto synced = file ? (*file)->fdatasync() : file.error(); !synced) return synced;
     }
+
     const auto synced = disk.sync_folder(folder);
     return synced ? disk.sync_folder(folder.parent_path()) : synced;
 }
@@ -47,6 +48,7 @@ base::Result<PluginFile> download_plugin(const pipelines::AwsClient& aws, const 
     if (!from.version.empty()) request.url += "?versionId=" + iam::percent_encoded(from.version);
     request.timeout = std::chrono::minutes(5);
     request.max_response_bytes = 512 << 20;
+
     const auto response = aws.send("s3", std::move(request), stop);
     if (!response) {
         return base::Error(base::ErrorCategory::not_found,
@@ -54,6 +56,7 @@ base::Result<PluginFile> download_plugin(const pipelines::AwsClient& aws, const 
                                        "when the object is available.",
                                        bucket, from.key, response.error().message));
     }
+
     const base::Bytes content = base::as_bytes(response->body);
     platform::PosixDisk disk;
     if (const auto made = disk.make_folder(file.parent_path()); !made) return made.error();
@@ -65,15 +68,19 @@ base::Result<PluginFile> download_plugin(const pipelines::AwsClient& aws, const 
 base::Result<PluginFile> copy_plugin(const pipelines::AwsClient& aws, const CustomPlugin& plugin,
                                      const std::filesystem::path& folder, const std::stop_token& stop) {
     if (plugin.location.is_installed_plugin()) return check_installed_plugin(plugin.location.key);
+
     const std::filesystem::path archive = folder.string() + (plugin.content_type == "JAR" ? ".jar" : ".zip");
     std::error_code ignored;
     std::filesystem::remove_all(folder, ignored); // A crash may have interrupted an earlier copy.
+
     auto file = download_plugin(aws, plugin.location, archive, stop);
     if (!file) return file;
+
     const auto contents = kafka_connect::unpack_plugin(archive, folder, stop);
     std::filesystem::remove(archive, ignored);
     if (!contents) return contents.error();
     if (const auto synced = sync_plugin(folder); !synced) return synced.error();
+
     file->java_version = contents->java_version;
     return file;
 }
@@ -93,12 +100,14 @@ PluginReconciler::PluginReconciler(AwsGateway& gateway)
 
 void PluginReconciler::reconcile() {
     if (is_busy_) return;
+
     std::set<std::string> ids;
     for (const auto& [arn, plugin] : gateway_.store().connect.plugins) {
         if (plugin.state == PluginState::creating) return copy(plugin);
         ids.insert(plugin.id());
     }
     if (std::exchange(kept_ids_, ids) == ids || !gateway_.disk().exists(root_)) return;
+
     is_busy_ = true;
     gateway_.upstream().run_in_background(
         [this, root = root_, ids](const std::stop_token&) -> Upstream::Continuation {
@@ -130,6 +139,7 @@ void PluginReconciler::on_copied(const std::string& arn, const base::Result<Plug
             plugin->failure = {"InvalidInput.InvalidCustomPlugin", base::as_utf8(file.error().detail)};
         gateway_.save_progress();
     }
+
     is_busy_ = false;
     reconcile();
 }

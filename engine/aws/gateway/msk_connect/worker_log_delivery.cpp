@@ -31,9 +31,11 @@ base::Result<> deliver_to_log_group(AwsGateway& gateway, const Connector& connec
         return base::Error(base::ErrorCategory::not_found,
                            fmt::format("The log group {} does not exist. Create it.", name));
     }
+
     LogFiles files(gateway.disk(), log_group_folder(gateway.options().folder, *group));
     if (!files.streams().contains(stream))
         if (const auto created = files.create_stream(stream, gateway.now()); !created) return created;
+
     std::vector<LogEvent> batch;
     for (const api::WorkerLogEvent& event : events)
         batch.push_back({stream, event.time_ms, gateway.now(), worker_log_text(event)});
@@ -45,16 +47,19 @@ base::Result<> deliver_to_bucket(AwsGateway& gateway, const Connector& connector
                       time = base::amz_time(events[0].time_ms);
     if (root.empty())
         return base::Error(base::ErrorCategory::invalid_argument, "The bucket or the prefix is invalid.");
+
     // The name comes from the first event, so that a delivery after a crash overwrites the same object.
     const std::filesystem::path file =
         fmt::format("{}/AWSLogs/{}/KafkaConnectLogs/{}/{}/{}/{}/{}/{}Z_{:016x}.log.gz", root, iam::account_id,
                     iam::region_of(connector.arn), connector.id(), time.substr(0, 4), time.substr(4, 2),
                     time.substr(6, 2), time.substr(0, 13), events[0].sequence);
+
     std::string text;
     for (const api::WorkerLogEvent& event : events) text += worker_log_text(event) + '\n';
     std::vector<base::Byte> packed;
     records::compress(records::Codec::gzip, records::default_level(records::Codec::gzip),
                       base::as_bytes(text), packed);
+
     if (const auto made = gateway.disk().make_folder(file.parent_path()); !made) return made;
     return platform::replace_file(gateway.disk(), file, packed, true);
 }
@@ -85,6 +90,7 @@ WorkerLogDelivery::begin_reads(const Connector& connector) {
         reads[destination] = {
             .group = worker_group_name(connector), .after = delivered ? *delivered : 0, .max_events = 2000};
     };
+
     if (connector.logs.to_cloudwatch == true) add(Destination::cloudwatch);
     if (connector.logs.to_s3 == true) add(Destination::s3);
     if (!log_stream_arn(connector.logs, connector.arn).empty()) add(Destination::firehose);
@@ -96,8 +102,10 @@ void WorkerLogDelivery::on_read(AwsGateway& gateway, Connector& connector, Desti
     constexpr std::array deliveries{deliver_to_log_group, deliver_to_bucket, deliver_to_stream};
     State& state = states_[destination];
     state.is_reading = false;
+
     const auto* log = response.get_if<api::WorkerLogResponse>();
     if (!log || log->events.empty()) return;
+
     const WorkerEvents batch = first_batch(log->events);
     const auto delivered = deliveries[static_cast<std::size_t>(destination)](gateway, connector, batch);
     const std::string name(base::enum_name(destination)), problem = delivered ? "" : delivered.error().detail;
@@ -105,6 +113,7 @@ void WorkerLogDelivery::on_read(AwsGateway& gateway, Connector& connector, Desti
         gateway.add_note("WorkerLogs", fmt::format("The logs of the connector {} are not delivered to {}: {}",
                                                    connector.name, name, problem));
     }
+
     if (!delivered) return;
     connector.delivered_logs[name] = batch.back().sequence;
     gateway.save_progress();

@@ -42,11 +42,13 @@ base::Result<std::vector<std::string>> check_worker_properties(const msk::Proper
         if (!properties.contains(key) || properties.at(key).empty())
             return invalid_setting(fmt::format("A worker configuration must set {}.", key));
     }
+
     std::vector<std::string> unlisted;
     for (const auto& [key, value] : properties) {
         const bool of_producer = key.starts_with("producer."),
                    of_client = of_producer || key.starts_with("consumer.");
         const std::string name = of_client ? key.substr(key.find('.') + 1) : key;
+
         if (starts_with_any(name, reserved_prefixes)) {
             return invalid_setting(
                 fmt::format("MSK Connect does not allow {} in a worker configuration. Remove it.", key));
@@ -60,9 +62,11 @@ base::Result<std::vector<std::string>> check_worker_properties(const msk::Proper
 
 base::Result<> check_connector_settings(const ConnectorSettings& settings) {
     if (const auto checked = settings.capacity.check(); !checked) return checked;
+
     const auto type = settings.config.find("connector.class");
     if (type == settings.config.end())
         return invalid_setting("connectorConfiguration must set connector.class.");
+
     const auto& scaling = settings.capacity.scaling;
     if (scaling && scaling->max_tasks != 1 &&
         starts_with_any(type->second, "io.debezium.connector.mysql. io.debezium.connector.postgresql.")) {
@@ -90,6 +94,7 @@ api::WorkerGroupSpec worker_group_spec(const ConnectStore& store, const Connecto
     const auto internal = [&](const char* kind) {
         return fmt::format("{}{}_{}_{}", base::msk_connect_prefix, kind, connector.name, connector.id());
     };
+
     api::WorkerGroupSpec spec;
     spec.name = worker_group_name(connector);
     spec.workers = connector.workers();
@@ -99,6 +104,7 @@ api::WorkerGroupSpec worker_group_spec(const ConnectStore& store, const Connecto
                     : connector.uses_tls ? Listener::tls
                                          : Listener::plaintext;
     spec.connector_arn = connector.arn;
+
     spec.properties = {{"group.id", internal("cluster")},
                        {"config.storage.topic", internal("configs")},
                        {"offset.storage.topic", internal("offsets")},
@@ -117,6 +123,7 @@ api::ConnectProperties effective_config(const Connector& connector) {
     constexpr std::int32_t tasks_per_mcu = 2;
     api::ConnectProperties config(connector.settings.config.begin(), connector.settings.config.end());
     config["name"] = connector.name;
+
     if (const auto& scaling = connector.settings.capacity.scaling) {
         const std::int32_t tasks = connector.workers() * scaling->mcus * tasks_per_mcu;
         config["tasks.max"] =

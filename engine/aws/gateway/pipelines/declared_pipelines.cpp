@@ -44,11 +44,13 @@ void rename_json_member(JsonObject& object, const char* from, const char* to) {
 JsonObject declaration_of(const EventSourceMapping& mapping) {
     constexpr std::string_view before_name = ":function:";
     const std::size_t at = mapping.function_arn.find(before_name);
+
     JsonObject request{
         {"FunctionName", mapping.function_arn.substr(at == std::string::npos ? 0 : at + before_name.size())},
         {"Enabled", mapping.enabled}};
     base::merge(request, to_json(mapping.settings));
     request.erase("EventSourceArn");
+
     if (mapping.settings.starting_position == "AT_TIMESTAMP")
         request["StartingPositionTimestamp"] = base::iso_time(mapping.start_ms);
     make_at(request, declared_group) = mapping.group;
@@ -64,6 +66,7 @@ JsonObject declaration_of(const DeliveryStream& stream) {
     JsonObject source = to_json(*stream.msk_source, aws::write_iso_time), destination = stream.destination;
     source.erase("MSKClusterARN");
     rename_json_member(destination, "S3BackupDescription", "S3BackupConfiguration");
+
     JsonObject request{{"DeliveryStreamName", stream.name},
                        {"MSKSourceConfiguration", source},
                        {declared_destination, destination}};
@@ -86,6 +89,7 @@ void require_known_members(const Json& given, const Json& valid) {
         for (std::size_t i = 0; i < given.get_array().size(); ++i)
             require_known_members(given.at(i), valid.at(i));
     }
+
     if (!given.is_object() || !valid.is_object()) return;
     for (const auto& member : given.get_object()) {
         const Json* known = valid.get_object().if_contains(member.key());
@@ -147,6 +151,7 @@ DeclaredPipelines::DeclaredPipelines(AwsGateway& gateway, const std::string& arn
         existing_[{type, api::pipeline_spec(type, declaration).name}] = {
             declaration, std::move(id), std::string(iam::region_of(own_arn))};
     };
+
     const AccountStore& store = gateway.store();
     for (const auto& [name, function] : store.lambda.local_functions)
         add(DeclaredType::function, declaration_of(name, function), {}, arn);
@@ -179,6 +184,7 @@ api::ResourcesResponse DeclaredPipelines::dump() const {
             if (key.first != section.type ||
                 (key.first == DeclaredType::function && !is_function_used(key.second)))
                 continue;
+
             JsonObject declaration = existing.declaration;
             if (const std::string url = text_at(declaration, declared_registry); !url.empty())
                 make_at(declaration, declared_registry) = api::with_address_placeholder(cluster_, url);
@@ -191,6 +197,7 @@ api::ResourcesResponse DeclaredPipelines::dump() const {
             }
         }
     }
+
     for (const auto& [uuid, mapping] : gateway_.store().lambda.mappings) {
         if (const std::string servers = fmt::format("{}", fmt::join(mapping.settings.bootstrap_servers, ","));
             api::with_address_placeholder(cluster_, servers) != servers) {
@@ -211,12 +218,14 @@ JsonObject DeclaredPipelines::bind(DeclaredType type, JsonObject request, const 
                 fmt::format("The source is the cluster that the file is applied to. Remove {}.", member));
         }
     }
+
     if (type == DeclaredType::mapping) request["EventSourceArn"] = arn_;
     if (type == DeclaredType::firehose) {
         request["DeliveryStreamType"] = "MSKAsSource";
         make_at(request, "MSKSourceConfiguration.MSKClusterARN") = arn_;
         rename_json_member(request, "S3DestinationConfiguration", declared_destination);
     }
+
     if (const std::string url = text_at(request, declared_registry); !url.empty()) {
         const auto address = api::resolve_address_placeholder(
             cluster_, url, old ? text_at(old->declaration, declared_registry) : "");
@@ -241,6 +250,7 @@ DeclaredPipelines::fields_of(DeclaredType type, const JsonObject& declaration, c
 void DeclaredPipelines::plan_one(const JsonObject& declaration, api::ResourceChange& change) const {
     const Existing* old = find(change.type, change.name);
     change.action = old ? DeclaredAction::update : DeclaredAction::create;
+
     std::map<std::string, std::string> current;
     if (old) current = fields_of(change.type, old->declaration, old);
     for (const auto& [field, value] : fields_of(change.type, declaration, old)) {
@@ -253,6 +263,7 @@ void DeclaredPipelines::plan_one(const JsonObject& declaration, api::ResourceCha
                                            field, change.name, api::resource_type_name(change.type)));
         }
     }
+
     if (old) return;
     if (change.type == DeclaredType::function) {
         const std::string url = text_at(declaration, "url"), command = text_at(declaration, "command");
@@ -263,6 +274,7 @@ void DeclaredPipelines::plan_one(const JsonObject& declaration, api::ResourceCha
             {"approval", std::nullopt,
              "required: ripariumctl approval grant " + gateway_.options().folder.string()});
     }
+
     for (const auto& [arn, stream] : gateway_.store().firehose.streams) {
         if (change.type == DeclaredType::firehose && stream.name == change.name &&
             iam::region_of(arn) == region_) {
@@ -279,6 +291,7 @@ api::PlanResponse DeclaredPipelines::plan(const api::ClusterResources& resources
     for (const api::PipelineSection& section : api::pipeline_sections) {
         const auto& specs = resources.*section.list;
         if (!specs) continue;
+
         for (const auto& [key, existing] : existing_) {
             if (key.first == section.type && key.first != DeclaredType::function &&
                 std::ranges::count(*specs, key.second, &api::PipelineSpec::name) == 0) {
@@ -286,6 +299,7 @@ api::PlanResponse DeclaredPipelines::plan(const api::ClusterResources& resources
                     {prune ? DeclaredAction::remove : DeclaredAction::keep, key.first, key.second, {}, {}});
             }
         }
+
         for (const api::PipelineSpec& spec : *specs) {
             api::ResourceChange change{DeclaredAction::create, section.type, spec.name, {}, {}};
             try {
@@ -298,6 +312,7 @@ api::PlanResponse DeclaredPipelines::plan(const api::ClusterResources& resources
             response.changes.push_back(std::move(change));
         }
     }
+
     return response;
 }
 
@@ -309,9 +324,11 @@ void DeclaredPipelines::add_function(const JsonObject& request, const Account::C
     call->service = &service_by_name("riparium");
     call->operation = &call->service->operation("PutLocalFunction");
     call->in = validate_as(call->service->name, call->operation->name, request, call->service->invalid);
+
     call->respond = [done](const JsonObject&, const ApiError* error) {
         done(!error, base::json_text(JsonObject{{"message", error ? error->message : ""}}));
     };
+
     gateway_.run(call, [name = text_at(request, "name")](Call& it) {
         LocalFunction function;
         it.read(function);
@@ -328,6 +345,7 @@ void DeclaredPipelines::apply(const api::ClusterResources& resources, const api:
                               const Account::Callback& done) {
     const Existing* old = find(step.type, step.name);
     const bool is_mapping = step.type == DeclaredType::mapping;
+
     const auto send = [&](const char* operation, JsonObject input) {
         if (old) {
             input["region"] = old->region;
@@ -335,10 +353,12 @@ void DeclaredPipelines::apply(const api::ClusterResources& resources, const api:
         }
         gateway_.call_as_owner(creating_operation(step.type).first, operation, base::json_text(input), done);
     };
+
     if (step.action == DeclaredAction::remove) {
         return old ? send(is_mapping ? "DeleteEventSourceMapping" : "DeleteDeliveryStream", {})
                    : done(true, {});
     }
+
     const auto& specs =
         *(resources.*std::ranges::find(api::pipeline_sections, step.type, &api::PipelineSection::type)->list);
     const JsonObject declaration =
@@ -346,8 +366,10 @@ void DeclaredPipelines::apply(const api::ClusterResources& resources, const api:
     api::ResourceChange remaining{step.action, step.type, step.name, {}, {}};
     plan_one(declaration, remaining); // Another apply may have run since the plan.
     if (remaining.fields.empty()) return done(true, {});
+
     if (step.type == DeclaredType::function) return add_function(declaration, done);
     if (!old) return send(creating_operation(step.type).second, bind(step.type, declaration, old));
+
     JsonObject request = old->declaration;
     base::merge(request, bind(step.type, declaration, old));
     if (is_mapping) {
@@ -356,6 +378,7 @@ void DeclaredPipelines::apply(const api::ClusterResources& resources, const api:
             request.erase(fixed);
         return send("UpdateEventSourceMapping", request);
     }
+
     JsonObject destination = object_at(request, declared_destination);
     rename_json_member(destination, "S3BackupConfiguration", "S3BackupUpdate");
     send("UpdateDestination", {{"CurrentDeliveryStreamVersionId", old->id},
@@ -369,17 +392,20 @@ void serve_declared_pipelines(AwsGateway& gateway, const local::AccountRequest& 
     const auto fail = [respond = request.respond](std::string message) {
         respond(api::Failed{base::ErrorCategory::invalid_argument, std::move(message)});
     };
+
     const ClusterReconciler* cluster = gateway.reconciler(request.cluster_arn);
     if (std::error_code error;
         !cluster || cluster->awaits_approval() ||
         !std::filesystem::equivalent(gateway.store().msk.clusters.at(request.cluster_arn).folder,
                                      request.data_dir, error))
         return fail("The AWS account does not manage this data folder. Use a cluster of the account.");
+
     try {
         DeclaredPipelines declared(gateway, request.cluster_arn, cluster->rows().cluster);
         if (request.command.is<api::DumpResources>()) return request.respond(declared.dump());
         if (const auto* plan = request.command.get_if<api::PlanResources>())
             return request.respond(declared.plan(plan->resources, plan->prune));
+
         const auto& command = request.command.get<api::ApplyResources>();
         const api::ResourceChange& step = command.confirmed->front();
         const std::string place = api::located_message(command.resources, step.type, step.name, {}, "");

@@ -74,8 +74,10 @@ void apply_destination(const Call& call, DeliveryStream& stream, const std::stri
         }
         given.push_back(member.value().as_object());
     }
+
     if (given.size() != 1)
         throw_invalid_argument("Exactly one destination configuration is supported for a Firehose stream.");
+
     JsonObject &changes = given[0], &destination = stream.destination;
     if (const std::string backup = "S3Backup" + suffix; changes.contains(backup)) {
         apply_s3_changes(base::make_object_at(destination, "S3BackupDescription"),
@@ -87,6 +89,7 @@ void apply_destination(const Call& call, DeliveryStream& stream, const std::stri
 
     const auto settings = pipelines::read_delivery_settings(destination);
     if (!settings) throw_invalid_argument(settings.error().detail);
+
     add_stream_role(call, stream, settings->data.role_arn);
     if (settings->backup) add_stream_role(call, stream, settings->backup->role_arn);
     if (settings->transformation) add_stream_role(call, stream, settings->transformation->role_arn);
@@ -101,9 +104,11 @@ void apply_source(const Call& call, const aws::firehose::CreateDeliveryStream& i
         throw_invalid_argument(
             "Give MSKSourceConfiguration together with the DeliveryStreamType MSKAsSource.");
     }
+
     stream.direct_put = in.direct_put_source_configuration;
     call.read("MSKSourceConfiguration", stream.msk_source.optional);
     if (!stream.msk_source.is_set()) return;
+
     reject_service_topic(*stream.msk_source->topic_name, "InvalidArgumentException");
     const std::string cluster = *stream.msk_source->msk_cluster_arn;
     if (!call.store().msk.clusters.contains(cluster))
@@ -137,6 +142,7 @@ JsonObject store_new_stream(DeliveryStream stream, Call& call,
     constexpr std::size_t max_streams = 100; // Each has a thread.
     auto& streams = call.store().firehose.streams;
     const std::string arn = delivery_stream_arn(call, stream.name);
+
     if (streams.contains(arn)) {
         throw_api_error("ResourceInUseException", fmt::format("Firehose {} under accountId {} already exists",
                                                               stream.name, iam::account_id));
@@ -146,6 +152,7 @@ JsonObject store_new_stream(DeliveryStream stream, Call& call,
             "LimitExceededException",
             fmt::format("An account can have at most {} streams. Delete one first.", max_streams));
     }
+
     stream.start_offsets = start;
     streams[arn] = std::move(stream);
     return call.encode(aws::firehose::CreateDeliveryStream::Response{.delivery_stream_arn = arn});
@@ -156,11 +163,13 @@ JsonObject create_delivery_stream(Call& call, const aws::firehose::CreateDeliver
     stream.name = in.delivery_stream_name;
     stream.id = random_uuid();
     stream.created = call.now;
+
     apply_source(call, in, stream);
     apply_destination(call, stream, "Configuration");
     apply_stream_tags(stream, *in.tags);
     if (const auto& encryption = in.delivery_stream_encryption_configuration_input; encryption.is_set())
         apply_stream_encryption(stream, *encryption);
+
     if (!stream.msk_source.is_set()) return store_new_stream(stream, call, std::nullopt);
     return with_start_offsets(call,
                               msk_connection(call.gateway, *stream.msk_source->msk_cluster_arn, {},
@@ -182,6 +191,7 @@ describe_delivery_stream(Call& call, const aws::firehose::DescribeDeliveryStream
                                                  .version_id = std::to_string(stream.version),
                                                  .create_timestamp = stream.created,
                                                  .has_more_destinations = false};
+
     out.delivery_stream_encryption_configuration.edit().status =
         stream.encryption.is_set() ? "ENABLED" : "DISABLED";
     if (stream.updated != 0) out.last_update_timestamp = stream.updated;
@@ -190,12 +200,14 @@ describe_delivery_stream(Call& call, const aws::firehose::DescribeDeliveryStream
         source->delivery_start_timestamp = source->read_from_timestamp.value_or(stream.created);
         out.source.edit().msk_source_description = source;
     }
+
     aws::firehose::DestinationDescription destination{.destination_id = firehose_destination_id};
     // A destination that is damaged in account.json is still described, so that it can be updated.
     (void)base::read_json(stream.destination, destination.s3_destination_description.edit(), {});
     (void)base::read_json(stream.destination, destination.extended_s3_destination_description.edit(), {});
     auto& destinations = out.destinations.edit();
     if (*in.exclusive_start_destination_id < firehose_destination_id) destinations.push_back(destination);
+
     // As on AWS, a stream that cannot deliver stays ACTIVE.
     if (const std::string problem = call.gateway.firehose().problem(arn); !problem.empty())
         out.failure_description.edit() = {.type = "UNKNOWN_ERROR", .details = problem};
@@ -231,6 +243,7 @@ void update_destination(Call& call, const aws::firehose::UpdateDestination& in) 
     }
     if (in.destination_id != firehose_destination_id)
         throw_invalid_argument(fmt::format("The stream's only destination is {}.", firehose_destination_id));
+
     // Anyone but the root must be allowed to use the source's role, because a change can redirect what it
     // reads.
     if (stream.msk_source.is_set() && call.caller != iam::root_arn) {
@@ -241,6 +254,7 @@ void update_destination(Call& call, const aws::firehose::UpdateDestination& in) 
         }
         add_stream_role(call, stream, role);
     }
+
     apply_destination(call, stream, "Update");
     ++stream.version;
     stream.updated = call.now;
@@ -257,6 +271,7 @@ bool put_stream_records(const Call& call, const std::string& name,
     constexpr std::size_t max_batch_bytes = 4 << 20;
     const DeliveryStream& stream = delivery_stream_of(call, name);
     require_direct_put(stream);
+
     std::vector<std::string> records;
     std::size_t bytes = 0;
     for (const aws::firehose::Record& item : items) {
@@ -264,6 +279,7 @@ bool put_stream_records(const Call& call, const std::string& name,
         bytes += records.emplace_back(base::as_text(data.value())).size();
     }
     if (bytes > max_batch_bytes) throw_invalid_argument("Records size exceeds 4 MB limit.");
+
     if (const auto put = call.gateway.firehose().put_records(delivery_stream_arn(call, name), records); !put)
         throw ApiError{503, "ServiceUnavailableException", put.error().detail, {}};
     return stream.encryption.is_set();
@@ -314,6 +330,7 @@ void stop_stream_encryption(Call& call, const aws::firehose::StopDeliveryStreamE
 Service firehose_service() {
     using enum Effect;
     constexpr Resource stream{Resource::Type::delivery_stream, "DeliveryStreamName"};
+
     // The two Put operations write to the stream's spool, and only read the account store.
     return {"firehose",
             "InvalidArgumentException",

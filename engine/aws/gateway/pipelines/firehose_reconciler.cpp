@@ -60,6 +60,7 @@ DeliveryProblem source_denial(AwsGateway& gateway, const DeliveryStream& stream,
     const std::string named_role = *stream.msk_source->authentication_configuration->role_arn,
                       role = effective_role(stream, named_role), topic = *stream.msk_source->topic_name;
     if (role.empty()) return {};
+
     const auto access = gateway.cluster_access(cluster);
     const base::Caller caller{{std::string(iam::principal_type), role_session_arn(role, "pipeline")},
                               "127.0.0.1"};
@@ -83,8 +84,10 @@ void add_msk_source(AwsGateway& gateway, const DeliveryStream& stream, pipelines
                               "Delete this stream, and create one for another cluster."};
         return;
     }
+
     config.cannot_read = source_denial(gateway, stream, cluster);
     if (config.cannot_read) return;
+
     auto connection = msk_connection(gateway, cluster, {}, {ServiceRoute::Kind::private_link});
     if (connection) {
         config.connection = std::move(*connection);
@@ -128,10 +131,12 @@ pipelines::DeliveryConfig FirehoseReconciler::current_config(const DeliveryStrea
                               "Correct the stream with UpdateDestination."};
         return config;
     }
+
     config.settings = *running.settings;
     for (const pipelines::Output output : pipelines::all_outputs) {
         const pipelines::S3Output* target = config.settings->output(output);
         if (!target) continue;
+
         // A policy may allow only some prefixes, so it is evaluated for a key that could be written now.
         const std::string bucket = aws::bucket_arn(target->bucket),
                           key = pipelines::object_key(*target, config.settings->time_zone,
@@ -140,6 +145,7 @@ pipelines::DeliveryConfig FirehoseReconciler::current_config(const DeliveryStrea
             gateway_, stream, target->role_arn, "S3.AccessDenied", "s3:PutObject", bucket + '/' + key,
             bucket + '/' + target->prefix.substr(0, target->prefix.find("!{")) + '*');
     }
+
     if (const auto& transformation = config.settings->transformation) {
         config.function = gateway_.mappings().function_target(transformation->function_arn);
         config.function.timeout = std::min<base::Duration>(config.function.timeout, std::chrono::minutes(5));
@@ -147,6 +153,7 @@ pipelines::DeliveryConfig FirehoseReconciler::current_config(const DeliveryStrea
             stream_denial(gateway_, stream, transformation->role_arn, "Lambda.InvokeAccessDenied",
                           "lambda:InvokeFunction", transformation->function_arn);
     }
+
     if (stream.msk_source.is_set()) add_msk_source(gateway_, stream, config);
     return config;
 }
@@ -163,6 +170,7 @@ void FirehoseReconciler::reconcile() {
             else
                 running.settings = settings.error();
         }
+
         pipelines::DeliveryConfig config = current_config(stream, running);
         config.losses = running.losses.reconcile(gateway_, stream.losses);
         if (stream.msk_source.is_set() && !config.cannot_read) {
@@ -172,6 +180,7 @@ void FirehoseReconciler::reconcile() {
                 config.cannot_read = pipelines::firehose_source_problem(*failure, query.topics[0]);
             config.start = stream.start_offsets;
         }
+
         if (running.worker) {
             running.worker->configure(std::move(config));
         } else {
@@ -180,9 +189,11 @@ void FirehoseReconciler::reconcile() {
                 gateway_.upstream().client(std::string(iam::region_of(arn))), std::move(config));
         }
     }
+
     for (auto& [id, running] : running_)
         if (!ids.contains(id)) stopping_.emplace_back(std::move(running.worker))->request_stop();
     std::erase_if(running_, [](const auto& entry) { return !entry.second.worker; });
+
     if (std::erase_if(stopping_, [](const auto& worker) { return worker->has_stopped(); }) > 0)
         may_have_unused_spools_ = true;
     if (stopping_.empty() && std::exchange(may_have_unused_spools_, false)) remove_unused_spools();
@@ -214,6 +225,7 @@ std::vector<pipelines::PipelineStatus> FirehoseReconciler::statuses() const {
         const pipelines::StreamIdentity identity = stream_identity(gateway_, arn, stream);
         const std::string bucket = text_at(stream.destination, "BucketARN");
         if (const Running* running = find_in(running_, stream.id)) running->losses.add_to(status);
+
         status.kind = "firehose";
         status.id = stream.name;
         status.arn = arn;
@@ -225,6 +237,7 @@ std::vector<pipelines::PipelineStatus> FirehoseReconciler::statuses() const {
         status.target =
             fmt::format("s3://{}/{}", aws::bucket_name(bucket), text_at(stream.destination, "Prefix"));
     }
+
     return all;
 }
 

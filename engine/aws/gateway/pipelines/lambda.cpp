@@ -49,6 +49,7 @@ JsonObject describe_mapping(const Call& call, const EventSourceMapping& mapping,
                             std::string_view state = {}) {
     const MappingReconciler& mappings = call.gateway.mappings();
     const std::string uuid = uuid_of(mapping.arn);
+
     JsonObject out = to_json(mapping.settings);
     const aws::lambda::EventSourceMappingConfiguration status{
         .uuid = uuid,
@@ -59,6 +60,7 @@ JsonObject describe_mapping(const Call& call, const EventSourceMapping& mapping,
         .last_modified = mapping.modified,
         .last_processing_result = mappings.monitor(uuid)->last_result()};
     base::merge(out, to_json(status, aws::write_epoch_seconds));
+
     JsonObject config{{"ConsumerGroupId", mapping.group}};
     if (!mapping.schema_registry.uri.empty())
         config["SchemaRegistryConfig"] = to_json(mapping.schema_registry);
@@ -77,6 +79,7 @@ void check_source_access(const MappingSettings& settings) {
         const bool is_login = for_msk || access.type == "SASL_SCRAM_256_AUTH" || access.type == "BASIC_AUTH";
         const bool is_known =
             is_login || access.type.starts_with("VPC_") || access.type == "SERVER_ROOT_CA_CERTIFICATE";
+
         if (settings.cluster_arn.empty() ? !is_known : !for_msk) {
             throw_invalid_mapping(fmt::format(
                 "The source access type {} is not supported for this event source.", access.type));
@@ -107,6 +110,7 @@ void check_error_handling(const Call& call, const MappingSettings& settings) {
         if (destination == "kafka://" + topic)
             throw_invalid_mapping("The on-failure destination cannot be the source topic.");
     }
+
     for (const std::string& topic : settings.topics) {
         // AWS's model allows this character, and librdkafka would take the name for a regular expression.
         if (topic.starts_with('^')) throw_invalid_mapping("Topics must have a topic's name, not a pattern.");
@@ -116,6 +120,7 @@ void check_error_handling(const Call& call, const MappingSettings& settings) {
         reject_service_topic(destination.substr(destination.find("//") + 2),
                              "InvalidParameterValueException");
     }
+
     const std::int32_t age = settings.max_record_age_s.value_or(-1);
     if (age >= 0 && age < 60) throw_invalid_mapping("MaximumRecordAgeInSeconds must be -1, or 60 to 604800.");
     const bool gives_up = age >= 0 || settings.max_retries.value_or(-1) >= 0;
@@ -124,6 +129,7 @@ void check_error_handling(const Call& call, const MappingSettings& settings) {
             "The mapping has no on-failure destination, so it keeps retrying where AWS would discard "
             "the records.");
     }
+
     const aws::MappingErrorHandling handling{settings.max_retries.value_or(-1), age, settings.bisect == true,
                                              !settings.response_types.empty(), destination};
     if (!settings.provisioned_pollers.empty() || !handling.required_pollers()) return;
@@ -151,9 +157,11 @@ void require_local_or_root(const Call& call, std::string_view target, std::strin
 void apply_registry_config(const Call& call, const JsonObject& given, EventSourceMapping& mapping) {
     SchemaRegistryConfig& config = mapping.schema_registry = {};
     if (given.empty()) return;
+
     call.require_valid(base::read_json(given, config, "SchemaRegistryConfig"));
     call.require_valid(check_registry_config(config));
     if (!config.is_glue()) require_local_or_root(call, "a schema registry URL", "a Glue registry");
+
     if (!mapping.settings.provisioned_pollers.empty()) return;
     const std::string message =
         "On AWS, a schema registry needs provisioned mode. Add a ProvisionedPollerConfig.";
@@ -204,6 +212,7 @@ void apply_mapping_request(const Call& call, const Request& in, EventSourceMappi
 
 void check_unique(const Call& call, const EventSourceMapping& mapping) {
     const MappingSettings& settings = mapping.settings;
+
     for (const auto& [uuid, other] : call.store().lambda.mappings) {
         if (other.arn == mapping.arn || other.settings.cluster_arn != settings.cluster_arn ||
             other.settings.bootstrap_servers != settings.bootstrap_servers)
@@ -228,6 +237,7 @@ JsonObject with_function_role(Call& call, const std::string& arn,
     const auto checked = [arn](const Call& it, const std::string& role) {
         return check_service_role(it, role, "lambda.amazonaws.com", arn);
     };
+
     if (const LocalFunction* own =
             find_in(call.store().lambda.local_functions, pipelines::function_name(arn))) {
         if (own->role_arn.empty() && call.caller != iam::root_arn) {
@@ -236,6 +246,7 @@ JsonObject with_function_role(Call& call, const std::string& arn,
         }
         return then(call, own->role_arn.empty() ? std::string() : checked(call, own->role_arn));
     }
+
     Upstream& upstream = call.gateway.upstream();
     if (!upstream.may_have_resources()) {
         throw_invalid_mapping(
@@ -243,6 +254,7 @@ JsonObject with_function_role(Call& call, const std::string& arn,
                         "'ripariumctl function add'.",
                         arn));
     }
+
     upstream.run_in_background([self = call.shared_from_this(),
                                 aws = upstream.client(std::string(iam::region_of(arn))), arn, checked,
                                 then](const std::stop_token& stop) -> Upstream::Continuation {
@@ -257,6 +269,7 @@ JsonObject with_function_role(Call& call, const std::string& arn,
             });
         };
     });
+
     call.is_deferred = true;
     return {};
 }
@@ -264,6 +277,7 @@ JsonObject with_function_role(Call& call, const std::string& arn,
 void check_event_source(const Call& call, const aws::lambda::CreateEventSourceMapping& in) {
     const std::string& source = *in.event_source_arn;
     auto endpoints = *in.self_managed_event_source->endpoints;
+
     if (source.empty() == endpoints["KAFKA_BOOTSTRAP_SERVERS"].empty()) {
         throw_invalid_mapping(
             "Specify either EventSourceArn, or SelfManagedEventSource with KAFKA_BOOTSTRAP_SERVERS.");
@@ -273,6 +287,7 @@ void check_event_source(const Call& call, const aws::lambda::CreateEventSourceMa
         throw_invalid_mapping(
             fmt::format("The event source {} is not an MSK cluster of this account.", source));
     }
+
     if (!in.topics.is_set()) throw_invalid_mapping("A Kafka event source needs the parameter Topics.");
     if (!in.starting_position.is_set())
         throw_invalid_mapping("A Kafka event source needs the parameter StartingPosition.");
@@ -297,6 +312,7 @@ JsonObject store_new_mapping(const EventSourceMapping& mapping, const std::strin
         throw_invalid_mapping(fmt::format(
             "An account can have at most {} mappings for Kafka. Delete one first.", max_mappings));
     }
+
     EventSourceMapping& stored = call.store().lambda.mappings[uuid_of(mapping.arn)] = mapping;
     stored.role_arn = role;
     stored.start_offsets = start;
@@ -308,12 +324,14 @@ JsonObject create_mapping(Call& call, const aws::lambda::CreateEventSourceMappin
     if (const std::string arn = in.event_source_arn.value_or(in.function_name);
         call.by_owner && arn.starts_with("arn:"))
         call.region = iam::region_of(arn);
+
     EventSourceMapping mapping{.arn = call.arn("lambda", "event-source-mapping:" + random_uuid()),
                                .function_arn = full_function_arn(in.function_name, call.region)};
     apply_mapping_request(call, in, mapping);
     add_mapping_tags(mapping, *in.tags);
     mapping.start_ms =
         mapping.settings.starting_position == "LATEST" ? call.now : in.starting_position_timestamp->ms;
+
     return with_function_role(call, mapping.function_arn, [mapping](Call& again, const std::string& role) {
         return with_start_offsets(again, mapping_connection(again.gateway, mapping.settings, role),
                                   starting_position_of(mapping),
@@ -336,10 +354,12 @@ JsonObject update_mapping(Call& call, const aws::lambda::UpdateEventSourceMappin
     const EventSourceMapping& mapping = mapping_of(call, in.uuid);
     const std::string arn =
         full_function_arn(in.function_name.value_or(mapping.function_arn), iam::region_of(mapping.arn));
+
     // Anyone but the root must be allowed to use the role, because a change can redirect what it reads.
     const bool only_switches = call.in.size() == 2 && in.enabled.is_set();
     if (arn == mapping.function_arn && (call.caller == iam::root_arn || only_switches))
         return apply_mapping_update(call, in);
+
     return with_function_role(call, arn, [arn, in](Call& again, const std::string& role) {
         mapping_of(again, in.uuid).function_arn = arn;
         mapping_of(again, in.uuid).role_arn = role;
@@ -369,6 +389,7 @@ JsonObject with_upstream_mappings(Call& call, const std::string& function, JsonO
                 // The native mappings must stay visible, because they say that the emulator is unavailable.
                 if (!response && response.error().status != 404)
                     again.add_note("The AWS emulator's mappings are not listed: " + response.error().message);
+
                 JsonObject all = out;
                 const JsonObject listed =
                     base::parse_object(response ? response->body : "").value_or(JsonObject());
@@ -378,6 +399,7 @@ JsonObject with_upstream_mappings(Call& call, const std::string& function, JsonO
             });
         };
     });
+
     call.is_deferred = true;
     return {};
 }
@@ -387,6 +409,7 @@ JsonObject list_mappings(Call& call, const aws::lambda::ListEventSourceMappings&
     const auto& mappings = call.store().lambda.mappings;
     JsonArray page;
     JsonObject out;
+
     for (auto it = mappings.lower_bound(*in.marker); it != mappings.end() && out.empty(); ++it) {
         const EventSourceMapping& mapping = it->second;
         const std::string function = in.function_name.value_or(mapping.function_arn);
@@ -399,6 +422,7 @@ JsonObject list_mappings(Call& call, const aws::lambda::ListEventSourceMappings&
         else
             out["NextMarker"] = it->first;
     }
+
     out["EventSourceMappings"] = std::move(page);
     if (out.contains("NextMarker") || in.event_source_arn.is_set() || call.by_owner ||
         !call.gateway.upstream().may_have_resources())
@@ -424,6 +448,7 @@ void untag_mapping(Call& call, const aws::lambda::UntagResource& in) {
 Service lambda_service() {
     using enum Effect;
     constexpr Resource mapping{Resource::Type::mapping, "UUID"}, tagged{Resource::Type::arn, "Resource"};
+
     return {"lambda",
             "InvalidParameterValueException",
             {{writes, needs("lambda:CreateEventSourceMapping", any_resource), create_mapping},

@@ -76,18 +76,22 @@ std::optional<MappingProblem> configure_poller(AwsGateway& gateway, const EventS
                 "Attach the managed policy AWSLambdaMSKExecutionRole to the function's role."};
         }
     }
+
     auto connection = mapping_connection(gateway, settings, role);
     if (!connection) return access_problem("Connection error", connection.error().detail);
+
     if (!mapping.schema_registry.uri.empty()) {
         auto validation = schema_validation(gateway, mapping.schema_registry, role);
         if (!validation)
             return access_problem("Cannot access the schema registry", validation.error().detail);
         config.schemas = std::move(*validation);
     }
+
     config.cluster_arn = settings.cluster_arn;
     config.connection = std::move(*connection);
     config.group = mapping.group;
     config.topics = settings.topics;
+
     // account.json is untrusted, so the API's limits are applied again.
     config.batch_size = static_cast<std::size_t>(std::clamp(settings.batch_size, 1, 10'000));
     config.window =
@@ -143,6 +147,7 @@ void MappingReconciler::reconcile() {
     auto& mappings = gateway_.store().lambda.mappings;
     for (const auto& entry : mappings) running_.try_emplace(entry.first);
     for (auto& [uuid, running] : running_) reconcile_mapping(uuid, find_in(mappings, uuid), running);
+
     std::erase_if(running_,
                   [&](const auto& it) { return !it.second.poller && !mappings.contains(it.first); });
     std::erase_if(functions_, [&](const auto& function) {
@@ -167,6 +172,7 @@ void MappingReconciler::reconcile_mapping(const std::string& uuid, EventSourceMa
                 problem = pipelines::unavailable_function_problem(*lookup.error, mapping->function_arn);
         }
     }
+
     if (should_run) problem = configure_poller(gateway_, *mapping, role_of(*mapping), config);
     if (should_run && !problem) {
         if (const auto failure = running.start_lookup.poll(
@@ -175,12 +181,14 @@ void MappingReconciler::reconcile_mapping(const std::string& uuid, EventSourceMa
     }
     should_run = should_run && !problem && mapping->start_offsets;
     if (should_run) config.start = *mapping->start_offsets;
+
     if (running.poller) {
         if (!should_run || running.poller->config() != config) running.poller->request_stop();
         // The next poller waits for this one, so that a partition's batches never overlap.
         if (!running.poller->has_stopped()) return;
         running.poller.reset();
     }
+
     if (!should_run) return running.monitor->set_problem(gateway_.now(), problem);
     pipelines::SchemaLookup find_schema = schema_lookup(gateway_, config.schemas);
     running.poller = std::make_shared<pipelines::Poller>(
@@ -192,6 +200,7 @@ void MappingReconciler::reconcile_mapping(const std::string& uuid, EventSourceMa
 const MappingReconciler::FunctionLookup& MappingReconciler::look_up_function(const std::string& arn) {
     FunctionLookup& lookup = functions_[arn];
     if (gateway_.clock().now() < lookup.due) return lookup;
+
     lookup.due = base::Instant::max();
     gateway_.upstream().run_in_background(
         [this, arn, aws = gateway_.upstream().client(std::string(iam::region_of(arn)))](
@@ -199,6 +208,7 @@ const MappingReconciler::FunctionLookup& MappingReconciler::look_up_function(con
             return [this, arn, found = pipelines::get_function_configuration(aws, arn, stop)] {
                 FunctionLookup* known = find_in(functions_, arn);
                 if (!known) return;
+
                 if (found)
                     known->configuration = *found;
                 else
@@ -207,6 +217,7 @@ const MappingReconciler::FunctionLookup& MappingReconciler::look_up_function(con
                 gateway_.schedule_reconcile();
             };
         });
+
     return lookup;
 }
 
@@ -214,9 +225,11 @@ std::string MappingReconciler::role_of(const EventSourceMapping& mapping) const 
     if (const auto* own =
             find_in(gateway_.store().lambda.local_functions, pipelines::function_name(mapping.function_arn)))
         return own->role_arn.empty() ? mapping.role_arn : own->role_arn;
+
     std::string role;
     if (const auto* lookup = find_in(functions_, mapping.function_arn); lookup && lookup->configuration)
         role = lookup->configuration->role_arn;
+
     // A role that does not exist must not give the mapping the root's permissions.
     role = iam::role_arn(role.substr(role.rfind('/') + 1));
     return is_known_role(gateway_, role) ? role : mapping.role_arn;
@@ -278,6 +291,7 @@ std::vector<pipelines::PipelineStatus> MappingReconciler::statuses() const {
     for (const auto& [uuid, mapping] : gateway_.store().lambda.mappings) {
         pipelines::PipelineStatus& status = all.emplace_back(monitor(uuid)->status());
         if (const Running* running = find_in(running_, uuid)) running->losses.add_to(status);
+
         status.kind = "mapping";
         status.id = uuid;
         status.arn = mapping.arn;
@@ -288,6 +302,7 @@ std::vector<pipelines::PipelineStatus> MappingReconciler::statuses() const {
         status.group = mapping.group;
         status.target = mapping.function_arn;
     }
+
     return all;
 }
 

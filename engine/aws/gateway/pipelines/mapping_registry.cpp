@@ -37,6 +37,7 @@ FoundSchema await_glue_schema(AwsGateway* gateway, const std::string& registry, 
     const auto promise = std::make_shared<std::promise<FoundSchema>>();
     auto found = promise->get_future();
     gateway->loop().post([=] { promise->set_value(find_glue_schema(gateway->store().glue, registry, id)); });
+
     // The loop stops before the pollers do.
     while (found.wait_for(std::chrono::milliseconds(50)) != std::future_status::ready) {
         if (stop.stop_requested())
@@ -52,12 +53,14 @@ FoundSchema fetch_confluent_schema(const http::ClientRequest& prototype, const s
     schema_registry::ConfluentClient client(prototype, [&](http::ClientRequest request,
                                                            schema_registry::Stop cancel) {
         constexpr std::int64_t schema_not_found = 40403;
+
         request.max_response_bytes = 4 * serde::max_schema_bytes;
         auto response = http::fetch(request, cancel);
         if (!response) {
             failure = response.error();
             return response;
         }
+
         const bool is_unknown =
             response->status == 404 && number_at(base::parse_object(response->body).value_or(JsonObject()),
                                                  "error_code") == schema_not_found;
@@ -66,6 +69,7 @@ FoundSchema fetch_confluent_schema(const http::ClientRequest& prototype, const s
                                           http::host_and_port(request.url), response->status));
         return response;
     });
+
     auto found = client.get_schema({.id = id}, stop);
     if (!found) return failure;
     return std::move(found->source);
@@ -77,6 +81,7 @@ base::Result<> check_registry_config(const SchemaRegistryConfig& config) {
     const std::string& uri = config.uri;
     const bool is_url =
         (uri.starts_with("http://") || uri.starts_with("https://")) && uri.find_first_of("@?#,") == uri.npos;
+
     if (config.is_glue() ? uri.find(":registry/") == uri.npos : !is_url) {
         return registry_config_error("SchemaRegistryURI must be the ARN of a Glue registry, or an HTTP or "
                                      "HTTPS URL without credentials.");
@@ -89,6 +94,7 @@ base::Result<> check_registry_config(const SchemaRegistryConfig& config) {
         return registry_config_error(
             "A Glue registry is accessed with the function's role. Remove AccessConfigs.");
     }
+
     for (const SourceAccess& access : config.access) {
         if (access.type == "OAUTHBEARER_AUTH") {
             return registry_config_error(
@@ -110,11 +116,13 @@ schema_validation(AwsGateway& gateway, const SchemaRegistryConfig& config, const
         }
         if (!gateway.store().glue.registries.contains(config.uri)) return missing_glue_registry(config.uri);
     }
+
     pipelines::SourceConnection secrets; // They have the same form as the secrets for brokers.
     for (const SourceAccess& access : config.access) {
         if (const auto added = add_source_secret(gateway, role, access.type, access.uri, secrets); !added)
             return added.error();
     }
+
     pipelines::SchemaValidation validation{.registry = config.uri,
                                            .credentials = std::move(secrets.properties),
                                            .delivers_json = config.record_format == "JSON"};
@@ -126,6 +134,7 @@ schema_validation(AwsGateway& gateway, const SchemaRegistryConfig& config, const
 pipelines::SchemaLookup schema_lookup(AwsGateway& gateway, const pipelines::SchemaValidation& validation) {
     if (validation.registry.starts_with("arn:"))
         return std::bind_front(await_glue_schema, &gateway, validation.registry);
+
     std::map<std::string, std::string> secrets = validation.credentials;
     http::ClientRequest request{.url = validation.registry,
                                 .timeout = std::chrono::seconds(10),
@@ -133,6 +142,7 @@ pipelines::SchemaLookup schema_lookup(AwsGateway& gateway, const pipelines::Sche
                                 .certificate_pem = secrets["ssl.certificate.pem"],
                                 .key_pem = secrets["ssl.key.pem"],
                                 .key_password = secrets["ssl.key.password"]};
+
     if (secrets.contains("sasl.username")) {
         request.headers.emplace_back("authorization", "Basic " + encode_blob(secrets["sasl.username"] + ':' +
                                                                              secrets["sasl.password"]));

@@ -37,13 +37,16 @@ aws::riparium::PutLocalFunction::Response put_local_function(Call& call,
         throw_api_error("ValidationException",
                         "The URL is not valid. Use one such as http://127.0.0.1:9000/.");
     }
+
     const local::ApprovalStore approvals;
     const api::Approval approval = local_function_approval(call.gateway.options().folder, function);
     if (!call.by_owner && (call.caller != iam::root_arn || !approvals.contains(approval)))
         deny_local_function();
+
     const std::string arn = call.arn("lambda", "function:" + in.name);
     if (!function.role_arn.empty())
         function.role_arn = check_service_role(call, function.role_arn, "lambda.amazonaws.com", arn);
+
     call.store().lambda.local_functions[in.name] = function;
     approvals.grant(approval);
     return {.arn = arn};
@@ -60,12 +63,14 @@ JsonObject list_local_functions(Call& call, const aws::riparium::ListLocalFuncti
     for (const auto& [name, function] : call.store().lambda.local_functions) {
         const bool approved =
             local::ApprovalStore().contains(local_function_approval(call.gateway.options().folder, function));
+
         JsonObject one = to_json(function);
         base::merge(one,
                     to_json(aws::riparium::LocalFunction{
                         .name = name, .arn = call.arn("lambda", "function:" + name), .approved = approved}));
         all.push_back(std::move(one));
     }
+
     return {{"functions", all}};
 }
 
@@ -79,6 +84,7 @@ get_function_credentials(Call& call, const aws::riparium::GetFunctionCredentials
                        "Only the root's access key can get a function's credentials. Use sts:AssumeRole.",
                        {}};
     }
+
     std::string role = iam::role_arn(in.role_arn.substr(in.role_arn.rfind('/') + 1));
     // This runs for every invocation, so a missing role is noted and logged only once.
     const bool is_noted = std::ranges::any_of(call.store().journal.notes, [&](const JournalNote& note) {
@@ -90,6 +96,7 @@ get_function_credentials(Call& call, const aws::riparium::GetFunctionCredentials
         role = check_service_role(call, role, "lambda.amazonaws.com",
                                   call.arn("lambda", "function:" + in.function_name));
     }
+
     const std::string session = role_session_arn(role, in.function_name);
     auto environment = call.gateway.function_trust().environment(base::Duration::zero());
     environment.merge(session_environment(call.gateway, session, "ASIA" + random_id(16),
@@ -97,6 +104,7 @@ get_function_credentials(Call& call, const aws::riparium::GetFunctionCredentials
     // A role that was deleted and created again has the same ARN, but its old sessions have ended.
     if (const IamIdentity* known = find_in(call.store().iam.roles, role.substr(role.rfind('/') + 1)))
         environment["RIPARIUM_ROLE_ID"] = known->id;
+
     return {.arn = session, .expires_in_seconds = session_seconds, .environment = environment};
 }
 
@@ -104,6 +112,7 @@ std::shared_ptr<const pipelines::BatchContent> kept_batch(const Call& call, cons
                                                           std::int64_t batch_id) {
     if (!call.store().lambda.mappings.contains(uuid))
         throw_api_error("ResourceNotFoundException", fmt::format("There is no mapping {}.", uuid));
+
     auto content = call.gateway.mappings().monitor(uuid)->content(batch_id);
     if (!content) {
         throw_api_error(
@@ -123,6 +132,7 @@ aws::riparium::GetBatch::Response get_batch(Call& call, const aws::riparium::Get
 JsonObject replay_batch(Call& call, const aws::riparium::ReplayBatch& in) {
     const auto batch = kept_batch(call, in.id, in.batch_id);
     const std::string& arn = call.store().lambda.mappings.at(in.id).function_arn;
+
     Upstream& upstream = call.gateway.upstream();
     upstream.run_in_background([self = call.shared_from_this(),
                                 aws = upstream.client(std::string(iam::region_of(arn))),
@@ -141,6 +151,7 @@ JsonObject replay_batch(Call& call, const aws::riparium::ReplayBatch& in) {
             });
         };
     });
+
     call.is_deferred = true;
     return {};
 }

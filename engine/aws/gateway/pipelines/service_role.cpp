@@ -15,11 +15,13 @@ std::string check_service_role(const Call& call, const std::string& role_arn,
     const auto refuse = [&](std::string message) {
         return ApiError{400, std::string(call.service->invalid), std::move(message), std::string(parameter)};
     };
+
     if (!role_arn.starts_with("arn:aws:iam::") || role_arn.find(":role/") == std::string::npos)
         throw refuse(fmt::format("{} is not the ARN of an IAM role.", role_arn));
     // Policies are evaluated without paths, so role/service-role/NAME is role/NAME.
     const std::string role = role_arn.substr(0, role_arn.find('/')) + role_arn.substr(role_arn.rfind('/'));
     require_pass_role(call, role, service_principal);
+
     const iam::IdentityStore& identities = call.gateway.identity_store();
     if (!identities.contains(role)) {
         if (call.caller != iam::root_arn || call.is_strict() || is_known_role(call.gateway, role))
@@ -29,6 +31,7 @@ std::string check_service_role(const Call& call, const std::string& role_arn,
                         role_arn, service_principal));
         return {};
     }
+
     if (!identities.trusts_service({.caller = service_principal,
                                     .action = "sts:AssumeRole",
                                     .resource = role,
@@ -66,6 +69,7 @@ std::map<std::string, std::string> session_environment(AwsGateway& gateway, cons
 std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::string_view action,
                         const std::string& resource) {
     if (role_arn.empty()) return {};
+
     const std::string session = role_session_arn(role_arn, "pipeline");
     const std::string region(iam::region_of(resource));
     std::optional<iam::Policy> policy;
@@ -80,6 +84,7 @@ std::string role_denial(AwsGateway& gateway, const std::string& role_arn, std::s
     } else if (const GlueResource* registry = gateway.store().glue.find(resource)) {
         tags = to_json(registry->tags);
     }
+
     const iam::Decision decision = gateway.identity_store().decide({.caller = session,
                                                                     .action = action,
                                                                     .resource = resource,

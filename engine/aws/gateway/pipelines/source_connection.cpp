@@ -21,6 +21,7 @@ void add_iam_login(AwsGateway& gateway, const std::string& cluster_arn, const st
     connection.properties["security.protocol"] = "SASL_SSL";
     connection.properties["sasl.mechanism"] = "OAUTHBEARER";
     connection.principal = role_session_arn(role_arn, "pipeline");
+
     connection.iam_token = [identities = std::make_shared<const iam::IdentityStore>(gateway.identity_store()),
                             principal = connection.principal,
                             region = std::string(iam::region_of(cluster_arn))] {
@@ -53,9 +54,11 @@ base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, co
                 "The cluster {} does not exist. Delete this pipeline, and create one for another cluster.",
                 cluster_arn));
     }
+
     const ClusterReconciler* reconciler = gateway.reconciler(cluster_arn);
     if (!reconciler || !reconciler->is_running() || reconciler->rows().cluster.security.listeners.empty())
         return base::Error(base::ErrorCategory::unavailable, "The cluster is not running. Start it.");
+
     const api::SecurityRow& security = reconciler->rows().cluster.security;
     const api::ListenerKind kind = source_listener(security.plan, login);
     const auto listener = std::ranges::find(security.listeners, kind, &api::ListenerRow::kind);
@@ -75,6 +78,7 @@ base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, co
     connection.cluster_id = reconciler->rows().cluster.cluster_id;
     connection.requires_own_server = kind == api::ListenerKind::plaintext;
     if (kind == api::ListenerKind::plaintext) return connection;
+
     connection.properties = {{"security.protocol", "SSL"}, {"ssl.ca.location", security.authority_file}};
     base::Result<> added;
     if (kind == api::ListenerKind::iam) {
@@ -86,6 +90,7 @@ base::Result<pipelines::SourceConnection> msk_connection(AwsGateway& gateway, co
         added = add_source_secret(gateway, login.role_arn, "CLIENT_CERTIFICATE_TLS_AUTH",
                                   login.certificate_secret_arn, connection);
     }
+
     if (!added) return added.error();
     return connection;
 }
@@ -134,6 +139,7 @@ base::Result<> add_source_secret(AwsGateway& gateway, const std::string& role_ar
         return source_login_error(
             fmt::format("The KMS key of the secret {} is disabled. Enable the key.", secret_arn));
     }
+
     const JsonObject content = base::parse_object(secret->current.value).value_or(JsonObject());
     auto& properties = connection.properties;
     std::vector<std::pair<const char*, const char*>>
@@ -150,6 +156,7 @@ base::Result<> add_source_secret(AwsGateway& gateway, const std::string& role_ar
                                        : type == "SASL_SCRAM_256_AUTH" ? "SCRAM-SHA-256"
                                                                        : "SCRAM-SHA-512";
     }
+
     for (const auto& [member, property] : required) {
         if ((properties[property] = text_at(content, member)).empty()) {
             return source_login_error(

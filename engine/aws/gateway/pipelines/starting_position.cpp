@@ -29,12 +29,14 @@ with_start_offsets(Call& call, const base::Result<pipelines::SourceConnection>& 
                    std::function<JsonObject(Call&, const std::optional<pipelines::StartOffsets>&)> create) {
     if (query.time <= 0) return create(call, pipelines::StartOffsets());
     if (!connection) return create(call, std::nullopt);
+
     const auto resume = [self = call.shared_from_this(), create](const FoundStartOffsets& found) {
         self->gateway.run(
             self, [&](Call& again) { return create(again, found ? std::optional(*found) : std::nullopt); });
     };
     read_start_offsets(call.gateway, *connection, query.topics,
                        query.is_latest ? std::nullopt : std::optional(query.time), resume);
+
     call.is_deferred = true;
     return {};
 }
@@ -44,6 +46,7 @@ LateStartLookup::poll(AwsGateway& gateway, const pipelines::SourceConnection& co
                       const StartingPositionQuery& query, std::optional<pipelines::StartOffsets>& stored) {
     if (query.time <= 0) stored.emplace();
     if (stored) return std::nullopt;
+
     const auto& result = attempt_->result;
     if (result && result->has_value()) {
         stored = **result;
@@ -58,6 +61,7 @@ LateStartLookup::poll(AwsGateway& gateway, const pipelines::SourceConnection& co
         gateway.save_progress();
         return std::nullopt;
     }
+
     if (gateway.clock().now() >= attempt_->due) {
         attempt_->due = base::Instant::max();
         read_start_offsets(gateway, connection, query.topics, query.time,
@@ -67,6 +71,7 @@ LateStartLookup::poll(AwsGateway& gateway, const pipelines::SourceConnection& co
                                gateway.schedule_reconcile();
                            });
     }
+
     if (!result) return std::nullopt;
     return pipelines::lookup_problem(result->error());
 }

@@ -45,6 +45,7 @@ create_authority(Call& call, const aws::acm_pca::CreateCertificateAuthority& in)
     std::erase_if(authorities, [&](const auto& entry) {
         return entry.second.restorable_until.value_or(call.now) < call.now;
     });
+
     const std::string arn = call.arn("acm-pca", "certificate-authority/" + random_uuid());
     PrivateCa& authority = authorities[arn];
     authority.arn = arn;
@@ -53,6 +54,7 @@ create_authority(Call& call, const aws::acm_pca::CreateCertificateAuthority& in)
                                         "KeyStorageSecurityStandard", "UsageMode"});
     authority.settings["Type"] = in.certificate_authority_type;
     add_resource_tags(call, authority.tags, resource_tag_map(*in.tags));
+
     return {.certificate_authority_arn = arn};
 }
 
@@ -67,9 +69,11 @@ aws::acm_pca::CertificateAuthority describe_private_ca(const Call& call, const P
                                            .restorable_until = authority.restorable_until,
                                            .key_storage_security_standard = "FIPS_140_2_LEVEL_3_OR_HIGHER",
                                            .usage_mode = "GENERAL_PURPOSE"};
+
     out.revocation_configuration.edit().crl_configuration.edit().enabled = false;
     out.revocation_configuration.edit().ocsp_configuration.edit().enabled = false;
     call.require_valid(base::read_json(authority.settings, out, "settings"));
+
     if (const auto info = crypto::describe(authority_file(call, "ca.pem"))) {
         out.serial = base::lower_case(info->serial);
         out.not_before = info->period.from;
@@ -157,9 +161,11 @@ aws::acm_pca::IssueCertificate::Response issue_certificate(Call& call,
                                                            const aws::acm_pca::IssueCertificate& in) {
     const int unit_days = *in.validity.type == "DAYS" ? 1 : *in.validity.type == "MONTHS" ? 30 : 365;
     const auto days = static_cast<int>(std::min<std::int64_t>(36'500, *in.validity.value * unit_days));
+
     PrivateCa& authority = requested_private_ca(call, in.certificate_authority_arn);
     if (authority.disabled)
         throw_api_error("InvalidStateException", "The certificate authority is disabled.");
+
     const std::string request = decode_blob(call, "Csr", in.csr);
     const auto certificate = in.template_arn->find("CACertificate") != std::string::npos
                                  ? certify_authority(call, request)
@@ -172,6 +178,7 @@ aws::acm_pca::IssueCertificate::Response issue_certificate(Call& call,
             "InvalidArgsException",
             fmt::format("{} is reserved for a cluster node. Choose another name.", info->subject));
     }
+
     const std::string arn =
         fmt::format("{}/certificate/{}", in.certificate_authority_arn, base::lower_case(info->serial));
     authority.certificates[arn] = *certificate;
@@ -227,6 +234,7 @@ aws::acm_pca::ListTags::Response list_authority_tags(Call& call, const aws::acm_
 Service acm_pca_service() {
     using enum Effect;
     constexpr Resource authority{Resource::Type::arn, "CertificateAuthorityArn"};
+
     return {"acm-pca",
             "ValidationException",
             {{writes, needs("acm-pca:CreateCertificateAuthority", any_resource), create_authority},

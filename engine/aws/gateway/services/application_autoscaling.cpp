@@ -69,6 +69,7 @@ register_target(Call& call, const aws::application_autoscaling::RegisterScalable
             {"RoleARN",
              "arn:aws:iam::000000000000:role/AWSServiceRoleForApplicationAutoScaling_KafkaCluster"}};
     }
+
     add_resource_tags(call, entry->second.tags, *in.tags);
     call.in.erase("Tags");
     call.read(target);
@@ -81,10 +82,12 @@ put_scaling_policy(Call& call, const aws::application_autoscaling::PutScalingPol
     const double percent = *in.target_tracking_scaling_policy_configuration.target_value;
     if (percent > 80 || percent < (call.is_strict() ? 10 : 0))
         throw_api_error("ValidationException", "The target utilization must be between 10 and 80 percent.");
+
     std::optional<ScalingPolicy>& policy = registered_scaling(call, in.resource_id).policy;
     const bool is_new = !policy || policy->name != in.policy_name;
     if (policy) policy->other_members.erase("TargetTrackingScalingPolicyConfiguration");
     call.read(policy);
+
     if (is_new) {
         policy->arn = call.arn("autoscaling",
                                fmt::format("scalingPolicy:{}:policyName/{}", random_uuid(), policy->name));
@@ -115,6 +118,7 @@ JsonObject describe_scalable_targets(Call& call,
         target["ScalableTargetARN"] = scalable_target_arn(text_at(target, "ResourceId"));
         all.push_back(std::move(target));
     }
+
     return call.page("ScalableTargets", all);
 }
 
@@ -124,6 +128,7 @@ JsonObject describe_scaling_policies(Call& call,
     const std::vector<std::string>& names = *in.policy_names;
     std::vector<std::string> wanted;
     if (in.resource_id.is_set()) wanted.push_back(*in.resource_id);
+
     for (const StorageScaling* scaling : selected_scaling(call, in.service_namespace, wanted)) {
         if (scaling->policy && (names.empty() || std::ranges::count(names, scaling->policy->name) > 0))
             all.push_back(to_json(*scaling->policy));
@@ -148,6 +153,7 @@ void deregister_target(Call& call, const aws::application_autoscaling::Deregiste
 Service application_autoscaling_service() {
     using enum Effect;
     constexpr Resource target{Resource::Type::arn, "ResourceARN"};
+
     return {
         "application-autoscaling",
         "ValidationException",

@@ -34,6 +34,7 @@ JsonObject run_queries(Call& call, const auto& in, const std::vector<MetricQuery
                         "The parameter StartTime must be less than parameter EndTime.");
     }
     evaluate_queries(queries, {}, {});
+
     const TimeRange range{in.start_time.ms / 1000, (std::min(in.end_time.ms, call.now + 1) + 999) / 1000};
     read_metrics(
         call.gateway, metric_region(call), queries, range, 0,
@@ -43,6 +44,7 @@ JsonObject run_queries(Call& call, const auto& in, const std::vector<MetricQuery
                     [&] { return again.encode(then(in, queries, evaluate_queries(queries, data, range))); });
             });
         });
+
     call.is_deferred = true;
     return {};
 }
@@ -57,11 +59,13 @@ statistics_response(const aws::monitoring::GetMetricStatistics& in, const std::v
         {"Sum", &Datapoint::sum},
         {"Minimum", &Datapoint::minimum},
         {"Maximum", &Datapoint::maximum}};
+
     std::map<std::int64_t, Datapoint> by_time;
     for (std::size_t i = 0; i < queries.size(); ++i) {
         for (const auto& [at, value] : results[i][0].points)
             by_time[at].*statistics.at(queries[i].statistic) = value;
     }
+
     const auto* known = metrics::find_metric(in.metric_name);
     std::vector<Datapoint> all;
     for (auto& [at, point] : by_time) {
@@ -96,6 +100,7 @@ aws::monitoring::GetMetricData::Response metric_data_response(const aws::monitor
                 times.emplace_back(at * 1000);
                 values.push_back(value);
             }
+
             if (*in.scan_by != "TimestampAscending") {
                 std::reverse(times.begin(), times.end());
                 std::reverse(values.begin(), values.end());
@@ -103,6 +108,7 @@ aws::monitoring::GetMetricData::Response metric_data_response(const aws::monitor
             all.push_back(std::move(result));
         }
     }
+
     return {.metric_data_results = all};
 }
 
@@ -116,6 +122,7 @@ CloudWatchMetric metric_of(const std::string& cluster, const api::Series& series
     const auto add = [&](const char* name, const std::string& value) {
         if (!value.empty()) metric.dimensions.push_back({name, value});
     };
+
     add("Cluster Name", cluster);
     add("Broker ID", series.broker > 0 ? std::to_string(series.broker) : "");
     add("Consumer Group", series.group);
@@ -135,6 +142,7 @@ JsonObject list_metrics(Call& call, const aws::monitoring::ListMetrics& in) {
             names.push_back(cluster->info.name);
         }
     }
+
     return call.send_command(
         std::move(requests), [in, names](Call& again, const Call::ClusterResponses& responses) {
             JsonArray all;
@@ -148,6 +156,7 @@ JsonObject list_metrics(Call& call, const aws::monitoring::ListMetrics& in) {
                     std::ranges::all_of(*in.dimensions, fits))
                     all.push_back(to_json(metric));
             };
+
             for (std::size_t i = 0; i < responses.size(); ++i) {
                 if (const auto* latest = responses[i].get_if<api::LatestResponse>())
                     for (const api::Point& point : latest->points) offer(metric_of(names[i], point.series));
@@ -157,6 +166,7 @@ JsonObject list_metrics(Call& call, const aws::monitoring::ListMetrics& in) {
             for (const CloudWatchMetric& metric :
                  again.gateway.cloudwatch().history().metrics(metric_region(again)))
                 offer(metric);
+
             again.in["MaxResults"] = 500;
             return again.page("Metrics", all);
         });

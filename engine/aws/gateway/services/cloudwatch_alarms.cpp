@@ -49,6 +49,7 @@ bool add_cluster_copy(const Call& call, const aws::monitoring::PutMetricAlarm& i
     if (!in.metric_name.is_set() || !source.reconciler || source.partition >= 0 || !statistic ||
         rule.datapoints_to_alarm != rule.periods)
         return false;
+
     const bool sums = statistic == api::Statistic::sum;
     const api::Alarm copy{.name = in.alarm_name,
                           .what = source.what,
@@ -68,6 +69,7 @@ JsonObject put_alarm(Call& call, const aws::monitoring::PutMetricAlarm& in) {
     definition.erase("Tags");
     definition.emplace("ActionsEnabled", true);
     call.require_valid(base::read_json(definition, alarm, {}));
+
     alarm.arn = alarm_arn(call, alarm.name);
     alarm.other_members[alarm_updated_member] = call.now;
     for (const char* list : alarm_action_lists) {
@@ -78,6 +80,7 @@ JsonObject put_alarm(Call& call, const aws::monitoring::PutMetricAlarm& in) {
             }
         }
     }
+
     Call::ClusterRequests requests;
     if (const MetricAlarm* before = find_alarm(call, alarm.arn)) {
         alarm.tags = before->tags; // As on AWS, an update ignores its Tags.
@@ -87,6 +90,7 @@ JsonObject put_alarm(Call& call, const aws::monitoring::PutMetricAlarm& in) {
     } else {
         add_cloudwatch_tags(alarm.tags, *in.tags);
     }
+
     std::vector<std::string> notes;
     alarm.has_no_copy = true;
     try {
@@ -100,12 +104,14 @@ JsonObject put_alarm(Call& call, const aws::monitoring::PutMetricAlarm& in) {
         if (!error.is_unsupported) throw_api_error("ValidationError", error.message);
         notes.push_back(error.message);
     }
+
     return call.send_command(std::move(requests), [alarm, notes](Call& again,
                                                                  const Call::ClusterResponses& responses) {
         for (const std::string& note : notes) {
             if (!note.empty())
                 again.add_note(fmt::format("The alarm {} is stored, but lacks data. {}", alarm.name, note));
         }
+
         auto& alarms = again.store().cloudwatch.alarms;
         MetricAlarm& stored = alarms[alarm.arn] = alarm;
         // The cluster may be starting, or have an alarm of its own with this name.
@@ -126,6 +132,7 @@ JsonObject describe_alarms(Call& call, const aws::monitoring::DescribeAlarms& in
     const auto allows = [](const std::vector<std::string>& list, const std::string& value) {
         return list.empty() || std::ranges::count(list, value) > 0;
     };
+
     std::map<std::string, JsonObject> by_arn;
     for (const auto& [key, alarm] : call.store().cloudwatch.alarms) {
         const CloudWatchMonitor::AlarmStatus status = call.gateway.cloudwatch().status(alarm.arn);
@@ -135,6 +142,7 @@ JsonObject describe_alarms(Call& call, const aws::monitoring::DescribeAlarms& in
             !allows(*in.alarm_types, "MetricAlarm") || in.state_value.value_or(state) != state ||
             !has_action_with_prefix(alarm, *in.action_prefix))
             continue;
+
         JsonObject& shown = by_arn[alarm.arn] = to_json(alarm);
         shown.erase("riparium");
         if (shown.contains(alarm_updated_member))
@@ -143,6 +151,7 @@ JsonObject describe_alarms(Call& call, const aws::monitoring::DescribeAlarms& in
         shown["StateReason"] = status.verdict.reason;
         if (status.since > 0) shown["StateUpdatedTimestamp"] = call.time(status.since);
     }
+
     JsonArray all;
     for (auto& [arn, shown] : by_arn) all.push_back(std::move(shown));
     call.in["MaxResults"] = in.max_records.value_or(100);
@@ -155,6 +164,7 @@ JsonObject delete_alarms(Call& call, const aws::monitoring::DeleteAlarms& in) {
         if (const MetricAlarm* alarm = find_alarm(call, alarm_arn(call, name)))
             remove_cluster_copy(call, *alarm, requests);
     }
+
     return call.send_command(std::move(requests), [in](Call& again, const Call::ClusterResponses&) {
         for (const std::string& name : in.alarm_names) {
             const std::string arn = alarm_arn(again, name);
@@ -195,10 +205,12 @@ aws::monitoring::PutDashboard::Response put_dashboard(Call& call, const aws::mon
         throw_api_error("InvalidParameterInput",
                         "DashboardBody must be a JSON object with the array \"widgets\".");
     }
+
     auto& all = call.store().cloudwatch.dashboards;
     const auto [entry, is_new] = all.try_emplace(in.dashboard_name);
     if (all.size() > max_alarms_or_dashboards)
         throw_api_error("LimitExceeded", "An account can have at most 5,000 dashboards.");
+
     if (is_new) add_cloudwatch_tags(entry->second.tags, *in.tags);
     entry->second.body = in.dashboard_body;
     entry->second.modified = call.now;
@@ -262,6 +274,7 @@ std::vector<Operation> cloudwatch_alarm_operations() {
         dashboard{Resource::Type::dashboard, "DashboardName"},
         each_dashboard{Resource::Type::dashboard, "DashboardNames"},
         tagged{Resource::Type::arn, "ResourceARN"};
+
     return {{writes, needs("cloudwatch:PutMetricAlarm", alarm), put_alarm},
             {reads, needs("cloudwatch:DescribeAlarms", any_resource), describe_alarms},
             {writes, needs("cloudwatch:DeleteAlarms", each_alarm), delete_alarms},

@@ -20,6 +20,7 @@ bool passes_filters(const std::vector<aws::ec2::Filter>& filters,
                     const aws::Member<std::vector<std::string>>& ids, const std::string& id,
                     const std::map<std::string, std::string>& attributes) {
     if (ids.is_set() && std::ranges::count(*ids, id) == 0) return false;
+
     return std::ranges::all_of(filters, [&](const aws::ec2::Filter& filter) {
         const std::string& name = *filter.name;
         const auto attribute = attributes.find(name);
@@ -28,6 +29,7 @@ bool passes_filters(const std::vector<aws::ec2::Filter>& filters,
                             fmt::format("Riparium does not support the filter {}. Use one of these: {}.",
                                         name, fmt::join(std::views::keys(attributes), ", ")));
         }
+
         const auto fits = [&](const std::string& wanted) { return iam::matches(wanted, attribute->second); };
         return attribute != attributes.end() && std::ranges::any_of(*filter.value, fits);
     });
@@ -39,6 +41,7 @@ aws::ec2::DescribeSubnets::Response describe_subnets(Call& call, const aws::ec2:
         if (!known.contains(id))
             throw_api_error("InvalidSubnetID.NotFound", fmt::format("The subnet ID '{}' does not exist", id));
     }
+
     std::vector<aws::ec2::Subnet> all;
     for (const auto& [id, az] : known) {
         const std::string zone = call.region + static_cast<char>('a' + az),
@@ -60,6 +63,7 @@ aws::ec2::DescribeSubnets::Response describe_subnets(Call& call, const aws::ec2:
                            .owner_id = iam::account_id});
         }
     }
+
     return {.subnet_set = all};
 }
 
@@ -72,6 +76,7 @@ describe_security_groups(Call& call, const aws::ec2::DescribeSecurityGroups& in)
                             fmt::format("The security group '{}' does not exist", id));
         }
     }
+
     std::vector<aws::ec2::SecurityGroup> all;
     for (const std::string& id : known) {
         const std::string name = id == Ec2Store::default_security_group ? "default" : id;
@@ -84,6 +89,7 @@ describe_security_groups(Call& call, const aws::ec2::DescribeSecurityGroups& in)
                            .group_description = "This machine only"});
         }
     }
+
     return {.security_group_info = all};
 }
 
@@ -98,6 +104,7 @@ aws::ec2::DescribeVpcs::Response describe_vpcs(Call&, const aws::ec2::DescribeVp
         all.push_back(
             {.vpc_id = default_vpc, .is_default = true, .state = "available", .cidr_block = "127.0.0.0/8"});
     }
+
     return {.vpc_set = all};
 }
 

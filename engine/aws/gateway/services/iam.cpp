@@ -64,6 +64,7 @@ aws::iam::CreateUser::Response create_iam_user(Call& call, const aws::iam::Creat
 aws::iam::CreateRole::Response create_iam_role(Call& call, const aws::iam::CreateRole& in) {
     check_iam_name(in.role_name);
     if (call.store().iam.roles.contains(in.role_name)) throw_entity_exists("Role", in.role_name);
+
     IamIdentity& role = call.store().iam.roles[in.role_name];
     init_iam_entity(call, in, role, "AROA");
     check_iam_policy(in.assume_role_policy_document, iam::Policy::Kind::trust);
@@ -72,6 +73,7 @@ aws::iam::CreateRole::Response create_iam_role(Call& call, const aws::iam::Creat
     role.max_session_seconds = in.max_session_duration.optional;
     if (in.permissions_boundary.is_set())
         role.permissions_boundary = policy_reference(call, *in.permissions_boundary);
+
     return {.role = describe_iam_role(call, in.role_name)};
 }
 
@@ -93,6 +95,7 @@ void update_iam_user(Call& call, const aws::iam::UpdateUser& in) {
     const std::string name = in.new_user_name.value_or(in.user_name);
     check_iam_name(name);
     if (in.new_path.is_set()) user.path = *in.new_path;
+
     IamStore& store = call.store().iam;
     // As on AWS, the caller needs the permission for the new name too: policies may grant access by name.
     require_api_action(call, "iam:UpdateUser",
@@ -127,6 +130,7 @@ void delete_iam_role(Call& call, const aws::iam::DeleteRole& in) {
         }
         profile.role.clear();
     }
+
     call.store().iam.erase_role(in.role_name);
 }
 
@@ -196,9 +200,11 @@ aws::iam::CreateAccessKey::Response create_access_key(Call& call, const aws::iam
     IamIdentity& user = iam_user_of(call, in.user_name);
     if (user.access_keys.size() >= 2)
         throw ApiError{409, "LimitExceeded", "Cannot exceed quota for AccessKeysPerUser: 2", {}};
+
     const std::string id = "AKIA" + random_id(16);
     user.key_dates[id] = call.now;
     user.access_keys[id] = random_id(40);
+
     return {aws::iam::AccessKey{.user_name = in.user_name,
                                 .access_key_id = id,
                                 .status = "Active",
@@ -341,9 +347,11 @@ aws::iam::SimulatePrincipalPolicy::Response simulate_policy(Call& call,
         throw_api_error("InvalidInput",
                         "A simulation can evaluate at most 1000 combinations of action and resource.");
     }
+
     std::optional<iam::Policy> resource_policy;
     if (in.resource_policy.is_set())
         resource_policy = check_iam_policy(*in.resource_policy, iam::Policy::Kind::resource);
+
     std::vector<aws::iam::EvaluationResult> results;
     for (const std::string& action : in.action_names) {
         for (const std::string& resource : resources) {
@@ -360,6 +368,7 @@ aws::iam::SimulatePrincipalPolicy::Response simulate_policy(Call& call,
                  action.starts_with("kafka-cluster:")}, // IAM listeners always use TLS.
 
                 resource_policy ? &*resource_policy : nullptr);
+
             std::vector<aws::iam::Statement> matched;
             if (!it.deciding_statement.empty())
                 matched.push_back({.source_policy_id = it.deciding_statement});
@@ -371,12 +380,14 @@ aws::iam::SimulatePrincipalPolicy::Response simulate_policy(Call& call,
                                .matched_statements = matched});
         }
     }
+
     return {.evaluation_results = results, .is_truncated = false};
 }
 
 std::vector<Operation> iam_user_operations() {
     using enum Effect;
     constexpr Resource user{Resource::Type::user, "UserName"};
+
     return {{writes, needs("iam:CreateUser", user), create_iam_user},
             {reads, needs("iam:GetUser", user), get_iam_user},
             {writes, needs("iam:UpdateUser", user), update_iam_user},
@@ -409,6 +420,7 @@ std::vector<Operation> iam_role_operations() {
     using enum Effect;
     constexpr Resource role{Resource::Type::role, "RoleName"};
     constexpr Resource profile{Resource::Type::profile, "InstanceProfileName"};
+
     return {
         {writes, needs("iam:CreateRole", role), create_iam_role},
         {reads, needs("iam:GetRole", role), get_iam_role},
@@ -476,6 +488,7 @@ Service iam_service() {
     using enum Effect;
     constexpr Resource policy{Resource::Type::arn, "PolicyArn"};
     constexpr Resource principal{Resource::Type::arn, "PolicySourceArn"};
+
     Service service{"iam",
                     "ValidationError",
                     {{writes, needs("iam:TagPolicy", policy), add_iam_tags<aws::iam::TagPolicy>},

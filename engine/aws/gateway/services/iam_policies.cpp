@@ -57,6 +57,7 @@ aws::iam::Policy describe_policy(const Call& call, const std::string& reference)
                          .permissions_boundary_usage_count = policy_use_count(call, reference, true),
                          .is_attachable = true,
                          .update_date = policy.versions.back().created};
+
     describe_iam_entity(policy, out);
     if (!policy.id.empty()) out.policy_id = policy.id;
     if (!policy.description.empty()) out.description = policy.description;
@@ -72,10 +73,12 @@ aws::iam::CreatePolicy::Response create_managed_policy(Call& call, const aws::ia
                        fmt::format("A policy called {} already exists.", in.policy_name),
                        {}};
     }
+
     ManagedPolicy& policy = store.policy_details[in.policy_name];
     init_iam_entity(call, in, policy, "ANPA");
     policy.description = *in.description;
     policy.versions.push_back({1, call.now, in.policy_document});
+
     return {.policy = describe_policy(call, in.policy_name)};
 }
 
@@ -101,6 +104,7 @@ aws::iam::ListPolicies::Response list_managed_policies(Call& call, const aws::ia
         for (const iam::AwsManagedPolicy& policy : iam::aws_managed_policies())
             references.push_back(policy.arn);
     }
+
     std::vector<aws::iam::Policy> all;
     for (const std::string& reference : references) {
         if (auto policy = describe_policy(call, reference);
@@ -136,6 +140,7 @@ aws::iam::CreatePolicyVersion::Response create_policy_version(Call& call,
             409, "LimitExceeded", "A managed policy can have up to 5 versions. Delete one first.", {}};
     }
     check_iam_policy(in.policy_document, iam::Policy::Kind::identity);
+
     policy.versions.push_back({++policy.last_version, call.now, in.policy_document});
     if (*in.set_as_default) make_default_version(call, in.policy_arn, policy.versions.back());
     return {.policy_version = describe_policy_version(policy, policy.versions.back())};
@@ -206,6 +211,7 @@ aws::iam::ListEntitiesForPolicy::Response list_policy_entities(Call& call,
                 holders.push_back({name, identity.id});
         }
     };
+
     aws::iam::ListEntitiesForPolicy::Response out{.is_truncated = false};
     out.policy_groups.edit();
     add_holders("User", call.store().iam.users, out.policy_users.edit());
@@ -232,6 +238,7 @@ std::string policy_reference(const Call& call, const std::string& arn) {
             throw_no_such_entity("policy", arn);
         return name;
     }
+
     if (iam::find_aws_managed_policy(arn)) return arn;
     const std::string missing = fmt::format("Riparium does not include the AWS managed policy {}", arn);
     if (call.is_strict())
@@ -250,6 +257,7 @@ std::vector<Operation> managed_policy_operations() {
     constexpr Resource role{Resource::Type::role, "RoleName"};
     constexpr Resource new_policy{Resource::Type::policy, "PolicyName"};
     constexpr Resource policy{Resource::Type::arn, "PolicyArn"};
+
     return {{writes, needs("iam:CreatePolicy", new_policy), create_managed_policy},
             {reads, needs("iam:GetPolicy", policy), get_managed_policy},
             {writes, needs("iam:DeletePolicy", policy), delete_managed_policy},

@@ -26,14 +26,17 @@ std::string secret_error(const Call& call, const std::string& arn,
     if (std::ranges::count(associated, arn) > 0)
         return "The provided secret is already associated with this cluster.";
     if (!secret->name.starts_with("AmazonMSK_")) return "The name of the secret must begin with AmazonMSK_.";
+
     const KmsKey* key = call.store().kms.find(secret->kms_key);
     if (secret->kms_key.empty() || (key && key->aws_managed))
         return "The secret must be encrypted with a customer managed key.";
+
     // A secret without a value is accepted. Terraform sets the value in parallel, which on AWS happens long
     // before the cluster is ready.
     const std::string username = scram_username_of(secret);
     if (username.empty() && !secret->current.id.empty())
         return R"(The secret must be JSON: {"username": "...", "password": "..."}.)";
+
     for (const std::string& other : associated) {
         if (!username.empty() && scram_username_of(find_in(secrets, other)) == username)
             return "Another secret of this cluster has this username.";
@@ -47,11 +50,13 @@ typename Request::Response batch_update_scram_secrets(Call& call, const Request&
     Cluster& cluster = cluster_of(call, in.cluster_arn);
     running_reconciler(call, cluster);
     const auto provisioned = live_cluster_info(call.gateway, cluster).provisioned;
+
     if (in.secret_arn_list.empty() || in.secret_arn_list.size() > 10)
         throw_bad_request("secretArnList", "Specify 1 to 10 secrets.");
     if (associate && !(provisioned && msk::listeners_of(*provisioned).scram))
         throw_bad_request("clusterArn", "SASL/SCRAM is not turned on for this cluster.");
     if (associate) check_partitions(call, cluster, provisioned->instance_type);
+
     std::vector<std::string>& secrets = cluster.secret_arns;
     std::vector<aws::kafka::UnprocessedScramSecret> unprocessed;
     for (const std::string& arn : in.secret_arn_list) {
@@ -66,6 +71,7 @@ typename Request::Response batch_update_scram_secrets(Call& call, const Request&
             secrets.push_back(arn);
         }
     }
+
     return {.cluster_arn = in.cluster_arn, .unprocessed_scram_secrets = unprocessed};
 }
 
@@ -110,15 +116,18 @@ const VpcConnection& connection_of(const Call& call, const std::string& arn) {
 aws::kafka::CreateVpcConnection::Response create_connection(Call& call,
                                                             const aws::kafka::CreateVpcConnection& in) {
     const std::string name = cluster_by_arn(call, in.target_cluster_arn, false).info.name;
+
     VpcConnection connection;
     call.read(connection);
     connection.subnets = in.client_subnets;
     check_tags(connection.tags);
     resolve_network(call, connection.subnets, connection.security_groups);
+
     connection.arn =
         call.arn("kafka", fmt::format("vpc-connection/{}/{}/{}-1", iam::account_id, name, random_uuid()));
     connection.creation_time = base::iso_time(call.now);
     call.store().msk.connections[connection.arn] = connection;
+
     return {.vpc_connection_arn = connection.arn,
             .state = "CREATING",
             .authentication = in.authentication,
@@ -170,6 +179,7 @@ JsonObject list_client_connections(Call& call, const aws::kafka::ListClientVpcCo
 std::vector<Operation> access_operations() {
     using enum Effect;
     constexpr Resource connection{Resource::Type::arn, "arn"};
+
     return {
         {writes, needs("kafka:BatchAssociateScramSecret", cluster_resource),
          batch_update_scram_secrets<aws::kafka::BatchAssociateScramSecret>},

@@ -25,6 +25,7 @@ void check_quotas(const MskStore& store, msk::ClusterType added) {
         brokers += cluster.info.provisioned ? cluster.info.provisioned->broker_count : 0;
         serverless += cluster.info.serverless ? 1 : 0;
     }
+
     if (added == msk::ClusterType::serverless ? serverless > max_serverless_clusters
                                               : brokers > max_account_brokers) {
         throw_bad_request("clusterName",
@@ -38,6 +39,7 @@ void apply_provisioned_request(const Call& call, Cluster& cluster,
     auto read = msk::provisioned_from_request(to_json(request), call.region);
     if (!read) throw_bad_request("provisioned", read.error().detail);
     msk::Provisioned& provisioned = *read;
+
     const msk::Properties configured = request.configuration_info.is_set()
                                            ? resolve_configuration(call, provisioned.software.configuration)
                                            : msk::Properties();
@@ -46,8 +48,10 @@ void apply_provisioned_request(const Call& call, Cluster& cluster,
                           "When creating a cluster, the only valid value for the Type parameter in "
                           "PublicAccess is DISABLED.");
     }
+
     std::string& key = provisioned.encryption.kms_key;
     if (key.ends_with(msk::default_key)) key.clear();
+
     if (const auto violation = msk::validate_provisioned(provisioned))
         throw_bad_request(violation->parameter, violation->message);
     check_kafka_version(call, "kafkaVersion", provisioned.software.kafka_version);
@@ -56,12 +60,14 @@ void apply_provisioned_request(const Call& call, Cluster& cluster,
             "dataVolumeKMSKeyId",
             fmt::format("The key {} is disabled or pending deletion. Enable it first.", known->arn));
     }
+
     resolve_dependencies(call, provisioned);
     provisioned.zone_ids = zone_ids_of(call, provisioned.subnets);
     if (!key.empty()) {
         cluster.master_key =
             (call.gateway.options().folder / "keys" / (iam::sha256_hex(key).substr(0, 32) + ".key")).string();
     }
+
     cluster.info.provisioned = provisioned;
     cluster.settings =
         broker_settings(msk::default_settings(cluster.info), configured, provisioned.software.kafka_version);
@@ -75,6 +81,7 @@ void apply_serverless_request(const Call& call, Cluster& cluster,
                               const aws::kafka::ServerlessRequest& request) {
     msk::Serverless serverless;
     call.require_valid(base::read_json(to_json(request), serverless, "serverless"));
+
     if (!serverless.iam)
         throw_bad_request("clientAuthentication", "A serverless cluster must use SASL/IAM authentication.");
     if (serverless.vpc_configs.empty() || serverless.vpc_configs.size() > 5)
@@ -84,6 +91,7 @@ void apply_serverless_request(const Call& call, Cluster& cluster,
             throw_bad_request("subnetIds", "Specify at least two subnets in different Availability Zones.");
         resolve_network(call, network.subnets, network.security_groups.value_or(std::vector<std::string>()));
     }
+
     cluster.info.serverless = std::move(serverless);
     cluster.work = PendingWork{.since = call.now, .minutes = 2};
 }
@@ -106,6 +114,7 @@ aws::kafka::DeleteCluster::Response delete_cluster(Call& call, const aws::kafka:
         throw_bad_request("clusterArn",
                           fmt::format("You can't delete cluster in {} state.", base::enum_name(info.state)));
     }
+
     if (info.state != msk::ClusterState::deleting)
         cluster.work = PendingWork{.since = call.now, .minutes = 5};
     info.state = msk::ClusterState::deleting;
@@ -167,6 +176,7 @@ JsonObject list_clusters(Call& call, const Request& in) {
     constexpr bool v2 = std::is_same_v<Request, aws::kafka::ListClustersV2>;
     std::string type = "PROVISIONED";
     if constexpr (v2) type = in.cluster_type_filter.value_or("ALL");
+
     JsonArray all;
     for (const Cluster* cluster : call.clusters()) {
         const msk::ClusterInfo info = cluster_info(call, *cluster);
@@ -190,6 +200,7 @@ bool has_private_connectivity(const msk::ClusterInfo& info, api::ListenerKind ki
 std::string bootstrap_for_caller(const Call& call, const Cluster& cluster, const api::RowStore& rows,
                                  const api::ListenerRow& listener) {
     if (!cluster.adopted || listener.bootstrap.empty()) return listener.bootstrap;
+
     const std::string host =
         call.host.starts_with("127.") ? "localhost" : call.host.substr(0, call.host.find(':'));
     const metadata::ListenerAddress* chosen = nullptr;
@@ -198,6 +209,7 @@ std::string bootstrap_for_caller(const Call& call, const Cluster& cluster, const
             chosen = &published.advertised;
     }
     if (!chosen) return listener.bootstrap;
+
     std::vector<std::string> addresses;
     for (const auto& [key, broker] : rows.brokers)
         addresses.push_back(net::Endpoint(chosen->host_of(broker.id), chosen->port_of(broker.id)).text());
@@ -213,6 +225,7 @@ JsonObject bootstrap_brokers(Call& call, const aws::kafka::GetBootstrapBrokers& 
                           fmt::format("You can't get bootstrap broker nodes for a cluster in {} state.",
                                       base::enum_name(state)));
     }
+
     const std::size_t max_brokers = cluster.info.serverless ? 1 : 3;
     const api::RowStore& rows = running_reconciler(call, cluster).rows();
     const auto is_online = [&rows, reach = api::Reach(rows)](const std::string& address) {
@@ -220,10 +233,12 @@ JsonObject bootstrap_brokers(Call& call, const aws::kafka::GetBootstrapBrokers& 
             return host_of(it.second.address) == host_of(address) && !reach.online(it.second.id);
         });
     };
+
     JsonObject out;
     for (const api::ListenerRow& listener : rows.cluster.security.listeners) {
         constexpr const char* suffixes[] = {"", "Tls", "SaslScram", nullptr, "SaslIam"};
         const char* const suffix = suffixes[static_cast<std::size_t>(listener.kind)];
+
         const auto add = [&](std::string_view reach, const std::string& all) {
             std::vector<std::string> some = base::split(all, ',');
             if (some.size() > max_brokers) std::ranges::stable_partition(some, is_online);
@@ -233,10 +248,12 @@ JsonObject bootstrap_brokers(Call& call, const aws::kafka::GetBootstrapBrokers& 
                     fmt::format("{}", fmt::join(some, ","));
             }
         };
+
         add("", bootstrap_for_caller(call, cluster, rows, listener));
         if (has_private_connectivity(cluster.info, listener.kind)) add("VpcConnectivity", listener.bootstrap);
         if (listener.kind != api::ListenerKind::plaintext) add("Public", listener.public_bootstrap);
     }
+
     return out;
 }
 
@@ -246,6 +263,7 @@ JsonObject list_nodes(Call& call, const aws::kafka::ListNodes& in) {
     const msk::Provisioned& provisioned = require_provisioned(info);
     const api::RowStore& rows = running_reconciler(call, cluster).rows();
     const std::vector<std::string>& subnets = provisioned.subnets;
+
     std::vector<aws::kafka::NodeInfo> all;
     for (const auto& [key, broker] : rows.brokers) {
         const auto& azs = rows.cluster.layout->azs;
@@ -253,6 +271,7 @@ JsonObject list_nodes(Call& call, const aws::kafka::ListNodes& in) {
             static_cast<std::size_t>(std::ranges::find(azs, broker.az, &api::AzLayout::name) - azs.begin());
         std::string arn = fmt::format("{}/{}", info.arn, broker.id);
         arn.replace(arn.find(":cluster/"), 9, ":broker/");
+
         const aws::kafka::BrokerNodeInfo node{
             .attached_eni_id = "eni-" + iam::sha256_hex(arn).substr(0, 17),
             .broker_id = broker.id,
@@ -266,6 +285,7 @@ JsonObject list_nodes(Call& call, const aws::kafka::ListNodes& in) {
                        .node_arn = arn,
                        .node_type = "BROKER"});
     }
+
     if (msk::is_kraft(provisioned.software.kafka_version)) {
         for (const auto& [key, controller] : rows.controllers) {
             all.emplace_back().controller_node_info.edit().endpoints =
@@ -288,6 +308,7 @@ compatible_versions(Call& call, const aws::kafka::GetCompatibleKafkaVersions& in
     const auto add = [&all](std::string_view source, bool express) {
         all.push_back({.source_version = source, .target_versions = msk::upgrade_versions(source, express)});
     };
+
     if (in.cluster_arn.is_set()) {
         const msk::Provisioned& own = require_provisioned(cluster_of(call, *in.cluster_arn).info);
         add(own.software.kafka_version, own.is_express());
@@ -326,6 +347,7 @@ Cluster& add_cluster_entry(const Call& call, const std::string& name, msk::Clust
     const bool serverless = type == msk::ClusterType::serverless;
     const std::string arn =
         call.arn("kafka", fmt::format("cluster/{}/{}-{}", name, random_uuid(), serverless ? "s1" : "1"));
+
     Cluster& cluster = call.store().msk.clusters[arn];
     cluster.info.arn = arn;
     cluster.info.name = name;
@@ -351,9 +373,11 @@ Cluster& create_cluster(Call& call, const aws::kafka::CreateClusterV2& in) {
                            "clusterName"};
         }
     }
+
     Cluster& cluster = add_cluster_entry(
         call, name, serverless ? msk::ClusterType::serverless : msk::ClusterType::provisioned);
     cluster.info.tags = *in.tags;
+
     // Do not reuse existing files with this name.
     auto place = call.gateway.options().folder / "clusters" / name;
     const auto is_there = [&](const auto& other) { return other.second.folder == place.string() + ".data"; };
@@ -363,6 +387,7 @@ Cluster& create_cluster(Call& call, const aws::kafka::CreateClusterV2& in) {
         place += '-' + random_id(6);
     cluster.document = place.string() + ".riparium";
     cluster.folder = place.string() + ".data";
+
     if (serverless)
         apply_serverless_request(call, cluster, *in.serverless);
     else
@@ -374,6 +399,7 @@ Cluster& create_cluster(Call& call, const aws::kafka::CreateClusterV2& in) {
 std::vector<Operation> cluster_operations() {
     using enum Effect;
     constexpr Resource tagged{Resource::Type::arn, "resourceArn"};
+
     return {
         {writes, needs("kafka:CreateCluster", any_resource), create_cluster_v1},
         {writes, needs("kafka:CreateClusterV2", any_resource), create_cluster_v2},

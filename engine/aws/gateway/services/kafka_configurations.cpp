@@ -19,6 +19,7 @@ constexpr std::size_t max_configurations = 100, max_revisions = 50;
 msk::Properties checked_properties(const std::string& text) {
     const auto properties = msk::parse_properties(text);
     if (!properties) throw_bad_request("serverProperties", properties.error().detail);
+
     metadata::StaticConfig known;
     for (const auto& [key, value] : *properties) {
         if (!msk::is_settable(key)) {
@@ -34,6 +35,7 @@ msk::Properties checked_properties(const std::string& text) {
                 throw_bad_request("serverProperties", sound.error().detail);
         }
     }
+
     if (const auto sound = metadata::validate_static_broker_configs(known); !sound)
         throw_bad_request("serverProperties", sound.error().detail);
     if (const auto lag = known.find("replica.lag.time.max.ms"); lag != known.end()) {
@@ -70,6 +72,7 @@ void add_revision(const Call& call, Configuration& configuration, const std::str
         else if (!metadata::find_broker_config(key) && key != "log.message.timestamp.difference.max.ms")
             call.add_note(fmt::format("The property {} has no effect here.", key));
     }
+
     std::vector<ConfigurationRevision>& revisions = configuration.revisions;
     if (revisions.size() >= max_revisions) {
         throw_bad_request("arn",
@@ -100,6 +103,7 @@ handle_update_configuration(Call& call, const aws::kafka::UpdateConfiguration& i
 aws::kafka::DeleteConfiguration::Response delete_configuration(Call& call,
                                                                const aws::kafka::DeleteConfiguration& in) {
     configuration_of(call, in.arn);
+
     const auto uses_it = [&](const std::optional<msk::Provisioned>& provisioned) {
         return provisioned && provisioned->software.configuration.arn == in.arn;
     };
@@ -110,6 +114,7 @@ aws::kafka::DeleteConfiguration::Response delete_configuration(Call& call,
                               "from the clusters.");
         }
     }
+
     call.store().msk.configurations.erase(in.arn);
     return {.arn = in.arn, .state = "DELETING"};
 }
@@ -159,6 +164,7 @@ Configuration& create_configuration(const Call& call, const aws::kafka::CreateCo
         if (other.name == in.name && is_in_region(call, other))
             throw ApiError{409, "ConflictException", "A resource with this name already exists.", "name"};
     }
+
     const std::string arn = call.arn("kafka", fmt::format("configuration/{}/{}-1", in.name, random_uuid()));
     Configuration& configuration = all[arn];
     configuration.arn = arn;
@@ -166,6 +172,7 @@ Configuration& create_configuration(const Call& call, const aws::kafka::CreateCo
     configuration.creation_time = base::iso_time(call.now);
     configuration.description = *in.description;
     configuration.kafka_versions = *in.kafka_versions;
+
     add_revision(call, configuration, *in.description,
                  decode_blob(call, "serverProperties", in.server_properties));
     return configuration;
@@ -180,6 +187,7 @@ msk::Properties resolve_configuration(const Call& call, msk::ConfigurationInfo& 
         named = {};
         return {};
     }
+
     const auto bytes = base::from_base64(revision_of(*configuration, named.revision).server_properties);
     if (!bytes)
         throw_bad_request("configurationInfo", "The stored revision is damaged. Create a new revision.");
@@ -189,6 +197,7 @@ msk::Properties resolve_configuration(const Call& call, msk::ConfigurationInfo& 
 std::vector<Operation> configuration_operations() {
     using enum Effect;
     constexpr Resource configuration{Resource::Type::arn, "arn"};
+
     return {
         {writes, needs("kafka:CreateConfiguration", any_resource), handle_create_configuration},
         {writes, needs("kafka:UpdateConfiguration", configuration), handle_update_configuration},

@@ -33,6 +33,7 @@ void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs) {
         if (must_create(call, call.store().logs.groups.contains(group), "logGroup", group, "a new log group"))
             call.store().logs.groups[group] = {group, call.now};
     }
+
     if (flag_at(logs.other_members, "firehose.enabled")) {
         const std::string stream = text_at(logs.other_members, "firehose.deliveryStream");
         if (stream.empty())
@@ -42,6 +43,7 @@ void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs) {
                                        &pipelines::PipelineStatus::id) > 0,
                     "deliveryStream", stream, "a Firehose stream that gets the logs once you create it");
     }
+
     if (logs.to_s3 != true) return;
     // The bucket and the prefix become folder names.
     if (bucket.size() < 3 || bucket.size() > 63 || bucket[0] == '.' ||
@@ -52,6 +54,7 @@ void resolve_log_destinations(const Call& call, const msk::BrokerLogs& logs) {
     if (const std::string prefix = logs.prefix.value_or("");
         prefix.find("..") != prefix.npos || prefix.find('\0') != prefix.npos || prefix.size() > 200)
         throw_bad_request("prefix", "A prefix can have at most 200 characters and must not contain \"..\".");
+
     if (call.gateway.upstream().is_available()) return; // run_with_upstream_resources() looks there.
     const auto folder = call.gateway.options().folder / "buckets" / bucket;
     std::error_code error;
@@ -64,6 +67,7 @@ void resolve_network(const Call& call, const std::vector<std::string>& subnets,
     std::set<std::int64_t> azs;
     if (std::set(subnets.begin(), subnets.end()).size() < subnets.size())
         throw_bad_request("clientSubnets", "The same subnet is specified twice.");
+
     for (const std::string& id : subnets) {
         if (!known.contains(id) || azs.insert(known.at(id)).second) continue;
         if (call.is_strict())
@@ -71,6 +75,7 @@ void resolve_network(const Call& call, const std::vector<std::string>& subnets,
         call.add_note(fmt::format(
             "{} is in the same AZ as another subnet, so it is treated as a subnet in an unused AZ.", id));
     }
+
     for (const std::string& id : subnets) {
         std::int64_t az = 0;
         while (azs.contains(az)) ++az;
@@ -80,6 +85,7 @@ void resolve_network(const Call& call, const std::vector<std::string>& subnets,
         call.store().ec2.subnet_azs[id] = az;
         azs.insert(az);
     }
+
     for (const std::string& id : groups) {
         if (must_create(call, call.store().ec2.all_security_groups().contains(id), "securityGroups", id,
                         "a security group that allows every client"))
@@ -91,6 +97,7 @@ std::vector<std::string> zone_ids_of(const Call& call, const std::vector<std::st
     const auto known = call.store().ec2.all_subnet_azs();
     std::set<std::int64_t> used, named;
     for (const std::string& id : subnets) named.insert(known.at(id));
+
     std::vector<std::string> zones;
     for (const std::string& id : subnets) {
         std::int64_t az = known.at(id);
@@ -105,6 +112,7 @@ std::vector<std::string> zone_ids_of(const Call& call, const std::vector<std::st
 void resolve_dependencies(const Call& call, msk::Provisioned& provisioned) {
     resolve_network(call, provisioned.subnets, provisioned.security_groups);
     AccountStore& store = call.store();
+
     if (const std::string id = provisioned.encryption.kms_key; !id.empty()) {
         const KmsKey* key = store.kms.find(id);
         if (must_create(call, key != nullptr, "dataVolumeKMSKeyId", id, "a new key")) {
@@ -114,6 +122,7 @@ void resolve_dependencies(const Call& call, msk::Provisioned& provisioned) {
         }
         provisioned.encryption.kms_key = key->arn;
     }
+
     if (const auto& authorities = provisioned.authentication.certificate_authorities) {
         for (const std::string& arn : *authorities) {
             if (must_create(call, store.acm_pca.authorities.contains(arn), "certificateAuthorityArnList", arn,

@@ -42,12 +42,14 @@ void read_replication(const Call& call, ReplicatorEntry& replicator) {
         throw_bad_request("kafkaClusters",
                           "Specify exactly two kafkaClusters and one entry in replicationInfoList.");
     }
+
     for (ReplicatorCluster& cluster : replicator.clusters) {
         if (cluster.arn.empty())
             throw_bad_request("kafkaClusters", "Riparium replicates between clusters of this account only.");
         cluster_by_arn(call, cluster.arn);
         cluster.alias = alias_of(cluster.arn);
     }
+
     const ReplicationInfo& replication = replicator.replication = replications[0];
     const auto is_listed = [&](const std::string& arn) {
         return std::ranges::count(replicator.clusters, arn, &ReplicatorCluster::arn) > 0;
@@ -58,6 +60,7 @@ void read_replication(const Call& call, ReplicatorEntry& replicator) {
                           "Source and target must be the two clusters of kafkaClusters.");
     }
     check_patterns(replication);
+
     replicator.source_alias = alias_of(replication.source_arn);
     replicator.target_alias = alias_of(replication.target_arn);
 }
@@ -74,7 +77,9 @@ aws::kafka::CreateReplicator::Response create_replicator(Call& call, const aws::
                            "replicatorName"};
         }
     }
+
     read_replication(call, replicator);
+
     replicator.arn = call.arn("kafka", fmt::format("replicator/{}/{}-1", replicator.name, random_uuid()));
     replicator.requested_role_arn = in.service_execution_role_arn;
     replicator.role_arn = check_service_role(call, replicator.requested_role_arn, msk_service_principal,
@@ -83,6 +88,7 @@ aws::kafka::CreateReplicator::Response create_replicator(Call& call, const aws::
     replicator.creation_time = base::iso_time(call.now);
     replicator.current_version = 'K' + random_id(13);
     call.read("logDelivery", replicator.log_delivery);
+
     call.store().msk.replicators[replicator.arn] = replicator;
     return {.replicator_arn = replicator.arn,
             .replicator_name = replicator.name,
@@ -115,6 +121,7 @@ std::optional<aws::kafka::ReplicationStateInfo> replicator_problem(const Call& c
         const ClusterReconciler* reconciler = call.gateway.reconciler(arn);
         return reconciler && reconciler->is_running();
     };
+
     if (live_state(call.store().msk, replicator) == ReplicatorState::failed) {
         return aws::kafka::ReplicationStateInfo{"Riparium.ClusterDeleted",
                                                 "One of its clusters has been deleted."};
@@ -130,6 +137,7 @@ std::optional<aws::kafka::ReplicationStateInfo> replicator_problem(const Call& c
 
 auto describe_replicator(Call& call, const aws::kafka::DescribeReplicator& in) {
     const ReplicatorEntry& replicator = replicator_of(call, in.replicator_arn);
+
     auto out = replicator_summary<aws::kafka::DescribeReplicator::Response>(call, replicator);
     out.replicator_description = replicator.description;
     out.service_execution_role_arn = replicator.requested_role_arn;
@@ -138,10 +146,12 @@ auto describe_replicator(Call& call, const aws::kafka::DescribeReplicator& in) {
         out.log_delivery = from_store<aws::kafka::LogDelivery>(*replicator.log_delivery);
     for (const ReplicatorCluster& cluster : replicator.clusters)
         out.kafka_clusters.edit().push_back(from_store<aws::kafka::KafkaClusterDescription>(cluster));
+
     auto replication = from_store<aws::kafka::ReplicationInfoDescription>(replicator.replication);
     replication.source_kafka_cluster_alias = replicator.source_alias;
     replication.target_kafka_cluster_alias = replicator.target_alias;
     out.replication_info_list = std::vector{replication};
+
     out.state_info = replicator_problem(call, replicator);
     return out;
 }
@@ -150,6 +160,7 @@ JsonObject list_replicators(Call& call, const aws::kafka::ListReplicators& in) {
     std::vector<aws::kafka::ReplicatorSummary> all;
     for (const auto& [arn, replicator] : call.store().msk.replicators) {
         if (!replicator.name.starts_with(*in.replicator_name_filter)) continue;
+
         auto summary = replicator_summary<aws::kafka::ReplicatorSummary>(call, replicator);
         for (const ReplicatorCluster& cluster : replicator.clusters) {
             summary.kafka_clusters_summary.edit().push_back(
@@ -160,6 +171,7 @@ JsonObject list_replicators(Call& call, const aws::kafka::ListReplicators& in) {
              .target_kafka_cluster_alias = replicator.target_alias});
         all.push_back(std::move(summary));
     }
+
     return call.page(aws::kafka::ListReplicators::Response{.replicators = all});
 }
 
@@ -172,11 +184,13 @@ aws::kafka::UpdateReplicationInfo::Response update_replication(Call& call,
         throw_bad_request(has_source ? "targetKafkaClusterArn" : "sourceKafkaClusterArn",
                           "The replicator has no replication info between these clusters.");
     }
+
     call.read("topicReplication", replication.topics);
     call.read("consumerGroupReplication", replication.groups);
     check_patterns(replication);
     call.read("logDelivery", replicator.log_delivery);
     replicator.current_version = 'K' + random_id(13);
+
     return {.replicator_arn = in.replicator_arn, .replicator_state = "UPDATING"};
 }
 
@@ -191,6 +205,7 @@ aws::kafka::DeleteReplicator::Response delete_replicator(Call& call, const aws::
 std::vector<Operation> replicator_operations() {
     using enum Effect;
     constexpr Resource replicator{Resource::Type::arn, "replicatorArn"};
+
     return {
         {writes, needs("kafka:CreateReplicator", any_resource), create_replicator},
         {reads, needs("kafka:DescribeReplicator", replicator), describe_replicator},

@@ -34,6 +34,7 @@ void throw_failures(const Call::ClusterResponses& responses) {
     for (const api::ResponseBody& response : responses) {
         const auto* failed = response.get_if<api::Failed>();
         if (!failed) continue;
+
         const auto is = [&](ErrorCode code, int status, const char* type) {
             if (failed->code == code) throw ApiError{status, type, failed->detail, {}};
         };
@@ -62,6 +63,7 @@ const api::TopicRow& topic_of(const ClusterReconciler& reconciler, const std::st
 /// Lines of key=value, or a JSON object as AWS's own examples have it.
 msk::Properties configs_of(const Call& call, const std::string& base64) {
     const std::string text = decode_blob(call, "configs", base64);
+
     msk::Properties configs;
     if (const auto object = base::parse_object(text)) {
         for (const auto& one : *object) {
@@ -70,6 +72,7 @@ msk::Properties configs_of(const Call& call, const std::string& base64) {
         }
         return configs;
     }
+
     const auto lines = msk::parse_properties(text);
     if (!lines) throw_bad_request("configs", lines.error().detail);
     return *lines;
@@ -85,6 +88,7 @@ JsonObject respond_when_visible(Call& call, const Request& in, const char* statu
     const bool shown = partitions == 0 ? !rows.topics.contains({name})
                                        : rows.topics.contains({name}) &&
                                              rows.partitions.contains({name, std::int32_t(partitions - 1)});
+
     if (!shown && call.now < until) {
         reconciler.on_next_update([self = call.shared_from_this(), in, status, partitions, until] {
             self->gateway.run(self, [=](Call& again) {
@@ -93,6 +97,7 @@ JsonObject respond_when_visible(Call& call, const Request& in, const char* statu
         });
         call.is_deferred = true;
     }
+
     return call.encode(typename Request::Response{
         .topic_arn = topic_arn_of(in.cluster_arn, name), .topic_name = name, .status = status});
 }
@@ -119,11 +124,13 @@ JsonObject update_topic(Call& call, const aws::kafka::UpdateTopic& in) {
     const api::TopicRow& topic = topic_of(reconciler, in.topic_name);
     if (in.configs.is_set() == in.partition_count.is_set())
         throw_bad_request("configs", "Specify either configs or partitionCount.");
+
     if (in.partition_count.is_set()) {
         const auto total = static_cast<std::int32_t>(*in.partition_count);
         return change_topic(call, in, {{&reconciler, api::AddPartitions{topic.name, total}}}, "UPDATING",
                             total);
     }
+
     api::AlterConfig alter{.owner = {api::ConfigResource::topic, topic.name}};
     for (const auto& [key, value] : configs_of(call, *in.configs)) alter.changes[key] = value;
     return change_topic(call, in, {{&reconciler, alter}}, "UPDATING", 1);
@@ -148,9 +155,11 @@ JsonObject describe_topic(Call& call, const aws::kafka::DescribeTopic& in) {
     ClusterReconciler& reconciler = topic_reconciler(call, in.cluster_arn);
     const api::TopicRow& topic = topic_of(reconciler, in.topic_name);
     auto out = topic_summary<aws::kafka::DescribeTopic::Response>(in.cluster_arn, topic);
+
     return call.send_command({{&reconciler, api::DescribeConfig{{api::ConfigResource::topic, topic.name}}}},
                              [out](Call& again, const Call::ClusterResponses& responses) mutable {
                                  throw_failures(responses);
+
                                  JsonObject configs; // Terraform's AWS provider reads them as JSON.
                                  for (const api::ConfigEntry& entry :
                                       responses[0].get<api::ConfigResponse>().entries)
@@ -166,6 +175,7 @@ JsonObject list_topics(Call& call, const aws::kafka::ListTopics& in) {
     std::map<std::string_view, std::int64_t> behind;
     for (const auto& [key, row] : rows.partitions)
         behind[key.topic] += std::ssize(row.replicas) - std::ssize(row.isr);
+
     std::vector<aws::kafka::TopicInfo> all;
     for (const auto& [key, topic] : rows.topics) {
         if (topic.name.starts_with(*in.topic_name_filter) && may_describe(call, topic.name)) {
@@ -179,6 +189,7 @@ JsonObject list_topics(Call& call, const aws::kafka::ListTopics& in) {
 JsonObject describe_partitions(Call& call, const aws::kafka::DescribeTopicPartitions& in) {
     const ClusterReconciler& reconciler = topic_reconciler(call, in.cluster_arn);
     const std::string name = topic_of(reconciler, in.topic_name).name;
+
     std::vector<aws::kafka::TopicPartitionInfo> all;
     for (const auto& [key, row] : reconciler.rows().partitions) {
         if (key.topic == name) {
@@ -198,6 +209,7 @@ std::vector<Operation> topic_operations() {
     using enum wire::AclOperation;
     constexpr TopicAction add_partitions{.operation = alter, .if_given = "partitionCount"};
     constexpr TopicAction change_configs{.operation = alter_configs, .unless_given = "partitionCount"};
+
     // ListTopics needs no topic action: its handler omits the topics that the caller may not describe.
     return {
         {writes, needs_on_topic({{create}}), create_topic},

@@ -42,6 +42,7 @@ public:
         const auto violation = msk::validate_provisioned(wanted), before = msk::validate_provisioned(is);
         if (violation && (!before || before->message != violation->message))
             throw_bad_request(violation->parameter, violation->message);
+
         resolve_dependencies(call_, wanted);
         change.work.wanted = wanted;
         cluster.info = info;
@@ -81,6 +82,7 @@ std::vector<std::int32_t> leaving_brokers(const api::RowStore& rows, std::int64_
     std::set<std::int32_t> busy;
     for (const auto& [key, partition] : rows.partitions)
         if (!key.topic.starts_with("__")) busy.insert(partition.replicas.begin(), partition.replicas.end());
+
     std::vector<std::int32_t> leaving;
     for (const api::AzLayout& az : rows.cluster.layout->azs) {
         std::int64_t surplus = std::ssize(az.brokers) - target / std::ssize(rows.cluster.layout->azs);
@@ -93,6 +95,7 @@ std::vector<std::int32_t> leaving_brokers(const api::RowStore& rows, std::int64_
                                           az.name));
         }
     }
+
     return leaving;
 }
 
@@ -105,11 +108,13 @@ auto update_broker_count(Call& call, const aws::kafka::UpdateBrokerCount& in) {
                                       "of the number of Availability Zones, {}.",
                                       zones));
     }
+
     update.wanted.broker_count = target;
     if (target >= update.is.broker_count) {
         return update.begin(OperationType::increase_broker_count, "ADD_BROKERS", {.minutes = 15},
                             {"numberOfBrokerNodes"});
     }
+
     const api::RowStore& rows = running_reconciler(call, update.cluster).rows();
     return update.begin(OperationType::decrease_broker_count, "REMOVE_BROKERS",
                         {.minutes = 15, .leaving_brokers = leaving_brokers(rows, target)},
@@ -124,6 +129,7 @@ msk::Properties settings_for_storage_mode(const Call& call,
     msk::ConfigurationInfo named = update.is.software.configuration;
     const msk::Properties configured =
         named.arn.empty() ? msk::Properties() : resolve_configuration(call, named);
+
     msk::Properties settings = update.cluster.settings;
     for (const auto& [key, value] : msk::default_settings(info))
         if (!configured.contains(key)) settings[key] = value;
@@ -147,6 +153,7 @@ Change change_volumes(const Call& call, ClusterUpdate<Request>& update, const au
                           "The storage of this cluster is optimizing: wait six hours between two "
                           "increases (in Riparium, --skip-cooldown skips the wait).");
     }
+
     if (target > size) update.cluster.storage_grown_at = call.now;
     update.wanted.volume_gib = target;
     if (const auto& throughput = volume.provisioned_throughput; throughput.is_set())
@@ -166,6 +173,7 @@ auto update_storage(Call& call, const aws::kafka::UpdateStorage& in) {
     ClusterUpdate update(call, in);
     Change change = change_volumes(call, update, in);
     change.type = OperationType::update_storage;
+
     if (in.storage_mode.is_set()) {
         call.read("storageMode", update.wanted.storage_mode);
         if (update.wanted.storage_mode == msk::StorageMode::local &&
@@ -174,6 +182,7 @@ auto update_storage(Call& call, const aws::kafka::UpdateStorage& in) {
         change.source["storageMode"] = base::enum_name(update.is.storage_mode);
         change.target["storageMode"] = *in.storage_mode;
     }
+
     if (update.wanted.storage_mode != update.is.storage_mode) {
         change.work.minutes = update.rolling_minutes();
         if (!update.cluster.adopted) change.work.settings = settings_for_storage_mode(call, update);
@@ -185,6 +194,7 @@ auto update_broker_instance_type(Call& call, const aws::kafka::UpdateBrokerType&
     ClusterUpdate update(call, in);
     const std::string& target = in.target_instance_type;
     const msk::BrokerType* type = msk::find_broker_type(target);
+
     if (type && type->is_express() != update.is.is_express()) {
         throw_bad_request("targetInstanceType",
                           "A cluster cannot change between Standard and Express brokers.");
@@ -192,6 +202,7 @@ auto update_broker_instance_type(Call& call, const aws::kafka::UpdateBrokerType&
     if (!type && update.cluster.adopted)
         throw_bad_request("targetInstanceType", fmt::format("Unsupported InstanceType [{}].", target));
     check_partitions(call, update.cluster, target);
+
     update.wanted.instance_type = target;
     return update.begin({OperationType::update_broker_type,
                          "UPDATE_BROKER_TYPE",
@@ -212,8 +223,10 @@ typename Request::Response update_software(Call& call, const Request& in) {
     constexpr bool upgrades = std::is_same_v<Request, aws::kafka::UpdateClusterKafkaVersion>;
     ClusterUpdate update(call, in);
     check_partitions(call, update.cluster, update.is.instance_type);
+
     PendingWork work{.minutes = update.rolling_minutes(), .rolling_restart = true};
     msk::BrokerSoftware& software = update.wanted.software;
+
     if constexpr (upgrades) {
         const std::string& target = in.target_kafka_version;
         const auto possible = msk::upgrade_versions(software.kafka_version, update.is.is_express());
@@ -225,6 +238,7 @@ typename Request::Response update_software(Call& call, const Request& in) {
         software.kafka_version = target;
         if (!update.cluster.adopted) work.settings = upgraded_settings(update.cluster.settings, target);
     }
+
     if (const aws::Member<aws::kafka::ConfigurationInfo> named = in.configuration_info; named.is_set()) {
         software.configuration = {*named->arn, *named->revision};
         if (!call.store().msk.configurations.contains(software.configuration.arn))
@@ -237,6 +251,7 @@ typename Request::Response update_software(Call& call, const Request& in) {
                                                              {work.settings->begin(), work.settings->end()}))
             local::ApprovalStore().grant(*approval);
     }
+
     return update.begin(
         {upgrades ? OperationType::update_cluster_kafka_version : OperationType::update_cluster_configuration,
          upgrades ? "UPDATE_APACHE_KAFKA_BINARIES" : "UPDATE_CONFIGURATION", work,
@@ -261,11 +276,13 @@ auto update_security(Call& call, const aws::kafka::UpdateSecurity& in) {
             "encryptionInfo",
             "Encryption at rest and within the cluster cannot be updated. Omit them from the request.");
     }
+
     // Enabling authentication must not implicitly disable unauthenticated access.
     if (!update.is.authentication.unauthenticated.has_value() && in.client_authentication.is_set())
         update.wanted.authentication.unauthenticated = msk::listeners_of(update.is).allows_unauthenticated();
     call.read("clientAuthentication", update.wanted.authentication);
     call.read("encryptionInfo", update.wanted.encryption);
+
     return update.begin(OperationType::update_security, "UPDATE_SECURITY",
                         {.minutes = update.rolling_minutes(), .listeners = true},
                         {"clientAuthentication", "encryptionInfo"});
@@ -274,11 +291,13 @@ auto update_security(Call& call, const aws::kafka::UpdateSecurity& in) {
 auto update_connectivity(Call& call, const aws::kafka::UpdateConnectivity& in) {
     ClusterUpdate update(call, in);
     call.read("connectivityInfo", update.wanted.connectivity);
+
     const api::SecurityRow& security = running_reconciler(call, update.cluster).rows().cluster.security;
     // begin() reports the errors that do not depend on the ACL default.
     const auto violation = msk::validate_provisioned(update.wanted, security.open_without_acl);
     if (violation && !msk::validate_provisioned(update.wanted))
         throw_bad_request(violation->parameter, violation->message);
+
     JsonObject target = only(call.in, {"zookeeperAccess"});
     target["connectivityInfo"] = to_json(update.wanted.connectivity);
     auto response = update.begin({OperationType::update_connectivity,
@@ -286,6 +305,7 @@ auto update_connectivity(Call& call, const aws::kafka::UpdateConnectivity& in) {
                                   {.minutes = update.rolling_minutes(), .listeners = true},
                                   {{"connectivityInfo", to_json(update.is.connectivity)}},
                                   target});
+
     if (*in.connectivity_info->public_access->type == "SERVICE_PROVIDED_EIPS") {
         local::ApprovalStore().grant(
             local::reach_approval(update.cluster.folder, api::ListenerReach::network));
@@ -361,6 +381,7 @@ JsonObject list_operations(Call& call, const Request& in) {
 std::vector<Operation> update_operations() {
     using enum Effect;
     constexpr Resource cluster_operation{Resource::Type::arn, "clusterOperationArn"};
+
     return {
         {writes, needs("kafka:UpdateBrokerCount", cluster_resource), update_broker_count},
         {writes, needs("kafka:UpdateBrokerStorage", cluster_resource), update_broker_storage},

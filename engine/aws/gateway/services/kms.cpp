@@ -69,6 +69,7 @@ aws::kms::KeyMetadata key_metadata(const KmsKey& key) {
                               .key_spec = "SYMMETRIC_DEFAULT",
                               .encryption_algorithms = std::vector<std::string>{"SYMMETRIC_DEFAULT"},
                               .multi_region = key.multi_region};
+
     if (key.multi_region) {
         out.multi_region_configuration.edit() = {.multi_region_key_type = "PRIMARY",
                                                  .primary_key = aws::kms::MultiRegionKey{.arn = key.arn},
@@ -134,6 +135,7 @@ aws::kms::ScheduleKeyDeletion::Response schedule_key_deletion(Call& call,
     const std::int64_t days = in.pending_window_in_days.value_or(30);
     key.deletion_date = call.now + days * 86'400'000;
     key.disabled = true;
+
     return {.key_id = key.arn,
             .deletion_date = key.deletion_date,
             .key_state = "PendingDeletion",
@@ -227,6 +229,7 @@ void update_alias(Call& call, const aws::kms::UpdateAlias& in) {
 aws::kms::ListAliases::Response list_aliases(Call& call, const aws::kms::ListAliases& in) {
     const KmsKey* only_key = in.key_id.is_set() ? &kms_key_of(call, *in.key_id) : nullptr;
     if (!only_key) create_aws_managed_keys(call, {});
+
     std::vector<aws::kms::AliasListEntry> all;
     for (const auto& [arn, key] : call.store().kms.keys) {
         for (const std::string& alias : key.aliases) {
@@ -251,6 +254,7 @@ Service kms_service() {
     constexpr Resource key{Resource::Type::key, "KeyId"};
     constexpr Resource target_key{Resource::Type::key, "TargetKeyId"};
     constexpr Resource aliased_key{Resource::Type::key, "AliasName"};
+
     // DescribeKey and ListAliases write, because they create AWS managed keys.
     return {"kms",
             "ValidationException",

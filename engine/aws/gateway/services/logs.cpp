@@ -77,12 +77,14 @@ void delete_log_group(Call& call, const aws::logs::DeleteLogGroup& in) {
 JsonObject describe_log_groups(Call& call, const aws::logs::DescribeLogGroups& in) {
     std::vector<std::string> wanted = *in.log_group_identifiers;
     for (std::string& id : wanted) id = log_group_name(id);
+
     JsonArray all;
     for (const auto& [name, group] : call.store().logs.groups) {
         if (!name.starts_with(*in.log_group_name_prefix) ||
             name.find(*in.log_group_name_pattern) == name.npos ||
             (!wanted.empty() && std::ranges::count(wanted, name) == 0))
             continue;
+
         JsonObject out = to_json(group);
         out.erase("tags");
         const std::string arn = call.arn("logs", "log-group:" + name);
@@ -92,6 +94,7 @@ JsonObject describe_log_groups(Call& call, const aws::logs::DescribeLogGroups& i
                           {"storedBytes", log_files_of(call, group).stored_bytes()}});
         all.push_back(std::move(out));
     }
+
     return call.page("logGroups", all);
 }
 
@@ -160,6 +163,7 @@ aws::logs::PutLogEvents::Response put_log_events(Call& call, const aws::logs::Pu
     const LogGroup& group = log_group_of(call, in.log_group_name);
     LogFiles files = log_files_of(call, group);
     if (!files.streams().contains(in.log_stream_name)) throw_no_log_stream();
+
     std::vector<LogEvent> accepted;
     aws::Member<aws::logs::RejectedLogEventsInfo> rejected;
     base::TimestampMs previous = 0;
@@ -178,6 +182,7 @@ aws::logs::PutLogEvents::Response put_log_events(Call& call, const aws::logs::Pu
         else if (!rejected->too_new_log_event_start_index.is_set())
             rejected.edit().too_new_log_event_start_index = i;
     }
+
     require_log_files(files.append(accepted));
     // AWS no longer checks sequence tokens.
     return {.next_sequence_token = std::to_string(call.now), .rejected_log_events_info = rejected};
@@ -192,10 +197,12 @@ bool matches_filter_pattern(std::string_view pattern, std::string_view message) 
     while (!(pattern = base::trimmed(pattern)).empty()) {
         const char sign = pattern[0] == '-' || pattern[0] == '?' ? pattern[0] : ' ';
         if (sign != ' ') pattern.remove_prefix(1);
+
         const bool quoted = pattern.starts_with('"');
         if (quoted) pattern.remove_prefix(1);
         const std::string_view term = pattern.substr(0, pattern.find(quoted ? '"' : ' '));
         pattern.remove_prefix(std::min(term.size() + 1, pattern.size()));
+
         const bool there = message.find(term) != message.npos;
         if (sign == '?')
             any = any.value_or(false) || there;
@@ -226,6 +233,7 @@ template <class Request>
 JsonObject with_log_events(Call& call, const Request& in, base::TimestampMs since,
                            JsonObject (*then)(Call&, const Request&, const std::vector<LogEvent>&)) {
     const std::string group = log_group_of(call, in.log_group_name).name;
+
     Call::ClusterRequests requests;
     std::vector<std::pair<std::string, api::LogKind>> sources;
     for (const auto& [arn, cluster] : call.store().msk.clusters) {
@@ -234,6 +242,7 @@ JsonObject with_log_events(Call& call, const Request& in, base::TimestampMs sinc
             if (delivery.to_cloudwatch != true || delivery.log_group != group ||
                 !call.gateway.reconciler(arn))
                 continue;
+
             requests.emplace_back(
                 call.gateway.reconciler(arn),
                 api::ReadLogs{.category = kind == api::LogKind::broker ? "" : api::authorizer_category,
@@ -242,15 +251,18 @@ JsonObject with_log_events(Call& call, const Request& in, base::TimestampMs sinc
             std::ranges::replace(sources.emplace_back(arn.substr(arn.find('/') + 1), kind).first, '/', '-');
         }
     }
+
     return call.send_command(std::move(requests), [in, since, sources, then](
                                                       Call& again, const Call::ClusterResponses& responses) {
         const LogGroup& current = log_group_of(again, in.log_group_name);
         auto events = log_files_of(again, current).read();
         if (!events) require_log_files(events.error());
+
         for (std::size_t i = 0; i < responses.size(); ++i) {
             if (const auto* response = responses[i].get_if<api::LogsResponse>())
                 add_broker_events(sources[i].first, sources[i].second, *response, *events);
         }
+
         const base::TimestampMs start = std::max(since, retention_start(again, current));
         std::erase_if(*events, [start](const LogEvent& event) { return event.time < start; });
         std::ranges::sort(*events, {}, [](const LogEvent& event) { return std::pair(event.time, event.id); });
@@ -274,6 +286,7 @@ JsonObject filtered_log_events(Call& call, const aws::logs::FilterLogEvents& in,
                            .event_id = log_event_key(event)});
         }
     }
+
     call.in.emplace("limit", 10'000);
     return call.page(aws::logs::FilterLogEvents::Response{.events = std::move(all)});
 }
@@ -293,11 +306,13 @@ JsonObject log_stream_page(Call& call, const aws::logs::GetLogEvents& in,
     const std::string stream = in.log_stream_name, token = *in.next_token;
     if (!token.empty() && !token.starts_with("f/") && !token.starts_with("b/"))
         throw_api_error("InvalidParameterException", "The specified nextToken is invalid.");
+
     const bool forward = token.empty() ? *in.start_from_head : token[0] == 'f';
     const std::string mark = token.empty() ? "0" : token.substr(2);
     if (std::ranges::count(events, stream, &LogEvent::stream) == 0 &&
         !log_files_of(call, log_group_of(call, in.log_group_name)).streams().contains(stream))
         throw_no_log_stream();
+
     std::vector<const LogEvent*> page;
     std::size_t bytes = 0;
     for (std::size_t i = 0; i < events.size() && std::ssize(page) < in.limit.value_or(10'000); ++i) {
@@ -310,6 +325,7 @@ JsonObject log_stream_page(Call& call, const aws::logs::GetLogEvents& in,
         page.push_back(&event);
     }
     if (!forward) std::ranges::reverse(page);
+
     std::vector<aws::logs::OutputLogEvent> all;
     for (const LogEvent* event : page) {
         all.push_back(
@@ -331,6 +347,7 @@ JsonObject log_stream_list(Call& call, const aws::logs::DescribeLogStreams& in,
     std::map<std::string, aws::logs::LogStream> streams;
     for (const auto& [name, stream] : log_files_of(call, group).streams())
         streams[name].creation_time = stream.created;
+
     for (const LogEvent& event : events) {
         aws::logs::LogStream& stream = streams[event.stream];
         // A broker's stream exists only through its events.
@@ -339,12 +356,14 @@ JsonObject log_stream_list(Call& call, const aws::logs::DescribeLogStreams& in,
         stream.last_event_timestamp = event.time;
         stream.last_ingestion_time = event.ingested;
     }
+
     std::vector<aws::logs::LogStream> all;
     for (auto& [name, stream] : streams) {
         stream.log_stream_name = name;
         stream.arn = call.arn("logs", fmt::format("log-group:{}:log-stream:{}", group.name, name));
         if (name.starts_with(*in.log_stream_name_prefix)) all.push_back(std::move(stream));
     }
+
     if (*in.order_by == "LastEventTime")
         std::ranges::stable_sort(all, {}, [](const auto& it) { return *it.last_event_timestamp; });
     if (*in.descending) std::ranges::reverse(all);
@@ -370,6 +389,7 @@ Service logs_service() {
     constexpr Resource group{Resource::Type::log_group, "logGroupName"};
     constexpr Resource by_arn{Resource::Type::log_group, "resourceArn"};
     constexpr Resource by_identifier{Resource::Type::log_group, "logGroupIdentifier"};
+
     // Streams and events are not in the account store, so their operations do not write to it.
     return {"logs",
             "InvalidParameterException",

@@ -45,9 +45,11 @@ auto get_account(Call& call, const aws::riparium::GetAccount&) {
     out.folder = call.gateway.options().folder.string();
     out.any_credentials = call.gateway.identity_store().any_credentials;
     out.upstream.edit() = {call.gateway.upstream().url(), call.gateway.upstream().is_available()};
+
     auto& notes = out.notes.edit();
     for (const JournalNote& note : call.store().journal.notes)
         notes.push_back(from_store<aws::riparium::Note>(note));
+
     for (const msk::BrokerType& type : msk::broker_types()) {
         out.instance_types.edit().push_back(
             {type.name, type.vcpus, type.memory_gib, type.recommended_partitions});
@@ -98,6 +100,7 @@ std::string confirm_cluster_membership(const Call& call, const std::string& fold
     const auto& clusters = call.store().msk.clusters;
     const auto entry = std::ranges::find(clusters, folder, [](const auto& it) { return it.second.folder; });
     if (entry == clusters.end()) return {};
+
     std::string arn = entry->first;
     const local::ApprovalStore approvals;
     const api::Approval approval = adoption_approval(call.gateway.options().folder, entry->second);
@@ -106,6 +109,7 @@ std::string confirm_cluster_membership(const Call& call, const std::string& fold
         approvals.grant(approval);
         return arn;
     }
+
     call.store().erase_cluster(arn);
     return confirm_cluster_membership(call, folder); // Several entries may name this folder.
 }
@@ -123,12 +127,14 @@ std::string unused_cluster_name(const MskStore& store, const std::string& stem) 
 /// 0138). In any other account, a chosen ARN could match the policies that were written for another cluster.
 Cluster& add_adopted_entry(const Call& call, const std::string& name, const std::filesystem::path& folder) {
     Cluster& added = add_cluster_entry(call, name, msk::ClusterType::provisioned);
+
     const auto link = local::read_account_file(folder);
     const std::string arn = link ? text_at(*link, "arn") : "";
     const std::vector<std::string> parts = base::split(arn, '/');
     auto& clusters = call.store().msk.clusters;
     if (call.gateway.options().folder.parent_path() != folder || parts.size() != 3 || clusters.contains(arn))
         return added;
+
     auto entry = clusters.extract(added.info.arn);
     entry.key() = entry.mapped().info.arn = arn;
     entry.mapped().info.name = parts[1];
@@ -141,6 +147,7 @@ aws::riparium::AdoptCluster::Response adopt_cluster(Call& call, const aws::ripar
         throw ApiError{
             403, "AccessDeniedException", "Folders can be specified only from the Riparium window.", {}};
     }
+
     const std::string folder = in.folder, document = in.document;
     // The account would send its keys to another machine, and replace the cluster's own policies.
     if (!local::check_not_attached(folder)) {
@@ -151,11 +158,13 @@ aws::riparium::AdoptCluster::Response adopt_cluster(Call& call, const aws::ripar
     if (const std::string arn = confirm_cluster_membership(call, folder); !arn.empty())
         return {.cluster_arn = arn};
     reject_foreign_cluster(call, folder);
+
     const auto layout =
         document == folder ? local::load_stored_layout(folder) : local::load_document(document);
     if (!layout) throw_api_error("ValidationException", layout.error().detail);
     std::string stem = layout->name.substr(0, 60);
     std::ranges::replace(stem, '_', '-');
+
     aws::kafka::ProvisionedRequest request{.kafka_version = msk::newest_standard_version};
     auto& brokers = request.broker_node_group_info.edit();
     brokers.instance_type = "kafka.m5.large";
@@ -163,12 +172,14 @@ aws::riparium::AdoptCluster::Response adopt_cluster(Call& call, const aws::ripar
         brokers.client_subnets.edit().push_back(fmt::format("subnet-{:017}", az + 1));
     msk::Provisioned provisioned = msk::provisioned_from_request(to_json(request), call.region).value();
     msk::update_from_layout(provisioned, *layout);
+
     Cluster& cluster = add_adopted_entry(call, unused_cluster_name(call.store().msk, stem), folder);
     cluster.info.provisioned = std::move(provisioned);
     cluster.info.state = msk::ClusterState::active;
     cluster.adopted = true;
     cluster.folder = folder;
     cluster.document = document;
+
     local::ApprovalStore().grant(adoption_approval(call.gateway.options().folder, cluster));
     return {.cluster_arn = cluster.info.arn};
 }
@@ -194,6 +205,7 @@ aws::riparium::RestartCluster::Response restart_cluster(Call& call, const aws::r
                         fmt::format("Only a FAILED cluster can be restarted, and {} is {}.",
                                     cluster.info.name, base::enum_name(state)));
     }
+
     if (cluster.info.state == msk::ClusterState::failed) { // Its creation has not finished.
         cluster.info.state = msk::ClusterState::creating;
         cluster.info.state_info = {};
@@ -201,6 +213,7 @@ aws::riparium::RestartCluster::Response restart_cluster(Call& call, const aws::r
                                    .wanted = cluster.info.provisioned,
                                    .monitoring = cluster.info.provisioned.has_value()};
     }
+
     if (ClusterReconciler* reconciler = call.gateway.reconciler(cluster.info.arn))
         reconciler->request_restart();
     call.gateway.schedule_reconcile(); // The store may be unchanged, which triggers no pass.
@@ -215,6 +228,7 @@ aws::riparium::ListIdentities::Response list_all_identities(Call& call,
         for (const auto& [name, identity] : users ? call.store().iam.users : call.store().iam.roles) {
             aws::riparium::Identity one{.name = name, .kind = users ? "User" : "Role"};
             one.arn = call.store().iam.arn_of(users ? "user" : "role", name);
+
             if (!identity.inline_policies.empty()) one.policies = identity.inline_policies;
             if (!identity.attached_policies.empty()) one.attached = identity.attached_policies;
             if (!identity.trust_policy.empty()) one.trust = identity.trust_policy;
@@ -222,6 +236,7 @@ aws::riparium::ListIdentities::Response list_all_identities(Call& call,
             all.push_back(std::move(one));
         }
     }
+
     return {.identities = all};
 }
 
@@ -256,6 +271,7 @@ void keep_exportable_settings(msk::ExportModel& plan, const msk::ClusterInfo& in
     plan.settings.erase(std::string(metadata::msk_tiered_limits_key));
     plan.settings.erase(std::string(metadata::kafka_version_key));    // The request has the version.
     plan.settings.emplace("unclean.leader.election.enable", "false"); // Kafka's default differs from MSK's.
+
     const msk::Properties defaults = msk::default_settings(info);
     std::erase_if(plan.settings, [&](const auto& one) {
         if (msk::is_settable(one.first)) return std::ranges::count(defaults, one) > 0;
@@ -282,8 +298,10 @@ JsonObject export_cluster(Call& call, const aws::riparium::ExportCluster& in) {
     const Cluster& cluster = cluster_of(call, in.cluster_arn);
     ClusterReconciler& reconciler = running_reconciler(call, cluster);
     authorize_export(call, cluster, reconciler.rows());
+
     const msk::ClusterInfo info = live_cluster_info(call.gateway, cluster);
     msk::ExportModel plan{.request = msk::request_of(info)};
+
     Call::ClusterRequests requests{{&reconciler, api::DescribeUsers()},
                                    {&reconciler, api::DescribeAcls()},
                                    {&reconciler, api::DescribeConfig{{api::ConfigResource::all_brokers, {}}}},
@@ -294,6 +312,7 @@ JsonObject export_cluster(Call& call, const aws::riparium::ExportCluster& in) {
         plan.topics.push_back({topic.name, topic.partitions, topic.replication_factor, {}});
         requests.emplace_back(&reconciler, api::DescribeConfig{{api::ConfigResource::topic, topic.name}});
     }
+
     const api::Reach reach(reconciler.rows());
     for (const auto& [key, broker] : reconciler.rows().brokers) {
         if (broker.state == api::NodeState::online && reach.is_reachable(broker.id)) {
@@ -307,6 +326,7 @@ JsonObject export_cluster(Call& call, const aws::riparium::ExportCluster& in) {
     }
     plan.settings = reconciler.rows().cluster.layout->broker_config;
     const msk::Tool tool = *base::parse_enum<msk::Tool>(msk::tool_names, in.tool);
+
     return call.send_command(
         std::move(requests),
         [plan, info, first_topic, tool](Call& again, const Call::ClusterResponses& responses) mutable {
@@ -314,6 +334,7 @@ JsonObject export_cluster(Call& call, const aws::riparium::ExportCluster& in) {
                 if (const auto* failed = response.get_if<api::Failed>())
                     throw ApiError{409, "ClusterConnectivityException", failed->detail, {}};
             }
+
             if (info.provisioned && info.provisioned->authentication.scram == true) {
                 for (const api::User& user : responses[0].get<api::UsersResponse>().users)
                     plan.users.push_back(user.name);
@@ -323,6 +344,7 @@ JsonObject export_cluster(Call& call, const aws::riparium::ExportCluster& in) {
                  settings_from_sources(responses[2], {api::ConfigSource::dynamic_default_broker}))
                 plan.settings[key] = value;
             keep_exportable_settings(plan, info);
+
             if (!responses[3].get<api::QuotasResponse>().quotas.empty())
                 plan.remarks.emplace_back("Not exported: client quotas. Set them with a Kafka client.");
             for (std::size_t i = first_topic + plan.topics.size(); i < responses.size(); ++i) {
@@ -336,6 +358,7 @@ JsonObject export_cluster(Call& call, const aws::riparium::ExportCluster& in) {
                 plan.topics[i].configs =
                     settings_from_sources(responses[first_topic + i], {api::ConfigSource::topic});
             }
+
             aws::riparium::ExportCluster::Response out{.text = msk::export_text(tool, plan)};
             if (const auto violation =
                     info.provisioned ? msk::validate_provisioned(*info.provisioned) : std::nullopt)
@@ -351,8 +374,10 @@ Cluster& create_imported_cluster(Call& call, const msk::Imported& imported) try 
         validate_as("kafka", "CreateClusterV2", imported.request, "ValidationException"), request, {}));
     const Service& kafka = service_by_name("kafka");
     check_unsupported_parameters(call, kafka, kafka.operation("CreateClusterV2"), imported.request);
+
     const std::string name = request.cluster_name;
     request.cluster_name = unused_cluster_name(call.store().msk, name);
+
     if (!imported.settings.empty() && request.provisioned.is_set()) {
         require_api_action(call, "kafka:CreateConfiguration");
         const Configuration& configuration = create_configuration(
@@ -360,6 +385,7 @@ Cluster& create_imported_cluster(Call& call, const msk::Imported& imported) try 
                    .server_properties = encode_blob(msk::print_properties(imported.settings))});
         request.provisioned.edit().configuration_info.edit() = {.arn = configuration.arn, .revision = 1};
     }
+
     return create_cluster(call, request);
 } catch (ApiError& error) {
     const int line = error.parameter == "serverProperties" ? imported.settings_line
@@ -372,12 +398,14 @@ aws::riparium::ImportCluster::Response import_cluster(Call& call, const aws::rip
     require_api_action(call, "kafka:CreateClusterV2");
     auto imported = msk::import_text(in.text);
     if (!imported) throw_api_error("ValidationException", imported.error().detail);
+
     Cluster& cluster = create_imported_cluster(call, *imported);
     RIPARIUM_ASSERT(cluster.work, "a new cluster has pending work");
     if (const std::string name = base::text_at(imported->request, "clusterName"); name != cluster.info.name) {
         imported->warnings.push_back(
             fmt::format("A cluster {} exists, so this one is named {}.", name, cluster.info.name));
     }
+
     // Creating its topics and ACLs needs the same permissions as for a Kafka client. A denial rolls back the
     // whole call.
     const std::string cluster_arn = cluster.info.arn;
@@ -385,6 +413,7 @@ aws::riparium::ImportCluster::Response import_cluster(Call& call, const aws::rip
         require_action_in(call, cluster_arn, wire::ResourceType::cluster, wire::AclOperation::unknown);
     if (!imported->acls.empty())
         require_action_in(call, cluster_arn, wire::ResourceType::cluster, wire::AclOperation::alter);
+
     for (const msk::ExportModel::Topic& topic : imported->topics) {
         require_action_in(call, cluster_arn, wire::ResourceType::topic, wire::AclOperation::create,
                           topic.name);
@@ -392,6 +421,7 @@ aws::riparium::ImportCluster::Response import_cluster(Call& call, const aws::rip
                                         static_cast<std::int16_t>(topic.replication_factor), topic.configs});
     }
     if (!imported->acls.empty()) cluster.work->acls = api::acl_list(imported->acls);
+
     for (const std::string& guess : imported->warnings) call.add_note(guess);
     return {.cluster_arn = cluster_arn, .document = cluster.document, .guesses = imported->warnings};
 }
@@ -422,6 +452,7 @@ Service riparium_service() {
                      {reads, needs("riparium:GetPolicyTemplate", cluster_resource), policy_template},
                      {reads, needs("riparium:ExportCluster", cluster_resource), export_cluster},
                      {writes, needs("riparium:ImportCluster", any_resource), import_cluster}}};
+
     std::ranges::move(upstream_operations(), std::back_inserter(service.operations));
     std::ranges::move(function_operations(), std::back_inserter(service.operations));
     std::ranges::move(component_operations(), std::back_inserter(service.operations));

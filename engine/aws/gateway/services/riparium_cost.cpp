@@ -29,6 +29,7 @@ aws::riparium::GetRates::Response get_rates(Call& call, const aws::riparium::Get
         const char* const source = is_edited ? "EDITED" : price.is_official ? "PRICE_LIST" : "SECONDARY";
         all.push_back({.item = price.item, .rate = rate, .date = date, .source = source});
     }
+
     const msk::Rates listed = msk::default_rates();
     for (const msk::BrokerType& type : msk::broker_types()) {
         const std::string item(type.name);
@@ -39,6 +40,7 @@ aws::riparium::GetRates::Response get_rates(Call& call, const aws::riparium::Get
                 .item = item, .rate = edited->second, .date = call.store().rates.date, .source = "EDITED"};
         }
     }
+
     return {.date = msk::price_list_date, .region = msk::price_list_region, .rates = all};
 }
 
@@ -49,6 +51,7 @@ void put_rate(Call& call, const aws::riparium::PutRate& in) {
         throw_api_error("ValidationException", fmt::format("Unknown price item: {}.", item));
     if (*rate < 0 || *rate > 1e6)
         throw_api_error("ValidationException", "A rate must be between 0 and 1,000,000.");
+
     RateTable& table = call.store().rates;
     table.date = base::iso_time(call.now).substr(0, 10);
     table.prices.erase(item);
@@ -59,14 +62,17 @@ JsonObject get_cost(Call& call, const aws::riparium::GetCost& in) {
     const msk::ClusterInfo info = live_cluster_info(call.gateway, cluster_of(call, in.cluster_arn));
     RIPARIUM_ASSERT(call.gateway.reconciler(info.arn), "every committed cluster has a reconciler");
     ClusterReconciler& reconciler = *call.gateway.reconciler(info.arn);
+
     const auto usage = msk::usage_of(info.provisioned, reconciler.rows(),
                                      {*in.instance_type, *in.replication_factor, *in.follower_fetching});
     if (!usage) throw_api_error("ValidationException", usage.error().detail);
+
     const std::int64_t until = call.now / 1000 - 1;
     Call::ClusterRequests requests;
     for (const api::ReadSeries& query :
          msk::traffic_queries(until, static_cast<std::int32_t>(in.seconds.value_or(3600))))
         requests.emplace_back(&reconciler, query);
+
     const char* const current = !info.provisioned                                         ? "serverless"
                                 : info.provisioned->instance_type.starts_with("express.") ? "express"
                                                                                           : "provisioned";
@@ -77,6 +83,7 @@ JsonObject get_cost(Call& call, const aws::riparium::GetCost& in) {
             series.push_back(body.is<api::SeriesResponse>() ? *body.get_if<api::SeriesResponse>()
                                                             : api::SeriesResponse());
         }
+
         JsonObject out = msk::cost_report(usage, rates_of(again), series, until);
         out["current"] = current;
         return out;

@@ -55,6 +55,7 @@ JsonObject in_upstream(Call& call, const Request& in) {
         throw_api_error("UpstreamUnavailableException",
                         fmt::format("No AWS emulator is available. {}", upstream_next_step));
     }
+
     upstream.run_in_background([self = call.shared_from_this(), in, region = call.region,
                                 aws = upstream.client(call.region)](
                                    const std::stop_token& stop) -> Upstream::Continuation {
@@ -64,6 +65,7 @@ JsonObject in_upstream(Call& call, const Request& in) {
             return [self, error] { self->respond({}, &error); };
         }
     });
+
     call.is_deferred = true;
     return {};
 }
@@ -111,11 +113,13 @@ aws::riparium::ListObjects::Response list_upstream_objects(const UpstreamQuery& 
     const std::string xml =
         query.send("s3", {.url = upstream_bucket_path(in.bucket) + '?' + aws_sdk::query_string(parameters)})
             .body;
+
     const auto name_in = [is_encoded = aws_sdk::xml_text(xml, "EncodingType") ==
                                        "url"](aws_sdk::XmlEntry& element, const char* tag) {
         const std::string text = element[tag];
         return base::as_utf8(is_encoded ? iam::parse_query_string("name=" + text)[0].second : text);
     };
+
     std::vector<std::string> prefixes;
     std::vector<aws::riparium::Object> objects;
     for (aws_sdk::XmlEntry& prefix : listed_entries(xml, "CommonPrefixes"))
@@ -125,6 +129,7 @@ aws::riparium::ListObjects::Response list_upstream_objects(const UpstreamQuery& 
                            .size = leading_number(object["Size"]),
                            .time = base::parse_timestamp(object["LastModified"]).value_or(0)});
     }
+
     aws::riparium::ObjectList out{.prefixes = prefixes, .objects = objects};
     if (const std::string token = aws_sdk::xml_text(xml, "NextContinuationToken"); !token.empty())
         out.next_token = base::as_utf8(token);
@@ -169,6 +174,7 @@ aws::riparium::GetObjectPreview::Response preview_upstream_object(const Upstream
     const UpstreamObject object(query, in.bucket, in.key);
     std::string text = object.read(0, preview_bytes);
     bool truncated = object.size() > preview_bytes;
+
     if (text.starts_with("\x1f\x8b")) {
         if (truncated) text = object.read(0, max_gzip_bytes);
         const auto plain = records::decompress(records::Codec::gzip, base::as_bytes(text), 160 << 20);
@@ -180,12 +186,14 @@ aws::riparium::GetObjectPreview::Response preview_upstream_object(const Upstream
         text = base::as_text(plain->bytes()).substr(0, preview_bytes);
         truncated = plain->size() > text.size();
     }
+
     return {.text = base::as_utf8(text), .size = object.size(), .truncated = truncated};
 }
 
 aws::NoResponse save_upstream_object(const UpstreamQuery& query, const aws::riparium::SaveObject& in) {
     constexpr std::int64_t part_bytes = 8 << 20;
     const UpstreamObject object(query, in.bucket, in.key);
+
     // An existing file is replaced only by the complete object.
     const std::string partial = fmt::format("{}.{}.part", in.path, random_id(8));
     const std::shared_ptr<void> clean_up(nullptr, [&](void*) { std::remove(partial.c_str()); });
@@ -193,6 +201,7 @@ aws::NoResponse save_upstream_object(const UpstreamQuery& query, const aws::ripa
     for (std::int64_t offset = 0; file && offset < object.size(); offset += part_bytes)
         file << object.read(offset, part_bytes);
     if (file) file.close();
+
     if (!file || std::rename(partial.c_str(), in.path.c_str()) != 0) {
         throw_api_error("ValidationException", fmt::format("{} cannot be written: {}. Choose another file.",
                                                            in.path, std::strerror(errno)));
@@ -205,6 +214,7 @@ aws::riparium::ListFunctions::Response list_upstream_functions(const UpstreamQue
     constexpr int max_pages = 100;
     std::vector<aws::riparium::Function> functions;
     std::string marker;
+
     for (int pages = 0; pages < max_pages && (pages == 0 || !marker.empty()); ++pages) {
         const std::string url =
             "/2015-03-31/functions" + (marker.empty() ? "" : "?Marker=" + iam::percent_encoded(marker));
@@ -219,6 +229,7 @@ aws::riparium::ListFunctions::Response list_upstream_functions(const UpstreamQue
         }
         marker = text_at(page, "NextMarker");
     }
+
     return {.functions = functions};
 }
 

@@ -65,6 +65,7 @@ typename Request::Response change_secret(const Call& call, const Request& in, Se
         !key.empty() && !call.store().kms.find(key) && call.is_strict())
         throw_api_error("InvalidParameterException", fmt::format("The key {} does not exist.", key));
     if (in.kms_key_id.is_set()) secret.kms_key = *in.kms_key_id;
+
     typename Request::Response out{.arn = secret.arn, .name = secret.name};
     if (!secret.current.id.empty()) out.version_id = secret.current.id;
     return out;
@@ -90,6 +91,7 @@ aws::secretsmanager::CreateSecret::Response create_secret(Call& call,
                                                           const aws::secretsmanager::CreateSecret& in) {
     SecretsManagerStore& store = call.store().secrets_manager;
     const std::string arn = call.arn("secretsmanager", fmt::format("secret:{}-{}", in.name, random_id(6)));
+
     std::erase_if(store.secrets, [&](const auto& entry) { return entry.second.is_expired(call.now); });
     const Secret* same = store.find(in.name, call.now);
     if (same && same->deleted) {
@@ -101,6 +103,7 @@ aws::secretsmanager::CreateSecret::Response create_secret(Call& call,
         throw_api_error("ResourceExistsException",
                         fmt::format("The operation failed because the secret {} already exists.", in.name));
     }
+
     Secret& secret = store.secrets[arn];
     secret.arn = arn;
     secret.name = in.name;
@@ -118,6 +121,7 @@ Summary secret_summary(const Secret& secret, Stages Summary::* stages) {
                 .tags = secret.tags,
                 .created_date = secret.created,
                 .deleted_date = secret.deleted};
+
     if (!secret.kms_key.empty()) out.kms_key_id = secret.kms_key;
     for (const auto& [stage, version] : staged_versions(secret)) (out.*stages).edit()[version->id] = {stage};
     return out;
@@ -137,6 +141,7 @@ aws::secretsmanager::GetSecretValue::Response secret_value(Call& call,
             "DecryptionFailure",
             fmt::format("Secrets Manager can't decrypt the secret value: {} is disabled.", key->arn));
     }
+
     for (const auto& [stage, version] : staged_versions(secret)) {
         const std::string& id = version->id;
         if (in.version_stage.value_or(stage) != stage || in.version_id.value_or(id) != id) continue;
@@ -147,6 +152,7 @@ aws::secretsmanager::GetSecretValue::Response secret_value(Call& call,
                 .version_stages = std::vector<std::string>{stage},
                 .created_date = secret.created};
     }
+
     throw_api_error("ResourceNotFoundException",
                     "Secrets Manager can't find the specified secret value for " +
                         (in.version_id.is_set()
@@ -158,6 +164,7 @@ aws::secretsmanager::GetSecretValue::Response secret_value(Call& call,
 bool secret_matches_filter(const Secret& secret, const aws::secretsmanager::Filter& filter) {
     const std::string& key = *filter.key;
     const bool any_case = key == "all" || key == "description";
+
     std::vector<std::string> texts;
     const auto offer = [&](std::string_view kind, const std::string& text) {
         if (key == kind || key == "all") texts.push_back(any_case ? base::lower_case(text) : text);
@@ -168,6 +175,7 @@ bool secret_matches_filter(const Secret& secret, const aws::secretsmanager::Filt
         offer("tag-key", *tag.key);
         offer("tag-value", *tag.value);
     }
+
     bool asks = false, found = false;
     for (const std::string& value : *filter.values) {
         const bool negated = value.starts_with('!');
@@ -178,6 +186,7 @@ bool secret_matches_filter(const Secret& secret, const aws::secretsmanager::Filt
         asks |= !negated;
         found |= begins;
     }
+
     return found || !asks;
 }
 
@@ -191,6 +200,7 @@ JsonObject list_secrets(Call& call, const aws::secretsmanager::ListSecrets& in) 
                                 [&](const auto& filter) { return secret_matches_filter(secret, filter); }))
             all.push_back(secret_summary(secret, &SecretListEntry::secret_versions_to_stages));
     }
+
     return call.page(aws::secretsmanager::ListSecrets::Response{.secret_list = all});
 }
 
@@ -202,10 +212,12 @@ aws::secretsmanager::DeleteSecret::Response delete_secret(Call& call,
         throw_api_error("InvalidParameterException",
                         "You can't use ForceDeleteWithoutRecovery in conjunction with RecoveryWindowInDays.");
     }
+
     Secret& secret = at_once ? any_secret_of(call, in.secret_id) : secret_of(call, in.secret_id);
     const base::TimestampMs until = call.now + (at_once ? 0 : in.recovery_window_in_days.value_or(30) * day);
     aws::secretsmanager::DeleteSecret::Response out{
         .arn = secret.arn, .name = secret.name, .deletion_date = until};
+
     secret.deleted = call.now;
     secret.recoverable_until = until;
     if (at_once) call.store().secrets_manager.secrets.erase(std::string(secret.arn));
@@ -237,6 +249,7 @@ move_version_stage(Call& call, const aws::secretsmanager::UpdateSecretVersionSta
     Secret& secret = secret_of(call, in.secret_id);
     const std::string stage = in.version_stage, from = *in.remove_from_version_id,
                       to = *in.move_to_version_id;
+
     if (stage == "AWSCURRENT" && from == secret.current.id && to == secret.previous.id && !to.empty()) {
         std::swap(secret.current, secret.previous);
     } else if (stage == "AWSPREVIOUS" && from == secret.previous.id && to.empty()) {
@@ -265,6 +278,7 @@ put_secret_policy(Call& call, const aws::secretsmanager::PutResourcePolicy& in) 
             std::ranges::count(it.principals, "*") > 0)
             throw_api_error("PublicPolicyException", "The resource policy grants access to everyone.");
     }
+
     Secret& secret = secret_of(call, in.secret_id);
     secret.policy = in.resource_policy;
     return {.arn = secret.arn, .name = secret.name};
@@ -298,15 +312,18 @@ random_password(Call&, const aws::secretsmanager::GetRandomPassword& in) {
         {*in.exclude_numbers, "0123456789"},
         {*in.exclude_punctuation, R"(!"#$%&'()*+,-./:;<=>?@[\]^_`{|}~)"}};
     const std::string excluded = *in.exclude_characters;
+
     const auto insert_one_of = [&](const std::string& characters) {
         password.insert(random_below(password.size() + 1), 1, characters[random_below(characters.size())]);
     };
+
     for (auto [is_excluded, characters] : types) {
         std::erase_if(characters, [&](char c) { return excluded.find(c) != excluded.npos; });
         if (is_excluded || characters.empty()) continue;
         alphabet += characters;
         if (in.require_each_included_type.value_or(true)) insert_one_of(characters);
     }
+
     const auto length = static_cast<std::size_t>(in.password_length.value_or(32));
     if (alphabet.empty() || password.size() > length)
         throw_api_error("InvalidParameterException", "No password has this length and these characters.");
@@ -325,6 +342,7 @@ Service secretsmanager_service() {
     using enum Effect;
     constexpr Resource new_secret{Resource::Type::secret, "Name"};
     constexpr Resource secret{Resource::Type::secret, "SecretId"};
+
     return {"secretsmanager",
             "InvalidParameterException",
             {{writes, needs("secretsmanager:CreateSecret", new_secret), create_secret},

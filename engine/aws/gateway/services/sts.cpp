@@ -26,6 +26,7 @@ aws::sts::AssumeRole::Response assume_role(Call& call, const aws::sts::AssumeRol
     check_iam_name(session);
     const IamIdentity* known = find_in(call.store().iam.roles, name);
     const JsonObject tags = call.tags_of(role);
+
     if (!known || !(call.by_owner || call.gateway.identity_store().may_assume(
                                          {call.caller, "sts:AssumeRole", role, call.from, call.now,
                                           call.region, *in.external_id, &tags}))) {
@@ -43,6 +44,7 @@ aws::sts::AssumeRole::Response assume_role(Call& call, const aws::sts::AssumeRol
         throw_api_error("ValidationError", "Riparium does not support session policies. Omit them, and "
                                            "restrict the role's policies instead.");
     }
+
     const std::string arn = fmt::format("arn:aws:sts::{}:assumed-role/{}/{}", iam::account_id, name, session);
     return {session_for(call, arn, in.duration_seconds),
             aws::sts::AssumedRoleUser{.assumed_role_id = known->id + ':' + session, .arn = arn}};
@@ -64,6 +66,7 @@ aws::sts::GetCallerIdentity::Response caller_identity(Call& call, const aws::sts
     const IamIdentity* known =
         parts.size() < 2 ? nullptr : find_in(parts.size() > 2 ? store.roles : store.users, parts[1]);
     const std::string id = known ? known->id : std::string(iam::account_id);
+
     return {.user_id = parts.size() > 2 ? id + ':' + parts[2] : id,
             .account = iam::account_id,
             .arn = parts.size() == 2 ? store.arn_of("user", parts[1]) : call.caller};

@@ -111,6 +111,7 @@ public:
         const std::size_t first_member = path.find('.', 1);
         const std::string subject =
             first_member == path.npos ? "The operation" : "The parameter " + path.substr(first_member + 1);
+
         if (const auto* refused = find_row(refused_parameters, path)) {
             if (is_parameter_set(value, refused->supported_value)) {
                 throw_api_error(
@@ -164,6 +165,7 @@ private:
              {iam::Policy::Kind::identity, iam::Policy::Kind::resource, iam::Policy::Kind::trust}) {
             const auto policy = iam::Policy::parse(text, kind);
             if (!policy) continue;
+
             for (const iam::Statement& statement : policy->statements) {
                 for (const iam::Condition& condition : statement.conditions) {
                     if (!iam::RequestContext::is_known_key(condition.key) && !statement.revokes_sessions()) {

@@ -70,6 +70,7 @@ void AccountStore::fields(base::JsonFields& f) {
     f("journal", journal);
     f("rates", rates);
     f("iam", iam);
+
     msk.fields(f);
     connect.fields(f);
     lambda.fields(f);
@@ -88,6 +89,7 @@ base::Result<AccountStore> read_store(base::JsonObject document) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("version must be {}.", local::account_store_version));
     }
+
     const base::Json json(std::move(document));
     AccountStore store;
     if (const auto read = base::read_json(json, store, {}); !read) return read.error();
@@ -98,6 +100,7 @@ base::Result<AccountStore> read_store(base::JsonObject document) {
     for (auto& [arn, cluster] : store.msk.clusters)
         if (!cluster.info.serverless && !cluster.info.provisioned) cluster.info.provisioned.emplace();
     if (const auto checked = store.iam.check(); !checked) return checked.error();
+
     if (const auto checked = store.firehose.check(); !checked) return checked.error();
     if (const auto checked = store.msk.check(); !checked) return checked.error();
     if (const auto checked = store.connect.check(); !checked) return checked.error();

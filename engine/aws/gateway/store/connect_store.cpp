@@ -97,12 +97,14 @@ void Connector::fields(base::JsonFields& f) {
     f("settings", settings);
     f.if_set("paused", paused);
     f("scaledWorkers", scaled_workers);
+
     f("clusterArn", cluster_arn);
     f("azs", azs);
     f.if_set("placement", placement);
     f("usesTls", uses_tls);
     f("usesIam", uses_iam);
     f("roleArn", role_arn);
+
     f.if_set("logs", logs);
     f.if_set("deliveredLogs", delivered_logs);
     f("request", request);
@@ -119,12 +121,14 @@ base::Result<> Capacity::check() const {
     const auto invalid = [](const char* message) {
         return base::Error(base::ErrorCategory::invalid_argument, message);
     };
+
     if (provisioned.has_value() == scaling.has_value())
         return invalid("Specify either autoScaling or provisionedCapacity.");
     if (mcus() != 1 && mcus() != 2 && mcus() != 4 && mcus() != 8)
         return invalid("mcuCount must be 1, 2, 4 or 8.");
     if (min_workers() < 1 || max_workers() > 10)
         return invalid("A connector must have from 1 to 10 workers.");
+
     if (!scaling) return {};
     if (min_workers() > max_workers()) return invalid("minWorkerCount must not exceed maxWorkerCount.");
     if (scaling->scale_in_percent >= scaling->scale_out_percent)
@@ -183,6 +187,7 @@ base::Result<> ConnectStore::check() const {
         return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("{} has an invalid ARN, name, capacity or reference.", arn));
     };
+
     for (const auto& [arn, plugin] : plugins)
         if (!is_named(arn, plugin)) return broken(arn);
     for (const auto& [arn, connector] : connectors) {

@@ -45,6 +45,7 @@ void apply_declared_identities(const local::DeclaredIam& declared, IamStore& sto
 base::Result<std::map<std::string, iam::Credentials>> declared_credentials(const IamStore& store) {
     const auto issuer = iam::IdentityStore::from_json(base::to_json(store));
     if (!issuer) return issuer.error();
+
     const base::TimestampMs now = base::SystemClock().wall_ms();
     std::map<std::string, iam::Credentials> profiles;
     for (const auto& [name, user] : store.users) {

@@ -19,6 +19,7 @@ void IamIdentity::fields(base::JsonFields& f) {
     IamEntity::fields(f);
     f.if_set("trust", trust_policy);
     f("maxSessionSeconds", max_session_seconds);
+
     f.if_set("keys", access_keys);
     f.if_set("keyDates", key_dates);
     f.if_set("inactiveKeys", inactive_keys);
@@ -54,6 +55,7 @@ std::string IamStore::arn_of(std::string_view type, const std::string& name,
         entity = find_in(instance_profiles, name);
     else
         entity = find_in(type == "role" ? roles : users, name);
+
     return fmt::format("arn:aws:iam::{}:{}{}{}", iam::account_id, type,
                        entity ? std::string_view(entity->path) : new_path, name);
 }
@@ -83,6 +85,7 @@ void IamStore::fields(base::JsonFields& f) {
     f("anyCredentials", any_credentials);
     f("sessionKey", session_key);
     f("root.keys", root_keys);
+
     f.if_set("users", users);
     f.if_set("roles", roles);
     f.if_set("policies", managed_policies);

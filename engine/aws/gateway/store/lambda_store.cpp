@@ -31,6 +31,7 @@ void MappingSettings::fields(base::JsonFields& f) {
     f("MaximumBatchingWindowInSeconds", window_s);
     f("MaximumRetryAttempts", max_retries);
     f("MaximumRecordAgeInSeconds", max_record_age_s);
+
     f("BisectBatchOnFunctionError", bisect);
     f.if_set("FilterCriteria.Filters", filters);
     f("FunctionResponseTypes", response_types);

@@ -36,6 +36,7 @@ base::Result<> LogFiles::create_stream(const std::string& name, base::TimestampM
     auto all = streams();
     if (all.size() >= max_streams)
         all.erase(std::ranges::min_element(all, {}, [](const auto& entry) { return entry.second.created; }));
+
     const std::vector<Segment> stored = segments();
     const std::int64_t next_id = stored.empty() ? 0
                                                 : stored.back().number * ids_per_segment +
@@ -72,10 +73,12 @@ base::Result<> LogFiles::append(const std::vector<LogEvent>& events) {
     }
     if (text.size() > max_bytes)
         return base::Error(base::ErrorCategory::invalid_argument, "The batch is larger than a log group.");
+
     std::vector<Segment> stored = segments();
     if (stored.empty() || stored.back().file.size >= segment_bytes)
         stored.push_back({stored.empty() ? 0 : stored.back().number + 1, {}});
     const Segment& last = stored.back();
+
     std::uint64_t total = text.size();
     for (const Segment& segment : stored) total += segment.file.size;
     for (std::size_t i = 0; i + 1 < stored.size() && total > max_bytes; ++i) {
@@ -85,6 +88,7 @@ base::Result<> LogFiles::append(const std::vector<LogEvent>& events) {
     const auto file =
         disk_.open(folder_ / fmt::format("{:010}.log", last.number), platform::OpenMode::create);
     if (!file) return file.error();
+
     const base::Bytes parts[] = {base::as_bytes(text)};
     const auto written = (*file)->pwritev(parts, last.file.size);
     if (!written) (void)(*file)->truncate(last.file.size); // The caller retries the whole batch.
@@ -97,6 +101,7 @@ base::Result<std::vector<LogEvent>> LogFiles::read() const {
     for (const Segment& segment : segments()) {
         const auto bytes = platform::read_file(disk_, folder_ / segment.file.name, ids_per_segment);
         if (!bytes) return bytes.error();
+
         const std::string_view text = base::as_text(*bytes);
         for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
             end = std::min(text.find('\n', at), text.size());
@@ -109,6 +114,7 @@ base::Result<std::vector<LogEvent>> LogFiles::read() const {
             }
         }
     }
+
     return events;
 }
 

@@ -15,6 +15,7 @@ std::string_view broken_invariant(const std::string& arn, const Cluster& cluster
         return "its key must be a cluster ARN and equal info.clusterArn";
     if (info.provisioned.has_value() == info.serverless.has_value())
         return "it must be either provisioned or serverless";
+
     const auto is_plausible = [](const std::optional<msk::Provisioned>& it) {
         return !it || (it->broker_count >= 0 && it->broker_count <= max_brokers &&
                        it->volume_gib.value_or(0) >= 0 && it->volume_gib.value_or(0) <= max_gib);
@@ -25,6 +26,7 @@ std::string_view broken_invariant(const std::string& arn, const Cluster& cluster
         if (operation.steps.size() != ClusterOperation::step_count)
             return "an operation must have three steps";
     }
+
     if (info.active_operation_arn.empty()) return {};
     if (cluster.operations.empty() || cluster.operations.back().arn != info.active_operation_arn)
         return "its active operation must be the last of its operations";
@@ -79,6 +81,7 @@ void PendingWork::fields(base::JsonFields& f) {
     f("settings", settings);
     f.if_set("leaving", leaving_brokers);
     f("reboot", reboot_broker);
+
     f.if_set("storage", storage);
     f.if_set("listeners", listeners);
     f.if_set("watch", monitoring);
@@ -93,6 +96,7 @@ void Cluster::fields(base::JsonFields& f) {
     f("folder", folder);
     f.if_set("masterKey", master_key);
     f.if_set("drawn", adopted);
+
     f("work", work);
     f.if_set("operations", operations);
     f.if_set("settings", settings);
@@ -181,6 +185,7 @@ void ReplicatorEntry::fields(base::JsonFields& f) {
     f("flow", replication);
     f("logDelivery", log_delivery);
     f.if_set("tags", tags);
+
     f.if_set("trouble", last_error);
     f.if_set("groups", initial_groups);
     f.if_set("positions", positions);
@@ -218,6 +223,7 @@ base::Result<> MskStore::check() const {
     }
     for (const auto& [arn, configuration] : configurations)
         if (configuration.revisions.empty()) return invalid_entry("configuration", arn, "it has no revision");
+
     for (const auto& [arn, replicator] : replicators) {
         if (!replicator.replication.check_patterns())
             return invalid_entry("replicator", arn, "a topic or group pattern is not a regular expression");

@@ -68,6 +68,7 @@ constexpr AllowedOperations allowed_operations[] = {
         {"kinesisanalytics", "To process a topic, use `ripariumctl sql` or run Flink on this machine. "},
         {"ec2", "Run clients on this machine instead of on an instance. "},
         {"sns", "Publish to a topic with sqs, lambda, http or https subscriptions. "}};
+
     const auto* found =
         std::ranges::find_if(alternatives, [&](const auto& one) { return one.first == service; });
     throw_api_error("UnsupportedOperation",
@@ -80,6 +81,7 @@ constexpr AllowedOperations allowed_operations[] = {
 /// A Deny of unencrypted requests is accepted: it is common, and the endpoint has no TLS.
 void refuse_denying_policy(std::string_view text) {
     if (text.find("Deny") == text.npos) return;
+
     const auto is_harmless = [](const iam::Statement& statement) {
         return statement.allows ||
                std::ranges::count(statement.conditions, "aws:SecureTransport", &iam::Condition::key) > 0;
@@ -97,6 +99,7 @@ std::string resource_policy_of(const http::Request& request, const std::string& 
     if (operation == "bucket?policy") return request.body;
     if (!is_listed("CreateQueue SetQueueAttributes CreateTopic SetTopicAttributes CreateTable", operation))
         return {};
+
     const JsonObject input = forwarded_parameters(request);
     // A form has an attribute's name and its value in separate parameters.
     for (const auto& member : input) {
@@ -122,6 +125,7 @@ std::string check_allow_list(const http::Request& request, const std::string& se
         refuse_unlisted(service, "the service " + service);
     if (operation.starts_with("Get") || operation.starts_with("List") || operation.starts_with("Describe"))
         return {};
+
     const auto* row = std::ranges::find_if(allowed_operations, [&](const AllowedOperations& one) {
         return one.service == service && is_listed(one.operations, operation);
     });
@@ -131,6 +135,7 @@ std::string check_allow_list(const http::Request& request, const std::string& se
         request.body.find("<EventBridgeConfiguration") != std::string::npos)
         refuse_unlisted(service, "bucket notifications to EventBridge");
     if (service == "sns") check_sns_destination(forwarded_parameters(request));
+
     const std::string policy = resource_policy_of(request, operation);
     refuse_denying_policy(policy);
     return std::string(policy.empty() ? row->warning : resource_policy_warning);

@@ -32,9 +32,11 @@ std::string move_log_objects(const pipelines::AwsClient& aws, const std::filesys
                              bool creates_bucket, const std::stop_token& stop) {
     const std::string bucket = folder.filename();
     platform::PosixDisk disk;
+
     for (const std::filesystem::path& file : spooled_log_objects(folder)) {
         const auto bytes = platform::read_file(disk, file);
         if (!bytes) return bytes.error().detail;
+
         const auto put = [&] {
             return aws.put_object(bucket, file.lexically_relative(folder), std::string(base::as_text(*bytes)),
                                   stop);
@@ -44,6 +46,7 @@ std::string move_log_objects(const pipelines::AwsClient& aws, const std::filesys
             aws.send("s3", {.method = "PUT", .url = '/' + iam::percent_encoded(bucket)}, stop))
             stored = put();
         if (!stored) return stored.error().message;
+
         if (std::error_code error; !remove(file, error) && error)
             return fmt::format("{} cannot be removed: {}.", file.string(), error.message());
     }
@@ -77,6 +80,7 @@ void BrokerLogDelivery::on_tick() {
     // Each delivery to a stream saves the account store.
     if (ticks_++ % 3 != 0) return;
     upload_objects();
+
     for (auto& [arn, cluster] : gateway_.store().msk.clusters) {
         ClusterReconciler* reconciler = gateway_.reconciler(arn);
         if (!reconciler || !reconciler->is_running()) continue;
@@ -100,6 +104,7 @@ void BrokerLogDelivery::upload_objects() {
     if (std::error_code error;
         is_uploading_ || !is_directory(symlink_status(spool, error)) || !upstream.is_available())
         return;
+
     is_uploading_ = true;
     upstream.run_in_background(
         [this, spool, aws = upstream.client("us-east-1"),
@@ -111,6 +116,7 @@ void BrokerLogDelivery::upload_objects() {
                 problems["s3://" + it->path().filename().string()] =
                     move_log_objects(aws, it->path(), !strict, stop);
             }
+
             return [this, problems] {
                 is_uploading_ = false;
                 for (const auto& [destination, problem] : problems) report(destination, problem);
@@ -124,9 +130,11 @@ void BrokerLogDelivery::put_records(const std::string& cluster_arn, api::LogKind
     const std::string stream =
         found == gateway_.store().msk.clusters.end() ? "" : cluster_log_stream(found->second, kind);
     if (stream.empty()) return;
+
     std::int64_t& delivered = delivered_log_id(found->second, kind);
     // The IDs start again if the cluster's log database was replaced.
     if (logs.last < delivered) return void(delivered = 0);
+
     std::vector<std::string> records;
     for (const api::LogEvent& event : logs.events)
         if (api::is_delivered_in(kind, event.line)) records.push_back(broker_log_text(event.line) + '\n');
@@ -135,6 +143,7 @@ void BrokerLogDelivery::put_records(const std::string& cluster_arn, api::LogKind
         report(stream, put ? "" : put.error().detail);
         if (!put) return;
     }
+
     delivered = logs.last;
     if (!records.empty()) gateway_.save_progress();
 }

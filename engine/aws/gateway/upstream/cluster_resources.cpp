@@ -20,6 +20,7 @@ void collect_resource_ids(const Json& value, ResourceLookup& ids) {
     if (value.is_array())
         for (const Json& item : value.get_array()) collect_resource_ids(item, ids);
     if (!value.is_object()) return;
+
     const JsonObject& object = value.get_object();
     for (const char* key : {"clientSubnets", "subnetIds", "subnets"})
         for (std::string& id : texts_at(object, key)) ids.subnets.insert(std::move(id));
@@ -29,6 +30,7 @@ void collect_resource_ids(const Json& value, ResourceLookup& ids) {
         if (const JsonObject& s3 = object_at(object, key); flag_at(s3, "enabled"))
             ids.buckets.insert(text_at(s3, "bucket"));
     }
+
     for (const auto& member : object) {
         if (member.key() != "tags" && member.key() != "connectorConfiguration")
             collect_resource_ids(member.value(), ids);
@@ -49,6 +51,7 @@ void apply_lookup(const Call& call, const ResourceLookup& ids, const LookupResul
                            found.failure,
                        {}};
     }
+
     Ec2Store& ec2 = call.store().ec2;
     if (const UpstreamNetwork* network = find_in(ec2.upstream_networks, call.region)) {
         for (const std::string& id : ids.subnets) {
@@ -64,6 +67,7 @@ void apply_lookup(const Call& call, const ResourceLookup& ids, const LookupResul
             }
         }
     }
+
     for (const std::string& bucket : found.missing_buckets) {
         if (call.is_strict()) throw_bad_request("bucket", fmt::format("The ID '{}' does not exist.", bucket));
         call.add_note(fmt::format(
@@ -82,6 +86,7 @@ void run_after_lookup(const std::shared_ptr<Call>& call, const ResourceLookup& i
 void look_up_buckets(const std::shared_ptr<Call>& call, const ResourceLookup& ids) {
     Upstream& upstream = call->gateway.upstream();
     if (ids.buckets.empty() || !upstream.is_available()) return run_after_lookup(call, ids, {});
+
     upstream.run_in_background([call, ids, aws = upstream.client(call->region)](
                                    const std::stop_token& stop) -> Upstream::Continuation {
         LookupResult found;
@@ -92,6 +97,7 @@ void look_up_buckets(const std::shared_ptr<Call>& call, const ResourceLookup& id
             found.missing_buckets.push_back(bucket);
             if (response.error().status / 100 != 4) found.failure = response.error().message;
         }
+
         return [call, ids, found] { run_after_lookup(call, ids, found); };
     });
 }
@@ -102,6 +108,7 @@ void run_with_upstream_resources(const std::shared_ptr<Call>& call) {
     ResourceLookup ids;
     if (call->service->name.starts_with("kafka") && !call->operation->is_read_only())
         collect_resource_ids(call->in, ids);
+
     // A component that this account has never used has no subnets, so it is not started for them.
     const auto needs_no_lookup = [&](const std::string& id) {
         return call->store().ec2.is_own(id) || !call->gateway.upstream().may_have_resources();
@@ -109,6 +116,7 @@ void run_with_upstream_resources(const std::shared_ptr<Call>& call) {
     std::erase_if(ids.subnets, needs_no_lookup);
     std::erase_if(ids.security_groups, needs_no_lookup);
     ids.buckets.erase("");
+
     if (ids.subnets.empty() && ids.security_groups.empty()) return look_up_buckets(call, ids);
     call->gateway.network_cache().refresh(call->region, [call, ids](const std::string& failure) {
         failure.empty() ? look_up_buckets(call, ids) : run_after_lookup(call, ids, {failure});

@@ -35,6 +35,7 @@ JsonObject forwarded_input(const http::Request& request) {
         if (auto input = parse_cbor(request.body)) return std::move(*input);
         reject_ambiguous("its body is not a CBOR map");
     }
+
     boost::json::parse_options options;
     options.max_depth = 80; // Each of the 32 levels of a DynamoDB item takes two.
     boost::json::error_code error;
@@ -81,6 +82,7 @@ std::vector<std::string> s3_subresources(const iam::Pairs& query) {
         "x-id list-type prefix delimiter marker max-keys encoding-type continuation-token start-after "
         "fetch-owner key-marker "
         "version-id-marker upload-id-marker max-uploads partNumber max-parts part-number-marker versionId";
+
     std::vector<std::string> names;
     for (const auto& [name, value] : query) {
         if (!is_listed(options, name) && !name.starts_with("response-") &&
@@ -108,6 +110,7 @@ ForwardedAction object_action(const std::string& action, const std::string& arn,
 void add_deleted_objects(std::string_view body, const std::string& bucket_arn, ForwardedActions& actions) {
     const auto objects = parse_delete_objects(body);
     if (!objects) reject_ambiguous("its body must list 1 to 1000 objects in plain XML, as AWS's SDKs do");
+
     for (const auto& [key, version_id] : *objects) {
         actions.push_back(object_action("s3:DeleteObject", bucket_arn + '/' + key, version_id));
         // Some emulators remove the white space around a value.
@@ -126,6 +129,7 @@ std::string s3_action(std::span<const S3Route> routes, std::string_view subresou
                              : method == "DELETE"                  ? route->remove
                              : method == "POST"                    ? route->post
                                                                    : nullptr;
+
     std::string action = name ? name : "*";
     if (const std::size_t at = action.find("Object");
         at != action.npos && !version_id_of(query).empty() && action != "PutObject")
@@ -143,11 +147,13 @@ ForwardedActions s3_route_actions(std::span<const S3Route> routes, const http::R
         subresources.size() > 1
             ? "s3:*"
             : s3_action(routes, subresources.empty() ? "" : subresources[0], method, query)};
+
     if (names.contains("s3:*")) {
         subresources.emplace_back();
         for (const std::string& subresource : subresources)
             names.insert(s3_action(routes, subresource, method, query));
     }
+
     ForwardedActions actions;
     for (const std::string& name : names) {
         if (name.starts_with("s3:DeleteObject") && arn.find('/') == arn.npos)
@@ -172,14 +178,17 @@ ForwardedActions s3_actions(const http::Request& request) {
     const iam::Pairs query = query_of(request);
     const std::string path = iam::percent_decoded(request.path().substr(1)),
                       bucket = path.substr(0, path.find('/'));
+
     if (path.empty()) return {{request.method == "GET" ? "s3:ListAllMyBuckets" : "s3:*", "*"}};
     if (bucket.size() < 3 ||
         bucket.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-") != bucket.npos)
         throw_api_error("InvalidBucketName", "The specified bucket is not valid.");
     if (bucket == "v20180820") return {{"s3:*", "*"}}; // The S3 Control API.
+
     const std::string arn = "arn:aws:s3:::";
     if (path.size() <= bucket.size() + 1)
         return s3_route_actions(s3_bucket_routes, request, query, arn + bucket);
+
     ForwardedActions actions = s3_route_actions(s3_object_routes, request, query, arn + path);
     for (const iam::Pairs* pairs : {&request.headers, &query}) {
         for (const auto& [name, value] : *pairs)
@@ -258,19 +267,23 @@ ForwardedActions lambda_actions(const http::Request& request, const std::string&
     const std::string path = iam::percent_decoded(request.path().substr(1));
     std::vector<std::string> parts = base::split(path, '/');
     if (!parts.empty() && parts.back().empty()) parts.pop_back();
+
     // MiniStack decodes the path twice.
     if (parts.size() < 2 || parts[0].size() != 10 ||
         parts[0].find_first_not_of("0123456789-") != std::string::npos || path.find('%') != path.npos ||
         path.find("//") != path.npos)
         reject_ambiguous("its path is not one of Lambda's");
+
     std::string name = parts.size() > 2 ? std::exchange(parts[2], "*") : std::string();
     const std::string action = lambda_action(request.method, std::span(parts).subspan(1));
     const JsonObject input = can_run_code(action) ? forwarded_input(request) : JsonObject();
     if (action == "lambda:CreateFunction") name = text_at(input, "FunctionName");
+
     const bool names_function =
         !name.empty() &&
         (parts[1] == "functions" || (parts[1] == "tags" && name.find(":function:") != name.npos));
     ForwardedActions actions{{action, names_function ? forwarded_function_arn(name, arn_prefix) : "*"}};
+
     // An emulator can ignore the end of a path that it does not know.
     if (parts.size() > 4) {
         actions.push_back(
@@ -311,6 +324,7 @@ std::string named_resource_arn(const ResourceMember& row, std::string name, cons
     } else if (name.starts_with(arn_prefix)) {
         return name;
     }
+
     if (name.empty() ||
         name.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_.-") !=
             name.npos) {
@@ -325,11 +339,13 @@ std::vector<std::string> named_resources(const JsonObject& input, const std::str
     std::vector<std::string> arns;
     for (const ResourceMember& row : resource_members) {
         if (row.service != service) continue;
+
         std::vector<std::string> names = texts_at(input, row.member);
         for (const auto& item : object_at(input, row.member)) names.emplace_back(item.key());
         if (names.size() > max_named_resources) reject_ambiguous("it names too many resources");
         for (const std::string& name : names) arns.push_back(named_resource_arn(row, name, arn_prefix));
     }
+
     if (arns.empty()) arns.emplace_back("*");
     return arns;
 }
@@ -339,6 +355,7 @@ ForwardedActions transaction_actions(const JsonObject& input, const std::string&
     ForwardedActions actions;
     for (const Json& item : array_at(input, "TransactItems")) {
         if (!item.is_object()) reject_ambiguous("its TransactItems are malformed");
+
         for (const auto& step : item.get_object()) {
             const std::string kind(step.key());
             if (!step.value().is_object() || !is_listed("Get Put Update Delete ConditionCheck", kind))
@@ -348,6 +365,7 @@ ForwardedActions transaction_actions(const JsonObject& input, const std::string&
                 actions.push_back({"dynamodb:" + kind + "Item", std::move(arn)});
         }
     }
+
     if (actions.empty()) reject_ambiguous("it has no TransactItems");
     return actions;
 }
@@ -361,6 +379,7 @@ ForwardedActions partiql_actions(const JsonObject& input, const std::string& arn
     }
     if (statements.empty() || statements.size() > max_named_resources)
         reject_ambiguous("it must have 1 to 100 statements");
+
     ForwardedActions actions;
     for (std::string& statement : statements) {
         const auto target = parse_partiql_target(std::move(statement));
@@ -379,10 +398,12 @@ std::vector<std::string> parameter_arns(const JsonObject& input, const std::stri
                                : operation.ends_with("Parameters") ? "Names"
                                : operation.ends_with("Resource")   ? "ResourceId"
                                                                    : "Name";
+
     const std::string prefix = arn_prefix + "parameter/";
     std::vector<std::string> names = texts_at(input, member);
     if (names.empty() || names.size() > max_named_resources)
         reject_ambiguous("it must name 1 to 100 parameters");
+
     for (std::string& name : names) {
         name = std::string(base::trimmed(name));
         if (name.starts_with(prefix)) name.erase(0, prefix.size());
@@ -424,11 +445,13 @@ std::string json_operation(const http::Request& request, const std::string& serv
                                                                           {"dynamodb", "DynamoDB"},
                                                                           {"ssm", "AmazonSSM"},
                                                                           {"glue", "AWSGlue"}};
+
     const auto is_mismatch = [&](const auto& one) {
         return (service == one.first) != target.starts_with(one.second);
     };
     if (std::ranges::any_of(prefixes, is_mismatch) || service == "ec2" || service == "sns")
         reject_ambiguous("its X-Amz-Target is another service's");
+
     input = forwarded_input(request);
     return target.substr(target.rfind('.') + 1);
 }
@@ -450,18 +473,21 @@ ForwardedActions rpc_actions(const http::Request& request, const std::string& se
             reject_ambiguous("it must be an uncompressed request to the path /");
         return {{service + ":*", unknown}};
     }
+
     JsonObject input;
     std::string operation =
         target.empty() ? query_operation(request, input) : json_operation(request, service, target, input);
     if ((service == "sqs" || service == "sns") && operation.ends_with("Batch"))
         operation.resize(operation.size() - 5);
     if (operation.empty()) operation = "*";
+
     if (service == "dynamodb" && operation.starts_with("Transact"))
         return transaction_actions(input, arn_prefix);
     if (service == "dynamodb" && operation.find("Execute") != operation.npos)
         return partiql_actions(input, arn_prefix);
     if (has_no_resource(service, operation)) return {{service + ':' + operation, "*"}};
     if (has_unread_resource(service, operation)) return {{service + ':' + operation, unknown}};
+
     ForwardedActions actions;
     for (std::string& arn : service == "ssm" ? parameter_arns(input, operation, arn_prefix)
                                              : named_resources(input, service, arn_prefix))
@@ -471,11 +497,14 @@ ForwardedActions rpc_actions(const http::Request& request, const std::string& se
 
 std::string rest_operation(const http::Request& request, const std::string& service) {
     if (request.method == "GET" || request.method == "HEAD") return "Get";
+
     std::vector<std::string> parts = base::split(request.path().substr(1), '/');
     const bool is_bucket = parts.size() < 2 || (parts.size() == 2 && parts[1].empty());
     parts.resize(4);
+
     if (service == "lambda") return parts[3].empty() ? parts[1] : parts[1] + '/' + parts[3];
     if (parts[0] == "v20180820") return "control/" + parts[1];
+
     std::string name = is_bucket ? "bucket" : "object";
     for (const std::string& subresource : s3_subresources(query_of(request))) name += '?' + subresource;
     return name;
@@ -524,6 +553,7 @@ ForwardedActions forwarded_actions(const http::Request& request, const std::stri
     const bool is_rest = service == "s3" || service == "lambda";
     if (targets > (is_rest ? 0 : 1) || (is_rest && has_parameter(query_of(request), "Action")))
         reject_ambiguous("it names an operation of another protocol");
+
     const std::string arn_prefix = fmt::format("arn:aws:{}:{}:{}:", service, region, iam::account_id);
     if (service == "s3") return s3_actions(request);
     return service == "lambda" ? lambda_actions(request, arn_prefix)
@@ -534,6 +564,7 @@ bool can_run_code(std::string_view action) {
     const std::string_view service = action.substr(0, action.find(':')),
                            operation = action.substr(action.find(':') + 1);
     const auto mentions = [&](std::string_view word) { return operation.find(word) != operation.npos; };
+
     if (is_listed("s3 sqs sns kinesis dynamodb", service)) return false;
     if (service == "ssm") return !mentions("Parameter");
     if (service == "glue") return !mentions("Database") && !mentions("Table") && !mentions("Partition");
@@ -541,6 +572,7 @@ bool can_run_code(std::string_view action) {
         return !operation.starts_with("Get") && !operation.starts_with("List") &&
                operation != "InvokeFunction";
     }
+
     // An emulator can back an EC2 instance with a container.
     return service != "ec2" ||
            (!operation.starts_with("Describe") &&
@@ -562,6 +594,7 @@ void convert_to_path_style(http::Request& request) {
     // S3 Control puts the account ID where a bucket would be.
     if (!host.ends_with(".localhost") || host == "s3.localhost" || request.path().starts_with("/v20180820/"))
         return;
+
     host.resize(host.size() -
                 std::string_view(host.ends_with(".s3.localhost") ? ".s3.localhost" : ".localhost").size());
     if (request.path() == "/") request.target.erase(0, 1);

@@ -57,6 +57,7 @@ std::string target_without_signature(const http::Request& request) {
                                           "awsaccesskeyid",
                                           "signature",
                                           "expires"};
+
     std::string target(request.path());
     char separator = '?';
     for (const std::string& pair :
@@ -77,9 +78,11 @@ http::Response s3_error_response(const ApiError& error, const std::string& reque
         {"UnrecognizedClientException", "InvalidAccessKeyId"},
         {"InvalidSignatureException", "SignatureDoesNotMatch"},
         {"ServiceUnavailableException", "ServiceUnavailable"}};
+
     std::string_view code = error.type;
     for (const auto& [general, of_s3] : codes)
         if (code == general) code = of_s3;
+
     JsonObject document;
     document["Error"] =
         JsonObject{{"Code", code}, {"Message", base::as_utf8(error.message)}, {"RequestId", request_id}};
@@ -159,12 +162,15 @@ private:
                             "Missing required header for this request: x-amz-content-sha256");
         }
         if (payload_hash_.empty() || signature_.expires_at) payload_hash_ = "UNSIGNED-PAYLOAD";
+
         verify_signature(request_, signature_, payload_hash_);
         verifier_.emplace(payload_hash_, signature_);
         if (length_ == 0U && !verifier_->add({}, true)) throw verifier_->error();
+
         if (signature_.expires_at) request_.target = target_without_signature(request_);
         convert_to_path_style(request_);
         if (!call_.is_strict()) enable_acls_of_new_bucket(request_);
+
         length_ != 0U && is_s3_body_inspected(request_) ? read_body() : forward();
     }
 
@@ -179,15 +185,18 @@ private:
                            {}};
         }
         if (length_ == request_.body.size()) return route();
+
         if (!partial_body_) {
             partial_body_.emplace(call_.gateway.loop(), [weak = weak_from_this()] {
                 if (const auto self = weak.lock(); self && self->partial_body_) self->drop_body();
             });
         }
         partial_body_->resize(request_.body.size());
+
         request_.stream([self = shared_from_this()](const base::Result<std::string>& chunk) {
             if (!self->partial_body_) return; // The body was dropped.
             if (!chunk) return self->fail({400, "IncompleteBody", chunk.error().detail, {}});
+
             self->request_.body += *chunk;
             self->body_hash_.add(base::as_bytes(*chunk));
             self->run(chunk->empty() ? &Exchange::route : &Exchange::read_body);
@@ -205,13 +214,16 @@ private:
         partial_body_.reset();
         complete_body_ = http::reserve_for_handler(request_.body.size());
         if (!complete_body_) return drop_body();
+
         if (verifier_) {
             if (!verifier_->add(request_.body, true)) throw verifier_->error();
             return forward();
         }
+
         payload_hash_ = iam::hex_of(body_hash_.finish());
         verify_signature(request_, signature_, payload_hash_);
         check_form_size(request_, service_);
+
         if (call_.service && is_served_natively(call_.gateway, *call_.service, request_))
             return forwarder_.serve_natively_(std::move(request_), std::move(respond_));
         forward();
@@ -227,6 +239,7 @@ private:
 
     void authorize_actions() {
         if (call_.caller == iam::root_arn && is_owners_user()) return;
+
         const char* const denied = service_ == "ec2"             ? "UnauthorizedOperation"
                                    : is_query_protocol(request_) ? "AccessDenied"
                                                                  : "AccessDeniedException";
@@ -238,6 +251,7 @@ private:
                     check_service_role(call_, resource, "lambda.amazonaws.com", actions[0].resource);
                 continue;
             }
+
             const iam::Decision decision = call_.gateway.identity_store().decide({.caller = call_.caller,
                                                                                   .action = action,
                                                                                   .resource = resource,
@@ -254,12 +268,14 @@ private:
     void forward() {
         check_forwarded_path(request_);
         authorize_actions();
+
         const std::string operation = forwarded_operation(request_, service_);
         changes_network_ =
             service_ == "ec2" && !operation.starts_with("Describe") &&
             std::ranges::any_of(std::array{"SecurityGroup", "Subnet", "Vpc"},
                                 [&](const char* noun) { return operation.find(noun) != operation.npos; });
         if (changes_network_) check_network_change(call_.gateway, operation, forwarded_parameters(request_));
+
         if (call_.gateway.upstream().url().empty())
             prepare_for_component(operation);
         else if (can_involve_native_resources(service_, operation))
@@ -270,11 +286,13 @@ private:
     void prepare_for_component(const std::string& operation) {
         if (const std::string warning = check_allow_list(request_, service_, operation); !warning.empty())
             call_.gateway.add_note(service_ + ':' + operation, warning);
+
         // The component accepts a function that it cannot run if a local function runs in its place.
         const auto& local_functions = call_.store().lambda.local_functions;
         if (local_functions.empty() ||
             !is_listed("functions functions/code functions/configuration", operation))
             return;
+
         const std::string arn = forwarded_actions(request_, service_, call_.region)[0].resource;
         if (local_functions.contains(pipelines::function_name(arn)))
             request_.headers.emplace_back("x-riparium-local-function", "true");
@@ -302,6 +320,7 @@ private:
                     "Riparium forwards this {} operation to an AWS emulator, and none is available. {}",
                     service_, upstream_next_step));
         }
+
         upstream.locate([self = shared_from_this()](const base::Result<pipelines::UpstreamAddress>& address) {
             address ? self->send(*address) : self->fail_as_unavailable(address.error().detail);
         });
@@ -311,15 +330,18 @@ private:
         http::ClientRequest out;
         out.method = request_.method;
         out.url = request_.target;
+
         for (const auto& header : request_.headers)
             if (!stays_at_gateway(header.first)) out.headers.push_back(header);
         const std::string_view host = http::header_value(request_.headers, "host");
         out.headers.emplace_back(forwarded_marker, host.empty() ? "localhost" : host);
+
         out.body = std::move(request_.body);
         // A hanging emulator holds a connection until then, even if the caller has left. A function may run
         // for 15 minutes, and the server waits for 16.
         out.timeout = std::chrono::seconds(service_ == "s3" ? 3600 : service_ == "lambda" ? 930 : 180);
         pipelines::address_request(address, service_, call_.region, payload_hash_, out);
+
         http::StreamedBody body{nullptr, length_};
         if (request_.stream && length_ != 0U)
             body.stream = std::bind_front(&Exchange::read_verified_chunk, shared_from_this());
@@ -335,6 +357,7 @@ private:
                 self->body_error_ = ApiError{400, "IncompleteBody", chunk.error().detail, {}};
                 return then(std::move(chunk));
             }
+
             self->streamed_bytes_ += chunk->size();
             if (self->verifier_->add(*chunk, chunk->empty() || self->length_ == self->streamed_bytes_))
                 return then(std::move(chunk));
@@ -362,13 +385,16 @@ private:
                                 {}});
                 });
         }
+
         if (body_error_) return fail(*body_error_);
         if (!response) {
             return fail_as_unavailable(fmt::format(
                 "The AWS emulator is unavailable: {}. Check that it is running.", response.error().detail));
         }
+
         base::log::debug("gateway", "{} {}: forwarded to {}, HTTP {}", request_.method, request_.path(),
                          service_, response->status);
+
         // An HTML object that a browser opens through a presigned URL must not act with this endpoint's
         // origin.
         std::erase_if(response->headers,

@@ -26,6 +26,7 @@ std::string native_resource_of(const JsonObject& object) {
     const std::string type = text_at(object, "Type", text_at(object, "TypeName"));
     for (const std::string_view prefix : native_type_prefixes)
         if (type.starts_with(prefix)) return type;
+
     // The source's ARN is usually an expression, so mappings, SAM events and pipes are recognized by the
     // properties that only Kafka has.
     if (type == "MSK" || type == "SelfManagedKafka" ||
@@ -61,6 +62,7 @@ public:
         search(parameters);
         for (const char* member : {"TemplateBody", "DesiredState"})
             if (parameters.contains(member)) search_template(text_at(parameters, member));
+
         while (!unread_.empty()) {
             const std::string path = std::move(unread_.back());
             unread_.pop_back();
@@ -94,6 +96,7 @@ private:
         if (value.is_array())
             for (const Json& item : value.get_array()) search(item);
         if (!value.is_object()) return;
+
         const JsonObject& object = value.get_object();
         if (const std::string found = native_resource_of(object); !found.empty()) {
             throw_api_error(
@@ -104,10 +107,12 @@ private:
                     "topic's records, use `aws lambda create-event-source-mapping`, Firehose or a connector.",
                     found.substr(0, 256)));
         }
+
         if (object.contains("TemplateURL")) add_template(text_at(object, "TemplateURL"));
         if (text_at(object, "Type") == "AWS::Serverless::Application")
             add_template(text_at(object, "Properties.Location"));
         if (text_at(object, "Name") == "AWS::Include") add_template(text_at(object, "Parameters.Location"));
+
         for (const auto& member : object) search(member.value());
     }
 

@@ -33,11 +33,13 @@ bool is_native_lambda_request(AwsGateway& gateway, const Service& service, const
     for (const Operation& operation : service.operations) {
         JsonObject labels;
         if (!matches_route(operation.model->route, line, labels)) continue;
+
         if (const std::string arn = text_at(labels, "Resource"); !arn.empty()) {
             return arn.find(":event-source-mapping:") != arn.npos &&
                    is_native_mapping(gateway, arn.substr(arn.rfind(':') + 1));
         }
         if (labels.contains("UUID")) return is_native_mapping(gateway, text_at(labels, "UUID"));
+
         const std::string source =
             text_at(base::parse_object(request.body).value_or(JsonObject()), "EventSourceArn",
                     iam::value_of(query_of(request), "EventSourceArn"));

@@ -30,6 +30,7 @@ std::vector<net::IngressRule> tcp_rules_of(pugi::xml_node group) {
         const std::string_view protocol = permission.child_value("ipProtocol");
         const bool is_tcp = protocol == "tcp" || protocol == "6";
         if (!is_tcp && protocol != "-1") continue;
+
         const auto port = [&](const char* name, int otherwise) {
             const int number = is_tcp ? permission.child(name).text().as_int(-1) : -1;
             return static_cast<std::uint16_t>(number < 0 ? otherwise : std::min(number, 65535));
@@ -39,6 +40,7 @@ std::vector<net::IngressRule> tcp_rules_of(pugi::xml_node group) {
                 rules.push_back({source.child_value(member), port("fromPort", 0), port("toPort", 65535)});
         }
     }
+
     return rules;
 }
 
@@ -60,6 +62,7 @@ std::string read_upstream_network(const pipelines::AwsClient& aws, const std::st
         if (!document->load_buffer(response->body.data(), response->body.size()))
             return fmt::format("The emulator's response to {} is not valid XML.", action);
     }
+
     for (const pugi::xml_node item : subnets.document_element().child("subnetSet")) {
         network.subnets[item.child_value("subnetId")] = {
             item.child_value("vpcId"), item.child_value("cidrBlock"),
@@ -85,6 +88,7 @@ bool update_network(Ec2Store& ec2, const std::string& region, UpstreamNetwork ne
     UpstreamNetwork& stored = ec2.upstream_networks[region];
     for (const auto& subnet : stored.subnets)
         if (ec2.upstream_ids.contains(subnet.first)) network.subnets.insert(subnet);
+
     for (const auto& [id, group] : stored.groups) {
         const auto shares_vpc = [&vpc = group.vpc](const auto& subnet) { return subnet.second.vpc == vpc; };
         if (ec2.upstream_ids.contains(id) ||
@@ -92,6 +96,7 @@ bool update_network(Ec2Store& ec2, const std::string& region, UpstreamNetwork ne
             network.groups.emplace(id, group);
         if (!network.groups.contains(id)) ec2.lost_groups.insert(id);
     }
+
     return std::exchange(stored, network) != network;
 }
 
@@ -176,6 +181,7 @@ void check_network_change(AwsGateway& gateway, const std::string& operation,
         if (cidr.find('/') == cidr.npos || !net::NetworkRules().set({{net::NetworkRule(cidr, 0, 65535)}}))
             throw_api_error("InvalidParameterValue", fmt::format("CIDR block {} is malformed", cidr));
     }
+
     if (operation != "DeleteSecurityGroup" && operation != "DeleteSubnet") return;
     const std::string id = base::text_at(parameters, operation == "DeleteSubnet" ? "SubnetId" : "GroupId");
     for (const auto& [arn, cluster] : gateway.store().msk.clusters) {
@@ -190,16 +196,19 @@ void check_network_change(AwsGateway& gateway, const std::string& operation,
 
 void NetworkCache::refresh(const std::string& region, Callback then) {
     ++regions_[region].in_flight;
+
     const auto apply = [this, region, then = std::move(then), number = ++regions_[region].started](
                            const UpstreamNetwork& network, const std::string& failure) {
         Region& state = regions_[region];
         --state.in_flight;
         if (number > state.applied) state.failed = !failure.empty();
         if (!failure.empty()) return then(failure);
+
         if (number > state.applied) {
             state.applied = number;
             if (update_network(gateway_.store().ec2, region, network)) gateway_.save_progress();
         }
+
         const std::shared_ptr<void> applied(nullptr, [loop = &gateway_.loop(), then](void*) {
             if (loop->on_loop()) loop->post([then] { then({}); });
         });
@@ -208,6 +217,7 @@ void NetworkCache::refresh(const std::string& region, Callback then) {
                 reconciler->push_account_state(applied);
         }
     };
+
     gateway_.upstream().run_in_background(
         [apply, is_component = gateway_.upstream().url().empty(),
          aws = gateway_.upstream().client(region)](const std::stop_token& stop) -> Upstream::Continuation {
@@ -221,11 +231,13 @@ void NetworkCache::refresh(const std::string& region, Callback then) {
 void NetworkCache::on_tick() {
     constexpr std::int64_t poll_seconds = 5;
     if (ticks_++ % poll_seconds != 0) return;
+
     const Ec2Store& ec2 = gateway_.store().ec2;
     for (const auto& [arn, cluster] : gateway_.store().msk.clusters) {
         const auto [subnets, groups] = network_ids_of(cluster.info);
         const auto is_upstream = [&](const std::string& id) { return ec2.upstream_ids.contains(id); };
         if (std::ranges::none_of(groups, is_upstream) && std::ranges::none_of(subnets, is_upstream)) continue;
+
         const std::string region(iam::region_of(arn));
         // The user's own emulator can be changed without the gateway.
         const bool may_be_stale = !gateway_.upstream().url().empty() || regions_[region].failed ||

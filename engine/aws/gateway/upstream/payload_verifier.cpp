@@ -54,6 +54,7 @@ bool PayloadVerifier::add_chunks(std::string_view part) {
             if (missing_bytes_ == 0 && !finish_chunk()) return false;
             continue;
         }
+
         line_ += part.front();
         part.remove_prefix(1);
         if (line_.size() > max_line_bytes || (line_.ends_with("\r\n") && !start_chunk())) return false;
@@ -65,9 +66,11 @@ bool PayloadVerifier::start_chunk() {
     constexpr std::string_view label = ";chunk-signature=";
     const std::string line = std::exchange(line_, {});
     if (line == "\r\n") return true; // It ends the previous chunk's data.
+
     const auto size = std::from_chars(line.data(), line.data() + line.size(), missing_bytes_, 16);
     const std::string_view rest(size.ptr, line.data() + line.size());
     if (size.ec != std::errc() || !rest.starts_with(label)) return false;
+
     chunk_signature_ = base::trimmed(rest.substr(label.size()));
     has_final_chunk_ = missing_bytes_ == 0;
     return !has_final_chunk_ || finish_chunk();

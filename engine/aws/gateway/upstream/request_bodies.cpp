@@ -15,6 +15,7 @@ char xml_entity_character(std::string_view name) {
         {"amp", '&'}, {"lt", '<'}, {"gt", '>'}, {"quot", '"'}, {"apos", '\''}};
     for (const auto& [known, character] : entities)
         if (name == known) return character;
+
     if (!name.starts_with('#')) return 0;
     const bool is_hex = name.starts_with("#x");
     const char* const end = name.data() + name.size();
@@ -51,6 +52,7 @@ public:
         constexpr std::string_view names[] = {"Key",  "VersionId", "ETag", "LastModifiedTime",
                                               "Size", "Quiet"};
         if (!skip(">") || std::ranges::count(names, name) == 0 || values.contains(name)) return false;
+
         std::string& value = values[name];
         for (std::string_view text = read_until('<'); !text.empty();) {
             const std::size_t last = text[0] == '&' ? text.find(';') : 0;
@@ -58,6 +60,7 @@ public:
             value += last > 0 ? xml_entity_character(text.substr(1, last - 1)) : text[0];
             text.remove_prefix(last + 1);
         }
+
         return value.find('\0') == value.npos && skip("</" + name + '>');
     }
 
@@ -96,8 +99,10 @@ std::optional<std::vector<ObjectIdentifier>> parse_delete_objects(std::string_vi
                              declaration.find("encoding='utf-8'") != xml.npos;
         if (!is_utf8 || !reader.skip("?>")) return std::nullopt;
     }
+
     if (!reader.skip("<Delete")) return std::nullopt;
     reader.read_until('<'); // An attribute cannot contain this character.
+
     std::vector<ObjectIdentifier> objects;
     std::map<std::string, std::string> options;
     while (!reader.skip("</Delete>")) {
@@ -105,12 +110,14 @@ std::optional<std::vector<ObjectIdentifier>> parse_delete_objects(std::string_vi
             if (!reader.read_value(options) || options.contains("Key")) return std::nullopt;
             continue;
         }
+
         std::map<std::string, std::string> values;
         while (!reader.skip("</Object>"))
             if (!reader.read_value(values)) return std::nullopt;
         if (objects.size() == max_objects) return std::nullopt;
         objects.push_back({values["Key"], values["VersionId"]});
     }
+
     if (objects.empty() || !reader.at_end()) return std::nullopt;
     return objects;
 }
@@ -125,12 +132,15 @@ std::optional<PartiqlTarget> parse_partiql_target(std::string statement) {
                               {"insert", "into", "PartiQLInsert"},
                               {"update", "update", "PartiQLUpdate"},
                               {"delete", "from", "PartiQLDelete"}};
+
     std::ranges::replace_if(statement, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
     statement.insert(0, 1, ' ');
     const std::string lower = base::lower_case(statement);
+
     for (const Verb& verb : verbs) {
         if (!base::trimmed(lower).starts_with(verb.first_word)) continue;
         const std::size_t at = lower.find(verb.before_table), end = at + verb.before_table.size();
+
         // The keyword must be a word of its own, outside of any string, comment, quoted name or path.
         const std::string_view head = base::trimmed(std::string_view(lower).substr(0, at));
         const bool is_keyword = at != lower.npos && lower[at - 1] == ' ' && lower[end] == ' ' &&

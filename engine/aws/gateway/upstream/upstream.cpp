@@ -78,10 +78,12 @@ public:
     base::Result<UpstreamAddress> wait_for_address(const std::stop_token& stop) {
         if (auto known = address_now()) return std::move(*known);
         if (const auto started = start(); !started) return started.error();
+
         const Run run = current();
         std::stop_source either;
         const auto end_wait = [&] { either.request_stop(); };
         const std::stop_callback by_caller(stop, end_wait), by_component(run.stopping.get_token(), end_wait);
+
         if (!run.supervisor) return upstream_error("The AWS emulator was stopped. Try again.");
         // Less than the read timeout of AWS's SDKs, so that the caller gets the reason.
         if (const auto ready = run.supervisor->wait_until_ready(std::chrono::seconds(45), either.get_token());
@@ -120,6 +122,7 @@ private:
         if (std::error_code error; !exists(emulator_folder(account_), error))
             approvals.grant(emulator_approval(account_));
         if (approvals.contains(emulator_approval(account_))) return {};
+
         return upstream_error(fmt::format(
             "The AWS emulator was not started, because its state was created or changed elsewhere and can "
             "contain code. If "
@@ -132,18 +135,22 @@ private:
         if (supervisor()) return {};
         if (!is_emulator_installed(cache))
             return upstream_error(fmt::format("No AWS emulator is available. {}", upstream_next_step));
+
         const auto folder = emulator_folder(account_);
         const auto use = std::make_shared<std::jthread>(local::ApprovalStore().begin_use(
             emulator_approval(account_), local::files_fingerprint(folder), {folder}));
         if (const auto approved = approve_state(); !approved) return approved;
+
         Run run;
         std::unique_lock lock(mutex_);
         run.gateway_url = gateway_url_;
         lock.unlock();
+
         auto launch = components::prepare_aws_emulator({cache, folder, run.gateway_url});
         if (!launch) return launch.error();
         // The launcher signs riparium:GetFunctionCredentials with the root's key.
         launch->program.command.environment["RIPARIUM_CREDENTIALS_FILE"] = account_ / "credentials";
+
         const auto ended = std::make_shared<std::promise<void>>();
         run.address = {"http://localhost", launch->socket.string()};
         run.stopping = std::stop_source();
@@ -156,6 +163,7 @@ private:
                                      local::files_fingerprint(emulator_folder(account)));
                                  ended->set_value();
                              });
+
         lock.lock();
         run_ = std::move(run);
         return {};
@@ -218,6 +226,7 @@ std::string Upstream::url() const {
 base::Result<> Upstream::set_url(const std::string& url) {
     const auto parsed = parse_upstream_url(url);
     if (!parsed) return parsed.error();
+
     const std::filesystem::path file = upstream_url_file(gateway_.options().folder);
     if (file.empty()) {
         return upstream_error(
@@ -226,12 +235,14 @@ base::Result<> Upstream::set_url(const std::string& url) {
     std::error_code error;
     create_directories(file.parent_path(), error); // The write reports a failure.
     if (const auto written = platform::write_private_file(file, *parsed); !written) return written;
+
     if (!parsed->empty() && supervisor()) {
         run_in_background([this](const std::stop_token&) {
             stop_component();
             return Continuation();
         });
     }
+
     const std::lock_guard lock(state_->url_mutex);
     state_->url = *parsed;
     return {};
@@ -250,8 +261,10 @@ void Upstream::set_gateway_url(const std::string& url) {
 void Upstream::locate(AddressCallback then) {
     if (std::string own = url(); !own.empty()) return then(UpstreamAddress{std::move(own), {}});
     if (const auto known = state_->component.address_now()) return then(*known);
+
     state_->waiting.push_back(std::move(then));
     if (state_->waiting.size() > 1) return;
+
     run_in_background([this](const std::stop_token& stop) -> Continuation {
         return [this, address = state_->component.wait_for_address(stop)] {
             for (const AddressCallback& callback : std::exchange(state_->waiting, {})) callback(address);
@@ -264,6 +277,7 @@ void Upstream::run_in_background(std::function<Continuation(const std::stop_toke
     state_->jobs[id] = std::jthread([this, id, work = std::move(work)](const std::stop_token& stop) mutable {
         platform::set_thread_name("upstream");
         Continuation then = work(stop);
+
         // `work` goes along, so that its captures are destroyed on the gateway's thread.
         gateway_.loop().post([this, id, then = std::move(then), work = std::move(work)] {
             state_->jobs.erase(id);

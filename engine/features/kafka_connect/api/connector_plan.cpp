@@ -33,6 +33,7 @@ std::vector<FieldChange> changed_connector_fields(ConnectProperties current, con
         else if (old.mapped() != value) // A masked value may differ, so it is written again.
             fields.push_back({key, old.mapped(), value});
     }
+
     for (const auto& [key, variable] : spec.config_env) {
         const auto old = current.extract(key);
         const std::string shown = fmt::format("(from ${})", variable);
@@ -42,6 +43,7 @@ std::vector<FieldChange> changed_connector_fields(ConnectProperties current, con
                  spec.secrets.at(key) != old.mapped())
             fields.push_back({key, std::string(masked_secret), shown});
     }
+
     current.erase("name");
     current.erase(masked_keys_setting);
     for (const auto& [key, value] : current) fields.push_back({key, value, std::nullopt});
@@ -55,6 +57,7 @@ std::vector<ConnectorSpec> connector_specs_of(const std::vector<ConnectorStatus>
     std::set<std::string> variables;
     for (const ConnectorStatus& connector : connectors) {
         if (!is_declarable_connector(connector)) continue;
+
         ConnectorSpec& spec = specs.emplace_back();
         spec.name = connector.ref.name;
         for (const auto& [key, value] : connector.config) {
@@ -64,6 +67,7 @@ std::vector<ConnectorSpec> connector_specs_of(const std::vector<ConnectorStatus>
                 spec.config[key] = value;
         }
     }
+
     return specs;
 }
 
@@ -73,6 +77,7 @@ std::vector<ResourceChange> plan_connectors(const std::vector<ConnectorStatus>& 
     std::map<std::string, ConnectProperties> undeclared;
     for (const ConnectorStatus& connector : current)
         if (is_declarable_connector(connector)) undeclared[connector.ref.name] = connector.config;
+
     std::vector<ResourceChange> changes;
     for (const ConnectorSpec& spec : *desired.connectors) {
         const auto old = undeclared.extract(spec.name);
@@ -82,6 +87,7 @@ std::vector<ResourceChange> plan_connectors(const std::vector<ConnectorStatus>& 
                               changed_connector_fields(old ? old.mapped() : ConnectProperties(), spec),
                               {}};
         if (change.fields.empty()) continue;
+
         for (const auto& [key, variable] : spec.config_env) {
             if (spec.secrets.contains(key)) continue;
             change.action = Action::impossible;
@@ -92,6 +98,7 @@ std::vector<ResourceChange> plan_connectors(const std::vector<ConnectorStatus>& 
         }
         changes.push_back(std::move(change));
     }
+
     for (const auto& [name, config] : undeclared)
         changes.push_back({prune ? Action::remove : Action::keep, ResourceType::connector, name, {}, {}});
     return changes;

@@ -18,12 +18,14 @@ api::Command command_of_change(const api::ResourceChange& change, const api::Clu
     if (change.action == PlanAction::keep) return {};
     if (change.action == PlanAction::remove)
         return api::ControlConnector{ref, api::ControlConnector::Action::remove, {}, false};
+
     api::ConnectorSpec spec =
         *std::ranges::find(*resources.connectors, change.name, &api::ConnectorSpec::name);
     for (const auto& [key, secret] : spec.secrets) {
         std::string& keys = spec.config[api::masked_keys_setting];
         keys += keys.empty() ? key : ',' + key;
     }
+
     spec.config.merge(spec.secrets);
     return api::PutConnector{ref, spec.config, true, false};
 }
@@ -38,6 +40,7 @@ base::Result<> resolve_connector_addresses(api::ClusterResources& resources, con
     std::map<std::string, api::ConnectProperties> current;
     for (const api::ConnectorSpec& spec : api::connector_specs_of(connectors))
         current[spec.name] = spec.config;
+
     for (api::ConnectorSpec& spec : *resources.connectors) {
         for (auto& [key, value] : spec.config) {
             const auto address = api::resolve_address_placeholder(cluster, value, current[spec.name][key]);
@@ -71,9 +74,11 @@ void ConnectorResourceService::plan(const api::ClusterResources& declared, bool 
                 return callback(Plan());
             return callback(base::Error(*failed));
         }
+
         const auto& current = body.get<api::ConnectorsResponse>().connectors;
         if (const auto resolved = resolve_connector_addresses(resources, cluster_, current); !resolved)
             return callback(resolved.error());
+
         Plan result;
         for (const api::ResourceChange& change : api::plan_connectors(current, resources, prune)) {
             const std::string place = api::located_message(resources, change.type, change.name, {}, "");
@@ -94,6 +99,7 @@ void ConnectorResourceService::add_to_dump(api::ResourcesResponse dump,
             api::add_unread_part(extended, api::DumpGap::Part::jobs, failed,
                                  "The connectors cannot be read. " + failed.detail);
         }
+
         if (extended.resources.connectors) {
             for (api::ConnectorSpec& spec : *extended.resources.connectors)
                 for (auto& [key, value] : spec.config) value = api::with_address_placeholder(cluster_, value);

@@ -28,6 +28,7 @@ CommandTarget target_of(const api::Command& command) {
                 !it->as_owner && it->action != Action::restart && it->action != Action::restart_failed};
     }
     if (const auto* it = command.get_if<api::AlterConnectorOffsets>()) return {it->ref, true};
+
     if (const auto* it = command.get_if<api::ValidateConnector>()) return {it->ref};
     if (const auto* it = command.get_if<api::PreviewConnector>()) return {it->ref};
     if (const auto* it = command.get_if<api::DescribeConnectorOffsets>()) return {it->ref};
@@ -90,6 +91,7 @@ void ConnectorService::register_commands(router::CommandRouter& router) {
                                     [this](api::RequestId request_id, const api::ListConnectors&) {
                                         refresh_groups([this, request_id] { list(request_id); });
                                     });
+
     add(&ConnectClient::plugins);
     add(&ConnectClient::validate);
     add(&ConnectClient::put);
@@ -103,12 +105,14 @@ void ConnectorService::run(api::RequestId request_id, const api::Command& comman
                            const std::function<api::ResponseBody(ConnectClient&, Stop)>& job) {
     router::Responder& responder = session_.responder;
     const CommandTarget target = target_of(command);
+
     const auto found = groups_.find(target.ref.group);
     if (found == groups_.end() && target.ref.group.empty()) return responder.fail(request_id, disconnected_);
     if (found == groups_.end()) {
         return responder.fail(request_id, base::ErrorCategory::not_found,
                               fmt::format("There is no worker group {}.", target.ref.group));
     }
+
     Group& group = *found->second;
     if (target.bypasses_owner && !group.owner_arn.empty()) {
         return responder.fail(
@@ -117,9 +121,11 @@ void ConnectorService::run(api::RequestId request_id, const api::Command& comman
                         "--connector-arn {}",
                         group.owner_arn));
     }
+
     watch_while_busy();
     router::JobQueue::Job bound = std::bind_front(job, std::ref(*group.client));
     if (!target.is_change) return group.queries.run(request_id, std::move(bound));
+
     const api::RequestId change = responder.request_with_callback([this, request_id](api::ResponseBody body) {
         last_change_ = session_.clock.now();
         session_.responder.respond(request_id, std::move(body));
@@ -167,16 +173,19 @@ void ConnectorService::set_groups(const std::vector<api::WorkerGroupStatus>& gro
     for (const api::WorkerGroupStatus& status : groups) {
         groups_.insert(removed.extract(status.name));
         std::shared_ptr<Group>& group = groups_[status.name];
+
         if (!group) {
             RestOptions options;
             options.prototype.authority = http::Authority::owner_to_helper;
             options.deployment = status.connector_arn.empty() ? Deployment::local : Deployment::msk_connect;
             group = std::make_shared<Group>(*this, std::make_shared<RestClient>(std::move(options)));
         }
+
         static_cast<RestClient&>(*group->client).set_workers(status);
         group->poller.set_workers(status);
         group->owner_arn = status.connector_arn;
     }
+
     if (removed.empty()) return;
     // A response can lead to the next command at once, so `groups_` is complete by now.
     for (const auto& [name, group] : removed) group->close();
@@ -190,6 +199,7 @@ void ConnectorService::watch_while_busy() {
     watch_timer_.set_after(std::chrono::milliseconds(100), [this] {
         refresh_groups([this] {
             finish_listings();
+
             const auto is_busy = [](const auto& it) {
                 return it.second->queries.has_requests() || it.second->changes.has_requests();
             };
@@ -226,6 +236,7 @@ void ConnectorService::finish_listings() {
                 !(is_local() && group->poller.is_slow(overdue)))
                 return group->poller.poll_since(first.polled_since); // The group may be new.
         }
+
         listings_.pop_front();
         session_.responder.respond(first.request_id, listing());
     }
@@ -233,6 +244,7 @@ void ConnectorService::finish_listings() {
 
 api::ResponseBody ConnectorService::listing() const {
     if (groups_.empty()) return api::Failed{disconnected_};
+
     api::ConnectorsResponse response;
     for (const auto& [name, group] : groups_) {
         const std::vector<api::ConnectorStatus>& known = group->poller.connectors();
@@ -240,6 +252,7 @@ api::ResponseBody ConnectorService::listing() const {
             return router::response_of(group->poller.last_result());
         response.connectors.insert(response.connectors.end(), known.begin(), known.end());
     }
+
     std::ranges::sort(response.connectors, {}, &api::ConnectorStatus::ref);
     return response;
 }
@@ -247,6 +260,7 @@ api::ResponseBody ConnectorService::listing() const {
 void ConnectorService::update_row(api::ConnectRow& row) const {
     row.connectors = 0;
     row.failing_connectors.clear();
+
     std::set<std::string> workers;
     for (const auto& [name, group] : groups_) {
         for (const api::ConnectorStatus& connector : group->poller.connectors()) {
@@ -255,6 +269,7 @@ void ConnectorService::update_row(api::ConnectRow& row) const {
             for (const api::ConnectorTask& task : connector.tasks) workers.insert(task.worker);
         }
     }
+
     if (groups_.empty() || is_local()) return;
     const base::Result<>& polled = groups_.begin()->second->poller.last_result();
     row.state = polled ? api::ConnectRow::State::running : api::ConnectRow::State::failed;

@@ -13,6 +13,7 @@ GroupPoller::GroupPoller(const SessionAccess& session, ConnectClient& client, st
 void GroupPoller::poll_since(base::Instant time) {
     wanted_ = std::max(wanted_, time);
     if (started_ != finished_ || started_ >= wanted_) return;
+
     started_ = session_.clock.now();
     thread_.post([this](Stop stop) {
         return [this, result = client_.list(stop), notify = on_polled_]() mutable {
@@ -31,10 +32,12 @@ void GroupPoller::on_result(base::Result<std::vector<ConnectorReport>> result) {
     finished_ = started_;
     poll_since(wanted_);
     if (is_rebalancing(result) && !reports_.empty()) return;
+
     last_result_ = result ? base::Result<>() : result.error();
     seen_.poll_error = result ? "" : result.error().detail;
     seen_.time = session_.clock.now();
     if (result) reports_ = std::move(*result);
+
     auto previous = std::exchange(trackers_, {});
     connectors_.clear();
     for (const ConnectorReport& report : reports_) {

@@ -11,14 +11,17 @@ public:
     std::optional<ClassFile> parse() {
         if (number(4) != 0xCAFEBABE) return std::nullopt;
         take(2); // The minor version.
+
         ClassFile file;
         file.java_version = static_cast<int>(number(2)) - 44;
         read_constants();
+
         const std::size_t access = number(2);
         file.name = class_name(number(2));
         file.supertypes.push_back(class_name(number(2)));
         for (std::size_t count = number(2); count > 0 && is_valid_; --count)
             file.supertypes.push_back(class_name(number(2)));
+
         read_members(); // The fields.
         file.is_instantiable =
             read_members() && (access & (access_public | access_abstract)) == access_public;
@@ -46,6 +49,7 @@ private:
         constexpr std::size_t utf8_tag = 1;
         static constexpr std::size_t size_by_tag[] = {0, 0, 0, 4, 4, 8, 8, 2, 2, 4, 4,
                                                       4, 4, 0, 0, 3, 2, 4, 4, 2, 2};
+
         const std::size_t count = number(2);
         constants_.emplace_back(); // Indexes start at 1.
         while (constants_.size() < count && is_valid_) {
@@ -69,6 +73,7 @@ private:
             const std::size_t access = number(2), name = number(2), descriptor = number(2);
             found = found ||
                     ((access & access_public) && constant(name) == "<init>" && constant(descriptor) == "()V");
+
             for (std::size_t attributes = number(2); attributes > 0 && is_valid_; --attributes) {
                 take(2);
                 take(number(4));

@@ -40,12 +40,14 @@ base::Result<PluginSource> parse_plugin_source(const std::string& text) {
     if (const CataloguePlugin* plugin = find_catalogue_plugin(text))
         return PluginSource{PluginSource::Kind::catalogue, text, text, std::string(plugin->version)};
     if (text.starts_with('/')) return file_source(text);
+
     const auto parts = base::split(text, ':');
     const auto is_plain = [](const std::string& part) {
         return part == safe_file_name(part) && std::isalnum(part[0]) && part.find("..") == part.npos;
     };
     if (parts.size() >= 3 && parts.size() <= 5 && std::ranges::all_of(parts, is_plain))
         return PluginSource{PluginSource::Kind::maven, text, user_plugin_name(parts[1]), parts[2]};
+
     return base::Error(
         base::ErrorCategory::invalid_argument,
         fmt::format("There is no plugin named {}. Use a name from 'ripariumctl plugin list', the path of a "

@@ -33,11 +33,13 @@ api::PluginPackage describe_plugin(const CataloguePlugin& plugin) {
     row.origin = plugin.origin;
     row.connector_classes = plugin.connector_classes;
     row.tested_with = plugin.tested_with;
+
     return row;
 }
 
 api::PluginPackage describe_plugin(const std::string& name, const components::StoredPackage& stored) {
     const auto description = base::parse_object(stored.description).value_or(base::JsonObject());
+
     api::PluginPackage row;
     row.name = row.title = name;
     row.version = base::text_at(description, "version");
@@ -45,12 +47,14 @@ api::PluginPackage describe_plugin(const std::string& name, const components::St
     row.origin = api::PluginPackage::Origin::user;
     row.connector_classes = base::texts_at(description, "connectorClasses");
     row.state = api::PluginPackage::State::installed;
+
     return row;
 }
 
 base::Result<> check_loadable(const base::Result<PluginContents>& contents, const std::string& name,
                               const JavaRuntime& java) {
     if (!contents) return contents.error();
+
     if (contents->java_version == 0) {
         return install_error(
             fmt::format("{} contains no connector, converter, transform or other Kafka Connect plugin class. "
@@ -77,6 +81,7 @@ base::Result<PluginContents> stage_user_plugin(const PluginSource& source,
                                                const components::ProgressCallback& on_progress,
                                                const fs::path& staged, const std::stop_token& stop) {
     if (source.kind == PluginSource::Kind::file) return unpack_plugin(source.location, staged, stop);
+
     components::MavenRequest request{
         source.location, {source.location}, {"org.apache.kafka:*", "org.slf4j:*"}, {}};
     // An archive or a jar with a classifier, such as "all", already contains its dependencies.
@@ -85,9 +90,11 @@ base::Result<PluginContents> stage_user_plugin(const PluginSource& source,
     request.on_progress = [&](const auto& urls) {
         on_progress({fmt::format("Downloading with Maven: {} files", urls.size()), 0});
     };
+
     const auto files = components::resolve_with_maven(request, staged.parent_path() / "maven", stop);
     if (!files) return files.error();
     if (files->size() == 1) return unpack_plugin(files->front(), staged, stop);
+
     fs::create_directories(staged);
     int position = 0; // A worker sorts the jars by name, and Maven's order must decide between equal classes.
     for (const fs::path& file : *files) {
@@ -108,6 +115,7 @@ void separate_iam_library(const JavaPackage& worker, Installation& installation)
             std::ranges::find(installation.class_path, fs::path(jar.file_name), &fs::path::filename);
         const auto has_jar = [&](std::string_view group) { return jar.coordinates.starts_with(group); };
         if (found == installation.class_path.end() || std::ranges::none_of(groups, has_jar)) continue;
+
         installation.iam_class_path += (installation.iam_class_path.empty() ? "" : ":") + found->string();
         installation.class_path.erase(found);
     }
@@ -131,6 +139,7 @@ std::map<std::string, components::StoredPackage> PluginStore::user_plugins() con
 std::vector<api::PluginPackage> PluginStore::list() const {
     std::vector<api::PluginPackage> rows;
     const bool has_worker = components::is_installed(component_, cache_);
+
     for (const CataloguePlugin& plugin : plugin_catalogue()) {
         const JavaPackage package = plugin.package();
         api::PluginPackage& row = rows.emplace_back(describe_plugin(plugin));
@@ -138,6 +147,7 @@ std::vector<api::PluginPackage> PluginStore::list() const {
         if (!has_worker && !plugin.comes_with_worker()) row.download_bytes += component_.download_bytes;
         if (has_worker && packages_.is_installed(package)) row.state = api::PluginPackage::State::installed;
     }
+
     for (const auto& [name, stored] : user_plugins()) rows.push_back(describe_plugin(name, stored));
     return rows;
 }
@@ -184,6 +194,7 @@ base::Result<> PluginStore::add_user_plugin(const PluginSource& source,
     const std::string name = std::string(user_package_prefix) + source.name;
     const auto contents = stage_user_plugin(source, on_progress, packages_.work / name, stop);
     if (const auto loadable = check_loadable(contents, source.name, java); !loadable) return loadable;
+
     const base::JsonObject description{{"version", source.version},
                                        {"source", source.location},
                                        {"connectorClasses", base::array_of(contents->connector_classes)}};
@@ -196,6 +207,7 @@ base::Result<> PluginStore::add_user_plugin(const PluginSource& source,
 
 base::Result<> PluginStore::remove(const std::string& name, const std::stop_token& stop) const {
     if (name == component_.name) return components::remove(component_, cache_);
+
     const CataloguePlugin* const plugin = find_catalogue_plugin(name);
     if (plugin && plugin->comes_with_worker()) {
         return install_error(fmt::format(
@@ -205,6 +217,7 @@ base::Result<> PluginStore::remove(const std::string& name, const std::stop_toke
         return base::Error(base::ErrorCategory::not_found,
                            fmt::format("There is no plugin named {}. Run 'ripariumctl plugin list'.", name));
     }
+
     return components::with_install_lock(component_, cache_, {}, stop, [&] {
         packages_.uninstall(plugin ? name : std::string(user_package_prefix) + name);
         return base::Result<>();
@@ -214,15 +227,18 @@ base::Result<> PluginStore::remove(const std::string& name, const std::stop_toke
 base::Result<Installation> PluginStore::open(const std::stop_token& stop) const {
     const auto worker = components::open_java_component(component_, cache_, stop);
     if (!worker) return worker.error();
+
     const auto holds = std::make_shared<std::vector<std::shared_ptr<void>>>(1, worker->use_lock);
     Installation installation{*worker, {}, {}, {}};
     separate_iam_library(worker_, installation);
     installation.use_lock = holds;
+
     const auto add_plugin = [&](const fs::path& folder, bool is_own) {
         if (!holds->emplace_back(packages_.hold(folder))) return;
         installation.plugin_folders.push_back(folder);
         if (is_own) installation.own_plugin_folders.push_back(folder);
     };
+
     for (const CataloguePlugin& plugin : plugin_catalogue()) {
         const JavaPackage package = plugin.package();
         if (plugin.comes_with_worker() || !packages_.is_installed(package)) continue;
@@ -234,6 +250,7 @@ base::Result<Installation> PluginStore::open(const std::stop_token& stop) const 
         }
         add_plugin(packages_.folder(package), is_own);
     }
+
     for (const auto& [name, stored] : user_plugins())
         add_plugin(packages_.folder(stored.name, stored.version), false);
     return installation;

@@ -53,11 +53,13 @@ public:
     base::Result<> add(const components::ArchiveEntry& entry) {
         constexpr std::string_view suffix = ".class";
         if (!entry.path.ends_with(suffix) || entry.bytes > max_class_bytes) return {};
+
         std::string bytes;
         if (const auto read = entry.read([&](std::string_view part) { bytes += part; }); !read) return read;
         const auto file = parse_class_file(bytes);
         // A class at another path is an optional variant for a newer Java, or cannot be loaded.
         if (!file || file->name != entry.path.substr(0, entry.path.size() - suffix.size())) return {};
+
         const std::string name = dotted_class_name(file->name);
         for (const std::string_view supertype : file->supertypes) {
             if (supertype.starts_with("java/")) continue;
@@ -66,6 +68,7 @@ public:
             subtypes_[dotted_class_name(supertype)].push_back(name);
             if (file->is_instantiable) java_versions_.emplace(name, file->java_version);
         }
+
         return {};
     }
 
@@ -76,6 +79,7 @@ public:
         for (std::vector<std::string> pending{std::string(type)}; !pending.empty();) {
             const std::string name = std::move(pending.back());
             pending.pop_back();
+
             if (java_versions_.contains(name) && is_plain_class_name(name))
                 found[name] = java_versions_[name];
             for (const std::string& subtype : subtypes_[name])
@@ -100,6 +104,7 @@ base::Result<PluginContents> add_service_manifests(const std::filesystem::path& 
     constexpr std::size_t max_listed_connectors = 1000;
     ClassHierarchy classes;
     components::ArchiveBudget budget{.bytes = 4LL << 30, .entries = 1'000'000};
+
     for (const std::filesystem::path& jar : components::folder_entries(folder)) {
         const auto read = components::read_archive(jar, components::ArchiveFormats::zip, budget, stop,
                                                    [&](const auto& entry) { return classes.add(entry); });
@@ -109,6 +114,7 @@ base::Result<PluginContents> add_service_manifests(const std::filesystem::path& 
                                            jar.filename().string(), read.error().detail));
         }
     }
+
     PluginContents contents;
     std::map<std::string, std::string> manifests;
     for (const std::string_view type : plugin_types) {
@@ -120,6 +126,7 @@ base::Result<PluginContents> add_service_manifests(const std::filesystem::path& 
                 contents.connector_classes.push_back(name);
         }
     }
+
     if (manifests.empty()) return contents;
     const auto written = components::write_jar(folder / "riparium-service-manifests.jar", manifests);
     if (!written) return written.error();

@@ -52,6 +52,7 @@ api::ConnectProperties kafka_client_properties(const KafkaAccess& access,
     }
     if (!access.identity_pem.empty())
         client.insert({{"ssl.keystore.type", "PEM"}, {"ssl.keystore.location", folder / keystore_file}});
+
     if (access.iam) {
         client.insert({{"sasl.mechanism", "AWS_MSK_IAM"},
                        {"sasl.jaas.config", "software.amazon.msk.auth.iam.IAMLoginModule required;"},
@@ -86,6 +87,7 @@ api::ConnectProperties default_worker_properties(const std::string& group) {
         {"heartbeat.interval.ms", "1000"},
         {"consumer.session.timeout.ms", "10000"},
         {"worker.unsync.backoff.ms", "2000"}};
+
     if (group.empty()) {
         defaults.insert(
             {{"config.providers", "env,file,directory"},
@@ -103,11 +105,13 @@ base::Result<> validate_group(const api::WorkerGroupSpec& spec, const std::vecto
     const auto invalid = [](std::string message) {
         return base::Error(base::ErrorCategory::invalid_argument, std::move(message));
     };
+
     if (!components::is_plain_name(spec.name))
         return invalid("The name of a worker group must be 1 to 200 letters, digits, '.', '_' or '-'.");
     if (spec.workers < 0 || spec.workers > api::max_service_processes)
         return invalid(fmt::format("A worker group has at most {} workers.", api::max_service_processes));
     if (spec.mcus < 1 || spec.mcus > 8) return invalid("A worker has 1 to 8 MCUs.");
+
     for (const std::string& az : spec.azs)
         if (std::ranges::count(azs, az) == 0) return invalid(fmt::format("The cluster has no AZ {}.", az));
     for (const auto& [key, value] : spec.properties) {
@@ -148,9 +152,11 @@ api::ConnectProperties worker_properties(const WorkerConfig& config, const net::
                                {"rest.advertised.host.name", endpoint.host},
                                {"rest.advertised.port", std::to_string(endpoint.port)}};
     if (!config.plugin_path.empty()) all["plugin.path"] = config.plugin_path;
+
     all.insert(config.properties.begin(), config.properties.end());
     all.erase("admin.listeners");
     all.merge(default_worker_properties(config.group));
+
     for (const auto& [key, value] : kafka_client_properties(config.access, folder))
         for (const char* prefix : {"", "producer.", "consumer.", "admin."}) all.emplace(prefix + key, value);
     return all;
@@ -173,12 +179,15 @@ platform::CommandLine worker_command(const WorkerConfig& config, const std::file
          "-Dlog4j2.isThreadContextMapInheritable=true", "-Driparium.iam.class.path=" + config.iam_class_path,
          "-Driparium.cluster.ca.file=" + (folder / truststore_file).string()},
         config.environment, "KAFKA_");
+
     command.arguments.insert(command.arguments.end(),
                              {"-cp", config.class_path, "io.riparium.connect.extension.RipariumWorker",
                               folder / "worker.properties"});
     command.arguments = platform::as_helper(platform::HelperKind::connect_worker, command.arguments);
+
     command.environment["RIPARIUM_HELPER_CLUSTER"] = config.access.bootstrap; // See ServerCheck.java.
     command.environment[components::cluster_id_variable] = config.access.cluster_id;
+
     // These are for connectors that create their own Kafka clients, such as Debezium's schema history.
     if (config.group.empty()) {
         command.environment.insert({{"KAFKA_BOOTSTRAP_SERVERS", config.access.bootstrap},

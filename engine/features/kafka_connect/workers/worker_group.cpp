@@ -7,6 +7,7 @@ std::vector<api::WorkerStatus> WorkerGroup::reconcile(const api::WorkerGroupSpec
                                                       const std::vector<WorkerZone>& zones) {
     const std::size_t planned = config ? static_cast<std::size_t>(spec.workers) : 0;
     if (slots_.size() < planned) slots_.resize(planned);
+
     std::vector<api::WorkerStatus> workers;
     for (std::size_t i = 0; i < slots_.size(); ++i) {
         api::WorkerStatus status =
@@ -28,12 +29,15 @@ api::WorkerStatus WorkerGroup::reconcile_slot(Slot& slot, const WorkerConfig* co
         if (status.state == State::running) launcher_.on_running(*slot.process);
         return status;
     }
+
     slot.process.reset();
     if (leaves) launcher_.release_endpoint(std::exchange(slot.endpoint, {}));
     if (!config) return {};
+
     slot.az = zone.name;
     const auto launched = launch(slot, *config, zone);
     if (launched) return slot.process->status();
+
     api::WorkerStatus status;
     if (slot.endpoint.port != 0) status.id = slot.endpoint.text();
     status.state = zone.down ? State::az_down : State::backing_off;
@@ -47,11 +51,13 @@ base::Result<> WorkerGroup::launch(Slot& slot, const WorkerConfig& config, const
         if (!endpoint) return endpoint.error();
         slot.endpoint = *endpoint;
     }
+
     if (zone.down) {
         return base::Error(base::ErrorCategory::network,
                            "AZ " + zone.name +
                                " is down, and so is its worker. The worker returns when you lift the fault.");
     }
+
     auto process = launcher_.launch(config, slot.endpoint);
     if (!process) return process.error();
     slot.process = std::move(*process);

@@ -16,10 +16,12 @@ base::Result<std::string> plugin_path_entry(const std::filesystem::path& plugin,
         scratch / "plugin-path" / fmt::format("{:02x}", fmt::join(std::span(digest).first(12), ""));
     std::error_code error;
     if (exists(parent / "plugin", error)) return parent.string();
+
     const auto target = canonical(plugin, error);
     if (!error) create_directories(parent, error);
     if (!error) create_directory_symlink(target, parent / "plugin", error);
     if (!error || error == std::errc::file_exists) return parent.string();
+
     return base::Error(base::ErrorCategory::io,
                        fmt::format("Cannot link the plugin {} into {}: {}. Check both folders.",
                                    plugin.string(), scratch.string(), error.message()));
@@ -31,9 +33,11 @@ void WorkerLauncher::refresh_installation(const std::stop_token& stop) {
     const base::Instant now = base::SystemClock().now();
     std::string revision = installation_revision(cache_);
     if (revision == revision_ && (installation_ || now < next_attempt_)) return;
+
     close_installation();
     revision_ = std::move(revision);
     next_attempt_ = now + std::chrono::seconds(5); // The user may install Java.
+
     installation_ = open_installation(cache_, stop);
     if (stop.stop_requested()) revision_.reset();
     if (installation_) archive_.emplace(*installation_);
@@ -49,6 +53,7 @@ base::Result<WorkerConfig> WorkerLauncher::configure(const api::WorkerGroupSpec&
                                                      const KafkaAccess& access, const std::stop_token& stop) {
     refresh_installation(stop);
     if (!installation_) return installation_.error();
+
     WorkerConfig config{spec.name,
                         spec.mcus,
                         access,
@@ -58,12 +63,14 @@ base::Result<WorkerConfig> WorkerLauncher::configure(const api::WorkerGroupSpec&
                         installation_->class_path_text(),
                         installation_->iam_class_path,
                         {}};
+
     auto plugins =
         spec.plugin_folders.empty() ? installation_->plugin_folders : installation_->own_plugin_folders;
     if (const auto strict = spec.properties.find(api::strict_worker_property);
         strict != spec.properties.end() && strict->second == "true" && !spec.plugin_folders.empty())
         plugins.clear();
     plugins.insert(plugins.begin(), spec.plugin_folders.begin(), spec.plugin_folders.end());
+
     for (const std::filesystem::path& plugin : plugins) {
         const auto entry = plugin_path_entry(plugin, installation_->scratch);
         if (!entry) return entry.error();

@@ -14,9 +14,11 @@ std::size_t log_event_bytes(const api::WorkerLogEvent& event) {
 void WorkerLog::append(const std::string& group, api::WorkerLogEvent event) {
     const std::lock_guard lock(mutex_);
     event.sequence = sequence_ = std::max(sequence_ + 1, event.time_ms * 1000);
+
     GroupLog& log = groups_[group];
     log.bytes += log_event_bytes(event);
     log.events.push_back(std::move(event));
+
     for (; log.bytes > max_group_bytes && log.events.size() > 1; log.events.pop_front())
         log.bytes -= log_event_bytes(log.events.front());
     if (groups_.size() > max_groups) {
@@ -30,6 +32,7 @@ std::vector<api::WorkerLogEvent> WorkerLog::read(const api::ReadWorkerLog& query
     std::vector<api::WorkerLogEvent> found;
     const auto log = groups_.find(query.group);
     if (log == groups_.end()) return found;
+
     const auto& events = log->second.events;
     const bool newest = query.after < 0;
     for (std::size_t i = 0; i < events.size() && std::ssize(found) < query.max_events; ++i) {

@@ -53,6 +53,7 @@ std::string_view next_step_after_exit(std::string_view error) {
         {"TimeoutException", "Check that the brokers are online, and that the firewall allows 127.0.0.1."},
         {"Java Virtual Machine", "Check KAFKA_OPTS and KAFKA_HEAP_OPTS."},
         {"initialization of VM", "Check KAFKA_OPTS and KAFKA_HEAP_OPTS."}};
+
     for (const auto& [symptom, step] : steps)
         if (error.find(symptom) != error.npos) return step;
     return "Read its log with 'ripariumctl connect logs'.";
@@ -67,10 +68,12 @@ LogEventReader::LogEventReader(const std::vector<std::string>& secrets) {
 std::vector<api::WorkerLogEvent> LogEventReader::read(std::span<const std::string> lines) {
     std::vector<api::WorkerLogEvent> events;
     if (lines.empty()) finish_event(events);
+
     for (const std::string& line : lines) {
         const bool terminates = line.starts_with("Terminating due to java.lang.OutOfMemoryError");
         out_of_memory_ |= terminates;
         if (terminates || starts_log_event(line)) finish_event(events);
+
         if (!pending_)
             begin_event(line);
         else if (pending_->message.size() <
@@ -105,6 +108,7 @@ void LogEventReader::finish_event(std::vector<api::WorkerLogEvent>& events) {
 std::string LogEventReader::explain_exit(std::string_view event) {
     const std::string error = std::exchange(last_error_, {});
     fatal_error_ = false;
+
     if (std::exchange(out_of_memory_, false)) {
         return "The worker ran out of memory (OutOfMemoryError); its offsets are kept. Reduce the "
                "connectors' batch sizes, "

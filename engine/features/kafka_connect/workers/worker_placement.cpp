@@ -13,6 +13,7 @@ std::vector<WorkerZone> worker_zones(const api::ClusterLayout& layout, std::int3
     for (const api::AzLayout& az : layout.azs) {
         bool down = false;
         std::size_t without_power = 0;
+
         for (const api::FaultRow& fault : faults) {
             down |= fault.kind == api::FaultKind::az_cut && fault.az == az.name;
             for (const api::BrokerLayout& broker : az.brokers) {
@@ -21,6 +22,7 @@ std::vector<WorkerZone> worker_zones(const api::ClusterLayout& layout, std::int3
                     down |= ++without_power == az.brokers.size();
             }
         }
+
         zones.push_back({az.name, fmt::format("127.{}.{}.", range, zones.size() + 1), down});
     }
     return zones;

@@ -22,6 +22,7 @@ const api::WorkerGroupStatus* PoolStatus::find(std::string_view name) const {
 api::ConnectRow PoolStatus::summary(bool enabled) const {
     using State = api::ConnectRow::State;
     constexpr std::int64_t mebibyte = 1 << 20; // Smaller changes need not be published.
+
     api::ConnectRow row;
     row.billed_mcus = billed_mcus;
     for (const api::WorkerGroupStatus& group : groups) {
@@ -30,9 +31,11 @@ api::ConnectRow PoolStatus::summary(bool enabled) const {
             row.memory_bytes += worker.memory_bytes / mebibyte * mebibyte;
         }
     }
+
     row.state = enabled ? State::starting : State::off;
     const api::WorkerGroupStatus* group = find("");
     if (!enabled || !group) return row;
+
     bool running = false, starting = false;
     for (const api::WorkerStatus& worker : group->workers) {
         if (worker.state == api::WorkerStatus::State::running)
@@ -43,6 +46,7 @@ api::ConnectRow PoolStatus::summary(bool enabled) const {
             row.problem = worker.problem;
     }
     row.state = running ? State::running : starting ? State::starting : State::failed;
+
     if (group->problem.empty()) return row;
     row.state = not_installed ? State::not_installed : State::failed;
     row.problem = group->problem;
@@ -68,11 +72,13 @@ struct WorkerPool::State {
         const PoolPlan plan = latest_plan;
         const std::uint64_t version = latest_version;
         lock.unlock();
+
         PoolStatus next = reconcile(plan, stop);
         next.version = version;
         bool settled = true;
         for (const api::WorkerGroupStatus& group : next.groups)
             for (const api::WorkerStatus& worker : group.workers) settled &= !is_in_transition(worker);
+
         lock.lock();
         if (stop.stop_requested()) return false;
         status = std::move(next);
@@ -83,12 +89,14 @@ struct WorkerPool::State {
     PoolStatus reconcile(const PoolPlan& plan, const std::stop_token& stop) {
         PoolStatus next;
         for (const auto& [name, group] : plan.groups) groups.try_emplace(name, launcher);
+
         for (auto& [name, group] : groups) {
             if (const auto planned = plan.groups.find(name); planned != plan.groups.end())
                 reconcile_planned(group, planned->second, plan.zones, next, stop);
             else if (auto workers = group.reconcile({}, nullptr, plan.zones); !workers.empty())
                 next.groups.push_back({name, {}, std::move(workers), {}});
         }
+
         std::erase_if(groups, [&](const auto& entry) { return !next.find(entry.first); });
         if (groups.empty()) launcher.close_installation();
         return next;

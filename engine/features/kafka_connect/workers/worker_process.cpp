@@ -24,17 +24,20 @@ base::Result<> WorkerProcess::start(const std::string& sharing_option) {
         if (auto made = platform::make_private_folder(path); !made) return made;
     for (const auto& [name, content] : worker_files(config_, endpoint_, folder_))
         if (auto written = platform::write_private_file(folder_ / name, content); !written) return written;
+
     components::SupervisedProgram program;
     program.name = "Kafka Connect worker " + endpoint_.text();
     program.command = worker_command(config_, folder_, sharing_option);
     program.start_timeout = std::chrono::minutes(5);
     program.kill_with_parent = true; // Without its brokers, it has nothing to save.
+
     program.is_ready = [this] { return is_ready(); };
     program.on_output = [this](std::span<const std::string> lines) {
         for (api::WorkerLogEvent& event : reader_.read(lines)) append_to_log(std::move(event));
     };
     program.has_failed = [this] { return has_failed(); };
     program.explain_exit = [this](std::string_view event) { return explain_exit(event); };
+
     supervisor_.emplace(std::move(program));
     return {};
 }
@@ -51,6 +54,7 @@ api::WorkerStatus WorkerProcess::status() const {
                         : process.state == components::ProcessState::running  ? State::running
                         : process.state == components::ProcessState::starting ? State::starting
                                                                               : State::backing_off;
+
     return {endpoint_.text(),
             "http://" + endpoint_.text(),
             {},
@@ -66,10 +70,12 @@ api::WorkerStatus WorkerProcess::status() const {
 bool WorkerProcess::is_ready() {
     const base::SystemClock clock;
     if (clock.now() < next_health_check_) return false;
+
     http::ClientRequest request;
     request.url = "http://" + endpoint_.text() + "/health";
     request.authority = http::Authority::owner_to_helper;
     request.timeout = std::chrono::seconds(2);
+
     const auto response = http::fetch(request);
     next_health_check_ = clock.now() + std::chrono::milliseconds(150);
     return response && response->status == 200;

@@ -48,11 +48,13 @@ void PipelineStatus::fields(base::JsonFields& f) {
     f("topics", topics);
     f("group", group);
     f("target", target);
+
     f("lag", lag);
     f("deliveredRecords", delivered_records);
     f("failedRecords", failed_records);
     f("bufferedBytes", buffered_bytes);
     f("nextFlush", next_flush);
+
     f("problem", problem);
     f("fix", fix);
     f("batches", batches);

@@ -59,9 +59,11 @@ DeliveryBuffer::Step DeliveryBuffer::next_step(const DeliverySettings& settings,
             break;
     }
     waiting_.erase(waiting_.begin(), next);
+
     if (!processed_.empty() && (processed_bytes_ >= settings.buffer_bytes || now >= deadline(settings)))
         return Step::flush;
     if (waiting_.empty()) return Step::read;
+
     const TransformationSettings& transformation = *settings.transformation;
     const bool is_due = waiting_bytes_ >= transformation.buffer_bytes ||
                         now >= waiting_since_ + transformation.buffer_interval ||
@@ -95,12 +97,14 @@ void DeliveryBuffer::append(const DeliverySettings& settings, const FirehoseReco
         part.offsets[record.partition].first = record.offset;
     }
     part.offsets.begin()->second.last = record.offset;
+
     const auto write = [&](Output output, std::string_view bytes, std::string_view delimiter) {
         Flush::Content& content = part.content(output);
         content.bytes.append(bytes).append(delimiter);
         ++content.records;
         processed_bytes_ += bytes.size() + delimiter.size();
     };
+
     if (result == ProcessedRecord::Result::ok) write(Output::data, data, settings.delimiter);
     if (result == ProcessedRecord::Result::failed) write(Output::errors, data, {});
     if (settings.backup) write(Output::backup, record.data, {});
@@ -118,6 +122,7 @@ Flush DeliveryBuffer::take_flush() {
             flush.content(output).records += part.content(output).records;
         }
     }
+
     processed_bytes_ = 0;
     return flush;
 }

@@ -28,6 +28,7 @@ DeliveryProblem s3_problem(const AwsError& error, const std::string& bucket) {
                 "Check the AWS emulator with `ripariumctl components list`, or the upstream URL. Delivery "
                 "resumes by itself."};
     }
+
     if (error.code == "NoSuchBucket") {
         return {"S3.NoSuchBucket", fmt::format("The bucket {} does not exist.", bucket),
                 "Create the bucket, or change the stream's destination. Delivery resumes by itself."};
@@ -101,6 +102,7 @@ private:
     void run(const std::stop_token& stop) {
         platform::set_thread_name("firehose");
         stop_ = stop;
+
         while (!stop.stop_requested()) {
             try {
                 step();
@@ -112,6 +114,7 @@ private:
             }
             publish();
         }
+
         source_.reset();
         stopped_ = true;
     }
@@ -131,15 +134,18 @@ private:
             if (config_ && config_->version != latest_config_->version) retry_at_ = {};
             config_ = latest_config_;
         }
+
         if (!config_->settings) return read();
         if (!config_->settings->transformation) problems_.function = {};
         if (clock_.now() < retry_at_) return wait();
         if (flush_) return deliver();
+
         // The buffer has the only copy of a deleted topic's records, so they are due at once.
         const base::Instant now = is_topic_deleted() ? base::Instant::max() : clock_.now();
         const DeliveryBuffer::Step next = buffer_.next_step(*config_->settings, now);
         if (next == DeliveryBuffer::Step::read) return read();
         if (next == DeliveryBuffer::Step::transform) return transform();
+
         flush_ = buffer_.take_flush();
         flush_offsets_ = describe_offset_ranges(stream_.topic, flush_->offsets);
         attempts_ = function_attempts_ = 0;
@@ -170,14 +176,17 @@ private:
             if (buffer_.is_empty()) source_.reset();
             return wait();
         }
+
         if (stream_.cluster_arn.empty()) return read_spool();
         if (!config_->start) return pause();
+
         if (is_topic_deleted()) log(topic_deleted_message);
         if (!source_ || is_topic_deleted() || connection_ != config_->connection) {
             // A new consumer starts at the committed offsets.
             source_.reset();
             buffer_ = {};
             connection_ = config_->connection;
+
             auto opened = KafkaSource::open({connection_,
                                              stream_.group,
                                              stream_.group,
@@ -190,6 +199,7 @@ private:
             }
             source_ = std::move(*opened);
         }
+
         constexpr std::size_t max_poll_records = 2000;
         poll_source(firehose_poll_interval, max_poll_records);
         if (const auto problem = source_->problem())
@@ -230,6 +240,7 @@ private:
             buffer_.drop(lost.partition);
             if (flush_) flush_->offsets.erase(lost.partition);
         }
+
         const base::TimestampMs arrival = clock_.wall_ms();
         std::vector<FirehoseRecord> records;
         for (SourceRecord& record : polled.records) {
@@ -245,6 +256,7 @@ private:
             problems_.function = config_->cannot_invoke;
             return wait();
         }
+
         const auto records = buffer_.transformation_batch(settings);
         const TransformationContext context{new_request_id(), stream_.arn, stream_.region,
                                             stream_.cluster_arn};
@@ -256,6 +268,7 @@ private:
             problems_.function = invocation_problem(invoked.error());
             return back_off();
         }
+
         log(invoked->log);
         const FailedAttempt attempt{++function_attempts_, clock_.wall_ms(),
                                     settings.transformation->function_arn};
@@ -268,9 +281,11 @@ private:
                                      "records are under the error prefix."};
         }
         problems_.function = result ? result->problem : result.error();
+
         const bool retries = !result && attempt.attempts <= settings.transformation->retries;
         set_retrying(retries ? std::ssize(records) : 0);
         if (retries) return back_off();
+
         if (!result) {
             result = TransformationResult();
             for (const FirehoseRecord& record : records)
@@ -285,6 +300,7 @@ private:
             Flush::Content& content = flush_->content(output);
             const S3Output* target = config_->settings->output(output);
             if (content.bytes.empty() || !target) continue;
+
             if (const DeliveryProblem& denied = config_->cannot_write[static_cast<std::size_t>(output)]) {
                 problems_.write = denied;
                 return wait();
@@ -292,6 +308,7 @@ private:
             if (!store(output, *target, content)) return back_off();
             content = {};
         }
+
         problems_.write = {};
         Offsets next;
         for (const auto& [partition, range] : flush_->offsets)
@@ -315,13 +332,16 @@ private:
                 Upload{config_->version, key,
                        compress_object(target.compression, content.bytes, stem.substr(stem.rfind('/') + 1))};
         }
+
         const auto stored = aws_.put_object(target.bucket, upload_->key, upload_->body, stop_);
         if (stop_.stop_requested() && !stored) return false;
+
         set_retrying(stored ? 0 : content.records);
         const DeliveryProblem problem =
             stored ? DeliveryProblem() : s3_problem(stored.error(), target.bucket);
         // A repeated failure is listed once.
         if (std::exchange(problems_.write, problem) == problem && !stored) return false;
+
         BatchSummary batch;
         batch.time = clock_.wall_ms();
         batch.duration_ms = (clock_.now() - start) / std::chrono::milliseconds(1);
@@ -329,6 +349,7 @@ private:
         batch.bytes = std::ssize(upload_->body);
         batch.attempts = attempts_ + 1;
         batch.offsets = flush_offsets_;
+
         const std::lock_guard lock(mutex_);
         if (stored) {
             batch.bucket = target.bucket;
@@ -342,6 +363,7 @@ private:
         } else {
             batch.error = base::as_utf8(problem.code + ": " + problem.message);
         }
+
         status_.add_batch(std::move(batch));
         return stored.has_value();
     }
@@ -362,17 +384,20 @@ private:
                                          : problems_.read ? problems_.read
                                                           : problems_.function;
         const std::string text = problem ? base::as_utf8(problem.code + ": " + problem.message) : "";
+
         std::size_t bytes = buffer_.bytes();
         if (flush_)
             for (const Flush::Content& content : flush_->contents) bytes += content.bytes.size();
         std::optional<std::int64_t> lag = source_ ? source_->lag() : std::nullopt;
         if (stream_.cluster_arn.empty()) lag = spool_.lag();
+
         const std::lock_guard lock(mutex_);
         if (text != status_.problem) {
             const std::string line = problem ? text : "The problem is resolved.";
             status_.add_log(clock_.wall_ms(), line);
             base::log::info("firehose", "{}: {}", stream_.name, line);
         }
+
         status_.problem = text;
         status_.fix = problem.fix;
         status_.lag = lag;
@@ -440,6 +465,7 @@ base::Result<> DeliveryWorker::put_records(const std::vector<std::string>& recor
 PipelineStatus DeliveryWorker::status() const {
     const std::lock_guard lock(impl_->mutex_);
     PipelineStatus status = impl_->status_;
+
     if (status.problem.empty() && !impl_->put_error_.empty()) {
         status.problem = "ServiceUnavailableException: " + impl_->put_error_;
         status.fix =

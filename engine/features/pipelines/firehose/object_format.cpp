@@ -29,12 +29,14 @@ std::string big_endian_32(std::size_t value) {
 std::string zip_archive(std::string_view content, std::string_view name) {
     constexpr std::size_t gzip_header = 10, gzip_trailer = 8, version = 20, utf8_flag = 0x800, deflate = 8,
                           first_of_1980 = 0x21'0000;
+
     const std::string gzip = compress_with(records::Codec::gzip, content);
     const std::size_t size = gzip.size() - gzip_header - gzip_trailer;
     const std::string entry =
         little_endian(version, 2) + little_endian(utf8_flag, 2) + little_endian(deflate, 2) +
         little_endian(first_of_1980, 4) + gzip.substr(gzip_header + size, 4) + little_endian(size, 4) +
         little_endian(content.size(), 4) + little_endian(name.size(), 2) + little_endian(0, 2);
+
     std::string archive = "PK\3\4" + entry + std::string(name);
     archive.append(gzip, gzip_header, size);
     const std::string directory =
@@ -47,6 +49,7 @@ std::string zip_archive(std::string_view content, std::string_view name) {
 std::string snappy_stream(std::string_view content, bool for_hadoop) {
     // Up to this size, Kafka's framing is a header and one raw block.
     constexpr std::size_t chunk_size = 32 << 10, xerial_header = 20;
+
     std::string stream = for_hadoop ? "" : "\xFF" + little_endian(6, 3) + "sNaPpY";
     for (std::size_t at = 0; at < content.size(); at += chunk_size) {
         const std::string_view chunk = content.substr(at, chunk_size);
@@ -54,6 +57,7 @@ std::string snappy_stream(std::string_view content, bool for_hadoop) {
         const std::size_t size = framed.size() - xerial_header;
         RIPARIUM_ASSERT(framed.compare(xerial_header - 4, 4, big_endian_32(size)) == 0,
                         "one chunk is one block");
+
         if (for_hadoop) {
             stream += big_endian_32(chunk.size()) + big_endian_32(size);
         } else {

@@ -20,10 +20,12 @@ std::optional<std::string> java_time_field(char letter, std::size_t width, base:
     const std::tm time = fmt::gmtime(static_cast<std::time_t>(local_ms / 1000));
     const std::tm saturday =
         fmt::gmtime(static_cast<std::time_t>(local_ms / 1000 + (6 - time.tm_wday) * 86400));
+
     const auto padded = [&](int value) { return fmt::format("{:0{}}", value, width); };
     const auto year = [&](const std::tm& of) {
         return padded((of.tm_year + 1900) % (width == 2 ? 100 : 10000));
     };
+
     switch (letter) {
     case 'y':
     case 'u':
@@ -65,6 +67,7 @@ std::optional<std::string> java_time_field(char letter, std::size_t width, base:
 base::Result<std::string> format_java_time(std::string_view pattern, base::TimestampMs local_ms) {
     std::string text;
     bool quoted = false;
+
     while (!pattern.empty()) {
         const char c = pattern[0];
         std::size_t used = 1;
@@ -85,8 +88,10 @@ base::Result<std::string> format_java_time(std::string_view pattern, base::Times
             }
             text += *field;
         }
+
         pattern.remove_prefix(used);
     }
+
     if (quoted) return invalid_prefix("A timestamp pattern has a single quote that is not closed.");
     return text;
 }
@@ -98,9 +103,11 @@ base::Result<std::string> evaluate_prefix(std::string_view prefix, base::Timesta
         const std::size_t close = prefix.find('}', open);
         if (close == prefix.npos)
             return invalid_prefix("A prefix has an expression that is not closed with }.");
+
         text += prefix.substr(0, open);
         const std::string_view expression = prefix.substr(open, close + 1 - open);
         prefix.remove_prefix(close + 1);
+
         if (constexpr std::string_view start = "!{timestamp:"; expression.starts_with(start)) {
             const auto time = format_java_time(
                 expression.substr(start.size(), expression.size() - start.size() - 1), local_ms);
@@ -119,15 +126,18 @@ base::Result<std::string> evaluate_prefix(std::string_view prefix, base::Timesta
                 expression, error_type_expression));
         }
     }
+
     return text += prefix;
 }
 
 base::Result<std::string> checked_prefix(std::string prefix) {
     constexpr std::size_t max_length = 512;
     constexpr base::TimestampMs sample_time = 1'700'000'000'000;
+
     base::Rng random(0);
     const auto sample = evaluate_prefix(prefix, sample_time, random);
     if (!sample) return sample;
+
     if (sample->size() > max_length)
         return invalid_prefix(fmt::format("An evaluated prefix can have at most {} characters.", max_length));
     // An HTTP client or the emulator could resolve it to another bucket.
@@ -149,6 +159,7 @@ base::Result<std::string> error_prefix(const std::string& prefix, const std::str
     const std::string& given = error_output_prefix.empty() ? prefix : error_output_prefix;
     if (given.find("!{") == given.npos)
         return checked_prefix(fmt::format("{}{}/{}", given, error_type_expression, default_time_expression));
+
     if (error_output_prefix.empty())
         return invalid_prefix("ErrorOutputPrefix cannot be null or empty when Prefix contains expressions.");
     if (given.find(error_type_expression) == given.npos) {
@@ -162,6 +173,7 @@ std::string object_key(const S3Output& output, const TimeZone& zone, const Objec
     base::Rng random(object.seed);
     const base::TimestampMs local_ms = object.arrival + zone.offset_at(object.arrival) * 1000;
     const std::string prefix = evaluate_prefix(output.prefix, local_ms, random).value();
+
     const std::uint64_t high = random.next(), low = random.next();
     // The UUID has version 7 (RFC 9562).
     return fmt::format("{}{}-{}-{}-{:08x}-{:04x}-7{:03x}-8{:03x}-{:012x}{}", prefix, object.stream_name,

@@ -19,14 +19,17 @@ base::Result<S3Output> read_s3_output(const base::JsonObject& description) {
     constexpr std::string_view formats[] = {"UNCOMPRESSED", "GZIP", "ZIP", "Snappy", "HADOOP_SNAPPY"},
                                extensions[] = {"", ".gz", ".zip", ".snappy", ".hsnappy"};
     const std::string arn = base::text_at(description, "BucketARN");
+
     S3Output output;
     output.role_arn = base::text_at(description, "RoleARN");
     output.bucket = arn.substr(arn.rfind(':') + 1);
     if (output.bucket.empty() || output.bucket.starts_with('.') || output.bucket.find('/') != arn.npos)
         return invalid_destination(fmt::format("{} is not the ARN of an S3 bucket.", arn));
+
     auto prefix = data_prefix(base::text_at(description, "Prefix"));
     if (!prefix) return prefix.error();
     output.prefix = std::move(*prefix);
+
     output.compression =
         base::parse_enum<Compression>(formats, base::text_at(description, "CompressionFormat"))
             .value_or(Compression::none);
@@ -49,6 +52,7 @@ base::Result<TransformationSettings> read_transformation(const base::JsonObject&
     const auto number = [&](std::string_view name, double otherwise, double min, double max) {
         const auto text = processor_parameter(processor, name);
         if (!text) return otherwise;
+
         double value = -1;
         const char* const end = text->data() + text->size();
         if (std::from_chars(text->data(), end, value).ptr == end && value >= min && value <= max)
@@ -57,12 +61,14 @@ base::Result<TransformationSettings> read_transformation(const base::JsonObject&
             fmt::format("The processor parameter {} must be a number from {} to {}.", name, min, max));
         return otherwise;
     };
+
     TransformationSettings transformation;
     transformation.function_arn = processor_parameter(processor, "LambdaArn").value_or("");
     // With further fields, a policy could match another function than the one that is invoked.
     const std::vector<std::string> fields = base::split(transformation.function_arn, ':');
     if ((fields.size() != 7 && fields.size() != 8) || fields[0] != "arn" || fields[5] != "function")
         return invalid_destination("A Lambda processor needs a function's ARN in its parameter LambdaArn.");
+
     transformation.role_arn = processor_parameter(processor, "RoleArn").value_or(settings.data.role_arn);
     transformation.retries = static_cast<int>(number("NumberOfRetries", 3, 0, 300));
     transformation.buffer_bytes = static_cast<std::size_t>(number("BufferSizeInMBs", 1, 0.2, 3) * (1 << 20));
@@ -70,6 +76,7 @@ base::Result<TransformationSettings> read_transformation(const base::JsonObject&
     const auto seconds = std::chrono::duration<double>(settings.buffer_interval).count();
     transformation.buffer_interval = std::chrono::seconds(
         static_cast<int>(number("BufferIntervalInSeconds", std::min(60.0, seconds), 0, 900)));
+
     if (error) return *error;
     return transformation;
 }
@@ -85,6 +92,7 @@ base::Result<> read_processors(const base::JsonArray& processors, DeliverySettin
     for (const base::Json& item : processors) {
         const base::JsonObject processor = item.is_object() ? item.get_object() : base::JsonObject();
         const std::string type = base::text_at(processor, "Type");
+
         if (type == "AppendDelimiterToRecord") {
             settings.delimiter =
                 unescaped_delimiter(processor_parameter(processor, "Delimiter").value_or("\n"));
@@ -122,14 +130,17 @@ base::Result<DeliverySettings> read_delivery_settings(const base::JsonObject& de
             "Riparium does not support dynamic partitioning. Disable "
             "DynamicPartitioningConfiguration, and use !{timestamp:...} in the prefix.");
     }
+
     DeliverySettings settings;
     auto data = read_s3_output(destination);
     if (!data) return data.error();
     settings.data = settings.errors = std::move(*data);
+
     auto errors =
         error_prefix(base::text_at(destination, "Prefix"), base::text_at(destination, "ErrorOutputPrefix"));
     if (!errors) return errors.error();
     settings.errors.prefix = std::move(*errors);
+
     if (base::text_at(destination, "S3BackupMode") == "Enabled") {
         if (!destination.contains("S3BackupDescription"))
             return invalid_destination("S3BackupMode Enabled requires an S3BackupConfiguration.");
@@ -137,13 +148,16 @@ base::Result<DeliverySettings> read_delivery_settings(const base::JsonObject& de
         if (!backup) return backup.error();
         settings.backup = std::move(*backup);
     }
+
     auto zone = TimeZone::load(base::text_at(destination, "CustomTimeZone"));
     if (!zone) return zone.error();
     settings.time_zone = std::move(*zone);
+
     settings.buffer_bytes = static_cast<std::size_t>(
         std::clamp<std::int64_t>(base::number_at(destination, "BufferingHints.SizeInMBs", 5), 1, 128) << 20);
     settings.buffer_interval = std::chrono::seconds(std::clamp<std::int64_t>(
         base::number_at(destination, "BufferingHints.IntervalInSeconds", 300), 0, 900));
+
     if (base::flag_at(destination, "ProcessingConfiguration.Enabled")) {
         if (const auto read =
                 read_processors(base::array_at(destination, "ProcessingConfiguration.Processors"), settings);

@@ -53,16 +53,19 @@ base::Result<> Spool::load() {
         if (const auto text = platform::read_file(disk_, folder_ / delivered_file, 64))
             delivered_ = parse_delivered(base::as_text(*text));
         end_ = delivered_;
+
         if (!segments_.empty()) {
             const auto [first, size] = *segments_.rbegin();
             const auto last = read_segment({first, first, 0}, size, std::nullopt);
             if (!last) return last.error();
+
             delivered_ = std::max(delivered_, segments_.begin()->first);
             end_ = std::max(delivered_, last->end_offset);
             // The next segment may get the same name.
             if (last->end_offset == first && disk_.remove(path_of(first))) segments_.erase(first);
         }
     }
+
     loaded_ = true;
     return {};
 }
@@ -76,6 +79,7 @@ base::Result<> Spool::start_segment() {
     auto file = disk_.open(path_of(end_), platform::OpenMode::truncate);
     if (!file) return file.error();
     if (const auto synced = disk_.sync_folder(folder_); !synced) return synced;
+
     active_ = std::move(*file);
     segments_[end_] = 0;
     return {};
@@ -84,8 +88,10 @@ base::Result<> Spool::start_segment() {
 base::Result<> Spool::append(const std::vector<std::string>& records, base::TimestampMs now) {
     std::vector<base::Byte> bytes;
     for (const std::string& record : records) append_spool_record(bytes, record, now);
+
     const std::lock_guard lock(mutex_);
     if (const auto loaded = load(); !loaded) return loaded;
+
     std::uint64_t total = bytes.size();
     for (const auto& segment : segments_) total += segment.second;
     if (total > limits_.total_bytes) {
@@ -93,8 +99,10 @@ base::Result<> Spool::append(const std::vector<std::string>& records, base::Time
                            fmt::format("The stream has reached its limit of {} MiB of undelivered records.",
                                        limits_.total_bytes >> 20U));
     }
+
     if (!active_ || segments_.rbegin()->second >= limits_.segment_bytes)
         if (const auto started = start_segment(); !started) return started;
+
     std::uint64_t& size = segments_.rbegin()->second;
     const base::Bytes parts[] = {bytes};
     auto written = active_->pwritev(parts, size);
@@ -104,6 +112,7 @@ base::Result<> Spool::append(const std::vector<std::string>& records, base::Time
         active_.reset();
         return written;
     }
+
     size += bytes.size();
     end_ += std::ssize(records);
     return {};
@@ -129,11 +138,13 @@ void Spool::advance_cursor(std::int64_t offset) {
 base::Result<std::vector<FirehoseRecord>> Spool::read() {
     const std::lock_guard lock(mutex_);
     if (const auto loaded = load(); !loaded) return loaded.error();
+
     std::vector<FirehoseRecord> records;
     for (auto it = segments_.lower_bound(cursor_.segment); it != segments_.end() && records.empty(); ++it) {
         if (it->first != cursor_.segment) cursor_ = {it->first, it->first, 0};
         const std::int64_t end = std::next(it) == segments_.end() ? end_ : std::next(it)->first;
         if (cursor_.offset >= end) continue;
+
         auto found = read_segment(cursor_, it->second, end);
         if (!found) return found.error();
         for (FirehoseRecord& record : found->records) {
@@ -144,6 +155,7 @@ base::Result<std::vector<FirehoseRecord>> Spool::read() {
         advance_cursor(end);
         cursor_.position = it->second;
     }
+
     if (gaps_.contains(delivered_)) release_before(delivered_);
     return records;
 }
@@ -167,6 +179,7 @@ void Spool::release_before(std::int64_t next_offset) {
     delivered_ = next_offset;
     for (; !gaps_.empty() && gaps_.begin()->first <= delivered_; gaps_.erase(gaps_.begin()))
         delivered_ = std::max(delivered_, gaps_.begin()->second);
+
     // Segments go first, which makes room on a full disk. Offsets are not reused below a stale `delivered`.
     while (!segments_.empty()) {
         const auto first = segments_.begin(), second = std::next(first);

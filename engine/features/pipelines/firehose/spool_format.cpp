@@ -60,16 +60,19 @@ SpoolRecords parse_spool_records(base::Bytes bytes, std::int64_t first_offset,
                                  std::optional<std::int64_t> end_offset) {
     std::vector<FirehoseRecord> records;
     std::int64_t offset = first_offset, checksum_budget = max_failed_checksum_bytes;
+
     // A failed append can leave records behind whose offsets the next segment has reused.
     while (!bytes.empty() && (!end_offset || first_offset + std::ssize(records) < *end_offset)) {
         const std::size_t at = find_intact_record(bytes, checksum_budget);
         offset += max_records_in(bytes.first(at), at == bytes.size());
         if (at == bytes.size()) break;
+
         const base::Bytes record = bytes.subspan(at, stated_record_length(bytes.subspan(at)));
         records.push_back({0, offset++, base::load_be<std::int64_t>(&record[8]),
                            std::string(base::as_text(record.subspan(spool_header_bytes)))});
         bytes = bytes.subspan(at + record.size());
     }
+
     // A known end shows by how much the damaged records were overestimated.
     std::int64_t limit = end_offset.value_or(offset);
     for (auto it = records.rbegin(); it != records.rend(); ++it) it->offset = std::min(it->offset, --limit);

@@ -10,6 +10,7 @@ namespace pipelines {
 base::Result<TimeZone> TimeZone::load(const std::string& name) {
     TimeZone loaded;
     if (name.empty() || name == "UTC") return loaded;
+
     // cctz would open any path, and it caches every name that it is given.
     auto file = std::filesystem::path("/usr/share/zoneinfo/" + name).lexically_normal();
     std::error_code ignored;
@@ -17,6 +18,7 @@ base::Result<TimeZone> TimeZone::load(const std::string& name) {
         file = std::filesystem::path(platform::bundled_path("share/zoneinfo/" + name).value_or(""))
                    .lexically_normal();
     }
+
     if (name.find('.') == name.npos && is_regular_file(file, ignored) &&
         cctz::load_time_zone(file.c_str(), &loaded.zone_))
         return loaded;

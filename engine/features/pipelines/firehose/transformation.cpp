@@ -28,12 +28,14 @@ read_record_result(const std::vector<const base::JsonObject*>& returned) {
         return DeliveryProblem{"Lambda.DuplicatedRecordId",
                                "Multiple records were returned with the same record ID.", response_fix};
     }
+
     const std::string result = base::text_at(*returned[0], "result");
     if (result == "Dropped") return ProcessedRecord{ProcessedRecord::Result::dropped, {}};
     if (result == "ProcessingFailed") {
         return DeliveryProblem{"Lambda.ProcessingFailedStatus", "ProcessingFailed status set for record.",
                                "Inspect the failed records under the error prefix."};
     }
+
     const base::Json* data = returned[0]->if_contains("kafkaRecordValue");
     if (!data) data = returned[0]->if_contains("data");
     const auto bytes = data && data->is_string() ? base::from_base64(data->get_string()) : std::nullopt;
@@ -67,6 +69,7 @@ std::string transformation_event(const TransformationContext& context,
         }
         item[from_msk ? "kafkaRecordValue" : "data"] = base::to_base64(base::as_bytes(record.data));
     }
+
     base::JsonObject event{{"invocationId", context.invocation_id},
                            {"deliveryStreamArn", context.stream_arn},
                            {"region", context.region}};
@@ -83,6 +86,7 @@ ProcessedRecord failed_record(const FirehoseRecord& record, const DeliveryProble
                           {"errorMessage", problem.message},
                           {"attemptEndingTimestamp", attempt.end},
                           {"rawData", base::to_base64(base::as_bytes(record.data))}};
+
     if (!attempt.function_arn.empty()) line["lambdaArn"] = attempt.function_arn;
     return {ProcessedRecord::Result::failed, base::json_text(std::move(line)) + '\n'};
 }
@@ -97,11 +101,13 @@ read_transformation_response(std::string_view response, std::span<const Firehose
                                "There was an error parsing returned records from the Lambda function.",
                                response_fix};
     }
+
     std::map<std::string, std::vector<const base::JsonObject*>> by_id;
     for (const base::Json& item : items->get_array()) {
         if (item.is_object())
             by_id[base::text_at(item.get_object(), "recordId")].push_back(&item.get_object());
     }
+
     TransformationResult result;
     for (const FirehoseRecord& record : records) {
         auto processed = read_record_result(by_id[transformation_record_id(record)]);

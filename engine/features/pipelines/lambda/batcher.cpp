@@ -28,13 +28,16 @@ EventBatch Batcher::take() {
     EventBatch batch;
     std::set<TopicPartition> partitions;
     std::size_t event_bytes = 0;
+
     while (!queue_.empty() && batch.records.size() < limits_.max_records) {
         EventRecord& record = queue_.front().record;
         if (!batch.records.empty() && !(record.schema_error.empty() && batch.records[0].schema_error.empty()))
             break;
+
         event_bytes += record.json.size() + 1;
         if (partitions.insert(record.partition).second) event_bytes += partition_overhead(record.partition);
         if (event_bytes > limits_.max_bytes && !batch.records.empty()) break;
+
         batch.too_large = event_bytes > limits_.max_bytes;
         bytes_ -= record.json.size();
         batch.records.push_back(std::move(record));

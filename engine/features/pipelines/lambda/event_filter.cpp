@@ -33,9 +33,11 @@ bool matches_wildcard(std::string_view pattern, std::string_view text) {
         else
             pieces.back() += pattern[pattern[i] == '\\' && i + 1 < pattern.size() ? ++i : i];
     }
+
     if (pieces.size() == 1) return text == pieces[0];
     if (!text.starts_with(pieces[0])) return false;
     text.remove_prefix(pieces[0].size());
+
     for (std::size_t i = 1; i + 1 < pieces.size(); ++i) {
         const std::size_t at = text.find(pieces[i]);
         if (at == text.npos) return false;
@@ -49,6 +51,7 @@ RuleMatch match_cidr(const std::string& block, const std::string& address) {
     const char* const end = block.data() + block.size();
     const auto network = platform::parse_ip(block.substr(0, slash));
     unsigned bits = 0;
+
     if (slash == block.npos || std::from_chars(&block[slash] + 1, end, bits).ptr != end || network.empty() ||
         bits > network.size() * 8)
         return std::nullopt;
@@ -66,11 +69,13 @@ RuleMatch match_text_rule(std::string_view name, const Json& argument, const Jso
                              : nullptr;
     const auto* given = (folded ? *folded : argument).if_string();
     if (!given) return std::nullopt;
+
     std::string wanted(given->subview()), text(value.is_string() ? value.get_string().subview() : "");
     if (folded || name == "equals-ignore-case") {
         wanted = base::lower_case(wanted);
         text = base::lower_case(text);
     }
+
     RuleMatch match;
     if (name == "prefix") match = text.starts_with(wanted);
     if (name == "suffix") match = text.ends_with(wanted);
@@ -84,6 +89,7 @@ RuleMatch match_text_rule(std::string_view name, const Json& argument, const Jso
 RuleMatch match_numeric(const Json& argument, const Json& value) {
     const auto* terms = argument.if_array();
     if (!terms || (terms->size() != 2 && terms->size() != 4)) return std::nullopt;
+
     bool match = value.is_number();
     const double number = match ? value.to_number<double>() : 0;
     for (std::size_t i = 0; i < terms->size(); i += 2) {
@@ -91,6 +97,7 @@ RuleMatch match_numeric(const Json& argument, const Json& value) {
         if (!(*terms)[i + 1].is_number() ||
             (sign != "<" && sign != "<=" && sign != "=" && sign != ">=" && sign != ">"))
             return std::nullopt;
+
         const double bound = (*terms)[i + 1].to_number<double>();
         match = match && sign.get_string().find(number < bound   ? '<'
                                                 : number > bound ? '>'
@@ -103,6 +110,7 @@ RuleMatch match_anything_but(const Json& argument, const Json& value) {
     const auto* nested = argument.if_object();
     if (nested && nested->size() != 1) return std::nullopt;
     const Json& operands = nested ? nested->begin()->value() : argument;
+
     bool excluded = false;
     for (const Json& operand : operands.is_array() ? operands.get_array() : base::JsonArray(1, operands)) {
         RuleMatch match;
@@ -120,10 +128,12 @@ RuleMatch match_anything_but(const Json& argument, const Json& value) {
 RuleMatch match_rule(const Json& rule, const Json* value) {
     if (rule.is_primitive()) return value && is_equal_literal(rule, *value);
     if (!rule.is_object() || rule.get_object().size() != 1) return std::nullopt;
+
     const std::string_view name = rule.get_object().begin()->key();
     const Json& argument = rule.get_object().begin()->value();
     if (name == "exists")
         return argument.is_bool() ? RuleMatch(argument.get_bool() == (value != nullptr)) : std::nullopt;
+
     if (!value) return false;
     if (name == "numeric") return match_numeric(argument, *value);
     if (name == "anything-but") return match_anything_but(argument, *value);
@@ -136,11 +146,13 @@ bool matches_pattern(const Json& pattern, const Json* value) {
         return std::ranges::any_of(value->get_array(),
                                    [&](const Json& item) { return matches_pattern(pattern, &item); });
     }
+
     if (pattern.is_array()) {
         return std::ranges::any_of(pattern.get_array(), [&](const Json& rule) {
             return match_rule(rule, value && value->is_primitive() ? value : nullptr).value_or(false);
         });
     }
+
     return std::ranges::all_of(pattern.get_object(), [&](const auto& member) {
         if (member.key() == "$or") {
             return std::ranges::any_of(member.value().get_array(),
@@ -161,6 +173,7 @@ std::string pattern_error(const JsonObject& pattern) {
             if (std::string error = pattern_error(member.value().get_object()); !error.empty()) return error;
             continue;
         }
+
         const auto* items = member.value().if_array();
         if (!items || items->empty()) return fmt::format("\"{}\" must be an array that is not empty", key);
         for (const Json& item : *items) {
@@ -179,6 +192,7 @@ Json filterable_record(const SourceRecord& record) {
                       {"offset", record.offset},
                       {"timestamp", record.timestamp},
                       {"timestampType", record.has_log_append_time ? "LOG_APPEND_TIME" : "CREATE_TIME"}};
+
     if (record.key) fields["key"] = base::to_base64(base::as_bytes(*record.key));
     if (!record.value) return fields;
     if (auto object = base::parse_object(*record.value))
@@ -201,6 +215,7 @@ base::Result<EventFilter> EventFilter::parse(const std::vector<std::string>& pat
         }
         filter.patterns_.push_back(std::move(*pattern));
     }
+
     return filter;
 }
 
@@ -208,6 +223,7 @@ bool EventFilter::matches(const SourceRecord& record) const {
     if (patterns_.empty()) return true;
     const Json event = filterable_record(record);
     const Json* value = event.get_object().if_contains("value");
+
     const auto matches_member = [&](const auto& member) {
         if (member.key() == "$or") {
             return std::ranges::any_of(member.value().get_array(),
@@ -218,6 +234,7 @@ bool EventFilter::matches(const SourceRecord& record) const {
             return true;
         return matches_pattern(member.value(), event.get_object().if_contains(member.key()));
     };
+
     return std::ranges::any_of(
         patterns_, [&](const JsonObject& pattern) { return std::ranges::all_of(pattern, matches_member); });
 }

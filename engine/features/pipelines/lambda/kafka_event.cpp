@@ -40,6 +40,7 @@ EventRecord encode_record(SourceRecord record, std::span<const SchemaMetadata> s
     std::string json;
     json.reserve(192 +
                  ((record.key ? record.key->size() : 0) + (record.value ? record.value->size() : 0)) / 3 * 4);
+
     json += "{\"topic\":";
     base::append_json_text(json, record.partition.topic);
     json.append(",\"partition\":").append(std::to_string(record.partition.partition));
@@ -47,12 +48,14 @@ EventRecord encode_record(SourceRecord record, std::span<const SchemaMetadata> s
     json.append(",\"timestamp\":").append(std::to_string(record.timestamp));
     json += record.has_log_append_time ? R"(,"timestampType":"LOG_APPEND_TIME")"
                                        : R"(,"timestampType":"CREATE_TIME")";
+
     append_base64_member(json, "key", record.key);
     append_base64_member(json, "value", record.value);
     for (const SchemaMetadata& schema : schemas) {
         json += fmt::format(R"(,"{}SchemaMetadata":{{"dataFormat":"{}","schemaId":"{}"}})", schema.attribute,
                             schema.data_format, schema.schema_id);
     }
+
     json += ",\"headers\":[";
     for (const auto& [name, value] : record.headers) {
         json += json.back() == '[' ? "{" : ",{";
@@ -64,6 +67,7 @@ EventRecord encode_record(SourceRecord record, std::span<const SchemaMetadata> s
         json += "]}";
     }
     json += "]}";
+
     return {std::move(record.partition), record.offset, record.timestamp, std::move(record.key),
             std::move(json)};
 }
@@ -76,6 +80,7 @@ std::string build_event(const EventSource& source, EventRecords records) {
     }
     event += ",\"bootstrapServers\":";
     base::append_json_text(event, source.bootstrap_servers);
+
     event += ",\"records\":{";
     for (const auto& [partition, group] : records_by_partition(records)) {
         if (event.back() != '{') event += ',';
@@ -84,6 +89,7 @@ std::string build_event(const EventSource& source, EventRecords records) {
         for (const EventRecord* record : group) event.append(record->json) += ',';
         event.back() = ']';
     }
+
     event += "}}";
     return event;
 }
@@ -106,15 +112,18 @@ base::Result<std::vector<bool>> parse_batch_item_failures(std::string_view respo
     std::vector<bool> failed(records.size());
     response = base::trimmed(response);
     if (response.empty() || response == "null") return failed;
+
     const auto object = base::parse_object(response);
     if (!object) return invalid_batch_response("it is not a JSON object");
     const base::Json* items = object->if_contains("batchItemFailures");
     if (!items || items->is_null()) return failed;
     if (!items->is_array()) return invalid_batch_response("batchItemFailures is not an array");
     if (items->get_array().empty()) return failed;
+
     std::map<std::pair<std::string, std::int64_t>, std::size_t> indexes;
     for (std::size_t i = 0; i < records.size(); ++i)
         indexes[{partition_label(records[i].partition), records[i].offset}] = i;
+
     for (const base::Json& item : items->get_array()) {
         const auto found =
             item.is_object() ? indexes.find({base::text_at(item.get_object(), "itemIdentifier.partition"),
@@ -146,11 +155,13 @@ std::string build_failure_record(const EventSource& source, EventRecords records
                              {"firstRecordTimestamp", base::iso_time(group[0]->timestamp)},
                              {"lastRecordTimestamp", base::iso_time(group.back()->timestamp)}};
     }
+
     base::JsonObject batch{{"batchSize", records.size()},
                            {"bootstrapServers", source.bootstrap_servers},
                            {"payloadSize", event.size()},
                            {"recordsInfo", ranges}};
     if (!source.cluster_arn.empty()) batch["eventSourceArn"] = source.cluster_arn;
+
     base::JsonObject document{
         {"requestContext", base::JsonObject{{"requestId", context.request_id},
                                             {"functionArn", context.function_arn},

@@ -14,6 +14,7 @@ void MappingMonitor::add_batch(BatchSummary batch, BatchContent content) {
         batch.id = batches.back().id;
         batches.pop_back();
     }
+
     batch.can_replay = true;
     last_call_failed_ = !batch.error.empty();
     contents_[batch.id] = std::make_shared<const BatchContent>(std::move(content));
@@ -24,12 +25,14 @@ void MappingMonitor::add_batch(BatchSummary batch, BatchContent content) {
 void MappingMonitor::forget_old_batches() {
     std::vector<BatchSummary>& batches = status_.batches;
     const auto succeeded = [](const BatchSummary& batch) { return batch.error.empty(); };
+
     if (batches.size() > max_batches) {
         const bool mostly_succeeded = std::ranges::count_if(batches, succeeded) > std::ssize(batches) / 2;
         const auto oldest = std::ranges::find(batches, mostly_succeeded, succeeded);
         contents_.erase(oldest->id);
         batches.erase(oldest);
     }
+
     std::size_t failed_bytes = 0, other_bytes = 0;
     for (auto batch = batches.rbegin(); batch != batches.rend(); ++batch) {
         if (!batch->can_replay) continue;

@@ -9,6 +9,7 @@ namespace pipelines {
 
 MappingProblem mapping_source_problem(const SourceProblem& problem) {
     const std::string cause = base::as_utf8(problem.message);
+
     switch (problem.kind) {
     case SourceProblem::Kind::authentication:
         return {"SASL authentication failed", cause,
@@ -85,6 +86,7 @@ std::string invocation_error(const Invocation& invocation) {
                            base::text_at(*error, "errorMessage"));
     }
     if (base::trimmed(text).empty()) text = invocation.log;
+
     const std::string_view trimmed = base::trimmed(text);
     if (trimmed.empty()) return "The function failed without a message.";
     return base::as_utf8(trimmed.substr(0, std::min(trimmed.find('\n'), max_bytes)));

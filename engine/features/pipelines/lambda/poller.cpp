@@ -52,6 +52,7 @@ public:
                 discard(step);
             else
                 deliver(step);
+
             drop_revoked();
             commit();
             report();
@@ -73,6 +74,7 @@ private:
             plan_.revoke(partition);
             std::erase_if(unvalidated_, [&](const SourceRecord& it) { return it.partition == partition; });
         }
+
         committed_.clear();
         monitor_.add_records(0, 0, plan_.failing_records());
         if (plan_.is_done()) problem_.reset();
@@ -88,10 +90,12 @@ private:
             if (batcher_.closes_at()) plan_.start(batcher_.take());
             return;
         }
+
         const bool can_admit = !unvalidated_.empty() && clock_.now() >= next_validation_;
         std::vector<SourceRecord> records = poll(can_admit ? base::Duration() : std::min(left, poller_tick),
                                                  unvalidated_.empty() ? records_per_poll : 0);
         drop_revoked();
+
         const base::Instant now = clock_.now();
         for (SourceRecord& record : records) {
             if (!config_.schemas.registry.empty())
@@ -112,6 +116,7 @@ private:
     /// Stops at a full event, because decoding can multiply a record's size, and at a record that must wait.
     void validate_records(base::Instant now) {
         schema_problem_.reset();
+
         for (; !unvalidated_.empty() && batcher_.buffered_bytes() < max_payload_bytes &&
                !stop_.stop_requested();
              unvalidated_.pop_front()) {
@@ -149,6 +154,7 @@ private:
                            .bytes = std::ssize(event),
                            .attempts = step.attempts + 1,
                            .offsets = offset_ranges(step.records)};
+
         AwsResult<Invocation> invocation = invoke(event);
         batch.duration_ms = clock_.wall_ms() - batch.time;
         if (!invocation) {
@@ -156,12 +162,14 @@ private:
             problem_ = unavailable_function_problem(invocation.error(), config_.function.arn);
             return plan_.on_unavailable(clock_.now());
         }
+
         const std::vector<bool> failed = failed_records(*invocation, step.records, batch.error);
         request_id_ = invocation->request_id;
         problem_.reset();
         if (!batch.error.empty())
             problem_ = failed_function_problem(batch.error, config_.retry.has_destination);
         plan_.on_failed(failed, clock_.now());
+
         monitor_.add_records(std::count(failed.begin(), failed.end(), false), 0, plan_.failing_records());
         monitor_.add_log(clock_.wall_ms(), invocation->log);
         monitor_.add_batch(std::move(batch),
@@ -193,6 +201,7 @@ private:
         // A Kafka destination gets one record for each, with its key.
         const bool is_kafka = config_.destination.starts_with(kafka_destination_scheme);
         const EventRecords records = EventRecords(step.records).first(is_kafka ? 1 : step.records.size());
+
         if (config_.destination.empty()) {
             problem_ = large_record_problem(offset_ranges(records));
             return plan_.on_unavailable(clock_.now());
@@ -201,10 +210,12 @@ private:
             if (!stop_.stop_requested()) problem_ = destination_problem(config_.destination, sent.error());
             return plan_.on_unavailable(clock_.now());
         }
+
         problem_.reset();
         if (!records[0].schema_error.empty()) monitor_.add_log(clock_.wall_ms(), records[0].schema_error);
         monitor_.add_log(clock_.wall_ms(), fmt::format("{}: sent {} to {}.", condition_name(*step.discard),
                                                        offset_ranges(records), config_.destination));
+
         plan_.on_finished(records.size());
         monitor_.add_records(0, std::ssize(records), plan_.failing_records());
         has_progress_ = true;
@@ -214,6 +225,7 @@ private:
     AwsResult<> send_to_destination(const RetryPlan::Step& step, EventRecords records) {
         if (!config_.destination_denial.empty())
             return AwsError{403, "AccessDenied", config_.destination_denial};
+
         const std::string& destination = config_.destination;
         const bool is_kafka = destination.starts_with(kafka_destination_scheme);
         const bool is_s3 = destination.starts_with("arn:aws:s3:");
@@ -225,12 +237,14 @@ private:
              .invoke_count = step.attempts,
              .time = clock_.wall_ms(),
              .with_payload = is_s3 || (is_kafka && step.discard != DiscardReason::payload_too_large)});
+
         if (is_s3) {
             return aws_.put_object(destination.substr(destination.rfind(':') + 1),
                                    failure_object_key(config_.uuid, clock_.wall_ms()), document, stop_);
         }
         if (destination.starts_with("arn:aws:sns:")) return aws_.publish_to_sns(destination, document, stop_);
         if (!is_kafka) return aws_.send_sqs_message(destination, document, stop_);
+
         const auto produced =
             source_.produce(destination.substr(kafka_destination_scheme.size()), records[0].key, document);
         if (!produced) return AwsError{0, {}, produced.error().detail};
@@ -340,6 +354,7 @@ Poller::Poller(PollerConfig config, AwsClient aws, SchemaLookup lookup,
                                    MappingProblem{"The poller cannot run", ended.error().detail,
                                                   "Correct the mapping's settings or secrets."});
           }
+
           monitor->set_progress(std::nullopt, 0, 0);
           stopped_ = true;
           if (stop.stop_requested()) on_stopped();

@@ -31,11 +31,13 @@ void RetryPlan::start(EventBatch batch) {
 const RetryPlan::Step& RetryPlan::next(base::TimestampMs wall_ms) {
     Step& step = steps_.front();
     if (step.discard || !policy_.has_destination || policy_.max_record_age_s < 0) return step;
+
     const base::TimestampMs oldest = wall_ms - policy_.max_record_age_s * 1000;
     const auto expired =
         std::stable_partition(step.records.begin(), step.records.end(), [&](const EventRecord& it) {
             return it.timestamp == base::no_timestamp || it.timestamp >= oldest;
         });
+
     if (expired == step.records.begin()) {
         step.discard = DiscardReason::record_age_exceeded;
     } else if (expired != step.records.end()) {
@@ -59,6 +61,7 @@ void RetryPlan::on_failed(const std::vector<bool>& failed, base::Instant now) {
         if (failed[i]) remaining.push_back(std::move(step.records[i]));
     step.records = std::move(remaining);
     if (step.records.empty()) return on_finished(0);
+
     step.has_failed = true;
     if (policy_.bisect && step.records.size() > 1) {
         // A split does not count against the retries.
@@ -69,6 +72,7 @@ void RetryPlan::on_failed(const std::vector<bool>& failed, base::Instant now) {
         steps_.insert(steps_.begin() + 1, std::move(second));
         return;
     }
+
     const std::int64_t retries =
         policy_.max_retries < 0 ? default_retries_with_destination : policy_.max_retries;
     if (++step.attempts > retries && policy_.has_destination)

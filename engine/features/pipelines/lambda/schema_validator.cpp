@@ -30,6 +30,7 @@ base::Result<std::string> validated_json(const serde::Frame& frame, const serde:
         return schema_violation("does not match its schema: " + serde::phrase(decoded.tried[0].problem));
     if (decoded.cut)
         return schema_violation(fmt::format("is larger than {} bytes as JSON", serde::max_inflated_bytes));
+
     // Decoding JSON checks only its syntax.
     if (schema.type() == serde::SchemaType::json) {
         if (const auto encoded = schema.encode(decoded.text, 0); !encoded)
@@ -52,10 +53,12 @@ base::Result<ValidatedRecord> SchemaValidator::validate(const SourceRecord& reco
                                                         const std::stop_token& stop) {
     SourceRecord decoded = record, delivered = record;
     std::vector<SchemaMetadata> metadata;
+
     for (const serde::RecordPart part : {serde::RecordPart::key, serde::RecordPart::value}) {
         const bool is_key = part == serde::RecordPart::key;
         const auto member = is_key ? &SourceRecord::key : &SourceRecord::value;
         if (!(is_key ? options_.keys : options_.values) || !(record.*member)) continue;
+
         auto attribute = decode(record, part, stop);
         if (!attribute && attribute.error().code == kafka::ErrorCode::invalid_record) {
             return schema_violation(fmt::format(
@@ -63,10 +66,12 @@ base::Result<ValidatedRecord> SchemaValidator::validate(const SourceRecord& reco
                 record.partition.topic, record.partition.partition, attribute.error().detail.substr(0, 500)));
         }
         if (!attribute) return attribute.error();
+
         decoded.*member = std::move(attribute->json);
         delivered.*member = std::move(attribute->delivered);
         metadata.push_back(std::move(attribute->metadata));
     }
+
     EventRecord event = encode_record(std::move(delivered), metadata);
     event.key = record.key; // A Kafka destination gets the original key.
     return ValidatedRecord{std::move(decoded), std::move(event)};
@@ -79,9 +84,11 @@ SchemaValidator::decode(const SourceRecord& record, serde::RecordPart part, cons
     if (!frame || frame->framing == serde::Framing::avro_single_object ||
         (frame->framing == serde::Framing::glue) != is_glue)
         return schema_violation(fmt::format("is not in {}'s wire format", is_glue ? "Glue" : "Confluent"));
+
     const auto found = find_schema(frame->id, stop);
     if (!found) return found.error();
     const serde::Schema& schema = **found;
+
     const auto json = validated_json(*frame, schema);
     if (!json) return json.error();
     return Attribute{*json,
@@ -94,12 +101,14 @@ SchemaValidator::decode(const SourceRecord& record, serde::RecordPart part, cons
 base::Result<serde::SchemaPtr> SchemaValidator::find_schema(const serde::SchemaId& id,
                                                             const std::stop_token& stop) {
     if (const auto cached = cache_.find(id); cached != cache_.end()) return cached->second;
+
     const auto source = lookup_(id, stop);
     if (!source && source.error().is(base::ErrorCategory::not_found)) {
         return schema_violation(
             fmt::format("has the schema {}, which is not in the registry", serde::schema_id_text(id)));
     }
     if (!source) return base::Error(base::ErrorCategory::network, source.error().detail);
+
     // This accepts the illegal Avro names and defaults that other registries hold.
     serde::ResolvedSchema resolved(serde::SchemaLookup{.id = id, .source = *source});
     if (source->type ==
@@ -112,6 +121,7 @@ base::Result<serde::SchemaPtr> SchemaValidator::find_schema(const serde::SchemaI
         return schema_violation(fmt::format("has the schema {}, which cannot be parsed: {}",
                                             serde::schema_id_text(id), resolved.error));
     }
+
     if (cache_.size() >= max_cached_schemas || cached_bytes_ > max_cached_schema_bytes) {
         cache_.clear();
         cached_bytes_ = 0;

@@ -43,6 +43,7 @@ ConfluentClient::ConfluentClient(http::ClientRequest prototype, Transport transp
         urls_.emplace_back(url.substr(0, url.find_last_not_of('/') + 1));
     }
     if (urls_.empty()) urls_.emplace_back();
+
     prototype_.max_response_bytes = max_result_bytes;
     prototype_.keep_connection = true;
     for (const char* header : {"accept", "content-type"})
@@ -53,23 +54,28 @@ base::Result<base::Json> ConfluentClient::call(const char* method, const std::st
                                                const base::JsonObject& body) const {
     if (target.find("/subjects//") != target.npos || target == "/subjects/")
         return base::Error(base::ErrorCategory::invalid_argument, "The subject is empty. Give it a name.");
+
     // A server that normalizes paths would take /mode/. for the global mode (RFC 3986, section 5.2.4).
     const std::string path = target.substr(0, target.find('?')) + '/';
     if (path.find("/./") != path.npos || path.find("/../") != path.npos) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            "A subject cannot be named '.' or '..'. Use another name.");
     }
+
     http::ClientRequest request = prototype_;
     request.method = method;
     if (!body.empty()) request.body = base::json_text(body);
+
     base::Error error(base::ErrorCategory::aborted, "the request was cancelled");
     for (const std::string& url : urls_) {
         if (stop.stop_requested()) break;
+
         request.url = url + target;
         const auto response = transport_(request, stop);
         if (response) return confluent::parse_response(*response);
         error = response.error();
     }
+
     error.detail = fmt::format("Cannot reach the schema registry: {}{}", error.detail,
                                error.detail.ends_with('.') ? "" : ".");
     return error;
@@ -87,13 +93,16 @@ base::Result<api::SubjectsResponse> ConfluentClient::list_subjects(const api::Li
     std::map<std::string, api::SubjectSummary> subjects;
     for (const bool deleted : {true, false}) {
         if (deleted && !command.include_deleted) continue;
+
         const auto names = get_list(deleted ? "/subjects?deleted=true" : "/subjects", stop);
         if (!names) return names.error();
+
         for (const base::Json& name : *names) {
             if (!name.is_string()) return unexpected_response();
             subjects[std::string(name.get_string())].deleted = deleted;
         }
     }
+
     // Redpanda and older servers lack this endpoint, and others truncate its result.
     if (const auto latest = get_list("/schemas?latestOnly=true", stop)) {
         for (const base::Json& json : *latest) {
@@ -103,6 +112,7 @@ base::Result<api::SubjectsResponse> ConfluentClient::list_subjects(const api::Li
                 found->second = {{}, version->definition.type, version->version, version->id, false};
         }
     }
+
     api::SubjectsResponse response;
     for (const auto& [name, summary] : subjects) response.subjects.emplace_back(summary).name = name;
     return response;
@@ -113,9 +123,11 @@ base::Result<api::SchemaVersion> ConfluentClient::get_version(const std::string&
     const bool is_latest = version == serde::latest_version;
     const auto json = call("GET", version_path(subject, version) + (is_latest ? "" : "?deleted=true"), stop);
     if (!json) return json.error();
+
     auto parsed = confluent::parse_version(*json);
     if (!parsed) return parsed;
     if (!is_latest && parsed->version != version) return unexpected_response();
+
     parsed->subject = subject;
     return parsed;
 }
@@ -125,22 +137,28 @@ base::Result<api::SubjectResponse> ConfluentClient::describe_subject(const api::
     const std::string path = subject_path(command.subject) + "/versions";
     const auto all = get_list(path + "?deleted=true", stop);
     if (!all) return all.error();
+
     const auto live = get_list(path, stop);
     if (!live && !is_not_found(live)) return live.error();
+
     std::map<std::int32_t, bool> is_deleted;
     for (const base::Json& number : *all) is_deleted[int32_of(&number)] = true;
     if (live)
         for (const base::Json& number : *live) is_deleted[int32_of(&number)] = false;
+
     api::SubjectResponse response;
     std::size_t bytes = 0;
     for (const auto& [number, deleted] : is_deleted) {
         auto version = get_version(command.subject, number, stop);
         if (deleted && is_not_found(version)) continue;
         if (!version) return version.error();
+
         bytes += command.subject.size() + size_of(version->definition);
         if (bytes > max_result_bytes) return unexpected_response();
+
         response.versions.emplace_back(std::move(*version)).deleted = deleted;
     }
+
     return response;
 }
 
@@ -161,16 +179,20 @@ base::Result<api::ReferrersResponse> ConfluentClient::list_referrers(const api::
     const auto ids =
         get_list(version_path(command.target.subject, command.target.version) + "/referencedby", stop);
     if (!ids) return ids.error();
+
     std::set<api::SubjectVersion> referrers;
     std::size_t bytes = 0;
     for (const base::Json& id : *ids) {
         const auto versions = versions_of_id(int32_of(&id), stop);
         if (is_not_found(versions)) continue;
         if (!versions) return versions.error();
+
         for (const api::SubjectVersion& it : *versions) bytes += sizeof it + it.subject.size();
         if (bytes > max_result_bytes) return unexpected_response();
+
         referrers.insert(versions->begin(), versions->end());
     }
+
     return api::ReferrersResponse{{referrers.begin(), referrers.end()}};
 }
 
@@ -181,17 +203,21 @@ base::Result<api::SchemaVersion> ConfluentClient::get_by_id(const serde::SchemaI
                                 : fmt::format("/schemas/ids/{}", std::get<std::int32_t>(id)),
                            stop);
     if (!json) return json.error();
+
     auto schema = confluent::parse_version(*json);
     if (!schema) return schema;
+
     if (guid)
         schema->guid = *guid;
     else
         schema->id = std::get<std::int32_t>(id);
+
     if (!schema->subject.empty() || schema->id == 0) return schema;
     if (const auto versions = versions_of_id(schema->id, stop); versions && !versions->empty()) {
         schema->subject = versions->front().subject;
         schema->version = versions->front().version;
     }
+
     return schema;
 }
 
@@ -232,17 +258,21 @@ ConfluentClient::register_schema(const api::RegisterSchema& command, Stop stop) 
     base::JsonObject body = confluent::request_body(command.definition);
     if (command.id) body["id"] = *command.id;
     if (command.version) body["version"] = *command.version;
+
     const auto json =
         call("POST",
              subject_path(command.subject) + (command.normalize ? "/versions?normalize=true" : "/versions"),
              stop, body);
     if (!json) return json.error();
+
     const base::JsonObject& object = members_of(*json);
     if (!object.contains("id")) return unexpected_response();
+
     const api::RegisteredSchemaResponse response{int32_of(object.if_contains("version")),
                                                  int32_of(object.if_contains("id")),
                                                  serde::parse_guid(base::text_at(object, "guid"))};
     if (response.version > 0) return response;
+
     // Older servers return only the ID.
     const auto found = find_schema(command, stop);
     return found && found->id == response.id ? *found : response;
@@ -251,6 +281,7 @@ ConfluentClient::register_schema(const api::RegisterSchema& command, Stop stop) 
 base::Result<api::SchemaCheckResponse> ConfluentClient::validate(const serde::SchemaDefinition& definition,
                                                                  Stop stop) const {
     api::SchemaCheckResponse response;
+
     const auto source = source_of(definition, stop);
     if (is_not_found(source))
         response.invalid.emplace().message = source.error().detail;
@@ -258,6 +289,7 @@ base::Result<api::SchemaCheckResponse> ConfluentClient::validate(const serde::Sc
         return source.error();
     else if (const auto parsed = serde::parse_schema(*source); !parsed)
         response.invalid = parsed.error();
+
     return response;
 }
 
@@ -265,19 +297,24 @@ base::Result<api::SchemaCheckResponse> ConfluentClient::check_schema(const api::
                                                                      Stop stop) {
     const std::string path = "/compatibility" + subject_path(command.subject) + "/versions";
     const base::JsonObject body = confluent::request_body(command.definition);
+
     auto json = call("POST", path + "?verbose=true", stop, body);
     if (is_unsupported(json)) json = call("POST", path + "/latest?verbose=true", stop, body);
+
     // Some servers report an unknown subject without looking at the schema.
     if (is_not_found(json)) return validate(command.definition, stop);
+
     api::SchemaCheckResponse response;
     if (!json) {
         response.invalid = confluent::invalid_schema_of(json.error());
         if (response.invalid) return response;
         return json.error();
     }
+
     const base::JsonObject& verdict = members_of(*json);
     if (!verdict.contains("is_compatible")) return unexpected_response();
     if (base::flag_at(verdict, "is_compatible")) return response;
+
     for (const base::Json& message : base::array_at(verdict, "messages")) {
         if (message.is_string() && response.incompatibilities.size() < 1000)
             response.incompatibilities.push_back(confluent::printable_message(message.get_string()));
@@ -286,6 +323,7 @@ base::Result<api::SchemaCheckResponse> ConfluentClient::check_schema(const api::
         response.incompatibilities.emplace_back(
             "The registry reports the schema as incompatible, without a reason.");
     }
+
     return response;
 }
 
@@ -298,6 +336,7 @@ base::Result<> ConfluentClient::delete_schema(const api::DeleteSchema& command, 
     } else if (command.version) {
         path = version_path(command.subject, *command.version);
     }
+
     auto done = call("DELETE", path, stop);
     if (command.permanent && (done || is_not_found(done)))
         done = call("DELETE", path + "?permanent=true", stop);
@@ -307,6 +346,7 @@ base::Result<> ConfluentClient::delete_schema(const api::DeleteSchema& command, 
 
 base::Result<api::SchemaSettings> ConfluentClient::settings_of(const std::string& subject, Stop stop) const {
     api::SchemaSettings settings;
+
     const auto config = call("GET", setting_path("/config", subject), stop);
     if (config) {
         const base::JsonObject& members = members_of(*config);
@@ -317,11 +357,13 @@ base::Result<api::SchemaSettings> ConfluentClient::settings_of(const std::string
     } else if (!is_not_found(config)) {
         return config.error();
     }
+
     const auto mode = call("GET", setting_path("/mode", subject), stop);
     if (mode)
         settings.mode = serde::parse_name<serde::RegistryMode>(base::text_at(members_of(*mode), "mode"));
     else if (!is_not_found(mode) && !is_unsupported(mode))
         return mode.error();
+
     return settings;
 }
 
@@ -357,6 +399,7 @@ base::Result<> ConfluentClient::set_mode(const api::SetSchemaMode& command, Stop
     // Most servers cannot delete the global mode.
     if (command.mode || command.subject.empty())
         body["mode"] = serde::name_of(command.mode.value_or(serde::RegistryMode::read_write));
+
     const auto done =
         call(body.empty() ? "DELETE" : "PUT",
              setting_path("/mode", command.subject) + (command.force ? "?force=true" : ""), stop, body);

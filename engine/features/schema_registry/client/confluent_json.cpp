@@ -14,9 +14,11 @@ namespace {
 
 base::Error error_of(int status, const base::JsonObject& body) {
     using enum base::ErrorCategory;
+
     const std::int64_t code = base::number_at(body, "error_code", status);
     std::string message =
         printable_message(base::text_at(body, "message", "The schema registry request failed."));
+
     base::ErrorCategory kind = status / 100 == 4 ? invalid_argument : other;
     if (status == 401) {
         kind = unauthenticated;
@@ -32,6 +34,7 @@ base::Error error_of(int status, const base::JsonObject& body) {
     } else if (status == 408 || status == 429) {
         kind = timed_out;
     }
+
     return {kind, fmt::format("{} (error {})", message, code)};
 }
 
@@ -63,6 +66,7 @@ base::Result<base::Json> parse_response(const http::ClientResponse& response) {
 std::optional<serde::SchemaError> invalid_schema_of(const base::Error& error) {
     constexpr std::string_view suffix = " (error 42201)";
     if (!error.detail.ends_with(suffix)) return std::nullopt;
+
     const std::string message = error.detail.substr(0, error.detail.size() - suffix.size());
     int line = 0, column = 0, length = 0;
     const std::size_t at = message.find("line ");
@@ -70,6 +74,7 @@ std::optional<serde::SchemaError> invalid_schema_of(const base::Error& error) {
         std::sscanf(message.c_str() + at, "line %9d, column %9d: %n", &line, &column, &length) == 2 &&
         length > 0 && line > 0 && column > 0)
         return serde::SchemaError{message.substr(at + static_cast<std::size_t>(length)), line, column, {}};
+
     return serde::SchemaError{message, 0, 0, {}};
 }
 
@@ -80,6 +85,7 @@ base::Result<api::SchemaVersion> parse_version(const base::Json& json) {
     const base::Json* text = object.if_contains("schema");
     if (!type || !text || !text->is_string() || references.size() > serde::max_dependencies)
         return unexpected_response();
+
     api::SchemaVersion version{base::text_at(object, "subject"),
                                int32_of(object.if_contains("version")),
                                int32_of(object.if_contains("id")),
@@ -91,6 +97,7 @@ base::Result<api::SchemaVersion> parse_version(const base::Json& json) {
         version.definition.references.push_back(
             {base::text_at(it, "name"), base::text_at(it, "subject"), int32_of(it.if_contains("version"))});
     }
+
     return version;
 }
 

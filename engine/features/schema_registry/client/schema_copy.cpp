@@ -109,10 +109,12 @@ void SchemaCopier::read(RegistrySnapshot& registry) const {
     for (const api::SubjectSummary& subject : listed.subjects) {
         check_continue();
         if (!subject.deleted) registry.live_subjects.insert(subject.name);
+
         auto described = registry.request<api::SubjectResponse>(api::DescribeSubject{subject.name});
         for (api::SchemaVersion& it : described.versions) {
             bytes += sizeof it + it.subject.size() + size_of(it.definition);
             if (bytes > 4 * max_result_bytes) throw unexpected_response();
+
             registry.indexes[{it.subject, it.version}] = registry.versions.size();
             registry.specs.push_back({it.subject, std::move(it.definition), it.version, {}, {}});
             registry.versions.push_back(std::move(it));
@@ -123,10 +125,12 @@ void SchemaCopier::read(RegistrySnapshot& registry) const {
 void SchemaCopier::check_conflicts() const {
     constexpr std::string_view remedy =
         "No schema was copied. Delete that subject permanently on the target, or use an empty registry.";
+
     const SchemaGraph graph(source_.specs);
     std::map<std::int32_t, const api::SchemaSpec*> target_ids;
     for (std::size_t i = 0; i < target_.specs.size(); ++i)
         target_ids[target_.versions[i].id] = &target_.specs[i];
+
     for (std::size_t i = 0; i < source_.specs.size(); ++i) {
         const api::SchemaVersion& it = source_.versions[i];
         if (const auto* other = target_.find(it); other && other->id != it.id) {
@@ -134,8 +138,10 @@ void SchemaCopier::check_conflicts() const {
                 fmt::format("Version {} of subject {} has ID {} on the source and {} on the target. {}",
                             it.version, it.subject, it.id, other->id, remedy));
         }
+
         const api::SchemaSpec* holder = target_ids[it.id];
         if (!holder) continue;
+
         // Registries print the same schema differently.
         const serde::SchemaDefinition &ours = source_.specs[i].definition, &theirs = holder->definition;
         if (ours != theirs &&
@@ -151,6 +157,7 @@ void SchemaCopier::check_conflicts() const {
 void SchemaCopier::check_modes() {
     for (const api::SchemaVersion& it : source_.versions) {
         check_continue();
+
         // In Confluent's API, the settings of these names are those of the registry or of a whole context.
         if (it.subject == "__GLOBAL" ||
             (it.subject.starts_with(":.") && it.subject.find(':', 1) >= it.subject.size() - 1)) {
@@ -158,6 +165,7 @@ void SchemaCopier::check_modes() {
                                     "copied. Delete that subject permanently.",
                                     it.subject));
         }
+
         if (!target_settings_.contains(it.subject))
             target_settings_[it.subject] = target_.settings(it.subject);
         const auto& [global, subject] = target_settings_[it.subject];
@@ -165,6 +173,7 @@ void SchemaCopier::check_modes() {
             refuse_copy("The target's registry has no IMPORT mode, so it cannot keep the schema IDs. To "
                         "register the schemas with new IDs, use dump and apply.");
         }
+
         const RegistryMode mode = global.mode == RegistryMode::read_only_override
                                       ? *global.mode
                                       : subject.mode.value_or(*global.mode);
@@ -180,9 +189,11 @@ void SchemaCopier::check_modes() {
 void SchemaCopier::reset_import_modes() {
     for (auto& [subject, settings] : target_settings_) {
         if (settings.subject.mode != RegistryMode::import) continue;
+
         check_continue();
         settings.subject.mode.reset();
         target_.request(api::SetSchemaMode{subject, std::nullopt, true});
+
         warn(fmt::format(
             "Subject {} was left in IMPORT mode on the target. It now follows the registry's mode.",
             subject));
@@ -193,16 +204,19 @@ void SchemaCopier::copy_versions(const SchemaGraph& graph, const std::vector<std
     std::set<std::optional<std::size_t>> referenced;
     for (const api::SchemaSpec& spec : source_.specs)
         for (const auto& reference : spec.definition.references) referenced.insert(graph.find(reference));
+
     std::vector<api::DeleteSchema> deferred;
     for (const std::size_t index : order) {
         check_continue();
         const api::SchemaVersion &it = source_.versions[index], *existing = target_.find(it);
         if (!existing) import_version(index);
+
         if (!it.deleted || (existing && existing->deleted)) continue;
         if (existing) {
             warn(fmt::format("Version {} of subject {} is soft-deleted on the source, and now on the target.",
                              it.version, it.subject));
         }
+
         // A later version may repeat a deleted schema, so it is deleted at once unless a referrer needs it.
         const api::DeleteSchema deletion{it.subject, it.version, false};
         if (referenced.contains(index))
@@ -210,6 +224,7 @@ void SchemaCopier::copy_versions(const SchemaGraph& graph, const std::vector<std
         else
             target_.request(deletion);
     }
+
     for (auto it = deferred.rbegin(); it != deferred.rend(); ++it) target_.request(*it);
 }
 
@@ -218,6 +233,7 @@ void SchemaCopier::import_version(std::size_t index) {
     const api::SchemaVersion& it = source_.versions[index];
     const api::SetSchemaMode restore{it.subject, target_settings_[it.subject].subject.mode, true};
     api::RegisteredSchemaResponse registered;
+
     try {
         target_.request(api::SetSchemaMode{it.subject, RegistryMode::import, true});
         registered = target_.request<api::RegisteredSchemaResponse>(
@@ -231,11 +247,13 @@ void SchemaCopier::import_version(std::size_t index) {
         throw base::Error(error, fmt::format("{} It stopped at version {} of subject {}.", error.detail,
                                              it.version, it.subject));
     }
+
     if (registered.id != it.id || (registered.version != 0 && registered.version != it.version)) {
         refuse_copy(fmt::format("The target gave version {} of subject {} another ID or version. Check that "
                                 "it supports IMPORT mode.",
                                 it.version, it.subject));
     }
+
     ++progress_.schemas;
 }
 
@@ -286,11 +304,13 @@ void SchemaCopier::copy_from_glue() {
                 safe_level(spec.subject, *spec.compatibility, target_.settings(spec.subject));
         }
     }
+
     const auto applied = target_.request<api::PlanResponse>(command);
     for (const api::ResourceChange& step : applied.changes) {
         for (const api::FieldChange& field : step.fields)
             progress_.schemas += field.field.starts_with("version.");
     }
+
     warn("The IDs of AWS Glue cannot be kept. Consumers of the copied records still need the source's "
          "registry.");
 }

@@ -13,6 +13,7 @@ base::Result<serde::SchemaSource> resolve_references(const serde::SchemaDefiniti
     serde::SchemaSource source{definition.type, definition.text, {}};
     std::deque<serde::SchemaReference> pending;
     std::size_t bytes = 0;
+
     const auto add = [&](const std::vector<serde::SchemaReference>& references) {
         for (const serde::SchemaReference& reference : references) {
             if (!source.dependencies.try_emplace(reference.name).second) continue;
@@ -20,16 +21,20 @@ base::Result<serde::SchemaSource> resolve_references(const serde::SchemaDefiniti
             pending.push_back(reference);
         }
     };
+
     add(definition.references);
     while (source.dependencies.size() <= serde::max_dependencies && bytes <= serde::max_dependency_bytes) {
         if (pending.empty()) return source;
+
         auto found = lookup(pending.front());
         if (!found) return found.error();
+
         bytes += found->text.size();
         source.dependencies[pending.front().name] = std::move(found->text);
         pending.pop_front();
         add(found->references);
     }
+
     return base::Error(base::ErrorCategory::invalid_argument,
                        fmt::format("The schema's references exceed the limit of {} schemas or {} bytes.",
                                    serde::max_dependencies, serde::max_dependency_bytes));
@@ -55,20 +60,24 @@ base::Result<std::vector<std::size_t>> SchemaGraph::registration_order() const {
     std::vector<std::vector<std::size_t>> dependents(schemas_.size());
     std::vector<std::size_t> awaited(schemas_.size()), order;
     std::map<std::string_view, std::optional<std::size_t>> previous;
+
     for (std::size_t i = 0; i < schemas_.size(); ++i) {
         const auto depend_on = [&](std::optional<std::size_t> other) {
             if (!other) return;
             dependents[*other].push_back(i);
             ++awaited[i];
         };
+
         depend_on(std::exchange(previous[schemas_[i].subject], i));
         for (const auto& reference : schemas_[i].definition.references) depend_on(find(reference));
         if (awaited[i] == 0) order.push_back(i);
     }
+
     for (std::size_t done = 0; done < order.size(); ++done) {
         for (const std::size_t dependent : dependents[order[done]])
             if (--awaited[dependent] == 0) order.push_back(dependent);
     }
+
     for (std::size_t i = 0; i < schemas_.size(); ++i) {
         if (awaited[i] > 0) {
             return base::Error(
@@ -89,6 +98,7 @@ base::Result<serde::SchemaPtr> SchemaGraph::parse(const serde::SchemaDefinition&
             return base::Error(base::ErrorCategory::not_found, "The schema does not exist.");
         });
     if (!source) return source.error();
+
     const auto schema = serde::parse_registered_schema(*source);
     if (schema) return *schema;
     return base::Error(base::ErrorCategory::invalid_argument,

@@ -10,8 +10,10 @@ void SchemaResourceService::register_commands(router::CommandRouter& router) {
         next(responder_.request_with_callback(std::bind_front(&SchemaResourceService::add_to_dump, this, id)),
              command);
     });
+
     router.decorate<api::PlanResources>({}, std::bind_front(&SchemaResourceService::plan, this));
     router.decorate<api::ApplyResources>({}, std::bind_front(&SchemaResourceService::apply, this));
+
     router.decorate<api::CancelScan>({}, [this](api::RequestId id, api::CancelScan command, Next next) {
         if (const auto current = runner_.cancel(command.scan)) {
             command.scan = *current;
@@ -50,6 +52,7 @@ bool SchemaResourceService::involves_registry(const api::ClusterResources& resou
 void SchemaResourceService::add_to_dump(api::RequestId request_id, api::ResponseBody body) {
     if (!schemas_.is_connected() || !body.is<api::ResourcesResponse>())
         return responder_.respond(request_id, std::move(body));
+
     schemas_.run(request_id, [body](RegistryClient& client, Stop stop) {
         auto dump = body.get<api::ResourcesResponse>();
         if (auto specs = dump_schemas(client, stop)) {

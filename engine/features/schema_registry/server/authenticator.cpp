@@ -61,13 +61,16 @@ void Authenticator::check(const http::Request& request, const UserLookup& users,
 
 void Authenticator::on_verified(const Attempt& attempt, bool valid, const Callback& done) {
     --pending_;
+
     if (valid) {
         if (accepted_proofs_.size() >= max_remembered_connections) accepted_proofs_.clear();
         failures_.forget(attempt.remote.host, attempt.user);
         accepted_proofs_[attempt.remote] = attempt.proof;
         return done(Outcome::accepted);
     }
+
     if (delayed_ == max_pending_logins) return done(Outcome::rejected); // Each delay holds a request body.
+
     ++delayed_;
     const auto delay = std::make_shared<boost::asio::steady_timer>(
         loop_.context(),

@@ -56,8 +56,10 @@ const std::string* Call::path_parameter(const std::string& name) const {
 
 std::string Call::subject() const {
     constexpr std::size_t max_subject_bytes = 1024;
+
     const std::string* name = path_parameter("subject");
     if (!name) return {};
+
     const auto is_control = [](unsigned char c) { return c < 0x20 || c == 0x7f; };
     if (name->size() > max_subject_bytes || std::ranges::any_of(*name, is_control) ||
         base::as_utf8(*name) != *name || *name == "." || *name == "..") {

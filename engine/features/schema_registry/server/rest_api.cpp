@@ -58,12 +58,14 @@ Reply get_schema(const Call& call) {
     const StoredSchema& schema = call.schema();
     JsonObject object{{"guid", schema.guid.canonical_text()}};
     write_definition(object, formatted(call, schema.definition));
+
     for (const VersionKey& key : schema.versions) {
         if (key.subject == call.query("subject")) {
             object["subject"] = key.subject;
             object["version"] = key.version;
         }
     }
+
     if (call.flag("fetchMaxId")) object["maxId"] = call.state.max_id();
     return json_reply(object);
 }
@@ -95,12 +97,14 @@ Reply list_guid_ids(const Call& call) {
 Reply list_schemas(const Call& call) {
     const std::vector<std::string> subjects = call.subjects();
     const bool latest_only = call.flag("latestOnly");
+
     std::vector<std::pair<const std::string*, Version>> all;
     for (const std::string& subject : subjects) {
         const std::vector<Version> versions = call.state.versions(subject, call.deleted());
         for (const Version& version : std::span(versions).last(latest_only ? 1 : versions.size()))
             all.emplace_back(&subject, version);
     }
+
     std::string items;
     for (auto [at, last] = call.page(all.size()); at < last; ++at) {
         items +=
@@ -110,6 +114,7 @@ Reply list_schemas(const Call& call) {
                                 "The list is too large. Request it in pages with offset and limit."};
         }
     }
+
     return {{200, media_type, "[" + items + "]"}};
 }
 
@@ -143,6 +148,7 @@ Reply list_referrers(const Call& call) {
         call.state
             .require_version(key, key.version == serde::latest_version ? Deleted::hidden : Deleted::included)
             .number;
+
     std::set<std::int32_t> ids;
     for (const VersionKey& referrer : call.state.referrers(key, Deleted::hidden))
         ids.insert(call.state.require_version(referrer, Deleted::hidden).id);
@@ -214,6 +220,7 @@ Reply get_config(const Call& call) {
 
 Reply put_config(const Call& call) {
     const JsonObject body = call.body();
+
     SubjectConfig changes;
     if (const base::Json* normalize = body.if_contains("normalize"); normalize && normalize->is_bool())
         changes.normalize = normalize->get_bool();
@@ -224,6 +231,7 @@ Reply put_config(const Call& call) {
         changes.compatibility = required_enum<serde::CompatibilityLevel>(
             body, "compatibility", ErrorCode::invalid_compatibility_level);
     }
+
     return json_reply(config_json(changes, "compatibility"),
                       {plan_config(call.state, call.subject(), changes)});
 }

@@ -18,6 +18,7 @@ client::NewTopic topic_settings(std::int16_t replication_factor) {
     topic.name = topic_name;
     topic.partitions = 1;
     topic.replication_factor = replication_factor;
+
     // With flush.messages=1, an ID is on disk before any record that uses it.
     topic.configs = {{"cleanup.policy", "compact"},
                      {"flush.messages", "1"},
@@ -30,12 +31,14 @@ std::vector<client::ProducerRecord> producer_records(const LogRecords& records) 
     std::vector<client::ProducerRecord> batch;
     for (const LogRecord& record : records) {
         const EncodedRecord encoded = encode(record);
+
         client::ProducerRecord& added = batch.emplace_back();
         added.topic = topic_name;
         added.partition = 0;
         added.key.emplace(encoded.key.begin(), encoded.key.end());
         if (encoded.value) added.value.emplace(encoded.value->begin(), encoded.value->end());
     }
+
     return batch;
 }
 
@@ -83,6 +86,7 @@ client::Awaitable<base::Result<>> SchemasLog::read_new_records(Client client) {
     query.start_value = position_;
     query.limit = std::numeric_limits<std::int32_t>::max();
     query.pace = base::Duration();
+
     base::Result<> result;
     boost::asio::steady_timer finished(loop_.context(), boost::asio::steady_timer::time_point::max());
     client::Scan::start(*client, std::move(query), [&](const client::ScanPage& page) {
@@ -90,6 +94,7 @@ client::Awaitable<base::Result<>> SchemasLog::read_new_records(Client client) {
         if (page.failure) result = *page.failure;
         if (page.finished) finished.cancel();
     });
+
     co_await finished.async_wait(net::awaiting);
     co_return result;
 }
@@ -122,9 +127,11 @@ client::Awaitable<base::Result<>> SchemasLog::append(LogRecords records) {
         const auto created = co_await create_topic(client);
         if (!created) co_return created;
     }
+
     std::vector<client::ProducerRecord> batch = producer_records(records);
     const auto produced = co_await client->produce_all(std::move(batch));
     if (produced.failure) co_return *produced.failure;
+
     const auto read = co_await catch_up();
     if (read && position_ >= produced.first_offset + produced.written) co_return read;
     co_return base::Error(kafka::ErrorCode::offset_not_available, "the written records cannot be read yet");

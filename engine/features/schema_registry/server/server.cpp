@@ -16,6 +16,7 @@ constexpr std::size_t max_request_bytes = 2 * serde::max_schema_bytes + (64 << 1
 bool may_be_from_web_page(const http::Request& request, const AccessConfig& access) {
     const std::string_view host = http::header_value(request.headers, "host"),
                            name = host.substr(0, host.find(':'));
+
     // Other containers use a name without a dot, which no site on the internet can have.
     const bool is_published =
         !access.published_hosts.empty() &&
@@ -55,14 +56,17 @@ base::Result<std::uint16_t> Server::listen(const net::Endpoint& endpoint, const 
     options.admit = [rules = access.network_rules](const http::Request& request) {
         return !rules || rules->admit(net::source_address(request.remote), request.local.port);
     };
+
     base::Result<std::uint16_t> port;
     loop_.run([&] {
         auto opened = http::Server::open(
             loop_, endpoint, make_router(std::bind_front(&Server::handle, this, access)), options);
         if (!opened) return void(port = opened.error());
+
         port = (*opened)->port();
         listeners_[endpoint] = std::move(*opened);
     });
+
     return port;
 }
 
@@ -82,10 +86,12 @@ void Server::handle(const AccessConfig& access, Operation operation, http::Reque
                                       fmt::format("Invalid schema: it is larger than the limit of {} bytes.",
                                                   serde::max_schema_bytes)));
     }
+
     if (access.network_rules && access.network_rules->defers_clients)
         return respond(error_response(ErrorCode::overloaded, "The cluster is starting. Try again."));
     if (!access.users || !request.client_principal.empty())
         return submit(operation, std::move(request), std::move(respond));
+
     if (!authenticator_) authenticator_.emplace(loop_);
     const auto held = std::make_shared<http::Request>(std::move(request));
     authenticator_->check(*held, access.users,
@@ -112,15 +118,19 @@ base::Result<http::ClientResponse> Server::call(const http::ClientRequest& reque
         std::condition_variable_any arrived;
         std::optional<http::Response> response;
     };
+
     const auto pending = std::make_shared<PendingResponse>();
+
     http::Request direct{.method = request.method, .target = request.url, .body = request.body};
     http::Router::Match match = direct_router_.match(direct.method, direct.path());
     direct.path_parameters = std::move(match.path_parameters);
+
     (*match.handler)(std::move(direct), [pending](std::optional<http::Response> response) {
         const std::lock_guard lock(pending->mutex);
         pending->response = std::move(response);
         pending->arrived.notify_one();
     });
+
     std::unique_lock lock(pending->mutex);
     if (!pending->arrived.wait(lock, stop, [&] { return pending->response.has_value(); }))
         return base::cancelled_error();

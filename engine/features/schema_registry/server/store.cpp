@@ -62,6 +62,7 @@ void Store::submit(Operation operation, http::Request request, http::Responder r
         lock.unlock();
         return respond(std::move(reply.response));
     }
+
     const auto pending =
         std::make_shared<PendingRequest>(PendingRequest{operation, std::move(request), std::move(respond),
                                                         std::chrono::steady_clock::now() + request_timeout});
@@ -69,6 +70,7 @@ void Store::submit(Operation operation, http::Request request, http::Responder r
         return finish(*pending, error_response(ErrorCode::overloaded,
                                                "Too many requests are waiting. Try again later."));
     }
+
     loop_.post([this, pending] {
         if (loaded_) evaluate(*pending);
         if (loaded_ && queue_.size() >= max_queued_writes) {
@@ -76,6 +78,7 @@ void Store::submit(Operation operation, http::Request request, http::Responder r
                    error_response(ErrorCode::overloaded, "Too many changes are waiting. Try again later."));
         }
         if (!pending->respond) return;
+
         queue_.push_back(pending);
         if (!expiry_timer_.armed()) expire_requests();
         start_step();
@@ -101,10 +104,12 @@ void Store::expire_requests() {
         return error_response(ErrorCode::timed_out,
                               fmt::format("The request timed out, {}. {}", outcome, status_.unavailable));
     };
+
     if (writing_ && writing_->deadline <= now)
         finish(*writing_, timeout("but its change may still be applied"));
     for (; !queue_.empty() && queue_.front()->deadline <= now; queue_.pop_front())
         finish(*queue_.front(), timeout("and nothing was changed"));
+
     if (!queue_.empty() || (writing_ && writing_->respond))
         expiry_timer_.set_after(std::chrono::seconds(1), [this] { expire_requests(); });
 }
@@ -125,22 +130,28 @@ void Store::start_step() {
 client::Awaitable<base::Result<>> Store::step() {
     const auto read = co_await log_.catch_up();
     if (!read) co_return read;
+
     if (!loaded_) on_loaded();
+
     if (!queue_.empty() && !has_written_barrier_) {
         const LogRecords barrier(1, NoopRecord{state_.max_id()});
         const auto written = co_await log_.append(barrier);
         has_written_barrier_ = written.has_value();
         co_return written;
     }
+
     if (!writing_ && !queue_.empty()) {
         evaluate(*queue_.front());
         if (queue_.front()->respond) writing_ = queue_.front();
         queue_.pop_front();
     }
+
     const PendingPtr pending = writing_;
     if (!pending) co_return read;
+
     const auto written = co_await log_.append(pending->reply.records);
     if (!written && !rejects_records(written.error())) co_return written;
+
     if (!written) {
         pending->reply.response = error_response(
             ErrorCode::store_failed, "The topic _schemas rejected the change: " + written.error().detail);
@@ -152,6 +163,7 @@ client::Awaitable<base::Result<>> Store::step() {
 
 void Store::on_step_done(const base::Result<>& result) {
     stepping_ = false;
+
     {
         const std::lock_guard lock(mutex_);
         status_.unavailable =
@@ -160,6 +172,7 @@ void Store::on_step_done(const base::Result<>& result) {
                 : fmt::format("The topic _schemas is unavailable ({}). Check that its replicas are online.",
                               result.error().detail);
     }
+
     on_change_();
     if (!result)
         retry_timer_.set_after(retry_delay, [this] { start_step(); });
@@ -178,10 +191,12 @@ void Store::on_loaded() {
 
 void Store::apply(std::int64_t offset, const EncodedRecord& encoded) {
     auto record = decode(encoded);
+
     const std::lock_guard lock(mutex_);
     const base::Result<> applied = record ? state_.apply(std::move(*record)) : record.error();
     ++status_.revision;
     if (applied) return;
+
     (void)state_.apply(NoopRecord{salvage_id(encoded)}); // Data may have been written with that ID.
     status_.damage = fmt::format("Damaged records in _schemas were skipped: {}. The last is at offset {}: {} "
                                  "Import any missing schema with its old ID.",
@@ -193,9 +208,11 @@ void Store::on_reset() {
         finish(*pending, error_response(ErrorCode::store_failed,
                                         "The topic _schemas was deleted or truncated. Try again."));
     }
+
     has_written_barrier_ = false;
     skipped_records_ = 0;
     refresh_requested_ = true;
+
     const std::lock_guard lock(mutex_);
     state_.cluster_id = std::exchange(state_, State(state_.max_id())).cluster_id;
     loaded_ = false;

@@ -17,8 +17,10 @@ public:
             word_ = before_.back();
             before_.pop_back();
         }
+
         prefix_ = base::lower_case(word_.value());
         std::erase_if(before_, [](const SqlToken& it) { return it.kind == Token::comment; });
+
         for (const SqlToken& token : sql_tokens_without_comments(script)) {
             if (token.is(";") && token.offset >= cursor) break;
             token.is(";") ? statement_.clear() : statement_.push_back(token);
@@ -35,6 +37,7 @@ public:
         } else if (word_.kind != Token::string && word_.kind != Token::comment) {
             add_names();
         }
+
         SqlCompletion completion{word_.offset, {}};
         for (auto& entry : found_) completion.candidates.push_back(std::move(entry.second));
         std::ranges::stable_sort(completion.candidates, {}, &SqlCandidate::kind);
@@ -67,6 +70,7 @@ private:
             return add_keywords("CREATE DEFINE DESCRIBE DROP EXPLAIN INSERT LIST PAUSE PRINT RESUME SELECT "
                                 "SET SHOW TERMINATE UNDEFINE UNSET");
         }
+
         if (follows("SHOW LIST"))
             return add_keywords("CONNECTORS FUNCTIONS PROPERTIES QUERIES STREAMS TABLES TOPICS VARIABLES");
         if (follows("EMIT")) return add_keywords("CHANGES FINAL");
@@ -74,12 +78,15 @@ private:
         if (follows("FROM") && !statement_.empty() && statement_.front().is("PRINT"))
             return add_keywords("BEGINNING");
         if (follows("FROM JOIN INTO DESCRIBE EXISTS") || follows("DROP", 2)) return add_sources();
+
         if (follows("TERMINATE PAUSE RESUME EXPLAIN")) {
             for (const SqlQuery& query : catalog_.queries)
                 add(query.id, {Kind::query, quote_sql_name(query.id), query.state});
             return add_keywords(follows("EXPLAIN") ? "SELECT" : "ALL");
         }
+
         if (follows(".") && before_.size() > 1) return add_columns(before_[before_.size() - 2].value());
+
         add_columns({});
         for (const SqlFunction& function : catalog_.functions)
             add(function.name, {Kind::function, function.name, function.signature});
@@ -107,11 +114,13 @@ private:
         for (std::size_t i = 1; i < statement_.size(); ++i) {
             const SqlToken& clause = statement_[i - 1];
             if (!clause.is("FROM") && !clause.is("JOIN") && !clause.is("INTO")) continue;
+
             const std::size_t alias = i + 1 + (i + 1 < statement_.size() && statement_[i + 1].is("AS"));
             if (qualifier.empty() || statement_[i].value() == qualifier ||
                 (alias < statement_.size() && statement_[alias].value() == qualifier))
                 names.push_back(statement_[i].value());
         }
+
         for (const SqlSource& source : catalog_.sources) {
             if (names.empty() || std::ranges::count(names, source.name) > 0) {
                 for (const SqlColumn& column : source.columns)

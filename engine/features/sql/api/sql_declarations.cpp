@@ -25,11 +25,13 @@ std::string canonical_sql(const std::vector<SqlToken>& tokens) {
         if (!text.empty() && !text.ends_with('(') && !text.ends_with('.') && !token.is(",") &&
             !token.is(")") && !token.is("."))
             text += ' ';
+
         if (token.kind == SqlToken::Kind::quoted_name)
             text += quote_sql_name(token.value());
         else
             text += token.kind == SqlToken::Kind::string ? std::string(token.text) : token.value();
     }
+
     return text;
 }
 
@@ -43,23 +45,28 @@ public:
 
     base::Result<> read(const SqlStatement& statement, const std::string& origin) {
         constexpr std::size_t max_bytes = 16 << 20, overhead_bytes = 100;
+
         const auto sql = ExpandedSql::of(statement.text, variables_);
         SqlDeclaration next{SqlOutline(sql ? sql->text() : ""),
                             {statement.text, properties_, variables_},
                             origin,
                             statement.start};
+
         const auto invalid = [&](const std::string& why) {
             return base::Error(base::ErrorCategory::invalid_argument, next.located({.message = why}));
         };
         if (!sql) return invalid(sql.error().detail);
+
         bytes_ += sql->text().size() + overhead_bytes;
         for (const SqlProperties* settings : {&properties_, &variables_})
             for (const auto& [name, value] : *settings) bytes_ += name.size() + value.size() + overhead_bytes;
         if (bytes_ > max_bytes) return invalid("The statements and their settings exceed 16 MiB.");
+
         if (sql_statement_kind(sql->text()) == SqlStatementKind::setting) {
             const auto applied = apply_sql_setting(sql->text(), properties_, variables_);
             return applied ? base::Result<>() : invalid(applied.error().detail);
         }
+
         if (const std::string why = problem_of(next.outline); !why.empty()) return invalid(why);
         declarations.push_back(std::move(next));
         return {};
@@ -70,6 +77,7 @@ public:
 private:
     std::string problem_of(const SqlOutline& outline) {
         using Kind = SqlOutline::Kind;
+
         if (outline.kind == Kind::connector) {
             return "A connector needs an approval, which SQL statements do not have. Declare it in the "
                    "section 'connectors'.";
@@ -79,6 +87,7 @@ private:
                    "DEFINE. "
                    "Run other statements with 'ripariumctl sql'.";
         }
+
         if (outline.kind == Kind::source && !topics_.emplace(outline.name, outline.topic).second)
             return outline.name + " is declared twice. Remove one of the statements.";
         if (outline.kind == Kind::row && topics_.contains(outline.name) &&
@@ -102,12 +111,14 @@ SqlOutline::SqlOutline(std::string_view statement) : name(sql_target(statement))
     remove_sql_phrase(tokens, {"EMIT", "CHANGES"});
     remove_sql_phrase(tokens, {";"});
     canonical = canonical_sql(tokens);
+
     for (std::size_t i = 2; i < tokens.size(); ++i) {
         if (tokens[i - 1].is("JOIN") || (tokens[i - 1].is("FROM") && !tokens[i - 2].is("DISTINCT")))
             inputs.insert(tokens[i].value());
         if (inputs.empty() && tokens[i - 2].value() == "KAFKA_TOPIC" && tokens[i - 1].is("="))
             topic = tokens[i].value();
     }
+
     const SqlStatementKind verb = sql_statement_kind(statement);
     if (is_connector_statement(statement)) {
         kind = Kind::connector;
@@ -144,9 +155,11 @@ base::Result<std::vector<SqlDeclaration>> sql_declarations(const ClusterResource
         const auto item = resources.locations.find(location_key(ResourceType::sql, std::to_string(i)));
         const std::string origin =
             script.file.empty() && item != resources.locations.end() ? item->second : script.file;
+
         for (const SqlStatement& statement : split_sql(script.text))
             if (const auto read = reader.read(statement, origin); !read) return read.error();
     }
+
     return std::move(reader.declarations);
 }
 

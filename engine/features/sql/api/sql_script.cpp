@@ -83,16 +83,19 @@ SqlToken sql_quoted_token(std::string_view text) {
 /// REQUIRES: `text` starts with a token.
 SqlToken first_sql_token(std::string_view text) {
     using Kind = SqlToken::Kind;
+
     if (text.starts_with("--")) return {Kind::comment, 0, text.substr(0, text.find_first_of("\r\n"))};
     if (text.starts_with("/*")) {
         const std::size_t last = text.find("*/", 2);
         return {Kind::comment, 0, last == text.npos ? text : text.substr(0, last + 2), last != text.npos};
     }
+
     if (text.front() == '\'' || text.front() == '"' || text.front() == '`') return sql_quoted_token(text);
     if (text.starts_with("${")) {
         if (const std::size_t last = sql_skip(text, 2, is_sql_word_byte); text.substr(last).starts_with('}'))
             return {Kind::variable, 0, text.substr(0, last + 1)};
     }
+
     const std::size_t number = sql_number_length(text), word = sql_span(text, is_sql_word_character);
     if (word > number) { // A name may begin with a digit.
         SqlToken token{Kind::name, 0, text.substr(0, word)};
@@ -101,9 +104,12 @@ SqlToken first_sql_token(std::string_view text) {
         if (sql_type_list.find(entry) != text.npos) token.kind = Kind::type;
         return token;
     }
+
     if (number > 0) return {Kind::number, 0, text.substr(0, number)};
+
     for (const std::string_view symbol : {"->", "=>", ":=", "<=", ">=", "<>", "!=", "||"})
         if (text.starts_with(symbol)) return {Kind::symbol, 0, text.substr(0, 2)};
+
     std::string_view rest = text;
     base::take_utf8(rest);
     return {Kind::symbol, 0, text.substr(0, text.size() - rest.size())};
@@ -141,6 +147,7 @@ std::string SqlToken::value() const {
             c == U'\u00DF' ? void(result += "SS") : base::append_utf8(result, ::towupper_l(c, sql_locale()));
         }
     }
+
     return result;
 }
 
@@ -187,25 +194,31 @@ std::vector<SqlStatement> split_sql(std::string_view script) {
     const std::vector<SqlToken> tokens = sql_tokens_without_comments(script);
     SqlPosition position;
     std::size_t offset = 0;
+
     for (auto token = tokens.begin(); token != tokens.end(); ++token) {
         if (token->is(";")) continue;
+
         position = sql_position_after(position, script.substr(offset, token->offset - offset));
         offset = token->offset;
         while (!token->is(";") && token + 1 != tokens.end()) ++token;
         statements.push_back(
             {std::string(script.substr(offset, token->end() - offset)), offset, position, token->is(";")});
     }
+
     return statements;
 }
 
 SqlStatementKind sql_statement_kind(std::string_view statement) {
     using Kind = SqlStatementKind;
+
     const std::vector<SqlToken> tokens = sql_tokens_without_comments(statement);
     if (tokens.empty()) return Kind::other;
+
     const SqlToken& verb = tokens.front();
     const auto has = [&](std::string_view word) {
         return std::ranges::any_of(tokens, [&](const SqlToken& it) { return it.is(word); });
     };
+
     if (verb.is("SELECT")) return has("EMIT") ? Kind::push_query : Kind::pull_query;
     if (verb.is("INSERT")) return has("SELECT") ? Kind::insert_query : Kind::insert_values;
     if (verb.is("SHOW") || verb.is("LIST") || verb.is("DESCRIBE") || verb.is("EXPLAIN")) return Kind::inspect;
@@ -234,11 +247,13 @@ bool is_connector_statement(std::string_view statement) {
 std::string sql_target(std::string_view statement) {
     const std::vector<SqlToken> tokens = sql_tokens_without_comments(statement);
     std::size_t next = 0;
+
     const auto accept = [&](std::string_view word) {
         const bool matches = next < tokens.size() && tokens[next].is(word);
         next += matches;
         return matches;
     };
+
     if (accept("CREATE") || accept("DROP")) {
         for (const char* word : {"OR", "REPLACE", "SOURCE", "SINK"}) accept(word);
         if (!accept("STREAM") && !accept("TABLE") && !accept("CONNECTOR")) return {};
@@ -246,6 +261,7 @@ std::string sql_target(std::string_view statement) {
     } else if (!(accept("INSERT") && accept("INTO")) && !accept("TERMINATE")) {
         return {};
     }
+
     return next < tokens.size() && tokens[next].kind != SqlToken::Kind::symbol ? tokens[next].value() : "";
 }
 

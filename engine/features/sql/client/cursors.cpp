@@ -84,12 +84,15 @@ private:
     void on_chunk(const base::Result<std::string>& chunk) {
         reading_ = false;
         if (!chunk) return fail(unreachable_server(chunk.error()));
+
         if (status_ == 200) {
             decoder_.feed(*chunk);
             return advance();
         }
+
         error_body_ += *chunk;
         if (!chunk->empty() && error_body_.size() < max_response_bytes) return read();
+
         const auto response = parse_response(status_, error_body_);
         if (!response) return reject(response.error());
         reject(api::SqlResultResponse{.error = parse_error(members_of(response->json), status_)});
@@ -100,8 +103,10 @@ private:
             stream_ = nullptr;
             client_.reset();
         }
+
         read();
         if (on_rows_ && (decoder_.buffered_bytes() > 0 || decoder_.has_ended())) return deliver();
+
         if (!on_open_ || status_ != 200) return;
         if (std::optional<api::SqlResultResponse> header = decoder_.header()) {
             header->cursor = id_;

@@ -16,20 +16,24 @@ base::Error unreachable_server(const base::Error& cause) {
 
 base::Result<RestResponse> parse_response(int status, std::string_view body) {
     constexpr std::ptrdiff_t max_values = 500'000; // A parsed value takes far more memory than its text.
+
     if (status == 401) {
         return base::Error(
             ErrorCategory::unauthenticated,
             "The SQL server requires valid credentials. Check the user name and the password.");
     }
     if (std::ranges::count(body, ',') > max_values) return unexpected_response();
+
     boost::json::error_code malformed;
     boost::json::parse_options options;
     options.max_depth = 256;
     RestResponse response{status, boost::json::parse(body, malformed, {}, options)};
+
     const std::string message = parse_error(members_of(response.json), status).message;
     if (status == 403) return base::Error(ErrorCategory::permission_denied, message);
     if (status / 100 == 3 || status > 501) return base::Error(ErrorCategory::network, message);
     if (malformed && status == 200) return unexpected_response();
+
     return response;
 }
 
@@ -73,10 +77,12 @@ http::ClientRequest Endpoint::http_request(const std::string& url, const RestReq
     sent.url = url.substr(0, url.find_last_not_of('/') + 1) + request.target;
     sent.method = request.body.empty() ? "GET" : "POST";
     if (!request.body.empty()) sent.body = base::json_text(request.body);
+
     for (const char* header : {"accept", "content-type"})
         sent.headers.emplace_back(header, "application/vnd.ksql.v1+json");
     // A document's statement must not start a connector, even if the server reads its text differently.
     if (!request.allows_connectors) sent.headers.emplace_back("riparium-no-connectors", "true");
+
     sent.timeout = std::chrono::seconds(request.body.empty() ? 30 : 120);
     sent.max_response_bytes = max_response_bytes;
     sent.max_redirects = 0;
@@ -104,23 +110,29 @@ void Endpoint::send(std::uint64_t id, const std::string& url, const RestRequest&
 void Endpoint::on_response(std::uint64_t id, const std::string& url,
                            const base::Result<http::ClientResponse>& sent) {
     constexpr std::size_t max_managed_failures = 10; // Enough for the supervisor to notice a dead server.
+
     Call& current = calls_.at(id);
     current.transfer = 0;
+
     auto result = sent ? parse_response(sent->status, sent->body) : unreachable_server(sent.error());
     if (result) preferred_url_ = result->url = url;
+
     if (current.change_client) return finish(id, std::move(result));
     if (result && current.request.is_change) return send(id, url, current.request);
+
     if (!result && (!sent || result.error().is(ErrorCategory::network))) {
         const std::size_t count = std::max<std::size_t>(servers_->urls.size(), 1);
         if (++current.failures % count != 0) return attempt(id, url);
         if (servers_->managed && current.failures < max_managed_failures) return;
     }
+
     finish(id, std::move(result));
 }
 
 void Endpoint::finish(std::uint64_t id, base::Result<RestResponse> result) {
     const auto node = calls_.extract(id);
     if (!node) return;
+
     if (!node.mapped().change_client) client_.cancel(node.mapped().transfer);
     if (!result && node.mapped().change_client && !result.error().is(ErrorCategory::permission_denied) &&
         !result.error().is(ErrorCategory::unauthenticated)) {
@@ -128,6 +140,7 @@ void Endpoint::finish(std::uint64_t id, base::Result<RestResponse> result) {
                              result.error().detail +
                                  " The statement may have been applied. Check that before you repeat it.");
     }
+
     node.mapped().callback(std::move(result));
 }
 

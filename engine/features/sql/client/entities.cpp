@@ -33,6 +33,7 @@ std::vector<ListColumn> columns_of_list(std::string_view list) {
                 {"PARTITIONS", "partitions", "INTEGER"},
                 {"STATEMENT", "statement"}};
     }
+
     if (list == "queries" || list == "queryDescriptions") {
         return {{"ID", "id"},
                 {"TYPE", "queryType"},
@@ -40,6 +41,7 @@ std::vector<ListColumn> columns_of_list(std::string_view list) {
                 {"SINKS", "sinks", "ARRAY<STRING>"},
                 {"STATEMENT", list == "queries" ? "queryString" : "statementText"}};
     }
+
     if (list == "topics") {
         return {
             {"NAME", "name"}, {"PARTITIONS", "partitions", "INTEGER"}, {"REPLICAS", "replicas", "INTEGER"}};
@@ -61,6 +63,7 @@ std::string json_string(std::string_view text) {
 api::SqlResultResponse result_of_list(const base::JsonArray& items, const std::vector<ListColumn>& columns) {
     api::SqlResultResponse result;
     for (const ListColumn& column : columns) result.columns.push_back({column.name, column.type});
+
     for (const base::Json& element : items) {
         base::JsonObject item = members_of(element);
         if (const base::JsonArray& replicas = array_at(members_of(element), "replicaInfo");
@@ -68,9 +71,11 @@ api::SqlResultResponse result_of_list(const base::JsonArray& items, const std::v
             item["partitions"] = replicas.size();
             item["replicas"] = replicas.front();
         }
+
         api::SqlResultRow& row = result.rows.emplace_back();
         for (const ListColumn& column : columns) row.values.push_back(base::json_text(item[column.member]));
     }
+
     return result;
 }
 
@@ -111,14 +116,17 @@ std::string description_lines(const base::JsonObject& description) {
                                                               {"statementText", "Statement"},
                                                               {"executionPlan", "Execution plan"},
                                                               {"topology", "Topology"}};
+
     std::string lines;
     for (const auto& [member, label] : labels) {
         const base::Json* value = description.if_contains(member);
         const std::string text = value ? description_text(*value) : "";
         if (text.empty() || text == "0") continue;
+
         if (!lines.empty()) lines += '\n';
         lines += fmt::format("{}:{}{}", label, text.find('\n') == text.npos ? ' ' : '\n', text);
     }
+
     return lines;
 }
 
@@ -169,6 +177,7 @@ api::SqlResultResponse result_without_warnings(const base::JsonObject& entity) {
     for (const auto& member : entity) {
         const std::string key(member.key());
         const base::Json& value = member.value();
+
         if (key == "commandStatus") return result_of_status(members_of(value));
         if (key == "connectorClass") return result_of_connector(entity);
         if (key == "connectorName") return {.message = "Dropped connector " + description_text(value)};
@@ -177,18 +186,21 @@ api::SqlResultResponse result_without_warnings(const base::JsonObject& entity) {
         if (key == "message") return result_of_status(entity);
         if (key == "sourceDescription" || key == "queryDescription")
             return result_of_description(members_of(value));
+
         if (key == "types") {
             api::SqlProperties types;
             for (const auto& type : members_of(value))
                 types[std::string(type.key())] = parse_type(members_of(type.value()));
             return result_of_map(types, "TYPE");
         }
+
         // The "functions" of DESCRIBE FUNCTION, which has a name, are of another shape.
         if (const auto columns = columns_of_list(key); !columns.empty() && !entity.contains("name"))
             return result_of_list(elements_of(value), columns);
         if (key != "@type" && key != "statementText" && key != "warnings")
             others[key] = value.is_string() ? description_text(value) : base::json_text(value);
     }
+
     return others.empty() ? api::SqlResultResponse() : result_of_map(others, "VALUE");
 }
 

@@ -33,18 +33,22 @@ bool lists_variables(std::string_view statement) {
 void RestClient::execute(const api::ExecuteSql& command, const Callback& callback) {
     const auto sql = api::ExpandedSql::of(command.statement, command.variables);
     if (!sql) return callback(rejection_of(command, sql.error().detail));
+
     const StatementKind kind = api::sql_statement_kind(sql->text());
     if (kind == StatementKind::setting) return run_setting(sql->text(), command, callback);
+
     const ResultCallback finish = [=](base::Result<api::SqlResultResponse> result) {
         if (!result) return callback(api::Failed(result.error()));
         if (result->error)
             sql->restore_position(*result->error);
         else if (result->message.empty() && result->columns.empty())
             result->message = kind == StatementKind::insert_values ? "Row inserted" : "Done";
+
         result->properties = command.properties;
         result->variables = command.variables;
         callback(std::move(*result));
     };
+
     if (lists_variables(sql->text())) return finish(result_of_map(command.variables, "VALUE"));
     if (kind == StatementKind::pull_query || kind == StatementKind::push_query ||
         kind == StatementKind::print)
@@ -55,8 +59,10 @@ void RestClient::execute(const api::ExecuteSql& command, const Callback& callbac
 void RestClient::run_statement(const std::string& text, const api::SqlProperties& properties,
                                const ResultCallback& callback) {
     const bool is_for_connect = api::is_connector_statement(text);
+
     const auto on_response = [=](const base::Result<RestResponse>& response) {
         if (!response) return callback(response.error());
+
         if (response->status != 200) {
             api::SqlError error = parse_error(members_of(response->json), response->status);
             if (is_for_connect) { // A connector's validation may quote its settings.
@@ -65,11 +71,13 @@ void RestClient::run_statement(const std::string& text, const api::SqlProperties
             }
             return callback(api::SqlResultResponse{.error = std::move(error)});
         }
+
         const base::JsonArray* entities = response->json.if_array();
         if (!entities) return callback(unexpected_response());
         callback(entities->empty() ? api::SqlResultResponse()
                                    : result_of_entity(members_of(entities->back())));
     };
+
     endpoint_.call({"/ksql", statement_body(text, properties), api::sql_may_write(text), is_for_connect},
                    on_response);
 }
@@ -90,8 +98,10 @@ void RestClient::run_setting(const std::string& text, const api::ExecuteSql& com
     api::SqlResultResponse changed{.properties = command.properties, .variables = command.variables};
     const auto message = api::apply_sql_setting(text, changed.properties, changed.variables);
     if (!message) return callback(rejection_of(command, message.error().detail));
+
     changed.message = *message;
     if (!api::sql_tokens_without_comments(text).front().is("SET")) return callback(std::move(changed));
+
     // A property that the server refuses would fail every later statement.
     run_statement(text, {}, [=](const base::Result<api::SqlResultResponse>& checked) {
         if (!checked) return callback(api::Failed(checked.error()));
@@ -103,6 +113,7 @@ void RestClient::read(RestRequest request, const Callback& on_failure, const Jso
     endpoint_.call(std::move(request), [=](const base::Result<RestResponse>& response) {
         using enum base::ErrorCategory;
         if (!response) return on_failure(api::Failed(response.error()));
+
         const int status = response->status;
         if (status == 200) return on_success(response->json);
         on_failure(api::Failed{status == 404  ? not_found

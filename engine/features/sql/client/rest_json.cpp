@@ -27,11 +27,13 @@ std::optional<std::int64_t> optional_number_at(const base::JsonObject& json, std
 /// Derives what a ksqlDB server does not report about its queries.
 void complete_queries(api::SqlCatalogResponse& catalog, const ServerInfo& server) {
     constexpr std::size_t max_topic_length = 249;
+
     std::map<std::string, std::vector<std::string>> topics;
     for (const api::SqlSource& source : catalog.sources) {
         for (const std::string& id : source.read_queries)
             if (source.topic.size() <= max_topic_length) topics[id].push_back(source.topic);
     }
+
     for (api::SqlQuery& query : catalog.queries) {
         if (query.source_topics.empty()) query.source_topics.swap(topics[query.id]);
         if (query.group.empty() && query.persistent) {
@@ -57,12 +59,14 @@ api::SqlError parse_error(const base::JsonObject& json, int status) {
     api::SqlError error{
         text_at(json, "message", fmt::format("The SQL server responded with the HTTP status {}.", status)),
         index_at(json, "line"), index_at(json, "column"), text_at(json, "correctedStatement")};
+
     int line = 0, column = 0, length = 0;
     if (std::sscanf(error.message.c_str(), "line %9d:%9d: %n", &line, &column, &length) == 2 && length > 0) {
         error.message.erase(0, static_cast<std::size_t>(length));
         error.line = std::max(line, 0);
         error.column = std::max(column, 0);
     }
+
     return error;
 }
 
@@ -75,11 +79,13 @@ std::vector<std::string> parse_warnings(const base::JsonObject& json) {
 
 std::string parse_type(const base::JsonObject& schema) {
     const std::string type = text_at(schema, "type");
+
     if (type == "ARRAY") return fmt::format("ARRAY<{}>", parse_type(object_at(schema, "memberSchema")));
     if (type == "MAP") return fmt::format("MAP<STRING, {}>", parse_type(object_at(schema, "memberSchema")));
     if (const auto precision = optional_number_at(schema, "parameters.precision"))
         return fmt::format("{}({}, {})", type, *precision, number_at(schema, "parameters.scale"));
     if (type != "STRUCT") return type;
+
     std::vector<std::string> fields;
     for (const api::SqlColumn& field : parse_fields(schema))
         fields.push_back(api::quote_sql_name(field.name) + ' ' + field.type);
@@ -103,6 +109,7 @@ api::SqlSource parse_source(const base::JsonObject& description) {
             ids.push_back(text_at(members_of(query), "id"));
         return ids;
     };
+
     return {.name = text_at(description, "name"),
             .topic = text_at(description, "topic"),
             .key_format = text_at(description, "keyFormat"),
@@ -121,6 +128,7 @@ api::SqlQuery parse_query(const base::JsonObject& json) {
         properties[it.key()] =
             it.value().is_string() ? std::string(it.value().get_string()) : base::json_text(it.value());
     }
+
     return {.id = text_at(json, "id"),
             .statement = text_at(json, "queryString", text_at(json, "statementText")),
             .persistent = text_at(json, "queryType") != "PUSH",
@@ -136,6 +144,7 @@ api::SqlQuery parse_query(const base::JsonObject& json) {
 api::SqlCatalogResponse parse_catalog(const base::Json& entities, const ServerInfo& server) {
     api::SqlCatalogResponse catalog;
     catalog.rewrites_statements = !server.is_riparium;
+
     for (const base::Json& element : elements_of(entities)) {
         const base::JsonObject& entity = members_of(element);
         for (const base::Json& source : array_at(entity, "sourceDescriptions"))
@@ -149,6 +158,7 @@ api::SqlCatalogResponse parse_catalog(const base::Json& entities, const ServerIn
                 {text_at(it, "name"), text_at(it, "signature"), text_at(it, "summary")});
         }
     }
+
     std::ranges::sort(catalog.sources, {}, &api::SqlSource::name);
     complete_queries(catalog, server);
     return catalog;
@@ -162,21 +172,25 @@ api::SqlDiagnosticsResponse parse_diagnostics(const base::JsonObject& json) {
     result.rows_in = number_at(json, "rowsIn");
     result.rows_out = number_at(json, "rowsOut");
     result.emit_final = base::flag_at(json, "emitFinal");
+
     for (const base::Json& input : array_at(json, "inputs")) {
         const base::JsonObject& it = members_of(input);
         result.inputs.push_back({text_at(it, "topic"), index_at(it, "partition"),
                                  optional_number_at(it, "startOffset"), number_at(it, "position"),
                                  number_at(it, "logStartOffset"), number_at(it, "endOffset")});
     }
+
     for (const base::Json& drop : array_at(json, "drops")) {
         const base::JsonObject& it = members_of(drop);
         result.drops.push_back({text_at(it, "reason"), number_at(it, "count"), text_at(it, "example")});
     }
+
     for (const base::Json& task : array_at(json, "tasks")) {
         const base::JsonObject& it = members_of(task);
         result.tasks.push_back({index_at(it, "partition"), number_at(it, "streamTimeMs"),
                                 optional_number_at(it, "windowCloseMs")});
     }
+
     return result;
 }
 

@@ -27,6 +27,7 @@ struct ExistingObject {
 std::vector<ExistingObject> in_dependency_order(const std::vector<ExistingObject>& objects) {
     std::set<std::string> names;
     for (const ExistingObject& object : objects) names.insert(object.outline.name);
+
     std::map<std::string, std::vector<std::size_t>> readers;
     std::vector<std::size_t> missing(objects.size()), order;
     for (std::size_t i = 0; i < objects.size(); ++i) {
@@ -36,12 +37,14 @@ std::vector<ExistingObject> in_dependency_order(const std::vector<ExistingObject
         }
         if (missing[i] == 0) order.push_back(i);
     }
+
     std::vector<ExistingObject> sorted;
     while (sorted.size() < order.size()) {
         sorted.push_back(objects[order[sorted.size()]]);
         for (const std::size_t reader : std::exchange(readers[sorted.back().outline.name], {}))
             if (--missing[reader] == 0) order.push_back(reader);
     }
+
     for (std::size_t i = 0; i < objects.size(); ++i)
         if (missing[i] > 0) sorted.push_back(objects[i]);
     return sorted;
@@ -61,7 +64,9 @@ std::vector<ExistingObject> existing_objects(const api::SqlCatalogResponse& cata
                                                          api::quote_sql_name(source.name))});
         objects.back().outline.name = source.name;
     }
+
     objects = in_dependency_order(objects);
+
     for (const api::SqlQuery& query : catalog.queries) {
         if (api::sql_statement_kind(query.statement) == api::SqlStatementKind::insert_query) {
             objects.push_back({query.statement, fmt::format("TERMINATE {};", api::quote_sql_name(query.id)),
@@ -72,6 +77,7 @@ std::vector<ExistingObject> existing_objects(const api::SqlCatalogResponse& cata
             if (sink != objects.end()) sink->properties = query.properties;
         }
     }
+
     return objects;
 }
 
@@ -84,10 +90,13 @@ bool is_hidden_property(std::string_view value) {
 std::vector<api::FieldChange> changed_properties(const ExistingObject& existing,
                                                  const api::SqlProperties& declared) {
     constexpr std::string_view optional_prefix = "ksql.streams.";
+
     std::vector<api::FieldChange> fields;
     if (existing.properties.empty()) return fields; // It has no query.
+
     for (const auto& [name, value] : declared) {
         if (name.ends_with(api::sql_offset_reset)) continue;
+
         const auto old = existing.properties.find(
             name.substr(name.starts_with(optional_prefix) ? optional_prefix.size() : 0));
         if (old == existing.properties.end())
@@ -95,6 +104,7 @@ std::vector<api::FieldChange> changed_properties(const ExistingObject& existing,
         else if (old->second != value && !is_hidden_property(old->second))
             fields.push_back({name, old->second, value});
     }
+
     return fields;
 }
 
@@ -104,10 +114,12 @@ std::string statement_with_properties(const ExistingObject& object) {
     for (const auto& [name, value] : object.properties) {
         const bool is_reset = name == api::sql_offset_reset;
         if ((is_reset && value == "earliest") || is_hidden_property(value)) continue;
+
         const std::string key = api::quote_sql_string(name);
         before += fmt::format("SET {} = {}; ", key, api::quote_sql_string(value));
         after += is_reset ? fmt::format(" SET {} = 'earliest';", key) : fmt::format(" UNSET {};", key);
     }
+
     if (after.empty()) return object.statement;
     return before + object.statement + (object.statement.ends_with(';') ? "" : "\n;") + after;
 }
@@ -151,6 +163,7 @@ private:
         std::multimap<std::string, ExistingObject*> unmatched;
         for (ExistingObject& object : existing_)
             if (!object.is_declared) unmatched.emplace(key_of(object.outline), &object);
+
         for (std::size_t i = 0; i < declared_.size(); ++i) {
             if (matches_[i]) continue;
             if (const auto found = unmatched.extract(key_of(declared_[i].outline))) {
@@ -167,7 +180,9 @@ private:
             needed.insert(outline.name);
             needed.insert(outline.inputs.begin(), outline.inputs.end());
         };
+
         for (const api::SqlDeclaration& declaration : declared_) need(declaration.outline);
+
         for (auto it = existing_.rbegin(); it != existing_.rend(); ++it) {
             if (it->is_declared ||
                 (it->outline.kind != OutlineKind::insert_query && needed.contains(it->outline.name))) {
@@ -183,6 +198,7 @@ private:
     api::ResourceChange& add(StepAction action, const api::SqlDeclaration& declaration) {
         api::ResourceChange change{action, api::ResourceType::sql, declaration.outline.label()};
         change.fields.push_back({"statement", std::nullopt, declaration.outline.canonical});
+
         const auto ids = schema_id_properties(declaration.outline);
         if (!ids.empty() && declaration.command.statement.find(unchecked_ids_comment) != std::string::npos) {
             change.action = StepAction::impossible;
@@ -191,6 +207,7 @@ private:
                                         "registry. Register the schema, set its ID here, and remove {}.",
                                         fmt::join(ids, ", "), unchecked_ids_comment)});
         }
+
         steps_.push_back({std::move(change), declaration.command, declaration});
         return steps_.back().change;
     }
@@ -222,6 +239,7 @@ private:
         }
         skipped_.change.fields.push_back(
             {fmt::format("row {}", skipped_.change.fields.size()), std::nullopt, outline.canonical});
+
         entry.state = LogState::done;
         skipped_.log_entries.push_back(std::move(entry));
     }
@@ -229,15 +247,18 @@ private:
     void add_if_missing(const api::SqlDeclaration& declaration) {
         const api::SqlOutline& outline = declaration.outline;
         if (outline.kind == OutlineKind::type && state_.types.contains(outline.name)) return;
+
         api::ApplyLogEntry entry = log_entry_of(outline);
         ++entry.version;
         if (outline.kind == OutlineKind::row && entry.state == LogState::done) return;
         if (outline.kind == OutlineKind::row && may_be_written(entry)) return skip_row(outline, entry);
+
         api::ResourceChange& change = add(StepAction::create, declaration);
         if (!outline.inputs.empty()) {
             for (const auto& [name, value] : declaration.command.properties)
                 change.fields.push_back({name, std::nullopt, value});
         }
+
         if (outline.kind != OutlineKind::row && outline.kind != OutlineKind::insert_query) return;
         if (std::exchange(entry.state, LogState::started) == LogState::started) {
             change.action = StepAction::impossible;
@@ -245,6 +266,7 @@ private:
                 {.message = "Another apply has started this statement. Apply again when it has finished, or "
                             "in three minutes if it was interrupted."});
         }
+
         steps_.back().log_entries.push_back(std::move(entry));
     }
 
@@ -253,10 +275,12 @@ private:
         const auto properties = changed_properties(existing, declaration.command.properties);
         const bool same_text = outline.canonical == existing.outline.canonical;
         if (state_.catalog.rewrites_statements || (same_text && properties.empty())) return;
+
         api::ResourceChange& change =
             add(outline.or_replace ? StepAction::update : StepAction::impossible, declaration);
         change.fields[0].before = existing.outline.canonical;
         change.fields.insert(change.fields.end(), properties.begin(), properties.end());
+
         if (outline.or_replace) return;
         change.note = declaration.located(
             {.message = fmt::format("{} exists with another {}. {} it first with: {}", change.name,
@@ -296,6 +320,7 @@ std::vector<api::SqlScriptSpec> scripts_of(const ServerState& state) {
     std::vector<api::SqlScriptSpec> scripts;
     for (const auto& [name, type] : state.types)
         scripts.push_back({fmt::format("CREATE TYPE {} AS {};", api::quote_sql_name(name), type)});
+
     for (ExistingObject& object : existing_objects(state.catalog)) {
         // The comment follows the first word, so that splitting the script keeps it in the statement.
         if (!schema_id_properties(object.outline).empty() &&
@@ -305,6 +330,7 @@ std::vector<api::SqlScriptSpec> scripts_of(const ServerState& state) {
         }
         scripts.push_back({statement_with_properties(object)});
     }
+
     return scripts;
 }
 

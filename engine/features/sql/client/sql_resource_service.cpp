@@ -59,10 +59,13 @@ void SqlResourceService::read_state(const std::function<void(const base::Result<
                 "allow that for a writable context, add --start-sql to dump or apply."));
         });
     }
+
     send(api::DescribeSqlCatalog{.with_properties = true}, [=, this](const api::ResponseBody& catalog) {
         if (catalog.is<api::Failed>()) return callback(error_in(catalog));
+
         send(api::ExecuteSql{"SHOW TYPES;"}, [=](const api::ResponseBody& types) {
             if (types.is<api::Failed>()) return callback(error_in(types));
+
             ServerState state{catalog.get<api::SqlCatalogResponse>()};
             for (const api::SqlResultRow& row : types.get<api::SqlResultResponse>().rows)
                 state.types[api::sql_value_text(row.values.front())] = api::sql_value_text(row.values.back());
@@ -75,10 +78,13 @@ void SqlResourceService::plan(const api::ClusterResources& resources, bool prune
                               const PlanCallback& callback) {
     // Pruning spares the topics of streams and tables, even if the document declares none.
     if (!resources.sql && !(prune && (resources.topics || resources.schemas))) return callback(Plan());
+
     auto declared = resources.sql ? api::sql_declarations(resources) : Declarations();
     if (!declared) return callback(declared.error());
+
     const auto planning = std::make_shared<Planning>(
         Planning{std::move(*declared), resources.sql.has_value(), prune, callback});
+
     // The catalog is read again after the log, so that it has every query that the log shows as done.
     const auto on_log = [this, planning](const api::ResponseBody& log) {
         if (log.is<api::Failed>()) return planning->callback(error_in(log));
@@ -86,6 +92,7 @@ void SqlResourceService::plan(const api::ClusterResources& resources, bool prune
         read_state(
             [this, planning](const base::Result<ServerState>& state) { finish_plan(*planning, state); });
     };
+
     read_state([=, this](const base::Result<ServerState>& state) {
         const auto targets = state ? insert_targets(*state, planning->declared) : std::set<std::string>();
         if (targets.empty()) return finish_plan(*planning, state);
@@ -97,10 +104,12 @@ void SqlResourceService::finish_plan(const Planning& planning, base::Result<Serv
     if (!state && planning.declared.empty() && state.error().is(base::ErrorCategory::not_supported))
         return planning.callback(Plan());
     if (!state) return planning.callback(state.error());
+
     state->log = planning.log;
     Plan result;
     for (const auto& [source, topic] : topics_by_source(state->catalog, planning.declared))
         result.retained_topics.push_back(topic);
+
     if (planning.has_section) {
         for (const ScriptStep& step : plan_scripts(*state, planning.declared, planning.prune)) {
             result.steps.push_back({step.change, step.command, std::bind_front(check_script_step, step)});
@@ -108,6 +117,7 @@ void SqlResourceService::finish_plan(const Planning& planning, base::Result<Serv
                 result.steps.back().run = std::bind_front(&SqlResourceService::run_logged, this, step);
         }
     }
+
     planning.callback(std::move(result));
 }
 
@@ -118,6 +128,7 @@ void SqlResourceService::run_logged(const ScriptStep& step, const router::Respon
             return send(step.command,
                         std::bind_front(&SqlResourceService::log_outcome, this, step, callback));
         }
+
         for (const api::FieldChange& field : step.change.fields) { // A start shows no plan.
             base::log::warn("cluster", "{}: {}", step.change.name,
                             api::located_message({}, step.change.type, {}, {}, *field.after));
@@ -129,8 +140,10 @@ void SqlResourceService::run_logged(const ScriptStep& step, const router::Respon
 void SqlResourceService::log_outcome(const ScriptStep& step, const router::Responder::Callback& callback,
                                      const api::ResponseBody& body) {
     using State = api::ApplyLogEntry::State;
+
     const auto* result = body.get_if<api::SqlResultResponse>();
     if (!result) return callback(body); // The statement may still run, so the claim stays.
+
     api::ApplyLogEntry entry = step.log_entries.front();
     ++entry.version;
     entry.state = result->error ? State::not_run : State::done;
@@ -148,6 +161,7 @@ void SqlResourceService::add_to_dump(api::ResourcesResponse dump,
             api::add_unread_part(result, api::DumpGap::Part::jobs, state.error(),
                                  "The SQL statements cannot be read. " + state.error().detail);
         }
+
         callback(std::move(result));
     });
 }

@@ -16,8 +16,10 @@ struct SqlService::Parts {
 
     void on_polled(const api::ResponseBody& body) {
         constexpr std::size_t max_failing_queries = 100;
+
         if (!endpoint.servers()) return;
         next_poll = clock.now() + std::chrono::seconds(endpoint.servers()->managed ? 5 : 15);
+
         failing_queries.clear();
         problem = body.is<api::Failed>() ? body.get<api::Failed>().detail : "";
         if (const auto* catalog = body.get_if<api::SqlCatalogResponse>()) {
@@ -27,6 +29,7 @@ struct SqlService::Parts {
                     failing_queries.push_back(query.id);
             }
         }
+
         on_changed();
     }
 
@@ -54,11 +57,13 @@ void SqlService::register_commands(router::CommandRouter& router) {
     router.add<api::DescribeSqlCatalog>(precondition_, parts_->handler(&RestClient::describe_catalog));
     router.add<api::DiagnoseSqlQuery>(precondition_, parts_->handler(&RestClient::diagnose));
     router.add<api::InferSqlStream>(precondition_, parts_->handler(&RestClient::infer));
+
     router.add<api::FetchSqlRows>({}, [this](api::RequestId id, const api::FetchSqlRows& command) {
         parts_->cursors.fetch(command, [this, id](base::Result<api::SqlRowsResponse> rows) {
             parts_->responder.respond(id, router::response_of(std::move(rows)));
         });
     });
+
     router.add_immediate<api::CloseSqlCursor>(
         {}, [this](const api::CloseSqlCursor& command) { return parts_->cursors.close(command.cursor); });
 }

@@ -14,6 +14,7 @@ void ServerConfig::add_tls(const std::string& prefix, const std::string& authori
         properties[prefix + "ssl.truststore.type"] = "PEM";
         properties[prefix + "ssl.truststore.certificates"] = authorities;
     }
+
     if (key.empty()) return;
     properties[prefix + "ssl.keystore.type"] = "PEM";
     properties[prefix + "ssl.keystore.certificate.chain"] = certificates;
@@ -55,6 +56,7 @@ platform::CommandLine server_command(const ServerConfig& config,
         {"-Xmx1g", "-XX:MinHeapFreeRatio=20", "-XX:MaxHeapFreeRatio=40", sharing_option,
          "-Djava.io.tmpdir=" + (folder / temporary_subfolder).string()},
         config.environment, "KSQL_");
+
     command.arguments.insert(command.arguments.end(), {"-cp", installation.class_path_text(),
                                                        "io.riparium.sql.SqlServer", "/dev/stdin"});
     command.arguments = platform::as_helper(platform::HelperKind::sql_server, command.arguments);

@@ -13,6 +13,7 @@ ServerGroup::Snapshot ServerGroup::reconcile(const PoolPlan& plan, const std::st
         open_installation(stop);
         if (!*installation_) return {{{}, installation_->error()}, {}};
     }
+
     slots_.resize(std::max(slots_.size(), plan.servers.size()));
     for (std::size_t i = 0; i < slots_.size(); ++i) {
         Slot& slot = slots_[i];
@@ -27,10 +28,12 @@ ServerGroup::Snapshot ServerGroup::reconcile(const PoolPlan& plan, const std::st
         }
         snapshot.processes.push_back(slot.process);
     }
+
     if (snapshot.status.servers.empty()) { // This lets the user remove the component.
         archive_.reset();
         installation_.reset();
     }
+
     return snapshot;
 }
 
@@ -56,22 +59,27 @@ void ServerGroup::open_installation(const std::stop_token& stop) {
 ServerStatus ServerGroup::keep_running(Slot& slot, const ServerConfig& config,
                                        const ServerPlacement& placement) {
     using State = ServerStatus::State;
+
     if (slot.is_alive()) {
         if (!slot.process->matches(config, placement)) slot.process->stop(placement.az_down);
+
         ServerStatus status = slot.process->status();
         if (status.state == State::running) archive_->build_from(slot.folder->path());
         return status;
     }
+
     if (placement.az_down) {
         return {State::az_down, placement.endpoint, placement.az,
                 "AZ " + placement.az +
                     " is down, and so is its SQL server. It returns when you lift the fault."};
     }
+
     if (!slot.folder) {
         auto created = components::StateFolder::create(cache_ / "sql-state");
         if (!created) return {State::failed, placement.endpoint, placement.az, created.error().detail};
         slot.folder = std::move(*created);
     }
+
     const std::filesystem::path& folder = slot.folder->path();
     slot.process = std::make_shared<ServerProcess>(
         config, placement, server_command(config, **installation_, folder, archive_->jvm_option(folder)));

@@ -39,11 +39,15 @@ struct ServerPool::State {
         const PoolPlan plan = latest_plan;
         if (std::exchange(retry_requested, false)) group->retry();
         lock.unlock();
+
         ServerGroup::Snapshot next = group->reconcile(plan, stop);
+
         lock.lock();
         if (stop.stop_requested() || retry_requested || plan != latest_plan) return false;
+
         snapshot = std::move(next);
         on_status();
+
         return std::ranges::none_of(snapshot.status.servers, [](const ServerStatus& server) {
             return server.state == ServerStatus::State::starting ||
                    server.state == ServerStatus::State::stopping;
@@ -64,7 +68,9 @@ void ServerPool::update(const PoolPlan& plan) {
     const std::lock_guard lock(state_->mutex);
     const PoolPlan previous = std::exchange(state_->latest_plan, plan);
     state_->thread.wake(plan.servers.empty() && !previous.servers.empty());
+
     if (plan == previous) return;
+
     std::vector<ServerStatus>& servers = state_->snapshot.status.servers;
     for (std::size_t i = 0; i < servers.size(); ++i) {
         if (i >= std::min(plan.servers.size(), previous.servers.size()) ||
@@ -93,13 +99,16 @@ PoolStatus ServerPool::status() const {
 api::SqlServersResponse ServerPool::list(std::int32_t log_lines) const {
     const std::lock_guard lock(state_->mutex);
     const auto& [known, processes] = state_->snapshot;
+
     api::SqlServersResponse response;
     for (std::size_t i = 0; i < known.servers.size(); ++i) {
         auto& log = response.servers.emplace_back(known.servers[i].describe()).log;
         if (log_lines <= 0 || i >= processes.size() || !processes[i]) continue;
+
         log = processes[i]->log();
         if (std::ssize(log) > log_lines) log.erase(log.begin(), log.end() - log_lines);
     }
+
     return response;
 }
 

@@ -37,6 +37,7 @@ ServerStatus ServerProcess::status() const {
                         : process.state == components::ProcessState::running ? State::running
                         : last_run_was_ready_ || process.last_error.empty()  ? State::starting
                                                                              : State::failed;
+
     return {state,
             {placement_.endpoint.host, port_.load()},
             placement_.az,
@@ -48,12 +49,15 @@ ServerStatus ServerProcess::status() const {
 
 std::string ServerProcess::prepare_start(const std::filesystem::path& folder) {
     last_run_was_ready_ = std::exchange(ready_, false);
+
     // A killed JVM leaves its native libraries behind. The server reports a folder that it cannot write.
     std::error_code ignored;
     remove_all(folder / temporary_subfolder, ignored);
     create_directories(folder / temporary_subfolder, ignored);
+
     // A restart keeps the port, because the other servers learn of a new one only in a rebalance.
     if (!net::can_bind({placement_.endpoint.host, port_.load()})) port_ = 0;
+
     ServerPlacement current = placement_;
     current.endpoint.port = port_;
     return components::properties_text(server_properties(config_, current, folder));

@@ -25,6 +25,7 @@ std::vector<net::Endpoint> PoolStatus::running() const {
 
 api::SqlRow PoolStatus::summary() const {
     using State = api::SqlRow::State;
+
     api::SqlRow row;
     if (!installation) {
         const bool is_missing = installation.error().is(base::ErrorCategory::not_found);
@@ -32,6 +33,7 @@ api::SqlRow PoolStatus::summary() const {
         row.problem = installation.error().detail;
         return row;
     }
+
     constexpr std::int64_t mebibyte = 1 << 20; // Smaller changes need not be published.
     bool all_failed = !servers.empty();
     for (const ServerStatus& server : servers) {
@@ -41,6 +43,7 @@ api::SqlRow PoolStatus::summary() const {
         else
             all_failed = false;
     }
+
     row.state = all_failed ? State::failed : running().empty() ? State::starting : State::running;
     return row;
 }

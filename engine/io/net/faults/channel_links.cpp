@@ -30,6 +30,7 @@ void Listener::State::update_link_state() {
     cut_off = config.links->cut(outside, az) || config.links->cut(az, outside);
     port_closed = config.rules && !config.serves_own_clients &&
                   config.rules->security_groups.is_closed(config.security_group_port);
+
     const bool drops = cut_off || port_closed;
     if (drops == blackholed) return;
     if (drops)
@@ -59,8 +60,10 @@ std::optional<StalledPeer> Channel::stalled_peer() {
     if (!open_ || (!suspended() && !is_muted)) return std::nullopt;
     const bool closed = ended_while_paused_ || eof_ || platform::has_peer_closed(socket_->native_handle());
     if (!suspended()) return StalledPeer{false, closed}; // A throttled request is not overdue.
+
     boost::system::error_code ignored;
     const std::size_t unread = received_while_paused_ + socket_->available(ignored);
+
     // A TLS client ends with alerts, which are not a request. Java sends two of 40 bytes.
     constexpr std::size_t max_alert_bytes = 96;
     const bool has_sent = unread > (tls_ && closed ? max_alert_bytes : 0);
@@ -98,8 +101,10 @@ void Channel::queue_due_responses() {
         delayed_bytes_ -= delayed_responses_.front().bytes;
         delayed_responses_.pop_front();
     }
+
     mark_dirty();
     if (delayed_responses_.empty()) return delay_timer_.reset();
+
     if (!delay_timer_) delay_timer_ = std::make_unique<Timer>(owner_->loop);
     delay_timer_->set(delayed_responses_.front().due, [this] { queue_due_responses(); });
 }
@@ -112,6 +117,7 @@ void Channel::on_links_changed() {
 
 void Channel::reschedule_delayed() {
     if (delayed_responses_.empty()) return;
+
     const base::Instant now = std::chrono::steady_clock::now();
     base::Instant last = now;
     for (DelayedResponse& entry : delayed_responses_) {
@@ -119,6 +125,7 @@ void Channel::reschedule_delayed() {
             std::max(last, std::min(entry.due, response_arrival_time(entry.request_bytes, entry.bytes, now)));
         last = entry.due;
     }
+
     queue_due_responses();
 }
 

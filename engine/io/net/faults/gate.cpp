@@ -32,15 +32,18 @@ void Gate::close() {
 void Gate::open() {
     RIPARIUM_ASSERT(loop_.is_safe_to_access(), "a gate opens on its loop");
     if (state_ != State::closed) return;
+
     const auto self = shared_from_this();
     state_ = State::open;
     notify_watchers();
+
     // A task may close the gate again. The remaining tasks then stay queued.
     while (state_ == State::open && !queued_tasks_.empty()) {
         const auto fn = std::move(queued_tasks_.front());
         queued_tasks_.pop_front();
         fn();
     }
+
     if (state_ != State::open) return;
     for (Timer* const timer : std::exchange(held_, {})) timer->reschedule();
 }
@@ -48,10 +51,12 @@ void Gate::open() {
 void Gate::kill() {
     RIPARIUM_ASSERT(loop_.is_safe_to_access(), "a gate dies on its loop");
     if (state_ == State::dead) return;
+
     const auto self = shared_from_this();
     state_ = State::dead;
     notify_watchers();
     delayed_.reset();
+
     // Destroying a coroutine can destroy other coroutines and the objects that they own.
     while (!queued_tasks_.empty()) {
         const auto fn = std::move(queued_tasks_.front());

@@ -145,6 +145,7 @@ base::Instant Links::arrival(Az from, Az to, std::size_t bytes, base::Instant no
     const std::lock_guard lock(mutex_);
     const auto found = directions_.find({from, to});
     if (found == directions_.end()) return now;
+
     Direction& link = found->second;
     base::Instant sent = now;
     if (link.state.bandwidth > 0) {
@@ -153,6 +154,7 @@ base::Instant Links::arrival(Az from, Az to, std::size_t bytes, base::Instant no
                std::chrono::duration_cast<base::Duration>(std::chrono::duration<double>(seconds));
         link.busy_until = sent;
     }
+
     return sent + link.state.latency + retransmission_delay_locked(link.state, bytes);
 }
 
@@ -160,18 +162,22 @@ base::Instant Links::arrival(Az from, Az to, std::size_t bytes, base::Instant no
 /// Otherwise the cost is the retransmission timeout, which doubles on each retry.
 base::Duration Links::retransmission_delay_locked(const LinkState& state, std::size_t bytes) {
     if (state.loss <= 0 || state.loss >= 1) return {};
+
     const double packets = std::max(1.0, std::ceil(static_cast<double>(bytes) / packet_payload_bytes));
     const auto happens = [this](double chance) {
         return rng_.chance(static_cast<std::uint64_t>(chance * static_cast<double>(loss_resolution)),
                            loss_resolution);
     };
+
     base::Duration delay{};
     // Fast retransmit needs three later packets.
     const double early = std::max(0.0, packets - 3);
     if (early > 0 && happens(1 - std::pow(1 - state.loss, early)))
         delay = std::max(min_fast_retransmit_delay, 2 * state.latency);
+
     // Tail loss; the tail has at least one packet.
     if (!happens(1 - std::pow(1 - state.loss, packets - early))) return delay;
+
     base::Duration wait = std::max(min_retransmission_timeout, 2 * state.latency);
     delay += wait;
     for (int retry = 1; retry < max_retransmissions && happens(state.loss); ++retry) delay += wait *= 2;

@@ -26,11 +26,13 @@ std::shared_ptr<HandshakePool> handshake_pool() {
 HandshakeStep::HandshakeStep(HandshakePool& pool, Loop& loop, std::shared_ptr<TlsSession> session,
                              std::function<void()> done) {
     callback_target_->loop = &loop;
+
     boost::asio::post(pool,
                       [back = callback_target_, wanted = std::weak_ptr(session), done = std::move(done)] {
                           if (thread_local bool begun = false; !std::exchange(begun, true))
                               platform::set_thread_name("handshakes");
                           if (const auto open = wanted.lock()) open->do_handshake();
+
                           const std::lock_guard lock(back->mutex);
                           if (back->loop) {
                               back->loop->post([back, done] {

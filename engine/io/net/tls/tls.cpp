@@ -92,14 +92,17 @@ Result<> load_trusted_cas(SSL_CTX* context, const TlsFiles& files, bool server) 
     } else {
         if (SSL_CTX_load_verify_file(context, files.authorities.c_str()) != 1)
             return unusable_file_error("The authorities", files.authorities);
+
         // Clients that have several certificates choose by this list.
         if (server) SSL_CTX_set_client_CA_list(context, SSL_load_client_CA_file(files.authorities.c_str()));
     }
+
     if (files.revocations.empty()) return {};
     X509_STORE* const store = SSL_CTX_get_cert_store(context);
     X509_LOOKUP* const lookup = X509_STORE_add_lookup(store, X509_LOOKUP_file());
     if (!lookup || X509_load_crl_file(lookup, files.revocations.c_str(), X509_FILETYPE_PEM) < 1)
         return unusable_file_error("The revocation list", files.revocations);
+
     X509_STORE_set_flags(store, X509_V_FLAG_CRL_CHECK);
     return {};
 }
@@ -137,6 +140,7 @@ Result<std::shared_ptr<SSL_CTX>> make_context(const TlsFiles& files, bool server
                                      ContextSource{content_of(files)});
     if (!context)
         return Error(ErrorCategory::other, "Cannot initialise OpenSSL: " + openssl_error_text() + ".");
+
     SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
     SSL_CTX_set_cipher_list(context.get(), ciphers);
     SSL_CTX_set_ciphersuites(context.get(), suites);
@@ -144,9 +148,11 @@ Result<std::shared_ptr<SSL_CTX>> make_context(const TlsFiles& files, bool server
                                            SSL_OP_PRIORITIZE_CHACHA | SSL_OP_CIPHER_SERVER_PREFERENCE);
     // An idle connection holds no buffers.
     SSL_CTX_set_mode(context.get(), SSL_MODE_RELEASE_BUFFERS | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
+
     if (const auto loaded = load_identity(context.get(), files); !loaded) return loaded.error();
     if (const auto trusted = load_trusted_cas(context.get(), files, server); !trusted) return trusted.error();
     SSL_CTX_set_verify(context.get(), verify_mode(server, clients), nullptr);
+
     if (server) {
         // Session tickets let a returning client skip the key exchange. They are valid only for this context,
         // so a reloaded configuration applies to every client.
@@ -155,6 +161,7 @@ Result<std::shared_ptr<SSL_CTX>> make_context(const TlsFiles& files, bool server
         SSL_CTX_set_num_tickets(context.get(), 1);
         SSL_CTX_set_session_cache_mode(context.get(), SSL_SESS_CACHE_OFF);
     }
+
     tune_for_node(context.get(), server, clients);
     return context;
 }
@@ -165,10 +172,12 @@ Result<> use_pem_identity(SSL_CTX* context, const TlsPem& pem) {
     ERR_clear_error();
     if (certificates.empty() || !key)
         return Error(ErrorCategory::invalid_argument, "The client certificate or its key is damaged.");
+
     bool used = SSL_CTX_use_cert_and_key(context, certificates[0].get(), key.get(), nullptr, 1) == 1;
     for (std::size_t i = 1; used && i < certificates.size(); ++i)
         used = SSL_CTX_add1_chain_cert(context, certificates[i].get()) == 1;
     if (used) return {};
+
     return Error(ErrorCategory::invalid_argument,
                  "The client certificate cannot be used with its key: " + openssl_error_text() + ".");
 }
@@ -258,9 +267,11 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::client_from_pem(const TlsP
     const std::shared_ptr<SSL_CTX> context(SSL_CTX_new(TLS_client_method()), ContextSource{});
     if (!context)
         return Error(ErrorCategory::other, "Cannot initialise OpenSSL: " + openssl_error_text() + ".");
+
     SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
     SSL_CTX_set_options(context.get(), SSL_OP_NO_RENEGOTIATION | SSL_OP_NO_COMPRESSION);
     SSL_CTX_set_mode(context.get(), SSL_MODE_RELEASE_BUFFERS | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
+
     if (!pem.certificates.empty())
         if (const auto used = use_pem_identity(context.get(), pem); !used) return used.error();
     if (verification != TlsVerification::none) {
@@ -268,6 +279,7 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::client_from_pem(const TlsP
             return trusted.error();
         SSL_CTX_set_verify(context.get(), SSL_VERIFY_PEER, nullptr);
     }
+
     const std::shared_ptr<TlsContext> created(
         new TlsContext({}, false, ClientCertificate::none, anonymous_peer,
                        verification == TlsVerification::chain_and_hostname));

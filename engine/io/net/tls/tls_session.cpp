@@ -93,11 +93,13 @@ struct TlsSession::BioCallbacks {
     }
     static int take(BIO* bio, char* to, int size) {
         BIO_clear_retry_flags(bio);
+
         base::Bytes& input = of(bio).input_;
         if (input.empty() || size <= 0) {
             BIO_set_retry_read(bio);
             return -1;
         }
+
         const std::size_t n = std::min(input.size(), static_cast<std::size_t>(size));
         std::memcpy(to, input.data(), n);
         input = input.subspan(n);
@@ -114,6 +116,7 @@ struct TlsSession::BioCallbacks {
         X509_STORE* const store = X509_STORE_CTX_get0_store(state);
         const ASN1_INTEGER* const serial = X509_get0_serialNumber(X509_STORE_CTX_get_current_cert(state));
         bool listed = false;
+
         X509_STORE_lock(store);
         const auto* const objects = X509_STORE_get0_objects(store);
         for (int i = 0; i < sk_X509_OBJECT_num(objects) && !listed; ++i) {
@@ -121,15 +124,18 @@ struct TlsSession::BioCallbacks {
                 listed = X509_CRL_get0_by_serial(list, nullptr, serial) == 1;
         }
         X509_STORE_unlock(store);
+
         return listed;
     }
 
     static int verified(int good, X509_STORE_CTX* state) {
         if (good && X509_STORE_CTX_get_error_depth(state) == 0) skip_ticket_for_node(state);
         if (good == 1) return 1;
+
         // A cluster cannot sign a CRL for its account's CA, so its own CRL also revokes those certificates.
         if (X509_STORE_CTX_get_error(state) == X509_V_ERR_UNABLE_TO_GET_CRL && is_listed_as_revoked(state))
             X509_STORE_CTX_set_error(state, X509_V_ERR_CERT_REVOKED);
+
         // Accept other certificates whose issuer has no CRL. The CRL is our own file, so accept it even if
         // its issuer lacks the cRLSign key usage.
         if (const int error = X509_STORE_CTX_get_error(state);
@@ -137,6 +143,7 @@ struct TlsSession::BioCallbacks {
             X509_STORE_CTX_set_error(state, X509_V_OK);
             return 1;
         }
+
         constexpr std::size_t max_subject_length = 256;
         const auto* ssl =
             static_cast<SSL*>(X509_STORE_CTX_get_ex_data(state, SSL_get_ex_data_X509_STORE_CTX_idx()));
@@ -159,12 +166,14 @@ struct TlsSession::BioCallbacks {
         static BIO_METHOD* const made = [] {
             BIO_METHOD* fresh =
                 BIO_meth_new(BIO_get_new_index() | BIO_TYPE_SOURCE_SINK, "memory of a session");
+
             BIO_meth_set_write(fresh, give);
             BIO_meth_set_read(fresh, take);
             BIO_meth_set_ctrl(fresh, control);
             BIO_meth_set_create(fresh, begin);
             return fresh;
         }();
+
         return made;
     }
 };
@@ -173,16 +182,20 @@ TlsSession::TlsSession(const std::shared_ptr<const TlsContext>& context, const s
     : context_(context), ssl_(SSL_new(context->current().get())), expected_host_(expected_host) {
     BIO* const bio = BIO_new(BioCallbacks::method());
     RIPARIUM_ASSERT(ssl_ && bio, "a TLS session needs memory");
+
     BIO_set_data(bio, this);
     SSL_set_bio(ssl_, bio, bio);
     SSL_set_verify(ssl_, SSL_get_verify_mode(ssl_), BioCallbacks::verified);
+
     if (context->is_server()) {
         SSL_set_accept_state(ssl_);
         return;
     }
+
     SSL_set_connect_state(ssl_);
     const bool by_address = is_address(expected_host);
     if (!expected_host.empty() && !by_address) SSL_set_tlsext_host_name(ssl_, expected_host.c_str());
+
     if (!context->verifies_hostname()) return;
     if (by_address)
         X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl_), expected_host.c_str());
@@ -199,12 +212,14 @@ TlsSession::~TlsSession() {
 bool TlsSession::do_handshake() {
     if (established_) return true;
     if (problem_ != TlsProblem::none) return false;
+
     ERR_clear_error();
     const int result = SSL_do_handshake(ssl_);
     if (result != 1) {
         on_ssl_error(result);
         return false;
     }
+
     established_ = true;
     if (context_->is_server()) identify_peer();
     return problem_ == TlsProblem::none;
@@ -227,10 +242,12 @@ void TlsSession::on_ssl_error(int result) {
         ended_ = true;
         return;
     }
+
     const unsigned long code = ERR_peek_error();
     const long verdict = SSL_get_verify_result(ssl_);
     TlsProblem problem = problem_of_reason(ERR_GET_REASON(code));
     std::string_view detail;
+
     if (ERR_GET_REASON(code) == SSL_R_CERTIFICATE_VERIFY_FAILED) {
         problem = problem_of_certificate(verdict);
         if (problem == TlsProblem::invalid_certificate) detail = X509_verify_cert_error_string(verdict);
@@ -240,6 +257,7 @@ void TlsSession::on_ssl_error(int result) {
     }
     if (problem == TlsProblem::own_cert_rejected && SSL_is_server(ssl_))
         problem = classify_cert_rejection(ERR_GET_REASON(code));
+
     fail(problem, detail);
     ERR_clear_error();
 }
@@ -251,6 +269,7 @@ TlsProblem TlsSession::classify_cert_rejection(int alert) const {
     if (alert == SSL_R_SSLV3_ALERT_CERTIFICATE_EXPIRED || X509_cmp_current_time(X509_get0_notAfter(own)) < 0)
         return TlsProblem::own_cert_expired;
     if (alert == SSL_R_TLSV1_ALERT_UNKNOWN_CA) return TlsProblem::own_cert_rejected;
+
     const char* const name = SSL_get_servername(ssl_, TLSEXT_NAMETYPE_host_name);
     if (name && !is_address(name)) {
         return X509_check_host(own, name, 0, 0, nullptr) == 0 ? TlsProblem::own_cert_wrong_name
@@ -276,6 +295,7 @@ void TlsSession::copy_unread_input() {
     if (input_copy_ && input_.data() >= input_copy_.data &&
         input_.data() < input_copy_.data + input_copy_.size)
         return;
+
     Slab own = take_slab(input_.size());
     std::memcpy(own.data, input_.data(), input_.size());
     input_ = {own.data, input_.size()};
@@ -317,9 +337,11 @@ void TlsSession::append(base::Bytes bytes) {
             out_.push_back(
                 {take_slab(std::clamp(expected_output_bytes_, min_slab_size, default_slab_size)), 0, 0});
         }
+
         OutputChunk& last = out_.back();
         const std::size_t n = std::min(bytes.size(), last.slab.size - last.end);
         std::memcpy(last.slab.data + last.end, bytes.data(), n);
+
         last.end += n;
         bytes = bytes.subspan(n);
         expected_output_bytes_ -= std::min(expected_output_bytes_, n);

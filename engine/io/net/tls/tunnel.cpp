@@ -79,11 +79,13 @@ struct TunnelState {
         : key(crypto::hmac(crypto::Digest::sha256, base::as_bytes(token),
                            base::as_bytes(std::string_view("riparium tunnel")))) {
         SSL_CTX* const native = context.native_handle();
+
         SSL_CTX_set_ex_data(native, tunnel::key_index(), &key);
         SSL_CTX_set_psk_server_callback(native, tunnel::provide_key);
         SSL_CTX_set_psk_client_callback(native, tunnel::provide_identity_and_key);
         SSL_CTX_set_ciphersuites(native, "TLS_AES_128_GCM_SHA256");
         SSL_CTX_set_num_tickets(native, 0);
+
         loop.start();
     }
     ~TunnelState() { loop.stop(); }
@@ -142,10 +144,12 @@ awaitable<void> copy_bytes(LinkPtr link, From& from, To& to) {
     std::vector<char> bytes(64 << 10);
     error_code error;
     auto without_throwing = asio::redirect_error(use_awaitable, error);
+
     while (!error) {
         const std::size_t size = co_await from.async_read_some(asio::buffer(bytes), without_throwing);
         if (!error) co_await asio::async_write(to, asio::buffer(bytes, size), without_throwing);
     }
+
     if (error == asio::error::eof || error == asio::ssl::error::stream_truncated)
         to.lowest_layer().shutdown(asio::socket_base::shutdown_send, error);
     if (error) link->close();
@@ -163,6 +167,7 @@ void start_relaying(const LinkPtr& link) {
 awaitable<void> serve(TunnelState& state, tcp::socket socket, TunnelServer::Router router) {
     // The oldest handshake is closed, so that idle connections cannot block a client with the token.
     constexpr std::size_t max_handshakes = 128;
+
     const LinkPtr link = make_link(state, std::move(socket));
     state.handshakes.remove_if([](const auto& it) { return it.expired(); });
     if (state.handshakes.size() == max_handshakes) {
@@ -170,10 +175,13 @@ awaitable<void> serve(TunnelState& state, tcp::socket socket, TunnelServer::Rout
         state.handshakes.pop_front();
     }
     state.handshakes.push_back(link);
+
     co_await authenticate(*link, asio::ssl::stream_base::server);
     state.handshakes.remove_if([&link](const auto& it) { return it.lock() == link; });
+
     const std::string request = co_await read_message(*link);
     const TunnelServer::Route route = router(request);
+
     if (route.socket >= 0) link->local.assign(asio::local::stream_protocol(), route.socket);
     if (route.target) {
         const LocalSocket::endpoint_type target =
@@ -181,6 +189,7 @@ awaitable<void> serve(TunnelState& state, tcp::socket socket, TunnelServer::Rout
         co_await link->local.async_connect(target, use_awaitable);
         if (!platform::reaches_own_server(link->local.native_handle())) co_return;
     }
+
     co_await write_message(*link, route.response);
     if (link->local.is_open()) start_relaying(link);
 }
@@ -190,11 +199,14 @@ awaitable<std::string> call(TunnelState& state, std::string request, LocalSocket
     tcp::resolver resolver(state.loop.context());
     const std::string port = std::to_string(state.server.port);
     const auto addresses = co_await resolver.async_resolve(state.server.host, port, use_awaitable);
+
     const LinkPtr link = make_link(state, tcp::socket(state.loop.context()));
     co_await asio::async_connect(link->tls.next_layer(), addresses, use_awaitable);
     co_await authenticate(*link, asio::ssl::stream_base::client);
+
     co_await write_message(*link, request);
     std::string response = co_await read_message(*link);
+
     link->local = std::move(local);
     if (link->local.is_open()) start_relaying(link);
     co_return response;
@@ -204,6 +216,7 @@ template <class Acceptor, class Handler>
 awaitable<void> accept_forever(Acceptor acceptor, Handler handle) {
     error_code error;
     auto without_throwing = asio::redirect_error(use_awaitable, error);
+
     for (asio::steady_timer pause(acceptor.get_executor());;) {
         auto socket = co_await acceptor.async_accept(without_throwing);
         if (!error) {
@@ -211,6 +224,7 @@ awaitable<void> accept_forever(Acceptor acceptor, Handler handle) {
             handle(std::move(socket));
             continue;
         }
+
         pause.expires_after(std::chrono::milliseconds(200)); // The process may be out of file descriptors.
         co_await pause.async_wait(use_awaitable);
     }
@@ -232,11 +246,13 @@ base::Error call_error(const Endpoint& server, const error_code& error) {
     const int reason = error.category() == asio::error::get_ssl_category()
                            ? ERR_GET_REASON(static_cast<unsigned long>(error.value()))
                            : 0;
+
     // OpenSSL 3.0 and later versions report a wrong key with different alerts.
     if (reason == SSL_R_SSLV3_ALERT_ILLEGAL_PARAMETER || reason == SSL_R_TLSV1_ALERT_DECRYPT_ERROR) {
         return {base::ErrorCategory::permission_denied,
                 fmt::format("{} has rejected the token.", server.text())};
     }
+
     return {base::ErrorCategory::network,
             fmt::format("Cannot connect to {}: {}.", server.text(),
                         error == asio::error::operation_aborted ? "Timed out" : error.message())};
@@ -263,6 +279,7 @@ TunnelClient::~TunnelClient() = default;
 base::Result<std::string> TunnelClient::request(const std::string& text) {
     const auto response = std::make_shared<std::promise<base::Result<std::string>>>();
     auto future = response->get_future();
+
     const auto respond = [response, &server = state_->server](const std::exception_ptr& failure,
                                                               std::string value) {
         try {
@@ -272,6 +289,7 @@ base::Result<std::string> TunnelClient::request(const std::string& text) {
             response->set_value(tunnel::call_error(server, error.code()));
         }
     };
+
     auto& context = state_->loop.context();
     boost::asio::co_spawn(context, tunnel::call(*state_, text, tunnel::LocalSocket(context)), respond);
     return future.get();
@@ -291,10 +309,12 @@ base::Result<> TunnelClient::forward(const std::filesystem::path& at, const std:
     using Unix = boost::asio::local::stream_protocol;
     Unix::acceptor acceptor(state_->loop.context(), Unix::endpoint(at.string()));
     platform::close_on_exec(acceptor.native_handle());
+
     const auto handle = [&state = *state_, text](Unix::socket socket) {
         boost::asio::co_spawn(state.loop.context(), tunnel::call(state, text, std::move(socket)),
                               boost::asio::detached);
     };
+
     boost::asio::co_spawn(state_->loop.context(), tunnel::accept_forever(std::move(acceptor), handle),
                           boost::asio::detached);
     return {};

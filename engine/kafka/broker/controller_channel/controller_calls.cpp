@@ -70,6 +70,7 @@ ControllerChannel::Awaitable<void> ControllerChannel::send_call(std::shared_ptr<
         done(unreachable());
         co_return;
     }
+
     auto called = co_await connection->call(*request, *response, call_timeout);
     done(std::move(called));
 }
@@ -77,6 +78,7 @@ ControllerChannel::Awaitable<void> ControllerChannel::send_call(std::shared_ptr<
 void ControllerChannel::forward(const base::Buffer& frame, const node::Request& client, OnResponse done) {
     wire::EnvelopeRequest request;
     request.request_data.assign(frame.bytes().begin(), frame.bytes().end());
+
     // Identifying the peer is slow, and matters only for service topics. DeleteTopics can name them by ID.
     const bool needs_peer =
         client.key() == wire::DeleteTopicsRequest::api.key ||
@@ -84,6 +86,7 @@ void ControllerChannel::forward(const base::Buffer& frame, const node::Request& 
             return text.find(topic.name) != text.npos;
         });
     node::encode_caller(client.caller(), request, needs_peer ? client.peer() : net::PeerKind::stranger);
+
     spawn(send_envelope(std::move(request), std::move(done)));
 }
 
@@ -92,9 +95,11 @@ ControllerChannel::Awaitable<void> ControllerChannel::send_envelope(wire::Envelo
     const Instant deadline = services_.loop.liveness_time() + forward_timeout;
     Error last = unreachable();
     std::optional<net::Endpoint> timed_out_at;
+
     while (!stopping_ && services_.loop.liveness_time() < deadline) {
         const ConnectionPtr connection = co_await wait_for_controller(deadline);
         if (!connection) break;
+
         // A controller that is slow but still active has the request already. Sending it again would
         // report a conflict with the first attempt, such as TOPIC_ALREADY_EXISTS.
         if (timed_out_at == connection->remote()) {
@@ -102,6 +107,7 @@ ControllerChannel::Awaitable<void> ControllerChannel::send_envelope(wire::Envelo
                                                      "request. Check the result before you retry."));
             co_return;
         }
+
         wire::EnvelopeResponse response;
         const auto called = co_await connection->call(request, response, envelope_version, call_timeout);
         if (called && response.error_code == 0 && response.response_data) {
@@ -110,6 +116,7 @@ ControllerChannel::Awaitable<void> ControllerChannel::send_envelope(wire::Envelo
             done(std::move(encoded));
             co_return;
         }
+
         if (called)
             last = controller_error("forwarding", response.error_code);
         else
@@ -119,10 +126,12 @@ ControllerChannel::Awaitable<void> ControllerChannel::send_envelope(wire::Envelo
             co_return;
         }
         if (last.code == ErrorCode::request_timed_out) timed_out_at = connection->remote();
+
         // As in Kafka, retry on the next active controller, even though this one may already have acted.
         const Instant soon = services_.clock.now() + short_backoff;
         co_await wait_for_controller_change(soon);
     }
+
     done(Error(ErrorCode::request_timed_out,
                "No active controller answered the forwarded request in time: " + last.detail +
                    ". Check that a majority of the controllers is running."));
@@ -139,9 +148,11 @@ ControllerChannel::Awaitable<void> ControllerChannel::request_producer_ids(Produ
         done(Error(ErrorCode::coordinator_load_in_progress, "no active controller is reachable"));
         co_return;
     }
+
     wire::AllocateProducerIdsRequest request;
     request.broker_id = config_.id.value;
     request.broker_epoch = broker_epoch_;
+
     wire::AllocateProducerIdsResponse response;
     const auto called = co_await connection->call(request, response, call_timeout);
     if (!called)

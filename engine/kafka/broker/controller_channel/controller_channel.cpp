@@ -67,11 +67,14 @@ void ControllerChannel::stop() {
     stopping_ = true;
     listener_ = nullptr;
     on_may_shut_down_ = nullptr;
+
     timers_->control.cancel();
     timers_->fetch.cancel();
+
     if (heartbeat_connection_) heartbeat_connection_->close();
     if (fetch_connection_) fetch_connection_->close();
     search_connections_.clear();
+
     notify_waiters();
 }
 
@@ -84,11 +87,13 @@ void ControllerChannel::set_state(api::NodeState state) {
 void ControllerChannel::update_state() {
     const metadata::BrokerRegistration* self = image_.broker(config_.id);
     const bool registered = self && broker_epoch_ >= 0 && self->epoch == broker_epoch_;
+
     // A new active controller restarts every broker's session, so time spent in an election is ignored.
     const auto election = setting_ms("controller.quorum.fetch.timeout.ms") +
                           2 * setting_ms("controller.quorum.election.timeout.ms");
     const bool session_valid =
         services_.loop.liveness_time() < last_contact_ + election + setting_ms("broker.session.timeout.ms");
+
     if (registered && !self->fenced && session_valid)
         set_state(api::NodeState::online);
     else if (registered || state_ != api::NodeState::starting)
@@ -106,6 +111,7 @@ ControllerChannel::Awaitable<void> ControllerChannel::control_loop() {
     const client::ConnectionOptions options = channel_options(config_, services_);
     while (!stopping_) {
         update_state();
+
         const node::ControllerEndpoint* target = nullptr;
         if (leader_) target = endpoint_of(*leader_);
         const base::Instant soon = services_.clock.now() + milliseconds(100);
@@ -113,21 +119,25 @@ ControllerChannel::Awaitable<void> ControllerChannel::control_loop() {
             co_await wait_for_controller_change(soon);
             continue;
         }
+
         const node::ControllerEndpoint controller = *target;
         auto connected =
             co_await client::Connection::connect(services_.loop.context(), controller.endpoint, options);
         if (stopping_) break;
+
         Result<> served;
         if (connected) {
             heartbeat_connection_ = *connected;
             heartbeat_target_ = controller.id;
             notify_waiters();
+
             served = co_await serve(controller.id, heartbeat_connection_);
             heartbeat_connection_->close();
             heartbeat_connection_.reset();
         } else {
             served = connected.error();
         }
+
         if (stopping_) break;
         if (!served) {
             base::log::debug("broker", "lost controller {}: {}", controller.id.value, served.error().detail);
@@ -147,6 +157,7 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::serve(base::BrokerId c
     milliseconds registration_backoff(1);
     while (!stopping_ && leader_.value_or(controller) == controller) {
         const bool registered = broker_epoch_ >= 0;
+
         // Heartbeats start once the broker has replayed its own registration. Earlier ones cannot unfence it.
         Result<> done;
         base::Instant next_attempt = next_heartbeat_at(setting_ms("broker.heartbeat.interval.ms"));
@@ -155,22 +166,26 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::serve(base::BrokerId c
         else if (caught_up())
             done = co_await heartbeat(connection);
         if (stopping_) break;
+
         if (!done) {
             const ErrorCode code = done.error().code;
             if (code == ErrorCode::network_exception || code == ErrorCode::request_timed_out) co_return done;
             if (code == ErrorCode::stale_broker_epoch || code == ErrorCode::broker_id_not_registered)
                 broker_epoch_ = -1; // The broker was unregistered or replaced by another process.
             if (code != ErrorCode::not_controller) base::log::warn("broker", "{}", done.error().detail);
+
             registration_backoff = std::min(registration_backoff + milliseconds(1), long_backoff);
             const bool too_early = !registered && code == ErrorCode::not_controller;
             const milliseconds backoff = too_early ? registration_backoff : long_backoff;
             next_attempt = std::min<base::Instant>(next_attempt, services_.clock.now() + backoff);
         }
+
         update_state();
         // The registration record may arrive before the response. Then send the first heartbeat immediately.
         if (done && (!registered || heartbeat_due_) && caught_up()) continue;
         co_await pause_until(timers_->control, next_attempt);
     }
+
     co_return Result<>();
 }
 
@@ -180,6 +195,7 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::register_broker(Connec
     request.cluster_id = config_.cluster_id.text();
     request.incarnation_id = incarnation_;
     node::register_listeners(config_, request.listeners);
+
     auto features = metadata::supported_features();
     if (const metadata::KafkaRelease release = metadata::release_of(config_.settings); !release.is_native())
         features[std::string(metadata::kafka_version_key)].max = release.number;
@@ -189,14 +205,17 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::register_broker(Connec
         feature.min_supported_version = range.min;
         feature.max_supported_version = range.max;
     }
+
     request.rack = config_.rack;
     request.log_dirs = {dir_.directory_id()};
     request.previous_broker_epoch = dir_.clean_epoch();
+
     wire::BrokerRegistrationResponse response;
     const auto limit = setting_ms("broker.session.timeout.ms");
     const auto called = co_await connection->call(request, response, registration_version, limit);
     if (!called) co_return called.error();
     if (response.error_code != 0) co_return controller_error("registering", response.error_code);
+
     broker_epoch_ = response.broker_epoch;
     last_contact_ = services_.loop.liveness_time();
     set_state(api::NodeState::fenced);
@@ -210,16 +229,19 @@ ControllerChannel::Awaitable<Result<>> ControllerChannel::heartbeat(ConnectionPt
     request.current_metadata_offset = applied_offset_.value - 1;
     request.want_fence = listener_ && !listener_->can_write();
     request.want_shut_down = wants_shut_down_;
+
     request.cordoned_log_dirs.emplace();
     if (listener_ && listener_->cordoned()) request.cordoned_log_dirs->push_back(dir_.directory_id());
     if (listener_) request.leaderless_logs = listener_->leaderless_logs();
     heartbeat_due_ = false;
+
     wire::BrokerHeartbeatResponse response;
     // Give up after half a session, which leaves time to find the next controller.
     const milliseconds limit = setting_ms("broker.session.timeout.ms") / 2;
     const auto called = co_await connection->call(request, response, heartbeat_version, limit);
     if (!called) co_return called.error();
     if (response.error_code != 0) co_return controller_error("heartbeat", response.error_code);
+
     last_contact_ = services_.loop.liveness_time();
     if (response.should_shut_down && on_may_shut_down_)
         services_.loop.post(std::exchange(on_may_shut_down_, nullptr));

@@ -51,9 +51,11 @@ const node::ControllerEndpoint& ControllerChannel::next_controller() {
 void ControllerChannel::on_leader_found(BrokerId controller, LeaderEpoch epoch) {
     if (epoch > leader_epoch_) leader_epoch_ = epoch;
     if (leader_ == controller) return;
+
     leader_ = controller;
     search_connections_.clear();
     base::log::debug("broker", "controller {} is leader in epoch {}", controller.value, leader_epoch_.value);
+
     timers_->control.cancel();
     if (heartbeat_connection_ && heartbeat_target_ != controller)
         heartbeat_connection_->close(); // It is connected to the old leader.
@@ -78,16 +80,19 @@ ControllerChannel::Awaitable<void> ControllerChannel::fetch_loop() {
     std::size_t failures = 0;
     base::Instant failover_end{};
     const base::Instant startup_end = services_.clock.now() + startup_period;
+
     while (!stopping_) {
         const node::ControllerEndpoint controller = next_controller();
         const Result<> fetched = co_await connect_and_follow(controller, failover_end);
         if (stopping_) break;
+
         const bool led = leader_ == controller.id;
         if (led)
             base::log::debug("broker", "lost the leader of the metadata log: {}", fetched.error().detail);
         if (led) failures = 0;
         if (led) failover_end = services_.loop.liveness_time() + failover_time;
         on_leader_lost(controller.id);
+
         const ErrorCode code = fetched.error().code;
         if (code == ErrorCode::inconsistent_cluster_id && !std::exchange(logged_log_conflict_, true))
             base::log::error("broker", "{}", fetched.error().detail);
@@ -95,10 +100,12 @@ ControllerChannel::Awaitable<void> ControllerChannel::fetch_loop() {
             failed = controller.id;
         else if (failed == controller.id)
             failed.reset();
+
         const bool useful = leader_hint_ && leader_hint_ != controller.id && leader_hint_ != failed;
         if (useful && ++hops <= 1) continue;
         if (!useful) leader_hint_.reset();
         hops = 0;
+
         milliseconds wait = short_backoff;
         if (services_.clock.now() < startup_end)
             wait = startup_backoff;
@@ -115,23 +122,28 @@ ControllerChannel::connect_and_follow(node::ControllerEndpoint controller, base:
     if (controller.id == heartbeat_target_ &&
         services_.loop.liveness_time() < std::min(failover_end, last_contact_ + failover_time))
         options.connect_timeout = lost_leader_timeout;
+
     ConnectionPtr connection = std::exchange(search_connections_[controller.id], nullptr);
     // A reused connection must detect an unreachable controller as quickly as a new connection would.
     base::Duration first_timeout = options.connect_timeout;
+
     if (!connection || !connection->open()) {
         auto connected =
             co_await client::Connection::connect(services_.loop.context(), controller.endpoint, options);
         if (!connected) co_return connected.error();
         connection = *connected;
+
         // A frozen controller accepts connections. ApiVersions detects that sooner than a fetch would.
         const auto responded = co_await connection->negotiate();
         if (!responded || stopping_) co_return responded;
         first_timeout = metadata_fetch_timeout;
         ++fetches_.connections;
     }
+
     fetch_connection_ = connection;
     const Result<> fetched = co_await follow(controller.id, connection, first_timeout);
     fetch_connection_.reset();
+
     if (!fetched && !stopping_ && fetched.error().code == ErrorCode::not_leader_or_follower)
         search_connections_[controller.id] = connection;
     else
@@ -144,17 +156,20 @@ ControllerChannel::Awaitable<Result<>>
 ControllerChannel::follow(BrokerId controller, ConnectionPtr connection, base::Duration timeout) {
     Result<> fetched;
     bool warned = false;
+
     while (fetched && !stopping_) {
         local_write_failed_ = false;
         fetched = co_await fetch_once(controller, connection, timeout);
         timeout = metadata_fetch_timeout;
         if (stopping_ || !local_write_failed_) continue;
+
         if (!std::exchange(warned, true))
             base::log::warn("broker", "could not write the metadata log: {}", fetched.error().detail);
         // Reconnecting would not help with a local disk error.
         fetched = {};
         co_await pause(timers_->fetch, disk_error_backoff);
     }
+
     co_return fetched;
 }
 
@@ -177,8 +192,10 @@ ControllerChannel::fetch_once(BrokerId controller, ConnectionPtr connection, bas
     if (leader_ == controller) request.max_wait_ms = fetch_wait_ms;
     request.min_bytes = 1;
     request.max_bytes = fetch_bytes;
+
     auto& topic = request.topics.emplace_back();
     topic.topic_id = base::Uuid::metadata_topic();
+
     auto& partition = topic.partitions.emplace_back();
     if (leader_ == controller) partition.current_leader_epoch = leader_epoch_.value;
     partition.fetch_offset = log_.end().value;
@@ -190,9 +207,11 @@ ControllerChannel::fetch_once(BrokerId controller, ConnectionPtr connection, bas
     const auto called = co_await connection->call(request, response, metadata_fetch_version, timeout);
     if (!called) co_return called.error();
     if (stopping_) co_return Result<>();
+
     if (response.error_code != 0) co_return controller_error("metadata fetch", response.error_code);
     if (response.responses.size() != 1 || response.responses[0].partitions.size() != 1)
         co_return Error(ErrorCode::corrupt_message, "the controller responded with unexpected partitions");
+
     const auto& result = response.responses[0].partitions[0];
     const auto& leads = result.current_leader;
     if (result.error_code != 0) {
@@ -204,17 +223,21 @@ ControllerChannel::fetch_once(BrokerId controller, ConnectionPtr connection, bas
             on_leader_found(controller, LeaderEpoch(leads.leader_epoch)); // It was re-elected.
             co_return Result<>();
         }
+
         record_leader_hint(leads.leader_id, leads.leader_epoch);
         co_return controller_error("metadata fetch", result.error_code);
     }
+
     if (leads.leader_epoch < leader_epoch_.value)
         co_return Error(ErrorCode::fenced_leader_epoch, "the controller's leader epoch is stale");
     on_leader_found(controller, LeaderEpoch(leads.leader_epoch));
+
     if (result.snapshot_id.end_offset >= 0) {
         const node::SnapshotId snapshot{Offset(result.snapshot_id.end_offset),
                                         LeaderEpoch(result.snapshot_id.epoch)};
         co_return co_await fetch_snapshot(connection, snapshot);
     }
+
     if (result.diverging_epoch.epoch >= 0) {
         const Offset common{result.diverging_epoch.end_offset};
         if (common < applied_offset_) {
@@ -224,6 +247,7 @@ ControllerChannel::fetch_once(BrokerId controller, ConnectionPtr connection, bas
         }
         co_return check_local_write(log_.truncate_to(common));
     }
+
     co_return check_local_write(append_and_apply(result.records.parts, Offset(result.high_watermark)));
 }
 

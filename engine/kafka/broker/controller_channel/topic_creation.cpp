@@ -24,6 +24,7 @@ wire::CreateTopicsRequest::CreatableTopic to_creatable(const wire::StreamsTopicI
     topic.name = info.name;
     topic.num_partitions = info.partitions;
     topic.replication_factor = info.replication_factor == 0 ? std::int16_t{-1} : info.replication_factor;
+
     for (const auto& entry : info.topic_configs) {
         topic.configs.emplace_back().name = entry.key;
         topic.configs.back().value = entry.value;
@@ -38,10 +39,13 @@ void create_topics_as(BrokerContext& broker, const node::Request& client, wire::
     static constexpr wire::Api api = wire::CreateTopicsRequest::api;
     request.timeout_ms = 30'000;
     const base::Buffers frame = wire::encode_request(0, client.header().client_id, request, api.versions.max);
+
     broker.channel().forward(joined_parts(frame), client, [done](const base::Result<base::Buffers>& encoded) {
         if (!encoded) return done(encoded.error());
+
         const auto parsed = wire::parse_response(joined_parts(*encoded), api, api.versions.max);
         if (!parsed) return done(parsed.error());
+
         wire::CreateTopicsResponse response;
         if (const auto read = wire::decode(parsed->body, api.versions.max, response); !read)
             return done(read.error());
@@ -82,11 +86,13 @@ void StreamsTopicCreator::send(const node::Request& client, wire::CreateTopicsRe
                                base::Duration backoff) {
     std::vector<std::string> names;
     for (const auto& topic : request.topics) names.push_back(topic.name);
+
     const auto done = [this, alive = std::weak_ptr(attempts_), names,
                        backoff](const base::Result<wire::CreateTopicsResponse>& response) {
         if (alive.expired()) return;
         for (const std::string& name : names)
             (*attempts_)[name] = {broker_.clock().now() + backoff, response ? "" : response.error().detail};
+
         if (!response) return;
         for (const auto& topic : response->topics) {
             if (const ErrorCode code{topic.error_code};
@@ -96,6 +102,7 @@ void StreamsTopicCreator::send(const node::Request& client, wire::CreateTopicsRe
             }
         }
     };
+
     create_topics_as(broker_, client, std::move(request), done);
 }
 

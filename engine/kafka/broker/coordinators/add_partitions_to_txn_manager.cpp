@@ -71,6 +71,7 @@ void AddPartitionsToTxnManager::verify(const Partition& partition, VerifyRequest
     Verification& verification = verifications_[key][producer_key(claim.producer)];
     verification.waiting.push_back({claim.produce_version, std::move(on_verified)});
     if (pending) return;
+
     verification.until = broker_.loop().turn_time() + verification_timeout;
     verification.claim = claim;
     send_to_coordinator(key, claim);
@@ -78,12 +79,15 @@ void AddPartitionsToTxnManager::verify(const Partition& partition, VerifyRequest
 
 void AddPartitionsToTxnManager::send_to_coordinator(const Key& partition, const VerifyRequest& claim) {
     const auto done = [&](ErrorCode code) { complete(partition, claim.producer, code); };
+
     // Without the transaction state topic no transaction exists, and the lookup must not create that topic.
     const metadata::TopicInfo* topic = broker_.image().topic(partition.topic);
     if (!topic || !broker_.image().topic(metadata::transaction_state_topic))
         return done(ErrorCode::invalid_producer_id_mapping);
+
     const auto coordinator = broker_.coordinators().transactions().coordinator_of(claim.transactional_id);
     if (!coordinator) return done(coordinator.error().code);
+
     const transactions::TopicPartition name{topic->name, partition.partition};
     if (*coordinator == broker_.config().id)
         verify_locally(partition, claim, name);
@@ -95,9 +99,11 @@ void AddPartitionsToTxnManager::verify_locally(const Key& partition, const Verif
                                                const transactions::TopicPartition& name) {
     const auto shard = transaction_shard(broker_, claim.transactional_id);
     if (!shard) return complete(partition, claim.producer, shard.error().code);
+
     transactions::Coordinator& core = (*shard)->core();
     if (!claim.adds)
         return complete(partition, claim.producer, core.verify(claim.transactional_id, claim.producer, name));
+
     const auto reply = [this, partition, producer = claim.producer,
                         alive = std::weak_ptr(alive_)](const transactions::CoordinatorResponse& response) {
         if (!alive.expired()) complete(partition, producer, response.code);
@@ -116,9 +122,11 @@ void AddPartitionsToTxnManager::verify_remotely(base::BrokerId coordinator, cons
     transaction.producer_id = claim.producer.id.value;
     transaction.producer_epoch = claim.producer.epoch;
     transaction.verify_only = !claim.adds;
+
     auto& topic = transaction.topics.emplace_back();
     topic.name = name.first;
     topic.partitions.push_back(name.second);
+
     const auto response = std::make_shared<wire::AddPartitionsToTxnResponse>();
     broker_.coordinators().calls().call(
         coordinator, request, response, verifying_version,
@@ -146,9 +154,11 @@ void AddPartitionsToTxnManager::complete(const Key& partition, transactions::Pro
     Verification& pending = found->second.at(producer_key(producer));
     if (pending.outdated) code = ErrorCode::concurrent_transactions;
     if (code == ErrorCode::concurrent_transactions && schedule_retry(partition, pending)) return;
+
     const Verification verification = std::move(pending);
     found->second.erase(producer_key(producer));
     if (found->second.empty()) verifications_.erase(found);
+
     for (const Waiting& waiter : verification.waiting)
         waiter.on_verified(producer_error(code, waiter.produce_version));
 }

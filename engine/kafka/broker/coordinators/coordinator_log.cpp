@@ -105,9 +105,11 @@ void CoordinatorLog::Shard::append(std::uint64_t id, std::span<const records::Ke
         if (record.value) value = base::Bytes(*record.value);
         batch.add(now, base::Bytes(record.key), value);
     }
+
     const auto on_stored = [shard = weak_from_this(), id](ErrorCode code) {
         if (const auto living = shard.lock(); living && living->state) living->state->on_stored(id, code);
     };
+
     Partition* here = broker_.replicas().partition(key_.topic, key_.partition);
     if (here && here->leads()) return broker_.produce().append(*here, std::move(batch).build(), on_stored);
     broker_.loop().post([on_stored] { on_stored(ErrorCode::not_leader_or_follower); });
@@ -179,15 +181,18 @@ bool CoordinatorLog::loading() const {
 void CoordinatorLog::create_topic() {
     if (creating_topic_) return;
     creating_topic_ = true;
+
     const auto layers =
         metadata::config_layers(broker_.image(), broker_.config().id, broker_.config().settings);
     const auto request = std::make_shared<wire::CreateTopicsRequest>();
     request->timeout_ms = create_timeout_ms;
+
     auto& topic = request->topics.emplace_back();
     topic.name = topic_.name;
     topic.num_partitions = static_cast<std::int32_t>(metadata::broker_integer(topic_.partitions_key, layers));
     topic.replication_factor =
         static_cast<std::int16_t>(metadata::broker_integer(topic_.replication_key, layers));
+
     for (const auto& setting : topic_.settings) {
         auto& config = topic.configs.emplace_back();
         config.name = setting.name;
@@ -195,11 +200,13 @@ void CoordinatorLog::create_topic() {
                            ? std::string(setting.value)
                            : std::to_string(metadata::broker_integer(setting.broker_key, layers));
     }
+
     const auto response = std::make_shared<wire::CreateTopicsResponse>();
     broker_.channel().call_controller(
         request, response, [this, response, alive = std::weak_ptr(alive_)](const base::Result<>& called) {
             if (alive.expired()) return;
             creating_topic_ = false;
+
             const bool has_response = called.has_value() && !response->topics.empty();
             const auto code = static_cast<ErrorCode>(has_response ? response->topics[0].error_code : 0);
             if (code != ErrorCode::none && code != ErrorCode::topic_already_exists) {
@@ -213,13 +220,16 @@ void CoordinatorLog::create_topic() {
 
 void CoordinatorLog::on_role_changed(Partition& partition) {
     if (partition.name().topic != topic_.name) return;
+
     const std::int32_t index = partition.key().partition;
     // Discard the shards of a topic that was deleted and recreated.
     if (partition.topic_id() != topic_id_) shards_.clear();
     topic_id_ = partition.topic_id();
+
     if (!partition.leads()) return drop(index);
     auto& slot = shards_[index];
     if (slot) return; // Only the epoch has changed, so the log and the state are still valid.
+
     slot = std::make_shared<Shard>(broker_, partition);
     slot->state = shard_factory_(*slot);
     load(*slot);
@@ -256,6 +266,7 @@ void CoordinatorLog::load_later(const std::shared_ptr<Shard>& shard) {
 void CoordinatorLog::load(Shard& shard) {
     Partition* partition = broker_.replicas().partition(topic_id_, shard.partition());
     if (!partition || !partition->leads()) return;
+
     if (shard.position < shard.end) {
         const auto more = load_chunk(shard, *partition);
         if (!more) {
@@ -265,11 +276,13 @@ void CoordinatorLog::load(Shard& shard) {
             broker_.replicas().on_partition_changed(*partition);
             return;
         }
+
         if (shard.position < shard.end) {
             if (*more) load_later(shard.shared_from_this());
             return; // Otherwise on_committed() resumes loading.
         }
     }
+
     shard.loaded = true;
     shard.state->on_loaded();
 }
@@ -278,13 +291,16 @@ void CoordinatorLog::load(Shard& shard) {
 base::Result<bool> CoordinatorLog::load_chunk(Shard& shard, Partition& partition) {
     const Offset limit = std::min(partition.high_watermark(), shard.end);
     if (shard.position >= limit || !partition.log()) return false;
+
     const auto read = partition.log()->read(shard.position, load_chunk_bytes, limit, true);
     if (!read) return read.error();
+
     // Compaction may have removed the last records.
     if (read->data.empty()) {
         shard.position = limit;
         return limit < shard.end;
     }
+
     for (const base::Buffer& run : read->data)
         if (const auto replayed = replay(shard, run); !replayed) return replayed.error();
     shard.position = read->next_offset;
@@ -299,12 +315,14 @@ base::Result<> CoordinatorLog::replay(Shard& shard, const base::Buffer& run) {
             return Error(ErrorCode::corrupt_message,
                          fmt::format("the batch at offset {} is damaged", at->header.base_offset));
         }
+
         auto reader = records::BatchReader::open(run.slice(at->position, at->bytes.size()));
         if (!reader) return reader.error();
         while (reader->next(record))
             if (const auto done = shard.state->replay(at->header, record); !done) return done.error();
         if (reader->error()) return *reader->error();
     }
+
     if (walk.error()) return *walk.error();
     return {};
 }

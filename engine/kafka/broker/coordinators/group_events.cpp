@@ -22,6 +22,7 @@ api::GroupRebalanced to_rebalance_event(groups::Rebalance rebalance, base::Broke
     event.generation = rebalance.generation;
     event.assignor = std::move(rebalance.protocol);
     event.pause_ms = std::chrono::duration_cast<std::chrono::milliseconds>(rebalance.pause).count();
+
     for (groups::Part& part : rebalance.parts) {
         api::RebalanceParticipant& member = event.members.emplace_back();
         member.member = std::move(part.member);
@@ -35,6 +36,7 @@ api::GroupRebalanced to_rebalance_event(groups::Rebalance rebalance, base::Broke
         member.before = std::move(part.before);
         member.after = std::move(part.after);
     }
+
     return event;
 }
 

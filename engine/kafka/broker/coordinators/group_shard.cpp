@@ -17,11 +17,13 @@ groups::StreamsSettings streams_settings(const BrokerContext& broker,
                                          const metadata::ClusterImage::Configs& own) {
     auto layers = metadata::config_layers(broker.image(), broker.config().id, broker.config().settings);
     layers.topic = &own;
+
     const auto number = [&](std::string_view name) {
         const auto* key = metadata::find_config(metadata::ConfigResourceType::group, name);
         const std::string text = metadata::resolve_topic_config(*key, layers).value.value_or("");
         return static_cast<std::int32_t>(metadata::parse_integer(text).value_or(0));
     };
+
     return {.session_timeout_ms = number("streams.session.timeout.ms"),
             .heartbeat_interval_ms = number("streams.heartbeat.interval.ms"),
             .assignment_interval_ms = number("streams.assignment.interval.ms"),
@@ -34,30 +36,36 @@ groups::Settings group_settings(const BrokerContext& broker) {
     using std::chrono::milliseconds;
     const auto layers = metadata::config_layers(broker.image(), broker.config().id, broker.config().settings);
     const auto integer = [&](std::string_view key) { return metadata::broker_integer(key, layers); };
+
     groups::Settings settings;
     settings.initial_rebalance_delay = milliseconds(integer("group.initial.rebalance.delay.ms"));
     settings.min_session_timeout_ms = static_cast<std::int32_t>(integer("group.min.session.timeout.ms"));
     settings.max_session_timeout_ms = static_cast<std::int32_t>(integer("group.max.session.timeout.ms"));
     settings.max_size = static_cast<std::size_t>(integer("group.max.size"));
+
     settings.max_offset_metadata = static_cast<std::size_t>(integer("offset.metadata.max.bytes"));
     settings.commit_timeout = milliseconds(integer("offsets.commit.timeout.ms"));
     settings.offsets_retention_ms = integer("offsets.retention.minutes") * 60'000;
     settings.retention_check = milliseconds(integer("offsets.retention.check.interval.ms"));
+
     const auto number = [&](std::string_view key) { return static_cast<std::int32_t>(integer(key)); };
     settings.consumer_session_timeout_ms = number("group.consumer.session.timeout.ms");
     settings.consumer_heartbeat_interval_ms = number("group.consumer.heartbeat.interval.ms");
     settings.consumer_assignment_interval_ms = number("group.consumer.assignment.interval.ms");
     settings.consumer_max_size = static_cast<std::size_t>(integer("group.consumer.max.size"));
+
     settings.consumer_assignors.clear();
     const auto* assignors = metadata::find_broker_config("group.consumer.assignors");
     const std::string named = metadata::resolve_broker_config(*assignors, layers).value.value_or("");
     for (const std::string_view name : metadata::parse_list(named))
         settings.consumer_assignors.emplace_back(name);
+
     const auto* migration = metadata::find_broker_config("group.consumer.migration.policy");
     const std::string policy = metadata::resolve_broker_config(*migration, layers).value.value_or("");
     const bool both = groups::equals_ignore_case(policy, "bidirectional");
     settings.consumer_upgrade = both || groups::equals_ignore_case(policy, "upgrade");
     settings.consumer_downgrade = both || groups::equals_ignore_case(policy, "downgrade");
+
     settings.streams = streams_settings(broker, {});
     return settings;
 }
@@ -67,6 +75,7 @@ groups::ShareSettings share_settings(const BrokerContext& broker) {
     const auto number = [&](std::string_view key) {
         return static_cast<std::int32_t>(metadata::broker_integer(key, layers));
     };
+
     groups::ShareSettings settings;
     settings.session_timeout_ms = number("group.share.session.timeout.ms");
     settings.heartbeat_interval_ms = number("group.share.heartbeat.interval.ms");
@@ -95,6 +104,7 @@ node::GroupReport describe_group(const groups::Coordinator& core, const groups::
     report.protocol_type = group.protocol_type().value_or("");
     report.protocol = group.protocol().value_or("");
     report.generation = group.generation();
+
     std::map<std::pair<std::string, std::int32_t>, node::GroupReport::Partition> partitions;
     const auto at = [&](const std::string& topic, std::int32_t index) -> node::GroupReport::Partition& {
         auto& row = partitions[{topic, index}];
@@ -102,6 +112,7 @@ node::GroupReport describe_group(const groups::Coordinator& core, const groups::
         row.partition = index;
         return row;
     };
+
     for (const auto& [topic, offsets] : group.offsets) {
         for (const auto& [index, committed] : offsets) {
             auto& row = at(topic, index);
@@ -109,11 +120,13 @@ node::GroupReport describe_group(const groups::Coordinator& core, const groups::
             row.leader_epoch = committed.leader_epoch;
         }
     }
+
     if (group.consumers) {
         const auto described = core.describe_consumers(group.id());
         report.protocol_type = "consumer";
         report.protocol = described.assignor_name;
         report.generation = described.group_epoch;
+
         for (const auto& member : described.members) {
             const auto number = static_cast<std::int32_t>(report.members.size());
             report.members.push_back(
@@ -122,11 +135,13 @@ node::GroupReport describe_group(const groups::Coordinator& core, const groups::
                 for (const std::int32_t index : topic.partitions) at(topic.topic_name, index).member = number;
         }
     }
+
     if (group.streams) {
         const groups::StreamsGroup& streams = group.streams->state;
         report.protocol_type = group.type_name();
         report.protocol = groups::sticky_assignor;
         report.generation = streams.epoch();
+
         for (const auto& [id, member] : streams.members()) {
             const auto number = static_cast<std::int32_t>(report.members.size());
             report.members.push_back(
@@ -138,6 +153,7 @@ node::GroupReport describe_group(const groups::Coordinator& core, const groups::
             }
         }
     }
+
     for (const auto& [id, member] : group.members()) {
         const auto number = static_cast<std::int32_t>(report.members.size());
         report.members.push_back({id, member.instance_id, member.client_id, member.client_host});
@@ -145,6 +161,7 @@ node::GroupReport describe_group(const groups::Coordinator& core, const groups::
         for (const auto& [topic, indexes] : groups::assigned_partitions(member))
             for (const std::int32_t index : indexes) at(topic, index).member = number;
     }
+
     for (auto& [key, row] : partitions) report.partitions.push_back(std::move(row));
     return report;
 }
@@ -152,6 +169,7 @@ node::GroupReport describe_group(const groups::Coordinator& core, const groups::
 /// A partition may be assigned to several members. Only the first one is reported.
 node::GroupReport describe_share_group(const groups::ShareGroups& core, const std::string& id) {
     const auto described = core.describe(id);
+
     node::GroupReport report;
     report.id = id;
     report.type = "share";
@@ -159,6 +177,7 @@ node::GroupReport describe_share_group(const groups::ShareGroups& core, const st
     report.protocol = described.assignor_name;
     report.state = described.group_state;
     report.generation = described.group_epoch;
+
     std::map<std::pair<std::string, std::int32_t>, std::int32_t> readers;
     for (const auto& member : described.members) {
         const auto number = static_cast<std::int32_t>(report.members.size());
@@ -168,12 +187,14 @@ node::GroupReport describe_share_group(const groups::ShareGroups& core, const st
                 readers.try_emplace({topic.topic_name, index}, number);
         }
     }
+
     for (const auto& [partition, member] : readers) {
         auto& row = report.partitions.emplace_back();
         row.topic = partition.first;
         row.partition = partition.second;
         row.member = member;
     }
+
     return report;
 }
 
@@ -208,10 +229,12 @@ base::Result<> GroupShard::replay(const records::BatchHeader& batch, const recor
             core_.transaction_ended(batch.producer_id, marker->committed);
         return {};
     }
+
     if (!record.key) return {};
     const auto of_share_group = shares_.replay(*record.key, record.value);
     if (!of_share_group) return of_share_group.error();
     if (*of_share_group) return {};
+
     std::optional<std::int64_t> producer;
     if (batch.transactional()) producer = batch.producer_id;
     return core_.replay(*record.key, record.value, producer);
@@ -286,9 +309,11 @@ void GroupShard::call(const groups::ShareCall& call) {
     };
     const auto pending = std::make_shared<PendingCall>(PendingCall{call.id, {}, call.partitions.size()});
     pending->codes.resize(call.partitions.size());
+
     SharePersister& persister = broker_.coordinators().persister();
     for (std::size_t i = 0; i < call.partitions.size(); ++i) {
         const auto& item = call.partitions[i];
+
         const auto done = [this, pending, i, alive = std::weak_ptr(alive_)](const base::Result<>& result) {
             if (alive.expired()) return;
             pending->codes[i] = result ? kafka::ErrorCode::none : result.error().code;
@@ -296,6 +321,7 @@ void GroupShard::call(const groups::ShareCall& call) {
             shares_.called(now(), pending->id, pending->codes);
             apply_effects();
         };
+
         const shares::ShareKey key{call.group, item.topic, item.index};
         if (call.begins)
             persister.initialize(key, call.state_epoch, item.start, done);
@@ -306,20 +332,25 @@ void GroupShard::call(const groups::ShareCall& call) {
 
 void GroupShard::apply_effects() {
     apply_share_effects();
+
     groups::Ready ready = core_.take_ready();
     for (const groups::Append& item : ready.append) append(item, item.id);
     respond(std::move(ready.responses));
+
     const base::BrokerId self = broker_.config().id;
     for (groups::LoadedGroup& item : ready.taken_over)
         broker_.publish(api::GroupCoordinatorLoaded{std::move(item.group), self.value, item.members});
     for (groups::Rebalance& item : ready.rebalances)
         broker_.publish(to_rebalance_event(std::move(item), self));
+
     if (core_.has_changed() || shares_.has_changed()) broker_.on_groups_changed();
     if (std::exchange(reported_group_count_, core_.group_count()) != core_.group_count())
         broker_.config().account->set_group_count(log_.partition(), *reported_group_count_);
+
     // A timer that fires early is simply set again, which is cheaper than moving it on every heartbeat.
     const base::Instant next = std::min(core_.next_deadline(), shares_.next_deadline());
     if (next == base::Instant::max() || (timer_.armed() && timer_at_ <= next)) return;
+
     timer_at_ = next;
     timer_.set(next, [this] {
         core_.tick(now());
@@ -335,11 +366,13 @@ void GroupShard::transaction_ended(std::int64_t producer, bool committed) {
 
 void GroupShard::on_config_changed(const std::string& group) {
     const auto& own = broker_.image().configs_of(metadata::ConfigResourceType::group, group);
+
     const auto number = [&](const char* key) -> std::optional<std::int32_t> {
         const auto found = own.find(key);
         if (found == own.end()) return std::nullopt;
         return static_cast<std::int32_t>(metadata::parse_integer(found->second).value_or(0));
     };
+
     core_.configure(group, {number("consumer.session.timeout.ms"), number("consumer.heartbeat.interval.ms")});
     core_.configure_streams(group, streams_settings(broker_, own));
     shares_.configure(group, {number("share.session.timeout.ms"), number("share.heartbeat.interval.ms")});
@@ -354,16 +387,19 @@ void GroupShard::topic_deleted(const std::string& topic, const base::TopicId& id
 void GroupShard::report(std::vector<node::GroupReport>& reports) {
     std::set<std::string> changed = core_.take_changed();
     changed.merge(shares_.take_changed());
+
     for (const std::string& id : changed) {
         if (shares_.find(id)) {
             reports.push_back(describe_share_group(shares_, id));
             continue;
         }
+
         const auto found = core_.groups().find(id);
         if (found != core_.groups().end()) {
             reports.push_back(describe_group(core_, *found->second, broker_.coordinators().topics()));
             continue;
         }
+
         node::GroupReport& gone = reports.emplace_back();
         gone.id = id;
         gone.state = groups::dead_state_name;

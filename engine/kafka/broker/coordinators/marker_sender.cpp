@@ -31,6 +31,7 @@ ErrorCode marker_error_code(const wire::WriteTxnMarkersResponse& response,
             }
         }
     }
+
     return ErrorCode::network_exception;
 }
 
@@ -47,6 +48,7 @@ void add_marker_to_request(wire::WriteTxnMarkersRequest& request, const MarkerSe
         fresh.transaction_version = static_cast<std::int8_t>(marker.end.marker.version);
         entry = std::prev(request.markers.end());
     }
+
     if (entry->topics.empty() || entry->topics.back().name != marker.topic)
         entry->topics.emplace_back().name = marker.topic;
     entry->topics.back().partition_indexes.push_back(marker.partition);
@@ -78,24 +80,28 @@ void MarkerSender::flush() {
     std::map<base::BrokerId, Markers> by_leader;
     for (Marker& marker : std::exchange(queued_markers_, {})) {
         if (marker.owner.expired()) continue;
+
         const metadata::TopicInfo* topic = broker_.image().topic(std::string_view(marker.topic));
         const auto index = static_cast<std::size_t>(marker.partition);
         if (!topic || index >= topic->partitions.size()) {
             marker.on_written(); // The topic was deleted, along with the transaction's records.
             continue;
         }
+
         const base::BrokerId leader = topic->partitions[index].leader;
         if (leader == base::no_broker)
             retry_later(std::move(marker));
         else
             by_leader[leader].push_back(std::move(marker));
     }
+
     for (auto& [leader, markers] : by_leader) send_to(leader, std::move(markers));
 }
 
 void MarkerSender::send_to(base::BrokerId leader, Markers markers) {
     const auto request = std::make_shared<wire::WriteTxnMarkersRequest>();
     for (const Marker& marker : markers) add_marker_to_request(*request, marker);
+
     const auto response = std::make_shared<wire::WriteTxnMarkersResponse>();
     const auto sent = std::make_shared<Markers>(std::move(markers));
     broker_.coordinators().calls().call(
@@ -110,6 +116,7 @@ void MarkerSender::on_response(Markers markers, const base::Result<>& called,
     for (Marker& marker : markers) {
         if (marker.owner.expired()) continue;
         const ErrorCode code = called ? marker_error_code(response, marker) : called.error().code;
+
         switch (code) {
         case ErrorCode::none:
         case ErrorCode::invalid_producer_epoch: // The producer has a newer epoch, so the transaction has

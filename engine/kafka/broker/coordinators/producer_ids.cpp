@@ -17,6 +17,7 @@ void ProducerIds::on_block_allocated(base::Result<ProducerIdBlock> block) {
         next_id_ = block->start;
         block_end_ = block->start + block->length;
     }
+
     for (const OnId& done : waiting) {
         if (block)
             next(done); // This may request another block.

@@ -63,6 +63,7 @@ ShareGroupConfig share_group_config(const BrokerContext& broker, const std::stri
     const auto number = [&](std::string_view name) {
         return metadata::parse_integer(group_setting_value(broker, group, name)).value_or(0);
     };
+
     ShareGroupConfig group_config;
     group_config.settings.lock = std::chrono::milliseconds(number("share.record.lock.duration.ms"));
     group_config.settings.max_deliveries = static_cast<std::int16_t>(number("share.delivery.count.limit"));
@@ -91,12 +92,14 @@ SharePartitions::EntryPtr SharePartitions::find(const ShareKey& key) const {
 base::Result<std::optional<SharePartitions::LoadedPartition>> SharePartitions::get(const ShareKey& key) {
     const auto led = broker_.replicas().leader_of(key.topic, key.partition);
     if (!led) return led.error();
+
     EntryPtr entry = find(key);
     if (entry && entry->failed) {
         if (broker_.loop().liveness_time() < entry->retry_at) return *entry->failed;
         drop(entry, ErrorCode::none);
         entry.reset();
     }
+
     if (!entry) {
         entry = std::make_shared<Entry>();
         entry->key = key;
@@ -104,12 +107,14 @@ base::Result<std::optional<SharePartitions::LoadedPartition>> SharePartitions::g
         entries_[partition_of(key)].emplace(key.group, entry);
         read(entry);
     }
+
     entry->unused = false;
     if (entry->config_offset != broker_.image().last_offset()) {
         entry->config_offset = broker_.image().last_offset();
         entry->group_config = share_group_config(broker_, key.group);
         if (entry->core) entry->core->configure(entry->group_config.settings);
     }
+
     if (!entry->ready) return std::optional<LoadedPartition>();
     entry->core->log_start_moved((*led)->log_start());
     return std::optional<LoadedPartition>(LoadedPartition{*entry->core, entry->group_config});
@@ -121,6 +126,7 @@ void SharePartitions::read(const EntryPtr& entry) {
         [this, weak_entry = std::weak_ptr(entry)](const base::Result<State>& state) {
             const EntryPtr here = weak_entry.lock();
             if (!here) return;
+
             if (state && state->start_offset < 0)
                 find_start(here, *state);
             else if (state && reset_if_truncated(here, *state))
@@ -129,6 +135,7 @@ void SharePartitions::read(const EntryPtr& entry) {
                 load_state(*here, *state, Offset(state->start_offset));
             else
                 fail(*here, member_error(state.error()));
+
             advance(here);
             on_change_(here->key);
         });
@@ -137,6 +144,7 @@ void SharePartitions::read(const EntryPtr& entry) {
 bool SharePartitions::reset_if_truncated(const EntryPtr& entry, const State& state) {
     const auto led = broker_.replicas().leader_of(entry->key.topic, entry->key.partition);
     if (!led) return false;
+
     // The state covers only records that were committed when it was written. Later epochs hold other records.
     // As in KIP-320, a record that one unclean election dropped and the next one brought back stays skipped.
     const auto written =
@@ -145,6 +153,7 @@ bool SharePartitions::reset_if_truncated(const EntryPtr& entry, const State& sta
     const std::int64_t last =
         state.state_batches.empty() ? state.start_offset - 1 : state.state_batches.back().last_offset;
     if (last < valid_end) return false;
+
     const auto read_again = [this, weak_entry = std::weak_ptr(entry)](const base::Result<>& reset) {
         const EntryPtr here = weak_entry.lock();
         if (!here) return;
@@ -152,6 +161,7 @@ bool SharePartitions::reset_if_truncated(const EntryPtr& entry, const State& sta
         fail(*here, member_error(reset.error()));
         on_change_(here->key);
     };
+
     broker_.coordinators().persister().reset(entry->key, entry->epoch, state.state_epoch,
                                              std::min(state.start_offset, valid_end), read_again);
     return true;
@@ -160,6 +170,7 @@ bool SharePartitions::reset_if_truncated(const EntryPtr& entry, const State& sta
 void SharePartitions::load_state(Entry& entry, const State& state, Offset start) {
     const auto led = broker_.replicas().leader_of(entry.key.topic, entry.key.partition);
     if (!led) return fail(entry, led.error());
+
     shares::Stored stored{start, {}};
     const bool begins = state.start_offset < 0 || state.writer_epoch < 0;
     for (const auto& batch : state.state_batches) {
@@ -171,10 +182,12 @@ void SharePartitions::load_state(Entry& entry, const State& state, Offset start)
         base::log::error("broker", "the stored state of share partition {} is invalid", entry.key.text());
         return fail(entry, Error(ErrorCode::unknown_server_error));
     }
+
     entry.state_epoch = state.state_epoch;
     entry.core.emplace(entry.group_config.settings, stored);
     entry.core->log_start_moved((*led)->log_start());
     entry.core->on_log_truncated((*led)->log_end());
+
     entry.ready = !begins;
     // Store the start offset first. Otherwise another leader might choose a later one and skip records.
     if (begins) entry.core->save_start();
@@ -233,11 +246,14 @@ void SharePartitions::acknowledge(const ShareKey& key, const std::string& member
                                   const OnDone& done) {
     const auto led = broker_.replicas().leader_of(key.topic, key.partition);
     if (!led) return done(led.error());
+
     const EntryPtr entry = find(key);
     if (!entry || !entry->ready) return done(Error(ErrorCode::unknown_topic_or_partition));
+
     entry->core->log_start_moved((*led)->log_start());
     const auto outcome = entry->core->acknowledge(member, acknowledgements, broker_.loop().liveness_time());
     if (outcome.code != ErrorCode::none) return done(Error(outcome.code, outcome.why));
+
     if (outcome.write == 0)
         done({});
     else
@@ -278,6 +294,7 @@ void SharePartitions::write(const EntryPtr& entry, const shares::SharePartition:
     change.leader_epoch = entry->epoch.value;
     change.start_offset = write.start.value;
     change.delivery_complete_count = static_cast<std::int32_t>(write.final_records);
+
     for (const shares::StateBatch& batch : write.batches) {
         auto& row = change.state_batches.emplace_back();
         row.first_offset = batch.first.value;
@@ -285,6 +302,7 @@ void SharePartitions::write(const EntryPtr& entry, const shares::SharePartition:
         row.delivery_state = static_cast<std::int8_t>(batch.state);
         row.delivery_count = batch.deliveries;
     }
+
     broker_.coordinators().persister().write(
         entry->key, std::move(change),
         [this, id = write.id, weak_entry = std::weak_ptr(entry)](const base::Result<>& result) {
@@ -295,9 +313,11 @@ void SharePartitions::write(const EntryPtr& entry, const shares::SharePartition:
 void SharePartitions::on_stored(const EntryPtr& entry, std::uint64_t write, const base::Result<>& result) {
     const ErrorCode code = result ? ErrorCode::none : result.error().code;
     entry->core->stored(code, broker_.loop().liveness_time());
+
     const base::Result<> member_result = result ? base::Result<>() : member_error(result.error());
     if (const auto waiting = entry->waiting.extract(write); !waiting.empty())
         for (const OnDone& done : waiting.mapped()) done(member_result);
+
     if (is_fenced(code)) {
         drop(entry, ErrorCode::not_leader_or_follower);
     } else if (!entry->ready && !result) {
@@ -314,9 +334,11 @@ void SharePartitions::drop(const EntryPtr& entry, ErrorCode why) {
     if (groups == entries_.end()) return;
     const auto found = groups->second.find(entry->key.group);
     if (found == groups->second.end() || found->second != entry) return;
+
     const EntryPtr keep = entry;
     groups->second.erase(found);
     if (groups->second.empty()) entries_.erase(groups);
+
     for (const auto& [write, waiting] : std::exchange(keep->waiting, {}))
         for (const OnDone& done : waiting) done(Error(why));
 }
@@ -340,6 +362,7 @@ void SharePartitions::arm_timer(base::Instant deadline) {
 
 void SharePartitions::expire_locks() {
     const base::Instant now = broker_.loop().liveness_time();
+
     std::vector<EntryPtr> due;
     base::Instant next = base::Instant::max();
     for (const auto& [partition, groups] : entries_) {
@@ -350,7 +373,9 @@ void SharePartitions::expire_locks() {
                 next = std::min(next, entry->deadline);
         }
     }
+
     arm_timer(next);
+
     for (const EntryPtr& entry : due) {
         entry->core->expire(now);
         advance(entry);

@@ -73,6 +73,7 @@ private:
                             why.detail);
             return call.done(base::Error(ErrorCode::coordinator_not_available, why.detail));
         }
+
         calls_to_retry_.push_back(std::move(call));
         if (timer_.armed()) return;
         timer_.set_after(share_retry_backoff, [this] {
@@ -89,12 +90,14 @@ private:
             else
                 retry_later(std::move(call), coordinator.error());
         }
+
         for (auto& [to, calls] : together) send(to.first, std::move(calls));
     }
 
     void send(base::BrokerId to, Calls calls) {
         const auto request = std::make_shared<Request>();
         request->group_id = calls.front().key.group;
+
         std::map<base::TopicId, std::vector<PartitionRequest>> topics;
         for (const Call& call : calls) topics[call.key.topic].push_back(call.data);
         for (auto& [id, partitions] : topics) {
@@ -102,6 +105,7 @@ private:
             topic.topic_id = id;
             topic.partitions = std::move(partitions);
         }
+
         const auto response = std::make_shared<Response>();
         const auto sent = std::make_shared<Calls>(std::move(calls));
         broker_.coordinators().calls().call(
@@ -119,9 +123,11 @@ private:
                             called ? base::Error(ErrorCode::network_exception) : called.error());
                 continue;
             }
+
             const auto code = static_cast<ErrorCode>(result->error_code);
             base::Error error(code);
             if (result->error_message) error.detail = *result->error_message;
+
             if (code == ErrorCode::none)
                 call.done(*result);
             else if (is_retriable_share_error(code))
@@ -170,11 +176,13 @@ private:
         const auto* partition =
             broker_.image().partition(call.key.topic, base::PartitionIndex(call.key.partition));
         if (!partition || partition->leader == base::no_broker) return retry_later(call);
+
         const auto request = std::make_shared<wire::OffsetForLeaderEpochRequest>();
         request->topics.emplace_back().topic = broker_.image().topic(call.key.topic)->name;
         auto& query = request->topics[0].partitions.emplace_back();
         query.partition = call.key.partition;
         query.current_leader_epoch = query.leader_epoch = partition->leader_epoch.value;
+
         const auto response = std::make_shared<wire::OffsetForLeaderEpochResponse>();
         const auto on_response = [this, call, response, epoch = partition->leader_epoch,
                                   alive = std::weak_ptr(alive_)](const base::Result<>& called) {
@@ -184,6 +192,7 @@ private:
             if (has_result && response->topics[0].partitions[0].error_code == 0) return call.done(epoch);
             retry_later(call);
         };
+
         broker_.coordinators().calls().call(partition->leader, request, response,
                                             wire::OffsetForLeaderEpochRequest::api.versions.max, on_response);
     }

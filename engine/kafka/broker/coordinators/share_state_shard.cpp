@@ -84,6 +84,7 @@ void ShareStateShard::apply_effects() {
     }
     for (const shares::Coordinator::Append& item : ready.append) log_.append(item.id, item.records);
     if (ready.delete_marked) delete_old_records();
+
     const base::Instant next = core_.next_deadline();
     // A timer that fires early is simply set again, which is cheaper than moving it on every request.
     if (next != base::Instant::max() && !(timer_.armed() && timer_at_ <= next)) {
@@ -93,6 +94,7 @@ void ShareStateShard::apply_effects() {
             apply_effects();
         });
     }
+
     respond(ready.responses);
 }
 

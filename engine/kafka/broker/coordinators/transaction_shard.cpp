@@ -65,6 +65,7 @@ void TransactionShard::apply_effects() {
     for (const transactions::Append& item : ready.append) log_.append(item.id, {&item.record, 1});
     for (const transactions::MarkerRequest& item : ready.mark) send_markers(item);
     if (ready.wants_producer_id) fetch_producer_id();
+
     const base::Instant next = core_.next_deadline();
     // A timer that fires early is simply set again, which is cheaper than moving it on every request.
     if (next != base::Instant::max() && !(timer_.armed() && timer_at_ <= next)) {
@@ -74,6 +75,7 @@ void TransactionShard::apply_effects() {
             apply_effects();
         });
     }
+
     respond(ready.responses);
 }
 
@@ -83,6 +85,7 @@ void TransactionShard::send_markers(const transactions::MarkerRequest& marking) 
             core_.marked(now(), id, producer, partition);
             apply_effects();
         };
+
         const TransactionEnd end{marking.producer.id,
                                  marking.producer.epoch,
                                  {marking.committed, log_.epoch().value, marking.version}};

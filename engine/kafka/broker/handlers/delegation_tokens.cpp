@@ -43,6 +43,7 @@ void handle_describe_delegation_token(BrokerContext& broker, node::Request reque
     if (!request.read(body)) return;
     if (!token_requests_allowed(broker, request))
         return refuse_tokens<wire::DescribeDelegationTokenResponse>(request);
+
     const metadata::TokenRequestContext requester{request.caller().principal.text(), broker.clock().wall_ms(),
                                                   broker.logins().token_secret_of()};
     const auto may_see = [&](const metadata::DelegationTokenRecord& token) {
@@ -52,6 +53,7 @@ void handle_describe_delegation_token(BrokerContext& broker, node::Request reque
                broker.access().is_allowed(request, Operation::describe_tokens, wire::ResourceType::user,
                                           token.owner);
     };
+
     request.reply(metadata::describe_delegation_tokens(broker.image(), body, requester, may_see));
 }
 

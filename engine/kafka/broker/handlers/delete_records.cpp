@@ -21,11 +21,13 @@ base::Result<Partition*> DeleteRecordsHandler::delete_records(const std::string&
                                                               std::int64_t offset) {
     if (is_internal_topic(topic) || topic == metadata::remote_log_metadata_topic)
         return base::Error(ErrorCode::invalid_topic_exception);
+
     const auto found = broker_.replicas().leader_of(topic, index);
     if (!found) return found.error();
     Partition& partition = **found;
     if (partition.config().cleanup_compact && !partition.config().cleanup_delete)
         return base::Error(ErrorCode::policy_violation);
+
     if (const auto done = delete_before(partition, base::Offset(offset)); !done) return done.error();
     return &partition;
 }
@@ -41,20 +43,24 @@ base::Result<> DeleteRecordsHandler::delete_before(Partition& partition, base::O
 void DeleteRecordsHandler::handle(node::Request request) {
     wire::DeleteRecordsRequest body;
     if (!request.read(body)) return;
+
     const auto pending = std::make_shared<Pending>(Pending{std::move(request), {}});
     const auto deadline =
         broker_.loop().turn_time() + std::chrono::milliseconds(std::max(0, body.timeout_ms));
+
     for (std::size_t t = 0; t < body.topics.size(); ++t) {
         const auto& topic = body.topics[t];
         auto& topic_result = pending->response.topics.emplace_back();
         topic_result.name = topic.name;
         const ErrorCode authz_error =
             broker_.access().authorize_topic(pending->request, wire::AclOperation::delete_, topic.name);
+
         for (std::size_t p = 0; p < topic.partitions.size(); ++p) {
             const auto& requested = topic.partitions[p];
             auto& result = topic_result.partitions.emplace_back();
             result.partition_index = requested.partition_index;
             result.low_watermark = -1;
+
             const auto done = authz_error == ErrorCode::none
                                   ? delete_records(topic.name, requested.partition_index, requested.offset)
                                   : base::Result<Partition*>(base::Error(authz_error));
@@ -62,14 +68,17 @@ void DeleteRecordsHandler::handle(node::Request request) {
                 result.error_code = node::to_wire(done.error().code);
                 continue;
             }
+
             const Partition& partition = **done;
             const base::Offset low = partition.leader()->low_watermark();
             result.low_watermark = low.value;
             if (low >= partition.log_start()) continue;
+
             ++pending->pending_count;
             waiting_.push_back({pending, t, p, partition.key(), partition.log_start(), deadline});
         }
     }
+
     if (--pending->pending_count == 0) finish(*pending);
     arm_timer();
 }
@@ -116,6 +125,7 @@ void DeleteRecordsHandler::finish(Pending& pending) {
 
 void DeleteRecordsHandler::arm_timer() {
     if (waiting_.empty()) return timer_.cancel();
+
     timer_.set(std::ranges::min(waiting_, {}, &Waiting::deadline).deadline, [this] {
         const base::Instant now = broker_.loop().turn_time();
         complete_waiters([&](const Waiting& waiter) {

@@ -36,8 +36,10 @@ FetchHandler::~FetchHandler() {
 void FetchHandler::handle(node::Request request) {
     Fetch fetch{std::move(request), {}, {}, 0, base::no_broker, -1, {}, broker_.loop().turn_time()};
     if (!fetch.request.read(fetch.body)) return;
+
     wire::FetchRequest& body = fetch.body;
     if (auto* client = Clients::find_client(fetch.request.connection())) client->reading.rack = body.rack_id;
+
     // Do not wait for more bytes than a response can hold.
     body.max_bytes = std::min(body.max_bytes, max_fetch_bytes);
     // As in Kafka, return no more than the quota window allows. Otherwise the throttle time would exceed the
@@ -52,12 +54,14 @@ void FetchHandler::handle(node::Request request) {
         }
     }
     body.min_bytes = std::min(body.min_bytes, body.max_bytes);
+
     const std::int16_t version = fetch.request.version();
     fetch.connection = fetch.request.connection().id();
     complete_previous_fetch(body, fetch.connection);
     fetch.follower =
         base::BrokerId(body.replica_state.replica_id >= 0 ? body.replica_state.replica_id : body.replica_id);
     fetch.broker_epoch = body.replica_state.replica_epoch;
+
     fetch.context = sessions_.begin(body, version, broker_.loop().turn_time(),
                                     [this](const std::string& name) { return broker_.topic_id(name); });
     if (fetch.context.error != ErrorCode::none) {
@@ -65,13 +69,16 @@ void FetchHandler::handle(node::Request request) {
         response.error_code = node::to_wire(fetch.context.error);
         return fetch.request.reply(response);
     }
+
     body.topics.clear();
     body.forgotten_topics_data.clear();
+
     Read first = read(fetch, true);
     const bool is_empty_request = fetch.context.session == 0 && first.parts.empty();
     const base::Duration max_wait = std::chrono::milliseconds(body.max_wait_ms);
     fetch.deadline = fetch.received + max_wait;
     if (respond_at(fetch, first) <= fetch.received || is_empty_request) return reply(fetch, std::move(first));
+
     // Align the deadlines of follower fetches, so that an idle machine wakes once for all of them.
     if (fetch.follower != base::no_broker) fetch.deadline -= fetch.deadline.time_since_epoch() % max_wait;
     wait(std::move(fetch), first);
@@ -111,6 +118,7 @@ void FetchHandler::wait(Fetch fetch, const Read& read) {
     } else {
         for (const auto& part : read.parts) keys.push_back(part.item->key);
     }
+
     waiting_.wait(id, keys, std::max<std::int64_t>(1, fetch.body.min_bytes - read.offered),
                   respond_at(fetch, read));
     by_connection_[fetch.connection].push_back(id);
@@ -162,6 +170,7 @@ void FetchHandler::respond_to_ready() {
     for (const Ready& entry : std::exchange(ready_, {})) {
         auto fetch = take_waiting(entry.id);
         if (!fetch) continue;
+
         Read found = read(*fetch, false);
         // The wake-up counted all new bytes, but those beyond partition_max_bytes do not count.
         if (entry.changed || respond_at(*fetch, found) <= broker_.loop().turn_time() ||
@@ -175,12 +184,15 @@ void FetchHandler::respond_to_ready() {
 std::optional<FetchHandler::Fetch> FetchHandler::take_waiting(FetchId id) {
     auto node = fetches_.extract(id);
     if (node.empty()) return std::nullopt;
+
     Fetch& fetch = node.mapped();
     const auto connection = by_connection_.find(fetch.connection);
     std::erase(connection->second, id);
     if (connection->second.empty()) by_connection_.erase(connection);
+
     const auto session = by_session_.find(fetch.context.session);
     if (session != by_session_.end() && session->second == id) by_session_.erase(session);
+
     return std::move(fetch);
 }
 
@@ -194,12 +206,14 @@ void FetchHandler::reply(Fetch& fetch, Read read) {
         response.error_code = node::to_wire(fetch.context.error);
         return fetch.request.reply(response);
     }
+
     broker_.remote_reads().buffer().on_response(fetch.connection);
     base::Duration partition_throttle{}; // The throttle time from the per-partition throughput limit.
     for (const replica::FetchRead& part : read.parts) {
         broker_.accounting().meter().count(metrics::Counter::fetched_partitions);
         broker_.accounting().meter().count(metrics::Counter::failed_fetches, part.data.error_code != 0);
         if (fetch.follower != base::no_broker) continue;
+
         broker_.accounting().record_fetched(part.item->key, part.data.records.size());
         const auto bytes = static_cast<std::int64_t>(part.data.records.size());
         if (bytes > 0 || part.data.error_code != 0) {
@@ -214,8 +228,10 @@ void FetchHandler::reply(Fetch& fetch, Read read) {
                                                              broker_.loop().turn_time()));
         }
     }
+
     if (fetch.follower != base::no_broker)
         broker_.accounting().meter().count(metrics::Counter::replication_out, read.bytes);
+
     wire::FetchResponse response = sessions_.reply(fetch.context, std::move(read.parts));
     response.node_endpoints = std::move(read.endpoints);
     if (read.bytes > 0 && fetch.follower == base::no_broker) {
@@ -224,16 +240,19 @@ void FetchHandler::reply(Fetch& fetch, Read read) {
             fetch.request.connection(), fetch.request.header().client_id, metadata::consumer_byte_rate,
             static_cast<double>(read.bytes), partition_throttle);
     }
+
     fetch.request.reply(response);
 }
 
 void FetchHandler::connection_closed(std::uint64_t connection) {
     const auto node = by_connection_.extract(connection);
     if (node.empty()) return;
+
     for (const FetchId id : node.mapped()) {
         waiting_.forget(id);
         const auto fetch = fetches_.find(id);
         if (fetch == fetches_.end()) continue;
+
         const auto session = by_session_.find(fetch->second.context.session);
         if (session != by_session_.end() && session->second == id) by_session_.erase(session);
         fetches_.erase(fetch);

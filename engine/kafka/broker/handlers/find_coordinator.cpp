@@ -56,13 +56,16 @@ FindCoordinatorHandler::find(const node::Request& request, std::int8_t key_type,
     row.key = key;
     row.node_id = -1;
     row.port = -1;
+
     const auto refuse = [&](ErrorCode code, std::string why) {
         row.error_code = node::to_wire(code);
         row.error_message = std::move(why);
         return row;
     };
+
     const ErrorCode authz_error = authorize(request, key_type, key);
     if (authz_error != ErrorCode::none) return refuse(authz_error, std::string(kafka::message(authz_error)));
+
     CoordinatorLog* log = broker_.coordinators().log_of(key_type);
     if (!log || (key_type == share_key_type && request.version() < first_version_with_share_keys))
         return refuse(ErrorCode::invalid_request, "Unknown coordinator key type.");
@@ -70,15 +73,18 @@ FindCoordinatorHandler::find(const node::Request& request, std::int8_t key_type,
         return refuse(ErrorCode::invalid_request,
                       "The share coordinator key must have the form groupId:topicId:partition.");
     }
+
     const auto leader = log->coordinator_of(key);
     if (!leader) return refuse(leader.error().code, leader.error().detail);
     if (broker_.delayed_metadata().is_suspected(*leader))
         return refuse(ErrorCode::coordinator_not_available, "The coordinator has just disconnected.");
+
     const auto* address = broker_.image().broker(*leader)->endpoint(request.connection().listener());
     if (!address) {
         return refuse(ErrorCode::coordinator_not_available,
                       "The coordinator has no endpoint for this listener.");
     }
+
     row.node_id = leader->value;
     row.host = address->host;
     row.port = address->port;
@@ -90,6 +96,7 @@ void FindCoordinatorHandler::respond(DelayedRequest lookup) {
     wire::FindCoordinatorResponse response;
     for (const std::string& key : lookup.body.coordinator_keys)
         response.coordinators.push_back(find(lookup.request, lookup.body.key_type, key));
+
     const bool known = broker_.coordinators().log_of(lookup.body.key_type) != nullptr;
     const bool open = std::ranges::any_of(response.coordinators, [](const Coordinator& row) {
         return row.error_code == node::to_wire(ErrorCode::coordinator_not_available);
@@ -98,9 +105,11 @@ void FindCoordinatorHandler::respond(DelayedRequest lookup) {
         delayed_.push_back(std::move(lookup));
         return arm_timer();
     }
+
     if (lookup.request.version() < first_batched_version) {
         const Coordinator only = std::move(response.coordinators.front());
         response.coordinators.clear();
+
         response.error_code = only.error_code;
         // Kafka sends this literal text.
         response.error_message = only.error_code == 0 ? "NONE" : only.error_message;
@@ -108,6 +117,7 @@ void FindCoordinatorHandler::respond(DelayedRequest lookup) {
         response.host = only.host;
         response.port = only.port;
     }
+
     lookup.request.reply(response);
 }
 

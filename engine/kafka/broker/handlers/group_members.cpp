@@ -41,6 +41,7 @@ base::Result<GroupShard*> check_group_quota(BrokerContext& broker, const node::R
     if (!shard || (*shard)->core().has(id) || !broker.access().is_serverless(request) ||
         broker.config().account->groups() < max_groups)
         return shard;
+
     return base::Error(
         ErrorCode::invalid_request,
         fmt::format("Quota exceeded for maximum number of consumer groups: the Serverless limit is {}.",
@@ -72,9 +73,11 @@ void handle_join_group(BrokerContext& broker, node::Request request) {
     // Each protocol is compared with those of every member, so their number is limited. Clients list only a
     // few, in order of preference.
     constexpr std::size_t max_protocols = 100;
+
     wire::JoinGroupRequest body;
     if (!request.read(body)) return;
     if (body.protocols.size() > max_protocols) body.protocols.resize(max_protocols);
+
     const auto shard = check_group_quota(broker, request, body.group_id,
                                          nonempty_group_for(broker, request, Operation::read, body.group_id));
     if (!shard) {
@@ -84,9 +87,11 @@ void handle_join_group(BrokerContext& broker, node::Request request) {
         if (request.version() < with_nullable_protocol) refused.protocol_name = "";
         return request.reply(refused);
     }
+
     const auto waiting = std::make_shared<std::optional<node::Request>>();
     const auto caller = (*shard)->caller(request, reply_later<wire::JoinGroupResponse>(waiting));
     waiting->emplace(std::move(request));
+
     (*shard)->core().join((*shard)->now(), caller, body);
     (*shard)->apply_effects();
 }
@@ -94,6 +99,7 @@ void handle_join_group(BrokerContext& broker, node::Request request) {
 void handle_sync_group(BrokerContext& broker, node::Request request) {
     wire::SyncGroupRequest body;
     if (!request.read(body)) return;
+
     const auto shard = nonempty_group_for(broker, request, Operation::read, body.group_id);
     constexpr std::int16_t first_with_protocol =
         5; // From this version on, type and name are mandatory (KIP-559).
@@ -105,9 +111,11 @@ void handle_sync_group(BrokerContext& broker, node::Request request) {
             node::to_wire(shard ? kafka::ErrorCode::inconsistent_group_protocol : shard.error().code);
         return request.reply(refused);
     }
+
     const auto waiting = std::make_shared<std::optional<node::Request>>();
     const auto caller = (*shard)->caller(request, reply_later<wire::SyncGroupResponse>(waiting));
     waiting->emplace(std::move(request));
+
     (*shard)->core().sync((*shard)->now(), caller, body);
     (*shard)->apply_effects();
 }
@@ -126,18 +134,22 @@ void handle_heartbeat(BrokerContext& broker, node::Request request) {
 void handle_consumer_group_heartbeat(BrokerContext& broker, node::Request request) {
     wire::ConsumerGroupHeartbeatRequest body;
     if (!request.read(body)) return;
+
     const auto refuse = [&request](const base::Error& error) {
         wire::ConsumerGroupHeartbeatResponse refused;
         refused.error_code = node::to_wire(error.code);
         refused.error_message = error.detail;
         request.reply(refused);
     };
+
     if (metadata::finalized_level(broker.image(), metadata::release_of(broker.config().settings),
                                   metadata::group_feature) < 1)
         return refuse({ErrorCode::unsupported_version, "KIP-848 groups are disabled (group.version=0)"});
+
     const auto shard = check_group_quota(broker, request, body.group_id,
                                          group_for(broker, request, Operation::read, body.group_id));
     if (!shard) return refuse(shard.error());
+
     if (body.subscribed_topic_names) {
         for (const std::string& topic : *body.subscribed_topic_names) {
             const ErrorCode authz_error =
@@ -146,30 +158,36 @@ void handle_consumer_group_heartbeat(BrokerContext& broker, node::Request reques
                 return refuse({authz_error, std::string(kafka::message(authz_error))});
         }
     }
+
     const auto waiting = std::make_shared<std::optional<node::Request>>();
     auto caller = (*shard)->caller(request, reply_later<wire::ConsumerGroupHeartbeatResponse>(waiting));
     caller.access = topic_access_of(broker.access(), request.caller());
     waiting->emplace(std::move(request));
+
     (*shard)->core().consumer_heartbeat((*shard)->now(), caller, body);
     (*shard)->apply_effects();
 }
 
 void handle_leave_group(BrokerContext& broker, node::Request request) {
     constexpr std::int16_t with_members = 3;
+
     wire::LeaveGroupRequest body;
     if (!request.read(body)) return;
+
     wire::LeaveGroupResponse response;
     const auto shard = nonempty_group_for(broker, request, Operation::read, body.group_id);
     if (!shard) {
         response.error_code = node::to_wire(shard.error().code);
         return request.reply(response);
     }
+
     if (request.version() < with_members) body.members.emplace_back().member_id = body.member_id;
     response.members = (*shard)->core().leave((*shard)->now(), body.group_id, body.members);
     if (request.version() < with_members) {
         response.error_code = response.members.front().error_code;
         response.members.clear();
     }
+
     request.reply(response);
     (*shard)->apply_effects();
 }

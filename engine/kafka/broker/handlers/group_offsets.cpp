@@ -41,12 +41,14 @@ wire::OffsetCommitRequest to_offset_commit(const wire::TxnOffsetCommitRequest& t
     plain.generation_id_or_member_epoch = txn_request.generation_id;
     plain.member_id = txn_request.member_id;
     plain.group_instance_id = txn_request.group_instance_id;
+
     fill_by_topic(txn_request.topics, plain.topics, [](const auto& partition, auto& row) {
         row.partition_index = partition.partition_index;
         row.committed_offset = partition.committed_offset;
         row.committed_leader_epoch = partition.committed_leader_epoch;
         row.committed_metadata = partition.committed_metadata;
     });
+
     return plain;
 }
 
@@ -91,12 +93,15 @@ RefusedCommits extract_denied_commits(BrokerContext& broker, const node::Request
                                       wire::OffsetCommitRequest& body) {
     RefusedCommits refused;
     if (broker.access().allows_everything(request)) return refused;
+
     std::size_t place = 0;
     node::extract_denied(body.topics, [&](const auto& topic) {
         const std::size_t at = place++;
         if (topic.name.empty()) return true; // An unknown topic id.
+
         const ErrorCode authz_error = broker.access().authorize_topic(request, Operation::read, topic.name);
         if (authz_error == ErrorCode::none) return true;
+
         auto& response = refused[at];
         response.name = topic.name;
         for (const auto& partition : topic.partitions) {
@@ -106,11 +111,13 @@ RefusedCommits extract_denied_commits(BrokerContext& broker, const node::Request
         }
         return false;
     });
+
     return refused;
 }
 
 void restore_denied(const RefusedCommits& refused, wire::OffsetCommitResponse& response) {
     if (refused.empty()) return;
+
     auto others = std::exchange(response.topics, {});
     auto next = others.begin();
     for (const auto& [place, topic] : refused) {
@@ -126,6 +133,7 @@ void restore_denied(const RefusedCommits& refused, wire::OffsetCommitResponse& r
 void limit_repeats(std::vector<wire::OffsetFetchRequest::OffsetFetchRequestTopics>& topics) {
     std::size_t repeats_left = 100;
     std::map<std::pair<std::string_view, base::Uuid>, std::set<std::int32_t>> seen;
+
     for (auto& topic : topics) {
         auto& partitions = seen[{topic.name, topic.topic_id}];
         std::erase_if(topic.partition_indexes, [&](std::int32_t index) {
@@ -142,18 +150,22 @@ using GroupOffsets = wire::OffsetFetchResponse::OffsetFetchResponseGroup;
 /// Applies topic authorization. If the request is for all topics, unauthorized ones are omitted.
 void hide_offsets(BrokerContext& broker, const node::Request& request, bool all, GroupOffsets& response) {
     if (broker.access().allows_everything(request)) return;
+
     std::erase_if(response.topics, [&](auto& topic) {
         if (topic.name.empty()) return false;
         if (all) return !broker.access().is_allowed_on_topic(request, Operation::describe, topic.name);
+
         const ErrorCode authz_error =
             broker.access().authorize_topic(request, Operation::describe, topic.name);
         if (authz_error == ErrorCode::none) return false;
+
         for (auto& partition : topic.partitions) {
             partition.committed_offset = -1;
             partition.committed_leader_epoch = -1;
             partition.metadata = "";
             partition.error_code = node::to_wire(authz_error);
         }
+
         return false;
     });
 }
@@ -163,6 +175,7 @@ GroupOffsets offsets_of(BrokerContext& broker, const node::Request& request,
                         bool ids) {
     GroupOffsets response;
     response.group_id = group_request.group_id;
+
     const auto shard = group_for(broker, request, Operation::describe, group_request.group_id);
     ErrorCode code = shard ? ErrorCode::none : shard.error().code;
     if (shard) {
@@ -171,10 +184,12 @@ GroupOffsets offsets_of(BrokerContext& broker, const node::Request& request,
     }
     response.error_code = node::to_wire(code);
     if (code != ErrorCode::none) return response;
+
     if (ids && group_request.topics) fill_names(broker, *group_request.topics);
     if (group_request.topics) limit_repeats(*group_request.topics);
     response.topics = (*shard)->core().offsets(group_request.group_id, group_request.topics, stable);
     hide_offsets(broker, request, !group_request.topics, response);
+
     if (ids && group_request.topics) {
         fill_ids(ids_of(*group_request.topics), response.topics);
     } else if (ids) {
@@ -196,10 +211,12 @@ void fill_single_group_response(const GroupOffsets& group,
         row.metadata = partition.metadata;
         row.error_code = partition.error_code;
     });
+
     if (group.error_code == 0 || !group_request.topics) return;
     for (const auto& topic : *group_request.topics) {
         auto& results = response.topics.emplace_back();
         results.name = topic.name;
+
         for (const std::int32_t index : topic.partition_indexes) {
             auto& row = results.partitions.emplace_back();
             row.partition_index = index;
@@ -233,15 +250,19 @@ void handle_offset_commit(BrokerContext& broker, node::Request request) {
     const auto commit = std::make_shared<PendingCommit>(PendingCommit{std::move(request), {}, {}, {}});
     wire::OffsetCommitRequest& body = commit->body;
     if (!commit->request.read(body)) return;
+
     Clients::record_commit(commit->request.connection(), body.group_id, broker.loop().turn_time());
     if (commit->request.version() >= first_topic_id_version) {
         fill_names(broker, body.topics);
         commit->ids = ids_of(body.topics);
     }
+
     const auto shard = group_for(broker, commit->request, Operation::read, body.group_id);
     if (!shard) return commit->reply(refused_commit(body, shard.error().code));
+
     commit->refused = extract_denied_commits(broker, commit->request, body);
     if (!commit->refused.empty() && body.topics.empty()) return commit->reply({});
+
     const auto caller = (*shard)->caller(commit->request, [commit](groups::CoordinatorResponse&& response) {
         commit->reply(std::get<wire::OffsetCommitResponse>(std::move(response)));
     });
@@ -291,17 +312,20 @@ base::Result<Partition*> partition_of_group(BrokerContext& broker, const std::st
 void commit_in_transaction(BrokerContext& broker, const std::shared_ptr<PendingTxnCommit>& commit) {
     const auto shard = broker.coordinators().group(commit->plain.group_id);
     if (!shard) return commit->refuse(shard.error().code);
+
     const auto caller = (*shard)->caller(commit->request, [commit](groups::CoordinatorResponse&& response) {
         commit->reply(std::get<wire::OffsetCommitResponse>(std::move(response)));
     });
     const groups::Producer producer{commit->txn_request_body.producer_id,
                                     commit->txn_request_body.producer_epoch};
+
     // The partition aborts a hanging transaction of an earlier epoch when it appends this commit.
     const auto partition = partition_of_group(broker, commit->plain.group_id);
     if (partition && (*partition)
                          ->has_hanging_transaction(base::ProducerId(commit->txn_request_body.producer_id),
                                                    commit->txn_request_body.producer_epoch))
         (*shard)->transaction_ended(commit->txn_request_body.producer_id, false);
+
     (*shard)->core().commit((*shard)->now(), caller, commit->plain, producer);
     (*shard)->apply_effects();
 }
@@ -311,30 +335,37 @@ void commit_in_transaction(BrokerContext& broker, const std::shared_ptr<PendingT
 void handle_txn_offset_commit(BrokerContext& broker, node::Request request) {
     // From this version on, the request adds the group's partition to the transaction (KIP-890).
     constexpr std::int16_t first_txn_v2_commit_version = 5;
+
     const auto commit = std::make_shared<PendingTxnCommit>(PendingTxnCommit{std::move(request), {}, {}, {}});
     if (!commit->request.read(commit->txn_request_body)) return;
     commit->plain = to_offset_commit(commit->txn_request_body);
+
     const ErrorCode authz_error = broker.access().authorize_transactional_id(
         commit->request, Operation::write, commit->txn_request_body.transactional_id);
     if (authz_error != ErrorCode::none) return commit->refuse(authz_error);
     const auto shard = group_for(broker, commit->request, Operation::read, commit->plain.group_id);
     if (!shard) return commit->refuse(shard.error().code);
+
     commit->refused = extract_denied_commits(broker, commit->request, commit->plain);
     // A commit without partitions must not add the group to the transaction.
     if (!has_any_partition(broker, commit->plain))
         return commit->refuse(ErrorCode::unknown_topic_or_partition);
+
     const auto partition = partition_of_group(broker, commit->plain.group_id);
     if (!partition) return commit->refuse(ErrorCode::not_coordinator);
+
     const transactions::Producer producer{base::ProducerId(commit->txn_request_body.producer_id),
                                           commit->txn_request_body.producer_epoch};
     const storage::Log* log = (*partition)->log();
     const bool inherited = (*partition)->inherited_transaction(producer.id, producer.epoch);
     if (!inherited && log && log->producers().in_transaction(producer.id, producer.epoch))
         return commit_in_transaction(broker, commit);
+
     const auto on_verified = [&broker, commit](ErrorCode code) {
         if (code == ErrorCode::none) return commit_in_transaction(broker, commit);
         if (code == ErrorCode::invalid_txn_state && commit->request.version() >= first_abortable_commit)
             code = ErrorCode::transaction_abortable;
+
         auto response = refused_commit(commit->plain, code == ErrorCode::not_enough_replicas
                                                           ? ErrorCode::coordinator_not_available
                                                           : code);
@@ -346,6 +377,7 @@ void handle_txn_offset_commit(BrokerContext& broker, node::Request request) {
         }
         commit->reply(std::move(response));
     };
+
     const bool adds = commit->request.version() >= first_txn_v2_commit_version && !inherited;
     broker.coordinators().txn_verifier().verify(
         **partition, {commit->txn_request_body.transactional_id, producer, 0, adds}, on_verified);
@@ -354,6 +386,7 @@ void handle_txn_offset_commit(BrokerContext& broker, node::Request request) {
 void handle_offset_fetch(BrokerContext& broker, node::Request request) {
     wire::OffsetFetchRequest body;
     if (!request.read(body)) return;
+
     if (request.version() >= first_multi_group_version) {
         const auto response = std::make_shared<wire::OffsetFetchResponse>();
         const std::size_t rows = body.groups.size();
@@ -365,6 +398,7 @@ void handle_offset_fetch(BrokerContext& broker, node::Request request) {
         };
         return reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));
     }
+
     wire::OffsetFetchResponse response;
     wire::OffsetFetchRequest::OffsetFetchRequestGroup only;
     only.group_id = body.group_id;
@@ -376,6 +410,7 @@ void handle_offset_fetch(BrokerContext& broker, node::Request request) {
             requested_topic.partition_indexes = std::move(topic.partition_indexes);
         }
     }
+
     fill_single_group_response(offsets_of(broker, request, only, body.require_stable, false), only, response);
     request.reply(response);
 }
@@ -383,15 +418,18 @@ void handle_offset_fetch(BrokerContext& broker, node::Request request) {
 void handle_offset_delete(BrokerContext& broker, node::Request request) {
     wire::OffsetDeleteRequest body;
     if (!request.read(body)) return;
+
     const auto shard = nonempty_group_for(broker, request, Operation::delete_, body.group_id);
     if (!shard) {
         wire::OffsetDeleteResponse refused;
         refused.error_code = node::to_wire(shard.error().code);
         return request.reply(refused);
     }
+
     const auto refused = node::extract_denied(body.topics, [&](const auto& topic) {
         return broker.access().authorize_topic(request, Operation::read, topic.name) == ErrorCode::none;
     });
+
     const auto waiting = std::make_shared<node::Request>(std::move(request));
     const groups::Token token =
         (*shard)->register_reply([waiting, refused](groups::CoordinatorResponse&& answer) {
@@ -402,6 +440,7 @@ void handle_offset_delete(BrokerContext& broker, node::Request request) {
             });
             waiting->reply(response);
         });
+
     (*shard)->core().delete_offsets((*shard)->now(), token, body);
     (*shard)->apply_effects();
 }

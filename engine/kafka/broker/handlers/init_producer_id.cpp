@@ -36,6 +36,7 @@ void flush_transaction_log(BrokerContext& broker, const std::string& transaction
 void init_transactional(BrokerContext& broker, node::Request request,
                         const wire::InitProducerIdRequest& body) {
     constexpr std::int16_t knows_fenced = 4;
+
     const auto waiting = std::make_shared<node::Request>(std::move(request));
     const auto reply = [waiting](const transactions::CoordinatorResponse& answer) {
         wire::InitProducerIdResponse response;
@@ -44,8 +45,10 @@ void init_transactional(BrokerContext& broker, node::Request request,
         response.producer_epoch = answer.producer.epoch;
         waiting->reply(response);
     };
+
     const auto shard = authorized_transaction_shard(broker, *waiting, *body.transactional_id);
     if (!shard) return reply({0, shard.error().code, {}});
+
     const auto decided = [&broker, reply,
                           id = *body.transactional_id](const transactions::CoordinatorResponse& answer) {
         if (answer.code != ErrorCode::none) return reply(answer);
@@ -54,6 +57,7 @@ void init_transactional(BrokerContext& broker, node::Request request,
                           : transactions::CoordinatorResponse{0, ErrorCode::coordinator_not_available, {}});
         });
     };
+
     (*shard)->core().init((*shard)->now(), (*shard)->register_reply(decided), *body.transactional_id,
                           body.transaction_timeout_ms,
                           {base::ProducerId(body.producer_id), body.producer_epoch});
@@ -65,7 +69,9 @@ void init_transactional(BrokerContext& broker, node::Request request,
 void handle_init_producer_id(BrokerContext& broker, node::Request request) {
     wire::InitProducerIdRequest body;
     if (!request.read(body)) return;
+
     if (body.transactional_id) return init_transactional(broker, std::move(request), body);
+
     if (const ErrorCode authz_error = broker.access().authorize_producer_id(request);
         authz_error != ErrorCode::none) {
         wire::InitProducerIdResponse refused;
@@ -73,6 +79,7 @@ void handle_init_producer_id(BrokerContext& broker, node::Request request) {
         refused.producer_epoch = -1;
         return request.reply(refused);
     }
+
     broker.producer_ids().next(
         [waiting = std::make_shared<node::Request>(std::move(request))](base::Result<std::int64_t> id) {
             wire::InitProducerIdResponse response;

@@ -59,6 +59,7 @@ void search_by_timestamp(Partition& partition, const OffsetQuery& requested, std
                          base::Offset end, records::TimestampSearch& batches, OffsetResult& result) {
     storage::Log* log = partition.log();
     if (!log) return;
+
     const auto found = requested.timestamp == max_timestamp
                            ? log->max_timestamp(end, &batches)
                            : log->find_by_timestamp(requested.timestamp, end, &batches);
@@ -66,6 +67,7 @@ void search_by_timestamp(Partition& partition, const OffsetQuery& requested, std
         result.error_code = node::to_wire(found.error().code);
         return;
     }
+
     if (*found)
         return set_offset_result(result, (*found)->timestamp, (*found)->offset, (*found)->leader_epoch);
     if (high_watermark_lags_epoch(partition)) set_offset_not_available(result, version);
@@ -86,17 +88,20 @@ void list_partition(BrokerContext& broker, const std::string& topic, const Offse
         result.error_code = node::to_wire(ErrorCode::unsupported_version);
         return;
     }
+
     const auto found = broker.replicas().leader_of(topic, requested.partition_index);
     if (!found) {
         result.error_code = node::to_wire(found.error().code);
         return;
     }
+
     Partition& partition = **found;
     const ErrorCode code = check_leader_epoch(partition, requested.current_leader_epoch);
     if (code != ErrorCode::none) {
         result.error_code = node::to_wire(code);
         return;
     }
+
     const base::Offset end = committed ? partition.last_stable_offset() : partition.high_watermark();
     switch (requested.timestamp) {
     case latest:
@@ -122,6 +127,7 @@ std::shared_ptr<RemoteOffsetSearch> remote_search(Partition& partition, const wi
                                                   std::int64_t timestamp) {
     using Kind = RemoteOffsetSearch::Kind;
     if (!partition.log()) return nullptr;
+
     const base::Offset readable =
         body.isolation_level == 1 ? partition.last_stable_offset() : partition.high_watermark();
     if (timestamp <= latest_tiered && partition.config().remote_storage_enable) {
@@ -129,6 +135,7 @@ std::shared_ptr<RemoteOffsetSearch> remote_search(Partition& partition, const wi
             timestamp == latest_tiered ? Kind::latest_tiered : Kind::earliest_pending_upload, 0,
             body.replica_id == -1 ? readable : partition.log_end());
     }
+
     // As in Kafka, the largest timestamp is that of the local tier.
     if (!partition.log()->has_remote_part() || timestamp < 0) return nullptr;
     return std::make_shared<RemoteOffsetSearch>(Kind::by_timestamp, timestamp,
@@ -145,6 +152,7 @@ public:
         for (const auto& topic : body_.topics) {
             response_->topics.emplace_back().name = topic.name;
             response_->topics.back().partitions.reserve(topic.partitions.size()); // Rows must not move.
+
             auto& counts = occurrences_[topic.name];
             for (const auto& partition : topic.partitions) ++counts[partition.partition_index];
         }
@@ -157,10 +165,12 @@ public:
         const auto [t, p] = positions_[index];
         const std::string& topic = body_.topics[t].name;
         const OffsetQuery& requested = body_.topics[t].partitions[p];
+
         if (p == 0)
             topic_error_ = broker_.access().authorize_topic(request, wire::AclOperation::describe, topic);
         if (!timestamp_search_)
             timestamp_search_ = std::make_shared<records::TimestampSearch>(max_inline_batch_bytes);
+
         OffsetResult result;
         result.partition_index = requested.partition_index;
         if (topic_error_ != ErrorCode::none) {
@@ -171,9 +181,11 @@ public:
             list_partition(broker_, topic, requested, request.version(), body_.isolation_level == 1,
                            *timestamp_search_, result);
         }
+
         if (timestamp_search_->has_deferred())
             return AddedRow(BackgroundWork::Task([batches = timestamp_search_] { batches->run_deferred(); }));
         timestamp_search_.reset();
+
         OffsetResult& row = response_->topics[t].partitions.emplace_back(std::move(result));
         if (row.error_code == 0) search_remote_tier(request, topic, requested, row);
         return row;
@@ -190,9 +202,11 @@ private:
     void search_remote_tier(const node::Request& request, const std::string& topic,
                             const OffsetQuery& requested, OffsetResult& row) {
         if (requested.timestamp == latest || requested.timestamp == earliest) return;
+
         Partition& partition = **broker_.replicas().leader_of(topic, requested.partition_index);
         auto search = remote_search(partition, body_, requested.timestamp);
         if (!search) return;
+
         if (!remote_) {
             remote_ =
                 std::make_shared<DelayedRemoteListOffsets>(broker_, request.connection().id(), response_);
@@ -216,6 +230,7 @@ private:
 void handle_list_offsets(BrokerContext& broker, node::Request request) {
     wire::ListOffsetsRequest body;
     if (!request.read(body)) return;
+
     const auto lister = std::make_shared<OffsetLister>(broker, std::move(body));
     reply_in_slices(
         broker, std::move(request), lister->response(), lister->rows(),
@@ -228,31 +243,37 @@ void handle_list_offsets(BrokerContext& broker, node::Request request) {
 void handle_offset_for_leader_epoch(BrokerContext& broker, node::Request request) {
     wire::OffsetForLeaderEpochRequest body;
     if (!request.read(body)) return;
+
     wire::OffsetForLeaderEpochResponse response;
     const bool is_node = broker.access().is_allowed_on_cluster(request, wire::AclOperation::cluster_action);
     for (const auto& topic : body.topics) {
         auto& topic_result = response.topics.emplace_back();
         topic_result.topic = topic.topic;
+
         // Followers are authorized by ClusterAction, consumers by Describe on the topic (KIP-320).
         const ErrorCode authz_error =
             is_node ? ErrorCode::none
                     : broker.access().authorize_topic(request, wire::AclOperation::describe, topic.topic);
+
         for (const auto& requested : topic.partitions) {
             auto& result = topic_result.partitions.emplace_back();
             result.partition = requested.partition;
             result.error_code = node::to_wire(authz_error);
             if (authz_error != ErrorCode::none) continue;
+
             const auto found = broker.replicas().leader_of(topic.topic, requested.partition);
             const ErrorCode code =
                 found ? check_leader_epoch(**found, requested.current_leader_epoch) : found.error().code;
             result.error_code = node::to_wire(code);
             if (code != ErrorCode::none) continue;
+
             const auto end = end_of_epoch(**found, base::LeaderEpoch(requested.leader_epoch));
             if (!end) continue;
             result.leader_epoch = end->epoch.value;
             result.end_offset = end->end.value;
         }
     }
+
     request.reply(response);
 }
 

@@ -33,12 +33,15 @@ ErrorCode validate_replica_move(BrokerContext& broker, const std::string& path, 
 void handle_alter_replica_log_dirs(BrokerContext& broker, node::Request request) {
     wire::AlterReplicaLogDirsRequest body;
     if (!request.read(body)) return;
+
     wire::AlterReplicaLogDirsResponse response;
     const ErrorCode authz_error = broker.access().authorize_cluster(request, wire::AclOperation::alter);
+
     for (const auto& dir : body.dirs) {
         for (const auto& topic : dir.topics) {
             auto& topic_result = response.results.emplace_back();
             topic_result.topic_name = topic.name;
+
             for (const std::int32_t index : topic.partitions) {
                 auto& partition = topic_result.partitions.emplace_back();
                 partition.partition_index = index;
@@ -49,12 +52,14 @@ void handle_alter_replica_log_dirs(BrokerContext& broker, node::Request request)
             }
         }
     }
+
     request.reply(response);
 }
 
 void handle_describe_log_dirs(BrokerContext& broker, node::Request request) {
     wire::DescribeLogDirsRequest body;
     if (!request.read(body)) return;
+
     if (const ErrorCode authz_error =
             broker.access().authorize_cluster(request, wire::AclOperation::describe);
         authz_error != ErrorCode::none) {
@@ -62,6 +67,7 @@ void handle_describe_log_dirs(BrokerContext& broker, node::Request request) {
         refused.error_code = node::to_wire(authz_error);
         return request.reply(refused);
     }
+
     std::set<std::pair<std::string, std::int32_t>> requested;
     if (body.topics) {
         for (const auto& topic : *body.topics)
@@ -72,18 +78,21 @@ void handle_describe_log_dirs(BrokerContext& broker, node::Request request) {
     auto& dir = response.results.emplace_back();
     dir.log_dir = broker.config().folder.string();
     dir.is_cordoned = broker.replicas().cordoned();
+
     if (const auto space = broker.replicas().log_dir().space()) {
         dir.total_bytes = static_cast<std::int64_t>(space->total);
         dir.usable_bytes = static_cast<std::int64_t>(space->free);
     } else {
         dir.error_code = node::to_wire(space.error().code);
     }
+
     std::map<std::string, std::map<std::int32_t, std::int64_t>> sizes;
     for (const auto& [key, partition] : broker.replicas().partitions()) {
         const auto& name = partition->name();
         if (body.topics && !requested.contains({name.topic, name.partition.value})) continue;
         sizes[name.topic][name.partition.value] = partition->size();
     }
+
     for (const auto& [topic, partitions] : sizes) {
         auto& described = dir.topics.emplace_back();
         described.name = topic;
@@ -93,6 +102,7 @@ void handle_describe_log_dirs(BrokerContext& broker, node::Request request) {
             row.partition_size = size;
         }
     }
+
     request.reply(response);
 }
 

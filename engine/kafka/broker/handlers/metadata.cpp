@@ -59,6 +59,7 @@ metadata::MetadataContext request_context_of(const BrokerContext& broker, const 
     context.listener = request.connection().listener();
     context.own = broker.config().id;
     context.rights = rights.if_any();
+
     const auto layers = metadata::config_layers(broker.image(), context.own, broker.config().settings);
     context.auto_create = metadata::broker_boolean("auto.create.topics.enable", layers);
     return context;
@@ -74,6 +75,7 @@ void create_topics(BrokerContext& broker, const std::vector<std::string>& names,
         topic.num_partitions = -1;
         topic.replication_factor = -1;
     }
+
     create_topics_as(broker, client_request, std::move(request), [](const auto&) {});
 }
 
@@ -128,14 +130,17 @@ void respond_with_metadata(BrokerContext& broker, node::Request request, wire::M
 void handle_describe_configs(BrokerContext& broker, node::Request request) {
     wire::DescribeConfigsRequest body;
     if (!request.read(body)) return;
+
     metadata::StaticConfig settings = broker.config().settings;
     for (auto& [key, value] : node::identity_settings(broker.config(), true))
         settings.insert_or_assign(std::string(key), std::move(value));
     settings["broker.id"] = settings["node.id"]; // Kafka has two names for this setting.
     add_security_configs(settings, broker.config(), broker.image());
+
     const auto response = std::make_shared<wire::DescribeConfigsResponse>();
     auto resources = std::exchange(body.resources, {});
     const std::size_t rows = resources.size();
+
     auto add_row = [&broker, response, body = std::move(body), resources = std::move(resources),
                     settings = std::move(settings)](const node::Request& client_request,
                                                     std::size_t index) mutable -> AddedRow {
@@ -148,10 +153,12 @@ void handle_describe_configs(BrokerContext& broker, node::Request request) {
             result.error_message = std::string(kafka::message(code));
             return result;
         }
+
         body.resources.clear();
         body.resources.push_back(std::move(resources[index]));
         result = std::move(
             metadata::describe_configs(broker.image(), body, broker.config().id, settings).results.at(0));
+
         if (body.include_documentation) {
             for (auto& entry : result.configs) {
                 if (const auto warning = api::no_effect_warning(entry.name))
@@ -160,6 +167,7 @@ void handle_describe_configs(BrokerContext& broker, node::Request request) {
         }
         return result;
     };
+
     reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));
 }
 

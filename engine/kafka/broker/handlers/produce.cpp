@@ -88,6 +88,7 @@ void ProduceHandler::handle(node::Request request) {
     if (!request.read(body)) return;
     if (auto* client = Clients::find_client(request.connection()); client && body.acks != -1)
         client->reading.weak_acks = body.acks;
+
     auto pending = std::make_shared<Pending>(Pending{std::move(request), {}, body.acks});
     for (const auto& topic : body.topic_data) {
         auto& topic_response = pending->response.responses.emplace_back();
@@ -95,7 +96,9 @@ void ProduceHandler::handle(node::Request request) {
         topic_response.topic_id = topic.topic_id;
         topic_response.partition_responses.resize(topic.partition_data.size());
     }
+
     const ErrorCode transaction = authorize_transaction(pending->request, body);
+
     // The extra count keeps an immediate result from finishing the request before all partitions are
     // processed.
     pending->pending_count = 1;
@@ -109,6 +112,7 @@ bool ProduceHandler::run(Job& job) {
     Pending& pending = *job.pending;
     std::optional<base::Instant> slice_end; // Set lazily, so one batch needs no clock read.
     bool first = true;
+
     for (; job.topic < job.body.topic_data.size(); ++job.topic, job.partition = 0) {
         const auto& topic = job.body.topic_data[job.topic];
         if (job.partition == 0 && !job.validated) {
@@ -120,6 +124,7 @@ bool ProduceHandler::run(Job& job) {
                 continue;
             }
         }
+
         for (; job.partition < topic.partition_data.size(); ++job.partition) {
             if (!std::exchange(first, false) && time_slice_expired(slice_end)) {
                 broker_.background().yield([this, id = pending.request.connection().id()] { resume(id); });
@@ -129,6 +134,7 @@ bool ProduceHandler::run(Job& job) {
             job.validated.reset();
         }
     }
+
     charge_quota(pending); // Charge now: the connection's later requests are read before this completes.
     if (--pending.pending_count == 0) finish(pending);
     return true;
@@ -137,27 +143,32 @@ bool ProduceHandler::run(Job& job) {
 void ProduceHandler::resume(std::uint64_t connection) {
     std::deque<Job>& jobs = paused_jobs_.at(connection);
     std::optional<base::Instant> slice_end;
+
     while (!jobs.empty()) {
         if (time_slice_expired(slice_end))
             return broker_.background().yield([this, connection] { resume(connection); });
         if (!run(jobs.front())) return;
         jobs.pop_front();
     }
+
     paused_jobs_.erase(connection);
 }
 
 std::optional<records::Validated> ProduceHandler::validate(Job& job, const Partition& partition,
                                                            const base::Buffer& batch) {
     if (job.validated) return std::move(*job.validated);
+
     const std::int16_t version = job.pending->request.version();
     if (batch.size() <= max_inline_batch_bytes) {
         records::ProduceRules rules = partition.rules(version);
         rules.decompressed_limit = max_inline_batch_bytes;
         rules.rebuild_limit = max_inline_rebuild_bytes;
+
         records::Validated validated = records::validate_produced(batch, rules);
         const auto* refusal = std::get_if<records::Refusal>(&validated);
         if (!refusal || !refusal->over_limit) return validated;
     }
+
     job.validated = std::make_shared<records::Validated>();
     broker_.background().run(
         [result = job.validated, batch, rules = partition.rules(version)] {
@@ -174,6 +185,7 @@ void ProduceHandler::limit_memory(Job& job, records::Validated& validated) {
             refusal->record_errors = decltype(refusal->record_errors)();
         return;
     }
+
     job.valid_bytes += std::get<records::ValidBatch>(validated).batch.size();
     if (job.valid_bytes <= std::max(max_recompressed_request_bytes, job.pending->request.frame().size()))
         return;
@@ -218,15 +230,19 @@ bool ProduceHandler::produce_partition(Job& job) {
     const std::size_t t = job.topic, p = job.partition;
     const auto& topic = request.topic_data[t];
     const auto& data = topic.partition_data[p];
+
     auto& answer = pending.response.responses[t].partition_responses[p];
     answer.index = data.index;
     answer.base_offset = -1;
+
     const auto refuse = [&](ErrorCode code, std::string message) {
         answer.error_code = node::to_wire(code);
         if (!message.empty()) answer.error_message = std::move(message);
         return true;
     };
+
     if (!acks_are_valid(request.acks)) return refuse(ErrorCode::invalid_required_acks, {});
+
     const std::int16_t version = pending.request.version();
     const bool by_id = version >= produce_with_topic_ids;
     const auto found = by_id ? broker_.replicas().leader_of(topic.topic_id, data.index)
@@ -240,6 +256,7 @@ bool ProduceHandler::produce_partition(Job& job) {
         }
         return true;
     }
+
     Partition& partition = **found;
     if (const ErrorCode code = pending.request.injected_error(partition.name().topic);
         code != ErrorCode::none)
@@ -256,9 +273,11 @@ bool ProduceHandler::produce_partition(Job& job) {
         broker_.loop().turn_time() + std::chrono::milliseconds(std::max(0, request.timeout_ms));
     const ProduceOptions options{request.acks, version, 0, deadline};
     const base::Buffer batch = batch_of(data.records);
+
     auto validated = validate(job, partition, batch);
     if (!validated) return false;
     limit_memory(job, *validated);
+
     if (request.transactional_id && is_transactional(data)) {
         append_verified(partition, {job.pending, t, p}, batch, std::move(*validated),
                         *request.transactional_id, options);
@@ -273,6 +292,7 @@ void ProduceHandler::append_verified(Partition& partition, const Slot& at, const
                                      const ProduceOptions& options) {
     const auto header = records::parse_header(batch.bytes());
     const transactions::Producer producer{base::ProducerId(header->producer_id), header->producer_epoch};
+
     // A new producer starts at sequence 0, which looks like a retry within an inherited transaction. Only
     // verify that transaction with the coordinator, because adding the partition would reopen it.
     const bool inherited =
@@ -283,6 +303,7 @@ void ProduceHandler::append_verified(Partition& partition, const Slot& at, const
         inherited || ((adds || txn_verifier.verifies()) && partition.begins_transaction(*header));
     if (!may_be_late && !txn_verifier.is_pending(partition.key(), producer))
         return append_produced(partition, at, batch.size(), std::move(validated), options);
+
     ++at.pending->pending_count;
     auto on_verified = [this, at, size = batch.size(), validated = std::move(validated), options,
                         key = partition.key()](ErrorCode code) mutable {
@@ -296,6 +317,7 @@ void ProduceHandler::append_verified(Partition& partition, const Slot& at, const
         }
         if (--at.pending->pending_count == 0) finish(*at.pending);
     };
+
     txn_verifier.verify(partition, {transactional_id, producer, options.version, adds},
                         std::move(on_verified));
 }
@@ -304,12 +326,15 @@ void ProduceHandler::append_produced(Partition& partition, const Slot& at, std::
                                      records::Validated validated, ProduceOptions options) {
     options.waiter = next_waiter_++;
     Produced produced = partition.append_validated(std::move(validated), options);
+
     auto& answer = at.pending->response.responses[at.topic].partition_responses[at.partition];
     answer.log_start_offset = produced.log_start_offset;
+
     if (produced.code != ErrorCode::none) {
         broker_.accounting().meter().count(metrics::Counter::bytes_rejected, static_cast<std::int64_t>(size));
         answer.error_code = node::to_wire(produced.code);
         if (!produced.message.empty()) answer.error_message = std::move(produced.message);
+
         for (auto& error : produced.record_errors) {
             auto& record_error = answer.record_errors.emplace_back();
             record_error.batch_index = error.index;
@@ -317,6 +342,7 @@ void ProduceHandler::append_produced(Partition& partition, const Slot& at, std::
         }
         return;
     }
+
     at.pending->bytes += produced.bytes;
     at.pending->partition_throttle =
         std::max(at.pending->partition_throttle,
@@ -326,9 +352,11 @@ void ProduceHandler::append_produced(Partition& partition, const Slot& at, std::
         partition.weak_acks_end =
             std::max(partition.weak_acks_end, base::Offset(produced.base_offset + produced.records));
     }
+
     answer.base_offset = produced.base_offset;
     answer.log_append_time_ms = produced.log_append_time;
     if (!produced.waits) return;
+
     ++at.pending->pending_count;
     waiting_.emplace(options.waiter,
                      Slot{at.pending, at.topic, at.partition, produced.bytes, produced.records});
@@ -348,9 +376,11 @@ void ProduceHandler::append(Partition& partition, base::Buffer batch, OnStored d
 void ProduceHandler::append_marker(Partition& partition, const TransactionEnd& end, OnStored done) {
     const replica::WaiterId waiter = next_waiter_++;
     internal_appends_.emplace(waiter, std::move(done));
+
     broker_.coordinators().txn_verifier().on_marker_written(partition.key(), end.producer);
     if (end.marker.committed && partition.has_hanging_transaction(end.producer, end.transaction_epoch()))
         broker_.coordinators().transaction_ended(partition.key(), end.producer, false);
+
     constexpr std::int16_t all = -1;
     const Produced produced = partition.append_marker(end, {all, 0, waiter, base::Instant::max()});
     if (produced.waits) return stage(partition);
@@ -369,6 +399,7 @@ void ProduceHandler::stage(Partition& partition) {
 
 void ProduceHandler::write_staged() {
     const auto staged = std::exchange(staged_, {});
+
     const base::Instant end = std::chrono::steady_clock::now() + max_write_slice;
     auto next = staged.begin();
     while (next != staged.end()) {
@@ -376,8 +407,10 @@ void ProduceHandler::write_staged() {
         if (!partition.awaits_folder()) flush(partition);
         if (std::chrono::steady_clock::now() > end) break;
     }
+
     arm_timer();
     if (next == staged.end()) return;
+
     staged_.insert(staged_.begin(), next, staged.end());
     broker_.loop().post([alive = alive_] {
         if (*alive) (*alive)->write_staged();
@@ -388,9 +421,11 @@ void ProduceHandler::flush(Partition& partition) {
     const base::Offset before = partition.log_end();
     const Partition::Effects effects = partition.write_staged();
     broker_.replicas().on_appended(partition);
+
     if (partition.next_produce_deadline() != base::Instant::max() &&
         std::ranges::find(awaiting_acks_, &partition) == awaiting_acks_.end())
         awaiting_acks_.push_back(&partition);
+
     // One byte is enough to wake followers, which then read everything written in this turn.
     if (partition.log_end() > before) broker_.fetch().on_appended(partition.key(), 1);
     broker_.replicas().apply_effects(partition, effects);
@@ -419,8 +454,10 @@ void ProduceHandler::send_queued_results() {
             own.mapped()(result.code);
             continue;
         }
+
         const auto node = waiting_.extract(result.id);
         if (node.empty()) continue;
+
         const Slot& slot = node.mapped();
         auto& response = slot.pending->response.responses[slot.topic].partition_responses[slot.partition];
         if (result.code != ErrorCode::none) {
@@ -431,6 +468,7 @@ void ProduceHandler::send_queued_results() {
             record_produce_flow(broker_, slot.pending->request, slot.pending->response.responses[slot.topic],
                                 slot.records, slot.bytes, 0);
         }
+
         if (--slot.pending->pending_count == 0) finish(*slot.pending);
     }
 }
@@ -444,6 +482,7 @@ void ProduceHandler::charge_quota(Pending& pending) {
 
 void ProduceHandler::finish(Pending& pending) {
     charge_quota(pending); // Charge the batches that waited for transaction verification.
+
     for (const auto& topic : pending.response.responses) {
         for (const auto& partition : topic.partition_responses) {
             broker_.accounting().meter().count(metrics::Counter::produced_batches);
@@ -452,10 +491,12 @@ void ProduceHandler::finish(Pending& pending) {
                 record_produce_flow(broker_, pending.request, topic, 0, 0, partition.error_code);
         }
     }
+
     if (pending.acks != 0) {
         pending.request.reply(pending.response);
         return;
     }
+
     // acks=0 has no response, so closing the connection is the only way to signal an error.
     for (const auto& topic : pending.response.responses) {
         for (const auto& partition : topic.partition_responses) {
@@ -465,6 +506,7 @@ void ProduceHandler::finish(Pending& pending) {
             }
         }
     }
+
     pending.request.finish_without_response();
 }
 
@@ -475,8 +517,10 @@ void ProduceHandler::arm_timer() {
         next = std::min(next, deadline);
         return deadline == base::Instant::max();
     });
+
     // A timer that fires early is simply set again, which is cheaper than moving it on every produce.
     if (next == base::Instant::max() || (timer_.armed() && timer_at_ <= next)) return;
+
     timer_at_ = next;
     timer_.set(next, [this] {
         const auto due = awaiting_acks_;

@@ -25,6 +25,7 @@ void describe_producers(BrokerContext& broker, const node::Request& request, con
         response.error_message = std::string(kafka::message(found.error().code));
         return;
     }
+
     if (!(*found)->log()) return;
     for (const auto& [id, entry] : (*found)->log()->producers().sorted()) {
         auto& producer = response.active_producers.emplace_back();
@@ -46,11 +47,14 @@ void handle_delete_records(BrokerContext& broker, node::Request request) {
 void handle_describe_producers(BrokerContext& broker, node::Request request) {
     wire::DescribeProducersRequest body;
     if (!request.read(body)) return;
+
     const auto response = std::make_shared<wire::DescribeProducersResponse>();
     for (const auto& topic : body.topics) response->topics.emplace_back().name = topic.name;
+
     auto positions =
         partition_positions(body.topics, &wire::DescribeProducersRequest::TopicRequest::partition_indexes);
     const std::size_t rows = positions.size();
+
     auto add_row = [&broker, response, body = std::move(body), positions = std::move(positions)](
                        const node::Request& sliced_request, std::size_t index) -> AddedRow {
         const auto [t, p] = positions[index];
@@ -59,6 +63,7 @@ void handle_describe_producers(BrokerContext& broker, node::Request request) {
         describe_producers(broker, sliced_request, body.topics[t].name, answer);
         return answer;
     };
+
     reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));
 }
 

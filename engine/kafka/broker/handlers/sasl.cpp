@@ -29,9 +29,11 @@ void handle_sasl_authenticate(BrokerContext&, node::Request request) {
 void handle_describe_user_scram_credentials(BrokerContext& broker, node::Request request) {
     wire::DescribeUserScramCredentialsRequest body;
     if (!request.read(body)) return;
+
     const auto authz_error = broker.access().authorize_cluster(request, wire::AclOperation::describe);
     if (authz_error == kafka::ErrorCode::none)
         return request.reply(metadata::describe_scram_credentials(broker.image(), body));
+
     wire::DescribeUserScramCredentialsResponse refused;
     refused.error_code = node::to_wire(authz_error);
     refused.error_message = std::string(kafka::message(authz_error));

@@ -61,6 +61,7 @@ void ShareFetchHandler::acknowledge_each(const node::Request& request, const sha
                 on_result(key, base::Error(authz_error, std::string(kafka::message(authz_error))));
                 continue;
             }
+
             acknowledge_partition({member.group, key.topic, key.partition}, member.id,
                                   acknowledgements_of(partition.acknowledgement_batches), options,
                                   [on_result, key](const base::Result<>& result) { on_result(key, result); });
@@ -79,6 +80,7 @@ void ShareFetchHandler::acknowledge_partition(const shares::ShareKey& key, const
         return done(base::Error(ErrorCode::invalid_request, "The acknowledgements are not well formed."));
     if (key.partition < 0 || static_cast<std::size_t>(key.partition) >= topic->partitions.size())
         return done(base::Error(ErrorCode::unknown_topic_or_partition));
+
     if (acknowledgements.empty()) return done({});
     partitions_.acknowledge(key, member, acknowledgements, done);
 }
@@ -91,10 +93,12 @@ void ShareFetchHandler::acknowledge_in_fetch(const FetchPtr& fetch) {
     }
     for (const auto& topic : body.topics) fetch->acknowledging += topic.partitions.size();
     if (fetch->acknowledging == 0) return;
+
     ++fetch->acknowledging; // The extra count holds the response until all partitions are submitted.
     const bool knows_renew = fetch->request.version() >= first_renew_version;
     const AcknowledgeOptions options{knows_renew ? AcknowledgeType::renew : AcknowledgeType::reject,
                                      body.is_renew_ack};
+
     acknowledge_each(fetch->request, fetch->member, body.topics, options,
                      [alive = alive_, fetch](const Key& key, const base::Result<>& result) {
                          if (!*alive) return;
@@ -103,9 +107,11 @@ void ShareFetchHandler::acknowledge_in_fetch(const FetchPtr& fetch) {
                              row.acknowledge_error_code = node::to_wire(result.error().code);
                              row.acknowledge_error_message = result.error().detail;
                          }
+
                          --fetch->acknowledging;
                          (*alive)->reply_if_complete(fetch);
                      });
+
     --fetch->acknowledging;
 }
 
@@ -113,21 +119,26 @@ void ShareFetchHandler::acknowledge(node::Request request) {
     const auto pending = std::make_shared<Acknowledging>(std::move(request));
     wire::ShareAcknowledgeRequest& body = pending->body;
     if (!pending->request.read(body)) return;
+
     const auto refuse = [&](const base::Error& why) {
         wire::ShareAcknowledgeResponse response;
         response.error_code = node::to_wire(why.code);
         response.error_message = why.detail;
         pending->request.reply(response);
     };
+
     if (const auto good = check_share_member(broker_, pending->request, body.group_id, body.member_id); !good)
         return refuse(good.error());
+
     pending->member = {*body.group_id, *body.member_id};
     const ErrorCode code = sessions_.acknowledge(pending->member, body.share_session_epoch);
     if (code != ErrorCode::none) return refuse(base::Error(code));
+
     for (const auto& topic : body.topics) pending->left += topic.partitions.size();
     const bool knows_renew = pending->request.version() >= first_renew_version;
     const AcknowledgeOptions options{knows_renew ? AcknowledgeType::renew : AcknowledgeType::reject,
                                      body.is_renew_ack};
+
     acknowledge_each(pending->request, pending->member, body.topics, options,
                      [alive = alive_, pending](const Key& key, const base::Result<>& result) {
                          pending->results.insert_or_assign(key, result);
@@ -141,12 +152,14 @@ void ShareFetchHandler::reply(Acknowledging& pending) {
     const auto lock = share_group_config(broker_, pending.member.group).settings.lock;
     response.acquisition_lock_timeout_ms =
         static_cast<std::int32_t>(std::chrono::duration_cast<std::chrono::milliseconds>(lock).count());
+
     for (const auto& [key, result] : pending.results) {
         if (response.responses.empty() || response.responses.back().topic_id != key.topic)
             response.responses.emplace_back().topic_id = key.topic;
         auto& row = response.responses.back().partitions.emplace_back();
         row.partition_index = key.partition;
         if (result) continue;
+
         row.error_code = node::to_wire(result.error().code);
         row.error_message = result.error().detail;
         if (result.error().code == ErrorCode::not_leader_or_follower) {
@@ -154,6 +167,7 @@ void ShareFetchHandler::reply(Acknowledging& pending) {
                             row.current_leader, response.node_endpoints);
         }
     }
+
     pending.request.reply(response);
     if (pending.body.share_session_epoch == shares::ShareSessions::final_epoch) leave(pending.member);
 }

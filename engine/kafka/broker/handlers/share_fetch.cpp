@@ -39,9 +39,11 @@ base::Result<> check_share_member(BrokerContext& broker, const node::Request& re
                                   const std::optional<std::string>& member) {
     if (const auto served = check_share_groups_enabled(broker); !served) return served;
     if (!group) return base::Error(ErrorCode::invalid_request, "The group id is missing.");
+
     const ErrorCode authz_error = broker.access().authorize_group(request, wire::AclOperation::read, *group);
     if (authz_error != ErrorCode::none)
         return base::Error(authz_error, std::string(kafka::message(authz_error)));
+
     if (!member || member->empty() || member->size() > max_member_id_length)
         return base::Error(ErrorCode::invalid_request, "The member id must have 1 to 36 characters.");
     return {};
@@ -60,6 +62,7 @@ base::Result<> ShareFetchHandler::check(const Fetch& fetch) const {
     const auto& body = fetch.body;
     if (const auto good = check_share_member(broker_, fetch.request, body.group_id, body.member_id); !good)
         return good;
+
     const bool wants_records =
         body.max_bytes != 0 || body.min_bytes != 0 || body.max_records != 0 || body.max_wait_ms != 0;
     if (fetch.request.version() >= first_renew_version && body.is_renew_ack && wants_records) {
@@ -85,10 +88,12 @@ ErrorCode ShareFetchHandler::open_session(const Fetch& fetch) {
             changes.acknowledges = changes.acknowledges || !partition.acknowledgement_batches.empty();
         }
     }
+
     for (const auto& topic : fetch.body.forgotten_topics_data) {
         for (const std::int32_t index : topic.partitions)
             changes.forgotten.push_back({topic.topic_id, index});
     }
+
     return sessions_.fetch(fetch.member, fetch.body.share_session_epoch, fetch.connection, changes);
 }
 
@@ -97,22 +102,26 @@ void ShareFetchHandler::fetch(node::Request request) {
     wire::ShareFetchRequest& body = fetch->body;
     if (!fetch->request.read(body)) return;
     if (const auto good = check(*fetch); !good) return refuse(*fetch, good.error());
+
     fetch->member = {*body.group_id, *body.member_id};
     fetch->connection = fetch->request.connection().id();
     const auto max_wait = std::chrono::milliseconds(std::max(body.max_wait_ms, 0));
     fetch->received = broker_.loop().turn_time();
     fetch->deadline = fetch->received + max_wait;
+
     const ErrorCode code = open_session(*fetch);
     if (code == ErrorCode::share_session_limit_reached && body.max_wait_ms > 0) {
         fetch->refused = code; // Delay the error, or the client would retry immediately.
         return wait(fetch, {});
     }
     if (code != ErrorCode::none) return refuse(*fetch, base::Error(code));
+
     fetch->reads =
         body.share_session_epoch != ShareSessions::final_epoch && body.max_records > 0 && body.max_bytes > 0;
     acknowledge_in_fetch(fetch);
     body.topics.clear();
     body.forgotten_topics_data.clear();
+
     if (fetch->reads)
         try_complete(fetch, body.max_wait_ms <= 0);
     else
@@ -126,6 +135,7 @@ void ShareFetchHandler::try_complete(const FetchPtr& fetch, bool last) {
         fetch->reads = false;
         return reply_if_complete(fetch);
     }
+
     Parts parts = find(*fetch, *session);
     read_all(*fetch, parts);
     std::int64_t left = fetch->body.max_records;
@@ -133,11 +143,13 @@ void ShareFetchHandler::try_complete(const FetchPtr& fetch, bool last) {
         for (Part& part : parts.found)
             if (left > 0) left -= acquire(*fetch, part, left);
     }
+
     const bool pending = std::ranges::any_of(parts.found, &Part::pending);
     if (pending) {
         fetch->deadline = fetch->received + broker_.remote_reads().max_fetch_wait();
         last = fetch->deadline <= broker_.loop().turn_time();
     }
+
     const bool enough =
         left < fetch->body.max_records || parts.failed || (fetch->body.min_bytes <= 0 && !pending);
     if (!enough && !last) {
@@ -145,12 +157,14 @@ void ShareFetchHandler::try_complete(const FetchPtr& fetch, bool last) {
         for (const auto& [key, item] : session->items) partitions.push_back({key.topic, key.partition});
         return wait(fetch, partitions);
     }
+
     for (auto& [key, item] : session->items) {
         const auto row = fetch->rows.find(key);
         const bool failed = row != fetch->rows.end() && row->second.error_code != 0;
         if (item.due) fetch->rows[key].partition_index = key.partition;
         item.due = failed;
     }
+
     fetch->reads = false;
     reply_if_complete(fetch);
 }
@@ -242,20 +256,24 @@ void ShareFetchHandler::reply_if_complete(const FetchPtr& fetch) {
 
 void ShareFetchHandler::reply(Fetch& fetch) {
     broker_.remote_reads().buffer().on_response(fetch.connection);
+
     wire::ShareFetchResponse response;
     const auto lock = share_group_config(broker_, fetch.member.group).settings.lock;
     response.acquisition_lock_timeout_ms =
         static_cast<std::int32_t>(std::chrono::duration_cast<std::chrono::milliseconds>(lock).count());
+
     for (auto& [key, row] : fetch.rows) {
         if (response.responses.empty() || response.responses.back().topic_id != key.topic)
             response.responses.emplace_back().topic_id = key.topic;
         row.partition_index = key.partition;
+
         broker_.accounting().record_fetched({key.topic, key.partition}, row.records.size());
         std::int64_t acquired = 0;
         for (const auto& range : row.acquired_records) acquired += range.last_offset - range.first_offset + 1;
         broker_.accounting().clients().record_flow(
             fetch.request.connection(), Clients::Direction::fetched, broker_.image().topic(key.topic),
             acquired, static_cast<std::int64_t>(row.records.size()), row.error_code);
+
         if (row.records.null) row.records = wire::Records::of(base::Buffers{}); // Never null, as in Kafka.
         const auto code = static_cast<ErrorCode>(row.error_code);
         if (code == ErrorCode::not_leader_or_follower || code == ErrorCode::fenced_leader_epoch) {
@@ -264,12 +282,14 @@ void ShareFetchHandler::reply(Fetch& fetch) {
         }
         response.responses.back().partitions.push_back(std::move(row));
     }
+
     if (fetch.bytes > 0) {
         broker_.accounting().record_fetched(fetch.request, fetch.bytes);
         response.throttle_time_ms =
             broker_.accounting().charge_quota(fetch.request.connection(), fetch.request.header().client_id,
                                               metadata::consumer_byte_rate, static_cast<double>(fetch.bytes));
     }
+
     fetch.request.reply(response);
 }
 

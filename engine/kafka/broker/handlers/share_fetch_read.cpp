@@ -28,8 +28,10 @@ base::Buffers batches_in_range(const base::Buffers& read, Offset first, Offset l
             begin = std::min(begin, at->position);
             end = at->position + at->bytes.size();
         }
+
         if (begin < end) kept.push_back(run.slice(begin, end - begin));
     }
+
     return kept;
 }
 
@@ -52,6 +54,7 @@ ShareFetchHandler::Parts ShareFetchHandler::find(Fetch& fetch, shares::ShareSess
             parts.failed = true;
             continue;
         }
+
         const auto shared = partitions_.get(key);
         if (!shared) {
             Row& row = fetch.rows[item->key];
@@ -60,6 +63,7 @@ ShareFetchHandler::Parts ShareFetchHandler::find(Fetch& fetch, shares::ShareSess
             parts.failed = true;
             continue;
         }
+
         if (!*shared || !(*shared)->core.can_acquire()) continue;
         Partition* partition = broker_.replicas().partition(key.topic, key.partition);
         const Offset limit =
@@ -67,6 +71,7 @@ ShareFetchHandler::Parts ShareFetchHandler::find(Fetch& fetch, shares::ShareSess
         if (partition->log() && (*shared)->core.next_fetch() < limit)
             parts.found.push_back({key, partition, **shared, limit, {}, {}});
     }
+
     return parts;
 }
 
@@ -75,20 +80,25 @@ base::Result<> ShareFetchHandler::read(const Fetch& fetch, Part& part, std::int6
     const Offset from = part.shared.core.next_fetch();
     const bool committed = part.shared.group_config.committed;
     const auto size = static_cast<std::size_t>(max_bytes);
+
     part.read = {{}, from};
     if (from >= part.limit) return {};
+
     part.remote = from < part.partition->local_log_start();
     if (part.remote) {
         auto remote = broker_.remote_reads().buffer().read(
             *part.partition, {fetch.connection, from, part.limit, size, first, committed, true});
         if (!remote) return remote.error();
+
         part.read = std::move(remote->records);
         part.aborted = std::move(remote->aborted);
         part.pending = remote->pending;
         return {};
     }
+
     auto local = part.partition->log()->read(from, size, part.limit, first);
     if (!local) return local.error();
+
     part.read = std::move(*local);
     if (committed) part.aborted = part.partition->log()->aborted().overlapping(from, part.read.next_offset);
     return {};
@@ -96,8 +106,10 @@ base::Result<> ShareFetchHandler::read(const Fetch& fetch, Part& part, std::int6
 
 void ShareFetchHandler::read_all(Fetch& fetch, Parts& parts) const {
     if (parts.found.empty()) return;
+
     const std::int64_t all = std::min<std::int64_t>(fetch.body.max_bytes, max_share_fetch_bytes);
     const std::int64_t each = std::max<std::int64_t>(1, all / static_cast<std::int64_t>(parts.found.size()));
+
     for (Part& part : parts.found) {
         const auto done = read(fetch, part, each, parts.bytes == 0);
         if (!done) {
@@ -107,6 +119,7 @@ void ShareFetchHandler::read_all(Fetch& fetch, Parts& parts) const {
             parts.failed = true;
             continue;
         }
+
         parts.bytes += static_cast<std::int64_t>(part.read.bytes());
     }
 }
@@ -114,6 +127,7 @@ void ShareFetchHandler::read_all(Fetch& fetch, Parts& parts) const {
 std::vector<shares::FetchedBatch> ShareFetchHandler::batches_of(const Part& part) {
     std::vector<shares::FetchedBatch> batches;
     std::optional<storage::CleanedTransactions> transactions;
+
     for (const base::Buffer& run : part.read.data) {
         records::BatchWalker walk(run.bytes());
         while (const auto at = walk.next()) {
@@ -123,18 +137,22 @@ std::vector<shares::FetchedBatch> ShareFetchHandler::batches_of(const Part& part
                 if (!transactions) transactions.emplace(part.aborted);
                 deliver = !transactions->is_aborted(header);
             }
+
             batches.push_back({Offset(header.base_offset), Offset(header.last_offset()), deliver});
         }
     }
+
     return batches;
 }
 
 std::int64_t ShareFetchHandler::acquire(Fetch& fetch, Part& part, std::int64_t record_budget) {
     constexpr std::int8_t record_limit = 1; // KIP-1206
+
     const shares::AcquireParams terms{fetch.member.id, record_budget, std::max(1, fetch.body.batch_size),
                                       fetch.body.share_acquire_mode == record_limit};
     shares::SharePartition& core = part.shared.core;
     std::vector<shares::Acquired> got;
+
     // The batches may contain nothing to deliver, such as only markers or aborted records.
     for (int tries = 0; tries < 8 && !part.read.data.empty(); ++tries) {
         const Offset from = core.next_fetch();
@@ -142,8 +160,10 @@ std::int64_t ShareFetchHandler::acquire(Fetch& fetch, Part& part, std::int64_t r
         if (!got.empty() || core.next_fetch() == from) break;
         if (!read(fetch, part, static_cast<std::int64_t>(part.read.bytes()), true)) break;
     }
+
     partitions_.acquired(part.key);
     if (got.empty()) return 0;
+
     Row& row = fetch.rows[{part.key.topic, part.key.partition}];
     std::int64_t count = 0;
     for (const shares::Acquired& range : got) {
@@ -153,6 +173,7 @@ std::int64_t ShareFetchHandler::acquire(Fetch& fetch, Part& part, std::int64_t r
         acquired.delivery_count = range.deliveries;
         count += range.last - range.first + 1;
     }
+
     row.records = wire::Records::of(batches_in_range(part.read.data, got.front().first, got.back().last));
     fetch.bytes += static_cast<std::int64_t>(row.records.size());
     return count;

@@ -45,17 +45,20 @@ struct RowPosition {
 void compute_share_lag(BrokerContext& broker, const RowPosition& place, std::int32_t settled) {
     constexpr std::int16_t version = 9;
     constexpr std::int64_t latest_offset_timestamp = -1;
+
     const metadata::TopicInfo* topic = broker.image().topic(std::string_view(place.topic_name()));
     const auto index = static_cast<std::size_t>(place.row().partition_index);
     const base::BrokerId leader =
         topic && index < topic->partitions.size() ? topic->partitions[index].leader : base::no_broker;
     if (leader == base::no_broker) return place.pending->decided();
+
     const auto request = std::make_shared<wire::ListOffsetsRequest>();
     auto& topic_request = request->topics.emplace_back();
     topic_request.name = place.topic_name();
     auto& partition = topic_request.partitions.emplace_back();
     partition.partition_index = place.row().partition_index;
     partition.timestamp = latest_offset_timestamp;
+
     const auto response = std::make_shared<wire::ListOffsetsResponse>();
     broker.coordinators().calls().call(
         leader, request, response, version, [place, response, settled](const base::Result<>& called) {
@@ -73,13 +76,16 @@ void describe_row(BrokerContext& broker, const RowPosition& place) {
     const auto& group = place.pending->response.groups[place.group];
     const shares::ShareKey key{group.group_id, group.topics[place.topic].topic_id,
                                place.row().partition_index};
+
     ++place.pending->pending_count;
     broker.coordinators().persister().summarize(
         key, [&broker, place](const base::Result<SharePersister::Summary>& summary) {
             if (!summary) return place.pending->decided();
+
             OffsetRow& row = place.row();
             row.start_offset = summary->start_offset;
             row.leader_epoch = summary->leader_epoch;
+
             if (row.start_offset < 0 || summary->delivery_complete_count < 0) return place.pending->decided();
             compute_share_lag(broker, place, summary->delivery_complete_count);
         });
@@ -92,13 +98,16 @@ std::vector<wire::DescribeShareGroupOffsetsRequest::TopicRequest>
 initialized_share_topics(const BrokerContext& broker, const groups::ShareGroup* group) {
     std::vector<wire::DescribeShareGroupOffsetsRequest::TopicRequest> topics;
     if (!group) return topics;
+
     for (const auto& [id, indexes] : group->progress().initialized) {
         const metadata::TopicInfo* topic = broker.image().topic(id);
         if (!topic) continue;
+
         auto& row = topics.emplace_back();
         row.topic_name = topic->name;
         row.partitions = {indexes.begin(), indexes.end()};
     }
+
     return topics;
 }
 
@@ -109,6 +118,7 @@ std::size_t describe_group(BrokerContext& broker, const std::shared_ptr<PendingO
                            std::vector<RowPosition>& places) {
     OffsetsResponse::GroupResponse& group_response = pending->response.groups[number];
     group_response.group_id = group_request.group_id;
+
     const auto served = check_share_groups_enabled(broker);
     const auto shard = served ? nonempty_group_for(broker, pending->request, wire::AclOperation::describe,
                                                    group_request.group_id)
@@ -118,17 +128,20 @@ std::size_t describe_group(BrokerContext& broker, const std::shared_ptr<PendingO
         group_response.error_message = shard.error().detail;
         return 0;
     }
+
     const auto topics =
         group_request.topics
             ? *group_request.topics
             : initialized_share_topics(broker, (*shard)->shares().find(group_request.group_id));
     std::size_t examined = 0;
+
     for (const auto& topic : topics) {
         examined +=
             group_request.topics ? 0 : topic.partitions.size(); // Named ones are bounded by the request.
         const auto authz_error =
             broker.access().authorize_topic(pending->request, wire::AclOperation::describe, topic.topic_name);
         if (authz_error != kafka::ErrorCode::none && !group_request.topics) continue;
+
         auto& row = group_response.topics.emplace_back();
         row.topic_name = topic.topic_name;
         if (authz_error != kafka::ErrorCode::none) { // Leaving the topic id zero skips the lookups.
@@ -139,6 +152,7 @@ std::size_t describe_group(BrokerContext& broker, const std::shared_ptr<PendingO
             }
             continue;
         }
+
         row.topic_id = broker.topic_id(topic.topic_name);
         for (const std::int32_t index : topic.partitions) {
             auto& partition = row.partitions.emplace_back();
@@ -146,6 +160,7 @@ std::size_t describe_group(BrokerContext& broker, const std::shared_ptr<PendingO
             partition.start_offset = -1;
         }
     }
+
     for (std::size_t t = 0; t < group_response.topics.size(); ++t) {
         for (std::size_t p = 0; p < group_response.topics[t].partitions.size(); ++p)
             if (!group_response.topics[t].topic_id.is_zero()) places.push_back({pending, number, t, p});
@@ -158,8 +173,10 @@ std::size_t describe_group(BrokerContext& broker, const std::shared_ptr<PendingO
 void handle_describe_share_group_offsets(BrokerContext& broker, node::Request request) {
     wire::DescribeShareGroupOffsetsRequest body;
     if (!request.read(body)) return;
+
     const auto pending = std::make_shared<PendingOffsets>(PendingOffsets{std::move(request), {}});
     pending->response.groups.resize(body.groups.size());
+
     std::vector<RowPosition> places;
     std::size_t examined = 0;
     for (std::size_t i = 0; i < body.groups.size(); ++i) {
@@ -171,6 +188,7 @@ void handle_describe_share_group_offsets(BrokerContext& broker, node::Request re
                             max_described_share_partitions));
         }
     }
+
     const std::size_t count = places.size();
     broker.background().for_each(
         count,

@@ -58,13 +58,16 @@ void handle_share_offsets_request(BrokerContext& broker, node::Request request, 
                                   Submit submit) {
     Request body;
     if (!request.read(body)) return;
+
     if (const auto served = check_share_groups_enabled(broker); !served)
         return refuse<Response>(request, served.error());
     const auto shard = nonempty_group_for(broker, request, operation, body.group_id);
     if (!shard) return refuse<Response>(request, shard.error());
+
     const auto refused = node::extract_denied(body.topics, [&](const auto& topic) {
         return broker.access().authorize_topic(request, Operation::read, topic.topic_name) == ErrorCode::none;
     });
+
     const auto waiting = std::make_shared<node::Request>(std::move(request));
     const groups::Token token =
         (*shard)->register_reply([waiting, refused](groups::CoordinatorResponse&& answer) {
@@ -76,6 +79,7 @@ void handle_share_offsets_request(BrokerContext& broker, node::Request request, 
             }
             waiting->reply(response);
         });
+
     submit((*shard)->shares(), (*shard)->now(), token, body);
     (*shard)->apply_effects();
 }
@@ -89,12 +93,15 @@ base::Result<> check_share_groups_enabled(const BrokerContext& broker) {
 
 void handle_share_group_heartbeat(BrokerContext& broker, node::Request request) {
     using Response = wire::ShareGroupHeartbeatResponse;
+
     wire::ShareGroupHeartbeatRequest body;
     if (!request.read(body)) return;
+
     if (const auto served = check_share_groups_enabled(broker); !served)
         return refuse<Response>(request, served.error());
     const auto shard = group_for(broker, request, Operation::read, body.group_id);
     if (!shard) return refuse<Response>(request, shard.error());
+
     if (body.subscribed_topic_names) {
         for (const std::string& topic : *body.subscribed_topic_names) {
             const ErrorCode authz_error =
@@ -103,9 +110,11 @@ void handle_share_group_heartbeat(BrokerContext& broker, node::Request request) 
                 return refuse<Response>(request, {authz_error, std::string(kafka::message(authz_error))});
         }
     }
+
     const auto waiting = std::make_shared<std::optional<node::Request>>();
     const auto caller = (*shard)->caller(request, reply_later<Response>(waiting));
     waiting->emplace(std::move(request));
+
     (*shard)->shares().heartbeat((*shard)->now(), caller, body);
     (*shard)->apply_effects();
 }
@@ -113,14 +122,17 @@ void handle_share_group_heartbeat(BrokerContext& broker, node::Request request) 
 void handle_share_group_describe(BrokerContext& broker, node::Request request) {
     wire::ShareGroupDescribeRequest body;
     if (!request.read(body)) return;
+
     const auto response = std::make_shared<wire::ShareGroupDescribeResponse>();
     const std::size_t rows = body.group_ids.size();
+
     auto add_row = [&broker, response, body = std::move(body)](const node::Request& sliced_request,
                                                                std::size_t index) -> AddedRow {
         const std::string& id = body.group_ids[index];
         const auto served = check_share_groups_enabled(broker);
         auto& row = response->groups.emplace_back();
         row.group_id = id;
+
         const auto shard =
             served ? nonempty_group_for(broker, sliced_request, Operation::describe, id) : served.error();
         if (shard) {
@@ -135,10 +147,12 @@ void handle_share_group_describe(BrokerContext& broker, node::Request request) {
             row.error_code = node::to_wire(shard.error().code);
             row.error_message = shard.error().detail;
         }
+
         if (body.include_authorized_operations && row.error_code == 0)
             row.authorized_operations = operations_on_group(broker, sliced_request, id);
         return row;
     };
+
     reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));
 }
 

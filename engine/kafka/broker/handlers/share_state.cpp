@@ -52,6 +52,7 @@ template <class Request, class Response, class Submit>
 void handle_share_state_request(BrokerContext& broker, node::Request request, Submit submit) {
     Request body;
     if (!request.read(body)) return;
+
     const auto pending =
         std::make_shared<PendingStates<Response>>(PendingStates<Response>{std::move(request), {}});
     for (const auto& topic : body.topics) {
@@ -59,12 +60,14 @@ void handle_share_state_request(BrokerContext& broker, node::Request request, Su
         topic_result.topic_id = topic.topic_id;
         topic_result.partitions.resize(topic.partitions.size());
     }
+
     const auto authz_error =
         broker.access().authorize_cluster(pending->request, wire::AclOperation::cluster_action);
     for (std::size_t t = 0; t < body.topics.size(); ++t) {
         for (std::size_t p = 0; p < body.topics[t].partitions.size(); ++p) {
             const auto& requested = body.topics[t].partitions[p];
             const shares::ShareKey key{body.group_id, body.topics[t].topic_id, requested.partition};
+
             const auto shard = coordinator_for_node(broker, authz_error, key);
             if (!shard) {
                 Core::Result refused;
@@ -74,6 +77,7 @@ void handle_share_state_request(BrokerContext& broker, node::Request request, Su
                 copy_state_result(pending->response.results[t].partitions[p], refused);
                 continue;
             }
+
             ++pending->pending_count;
             const auto token = (*shard)->register_reply([pending, t, p](const Core::Result& result) {
                 copy_state_result(pending->response.results[t].partitions[p], result);
@@ -83,6 +87,7 @@ void handle_share_state_request(BrokerContext& broker, node::Request request, Su
             (*shard)->apply_effects();
         }
     }
+
     pending->decided();
 }
 
@@ -125,11 +130,14 @@ void handle_delete_share_group_state(BrokerContext& broker, node::Request reques
 void handle_read_share_group_state_summary(BrokerContext& broker, node::Request request) {
     wire::ReadShareGroupStateSummaryRequest body;
     if (!request.read(body)) return;
+
     wire::ReadShareGroupStateSummaryResponse response;
     const auto authz_error = broker.access().authorize_cluster(request, wire::AclOperation::cluster_action);
+
     for (const auto& topic : body.topics) {
         auto& topic_result = response.results.emplace_back();
         topic_result.topic_id = topic.topic_id;
+
         for (const auto& requested : topic.partitions) {
             auto& row = topic_result.partitions.emplace_back();
             const shares::ShareKey key{body.group_id, topic.topic_id, requested.partition};
@@ -142,6 +150,7 @@ void handle_read_share_group_state_summary(BrokerContext& broker, node::Request 
             }
         }
     }
+
     request.reply(response);
 }
 

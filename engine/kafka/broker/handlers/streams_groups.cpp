@@ -48,6 +48,7 @@ base::Result<> check_topology_topics(BrokerContext& broker, const node::Request&
         if (is_internal_topic(topic)) prohibited.push_back(topic);
         if (!metadata::validate_topic_name(topic)) invalid.push_back(fmt::format("{:.255}", topic));
     }
+
     if (!prohibited.empty()) {
         return base::Error(
             ErrorCode::streams_invalid_topology,
@@ -59,6 +60,7 @@ base::Result<> check_topology_topics(BrokerContext& broker, const node::Request&
             ErrorCode::streams_invalid_topology,
             fmt::format("Topic names {} are not valid topic names.", groups::summarize_topics(invalid)));
     }
+
     for (const std::string& topic : topics) {
         if (const ErrorCode code = broker.access().authorize_topic(request, Operation::describe, topic);
             code != ErrorCode::none)
@@ -70,6 +72,7 @@ base::Result<> check_topology_topics(BrokerContext& broker, const node::Request&
 void finish_streams_heartbeat(BrokerContext& broker, node::Request& request,
                               groups::StreamsHeartbeatResult& result) {
     constexpr auto missing = static_cast<std::int8_t>(groups::StreamsStatusCode::missing_internal_topics);
+
     if (!result.topics_to_create.empty()) {
         const auto backoff = 2 * std::chrono::milliseconds(result.response.heartbeat_interval_ms);
         const std::string note =
@@ -77,6 +80,7 @@ void finish_streams_heartbeat(BrokerContext& broker, node::Request& request,
         for (auto& status : *result.response.status)
             if (status.status_code == missing) status.status_detail += note;
     }
+
     request.reply(result.response);
 }
 
@@ -85,27 +89,33 @@ void finish_streams_heartbeat(BrokerContext& broker, node::Request& request,
 void handle_streams_group_heartbeat(BrokerContext& broker, node::Request request) {
     wire::StreamsGroupHeartbeatRequest body;
     if (!request.read(body)) return;
+
     const auto refuse = [&request](const base::Error& error) {
         request.reply(groups::streams_error(error).response);
     };
+
     if (const auto served = check_streams_groups_enabled(broker); !served) return refuse(served.error());
     const auto shard = check_group_quota(broker, request, body.group_id,
                                          group_for(broker, request, Operation::read, body.group_id));
     if (!shard) return refuse(shard.error());
+
     if (body.topology) {
         std::set<std::string> topics = topics_of_topology(body.topology->subtopologies);
         // A member with an older topology gets tasks of the group's.
         if (const auto stored = (*shard)->core().describe_streams(body.group_id).topology;
             stored && stored->epoch > body.topology->epoch)
             topics.merge(topics_of_topology(*stored->subtopologies));
+
         const auto checked = check_topology_topics(broker, request, topics);
         if (!checked) return refuse(checked.error());
     }
+
     const auto waiting = std::make_shared<std::optional<node::Request>>();
     const auto caller = (*shard)->caller(request, [&broker, waiting](groups::CoordinatorResponse&& answer) {
         finish_streams_heartbeat(broker, **waiting, std::get<groups::StreamsHeartbeatResult>(answer));
     });
     waiting->emplace(std::move(request));
+
     (*shard)->core().streams_heartbeat((*shard)->now(), caller, body);
     (*shard)->apply_effects();
 }
@@ -113,12 +123,15 @@ void handle_streams_group_heartbeat(BrokerContext& broker, node::Request request
 void handle_streams_group_describe(BrokerContext& broker, node::Request request) {
     wire::StreamsGroupDescribeRequest body;
     if (!request.read(body)) return;
+
     const auto response = std::make_shared<wire::StreamsGroupDescribeResponse>();
     const std::size_t rows = body.group_ids.size();
+
     auto add_row = [&broker, response, body = std::move(body)](const node::Request& sliced_request,
                                                                std::size_t index) -> AddedRow {
         const std::string& id = body.group_ids[index];
         auto& row = response->groups.emplace_back();
+
         const auto refuse = [&](const base::Error& error) -> AddedRow {
             row = {};
             row.group_id = id;
@@ -126,9 +139,11 @@ void handle_streams_group_describe(BrokerContext& broker, node::Request request)
             if (!error.detail.empty()) row.error_message = error.detail;
             return row;
         };
+
         if (const auto served = check_streams_groups_enabled(broker); !served) return refuse(served.error());
         const auto shard = nonempty_group_for(broker, sliced_request, Operation::describe, id);
         if (!shard) return refuse(shard.error());
+
         row = (*shard)->core().describe_streams(id);
         if (row.topology && !broker.access().allows_everything(sliced_request)) {
             for (const std::string& topic : topics_of_topology(*row.topology->subtopologies)) {
@@ -139,10 +154,12 @@ void handle_streams_group_describe(BrokerContext& broker, node::Request request)
                 }
             }
         }
+
         if (body.include_authorized_operations && row.error_code == 0)
             row.authorized_operations = operations_on_group(broker, sliced_request, id);
         return row;
     };
+
     reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));
 }
 

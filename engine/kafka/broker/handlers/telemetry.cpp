@@ -49,6 +49,7 @@ ErrorCode validate_push_request(const BrokerContext& broker, const wire::PushTel
 void handle_get_telemetry_subscriptions(BrokerContext& broker, node::Request request) {
     wire::GetTelemetrySubscriptionsRequest body;
     if (!request.read(body)) return;
+
     wire::GetTelemetrySubscriptionsResponse response;
     response.client_instance_id =
         body.client_instance_id.is_zero() ? base::Uuid::random(broker.rng()) : body.client_instance_id;
@@ -57,6 +58,7 @@ void handle_get_telemetry_subscriptions(BrokerContext& broker, node::Request req
     response.push_interval_ms = push_interval_ms;
     response.telemetry_max_bytes = max_telemetry_bytes(broker);
     response.delta_temporality = true;
+
     request.reply(response);
 }
 

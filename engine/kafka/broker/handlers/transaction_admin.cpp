@@ -33,21 +33,25 @@ void describe(BrokerContext& broker, const node::Request& request, const std::st
         response.error_code = node::to_wire(authz_error);
         return;
     }
+
     const auto shard = transaction_shard(broker, id);
     if (!shard) {
         response.error_code = node::to_wire(shard.error().code);
         return;
     }
+
     const transactions::Transaction* found = (*shard)->core().find(id);
     if (!found) {
         response.error_code = node::to_wire(ErrorCode::transactional_id_not_found);
         return;
     }
+
     response.transaction_state = name(found->state);
     response.transaction_timeout_ms = found->timeout_ms;
     response.transaction_start_time_ms = found->started;
     response.producer_id = found->producer_id.value;
     response.producer_epoch = found->producer_epoch;
+
     for (const auto& [topic, partition] : found->partitions) {
         if (!broker.access().is_allowed_on_topic(request, wire::AclOperation::describe, topic)) continue;
         if (response.topics.empty() || response.topics.back().topic != topic)
@@ -64,6 +68,7 @@ void keep_matching(wire::ListTransactionsResponse& response, const groups::Topic
     const auto deadline = platform::thread_cpu_time() + std::chrono::milliseconds(100);
     std::size_t unchecked_steps = 0;
     bool timed_out = false;
+
     std::erase_if(response.transaction_states, [&](const auto& row) {
         const std::size_t steps = pattern.program_size() * row.transactional_id.size();
         unchecked_steps += steps;
@@ -73,6 +78,7 @@ void keep_matching(wire::ListTransactionsResponse& response, const groups::Topic
         }
         return timed_out || !pattern.matches(row.transactional_id);
     });
+
     if (!timed_out) return;
     response.transaction_states.clear();
     response.error_code = node::to_wire(ErrorCode::request_timed_out);
@@ -83,6 +89,7 @@ void keep_matching(wire::ListTransactionsResponse& response, const groups::Topic
 void handle_describe_transactions(BrokerContext& broker, node::Request request) {
     wire::DescribeTransactionsRequest body;
     if (!request.read(body)) return;
+
     const auto response = std::make_shared<wire::DescribeTransactionsResponse>();
     const std::size_t rows = body.transactional_ids.size();
     auto add_row = [&broker, response, body = std::move(body)](const node::Request& sliced_request,
@@ -91,12 +98,14 @@ void handle_describe_transactions(BrokerContext& broker, node::Request request) 
         describe(broker, sliced_request, body.transactional_ids[index], row);
         return row;
     };
+
     reply_in_slices(broker, std::move(request), response, rows, std::move(add_row));
 }
 
 void handle_list_transactions(BrokerContext& broker, node::Request request) {
     wire::ListTransactionsRequest body;
     if (!request.read(body)) return;
+
     wire::ListTransactionsResponse response;
     std::optional<groups::TopicPattern> pattern; // Matches transactional ids, not topics.
     if (const auto& text = body.transactional_id_pattern; text && !text->empty()) {
@@ -107,11 +116,13 @@ void handle_list_transactions(BrokerContext& broker, node::Request request) {
         }
         pattern = std::move(*parsed);
     }
+
     CoordinatorLog& log = broker.coordinators().transactions();
     if (log.loading()) {
         response.error_code = node::to_wire(ErrorCode::coordinator_load_in_progress);
         return request.reply(response);
     }
+
     std::set<transactions::State> states;
     for (const std::string& name : body.state_filters) {
         if (const auto state = transactions::state_named(name))
@@ -119,6 +130,7 @@ void handle_list_transactions(BrokerContext& broker, node::Request request) {
         else
             response.unknown_state_filters.push_back(name);
     }
+
     const std::set<std::int64_t> producers(body.producer_id_filters.begin(), body.producer_id_filters.end());
     const base::TimestampMs now = broker.clock().wall_ms();
     const auto wanted = [&](const transactions::Transaction& transaction) {
@@ -126,6 +138,7 @@ void handle_list_transactions(BrokerContext& broker, node::Request request) {
         if (!producers.empty() && !producers.contains(transaction.producer_id.value)) return false;
         return body.duration_filter < 0 || now - transaction.started > body.duration_filter;
     };
+
     log.each([&](CoordinatorShard& shard) {
         static_cast<TransactionShard&>(shard).core().each(
             [&](const std::string& id, const auto& transaction) {
@@ -133,12 +146,14 @@ void handle_list_transactions(BrokerContext& broker, node::Request request) {
                 if (!broker.access().is_allowed(request, wire::AclOperation::describe,
                                                 wire::ResourceType::transactional_id, id))
                     return;
+
                 auto& row = response.transaction_states.emplace_back();
                 row.transactional_id = id;
                 row.producer_id = transaction.producer_id.value;
                 row.transaction_state = name(transaction.state);
             });
     });
+
     if (!pattern) return request.reply(response);
     const auto filtered = std::make_shared<wire::ListTransactionsResponse>(std::move(response));
     broker.background().run([filtered, pattern = *pattern] { keep_matching(*filtered, pattern); },

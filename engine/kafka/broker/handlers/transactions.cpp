@@ -43,12 +43,14 @@ TxnTopicResults txn_topic_results(const RequestedTxnTopics& topics, const CodeOf
     for (const auto& topic : topics) {
         auto& row = results.emplace_back();
         row.name = topic.name;
+
         for (const std::int32_t partition : topic.partitions) {
             auto& result = row.results_by_partition.emplace_back();
             result.partition_index = partition;
             result.partition_error_code = code_of(TxnPartition(topic.name, partition));
         }
     }
+
     return results;
 }
 
@@ -68,16 +70,19 @@ bool reject_partitions(BrokerContext& broker, const node::Request& request, cons
                 ? ErrorCode::topic_authorization_failed
                 : broker.access().authorize_topic(request, wire::AclOperation::write, topic.name);
     }
+
     const auto code_of = [&](const TxnPartition& topic_partition) {
         const ErrorCode authz_error = topic_errors.at(topic_partition.first);
         if (authz_error != ErrorCode::none) return authz_error;
         return txn_partition_exists(broker, topic_partition) ? ErrorCode::none
                                                              : ErrorCode::unknown_topic_or_partition;
     };
+
     const auto all = partitions_of(topics);
     if (std::ranges::all_of(
             all, [&](const auto& topic_partition) { return code_of(topic_partition) == ErrorCode::none; }))
         return false;
+
     results = txn_topic_results(topics, [&](const TxnPartition& topic_partition) {
         const ErrorCode code = code_of(topic_partition);
         return node::to_wire(code == ErrorCode::none ? ErrorCode::operation_not_attempted : code);
@@ -88,8 +93,10 @@ bool reject_partitions(BrokerContext& broker, const node::Request& request, cons
 void add_for_client(BrokerContext& broker, node::Request request,
                     const wire::AddPartitionsToTxnRequest& body) {
     constexpr std::int16_t knows_fenced = 2;
+
     wire::AddPartitionsToTxnResponse response;
     const RequestedTxnTopics& topics = body.v3_and_below_topics;
+
     const ErrorCode authz_error = broker.access().authorize_transactional_id(
         request, wire::AclOperation::write, body.v3_and_below_transactional_id);
     if (authz_error != ErrorCode::none) {
@@ -99,6 +106,7 @@ void add_for_client(BrokerContext& broker, node::Request request,
     }
     if (reject_partitions(broker, request, topics, response.results_by_topic_v3_and_below))
         return request.reply(response);
+
     const auto waiting = std::make_shared<node::Request>(std::move(request));
     const auto reply = [waiting, topics](const TxnResponse& answer) {
         const auto code = fenced_error_for(waiting->version(), knows_fenced, answer.code);
@@ -107,8 +115,10 @@ void add_for_client(BrokerContext& broker, node::Request request,
             txn_topic_results(topics, [code](const auto&) { return code; });
         waiting->reply(result);
     };
+
     const auto shard = transaction_shard(broker, body.v3_and_below_transactional_id);
     if (!shard) return reply(TxnResponse{0, shard.error().code, {}});
+
     const transactions::Producer producer{base::ProducerId(body.v3_and_below_producer_id),
                                           body.v3_and_below_producer_epoch};
     (*shard)->core().add((*shard)->now(), (*shard)->register_reply(reply), body.v3_and_below_transactional_id,
@@ -132,12 +142,15 @@ void add_or_verify(BrokerContext& broker, const std::shared_ptr<PendingBrokerAdd
     const std::size_t at = pending->response.results_by_transaction.size();
     auto& result = pending->response.results_by_transaction.emplace_back();
     result.transactional_id = transaction.transactional_id;
+
     const auto respond_to_all = [&](ErrorCode code) {
         result.topic_results =
             txn_topic_results(transaction.topics, [&](const auto&) { return node::to_wire(code); });
     };
+
     const auto shard = transaction_shard(broker, transaction.transactional_id);
     if (!shard) return respond_to_all(shard.error().code);
+
     const transactions::Producer producer{base::ProducerId(transaction.producer_id),
                                           transaction.producer_epoch};
     if (transaction.verify_only) {
@@ -151,12 +164,14 @@ void add_or_verify(BrokerContext& broker, const std::shared_ptr<PendingBrokerAdd
             });
         return;
     }
+
     ++pending->pending_count;
     const auto reply = [pending, at, topics = transaction.topics](const TxnResponse& answer) {
         pending->response.results_by_transaction[at].topic_results =
             txn_topic_results(topics, [&](const auto&) { return node::to_wire(answer.code); });
         pending->decided();
     };
+
     (*shard)->core().add_for_broker((*shard)->now(), (*shard)->register_reply(reply),
                                     transaction.transactional_id, producer,
                                     partitions_of(transaction.topics));
@@ -191,8 +206,10 @@ authorized_transaction_shard(BrokerContext& broker, const node::Request& request
 void handle_add_partitions_to_txn(BrokerContext& broker, node::Request request) {
     wire::AddPartitionsToTxnRequest body;
     if (!request.read(body)) return;
+
     if (request.version() < first_inter_broker_version)
         return add_for_client(broker, std::move(request), body);
+
     const ErrorCode authz_error =
         broker.access().authorize_cluster(request, wire::AclOperation::cluster_action);
     if (authz_error != ErrorCode::none) {
@@ -200,6 +217,7 @@ void handle_add_partitions_to_txn(BrokerContext& broker, node::Request request) 
         refused.error_code = node::to_wire(authz_error);
         return request.reply(refused);
     }
+
     const auto pending = std::make_shared<PendingBrokerAdd>(PendingBrokerAdd{std::move(request), {}});
     for (const Transaction& transaction : body.transactions) add_or_verify(broker, pending, transaction);
     pending->decided();
@@ -207,8 +225,10 @@ void handle_add_partitions_to_txn(BrokerContext& broker, node::Request request) 
 
 void handle_add_offsets_to_txn(BrokerContext& broker, node::Request request) {
     constexpr std::int16_t knows_fenced = 2;
+
     wire::AddOffsetsToTxnRequest body;
     if (!request.read(body)) return;
+
     const auto waiting = std::make_shared<node::Request>(std::move(request));
     const auto reply = [waiting](const TxnResponse& answer) {
         wire::AddOffsetsToTxnResponse response;
@@ -216,17 +236,21 @@ void handle_add_offsets_to_txn(BrokerContext& broker, node::Request request) {
         waiting->reply(response);
     };
     const auto refuse = [&](ErrorCode code) { reply(TxnResponse{0, code, {}}); };
+
     const auto shard = authorized_transaction_shard(broker, *waiting, body.transactional_id);
     if (!shard && shard.error().code == ErrorCode::transactional_id_authorization_failed)
         return refuse(shard.error().code);
+
     // As in Kafka, authorization errors take precedence over coordinator errors.
     const ErrorCode authz_error =
         broker.access().authorize_group(*waiting, wire::AclOperation::read, body.group_id);
     if (authz_error != ErrorCode::none) return refuse(authz_error);
     if (!shard) return refuse(shard.error().code);
+
     const std::int32_t partition = base::partition_of_id(body.group_id, offsets_partitions(broker));
     // This lookup creates `__consumer_offsets` if necessary. Some clients do not retry.
     (void)broker.coordinators().groups().coordinator_of(body.group_id);
+
     (*shard)->core().add((*shard)->now(), (*shard)->register_reply(reply), body.transactional_id,
                          {base::ProducerId(body.producer_id), body.producer_epoch},
                          {{std::string(metadata::consumer_offsets_topic), partition}});
@@ -236,8 +260,10 @@ void handle_add_offsets_to_txn(BrokerContext& broker, node::Request request) {
 void handle_end_txn(BrokerContext& broker, node::Request request) {
     constexpr std::int16_t knows_fenced = 2;
     constexpr std::int16_t first_with_epoch_bump = 5;
+
     wire::EndTxnRequest body;
     if (!request.read(body)) return;
+
     const auto waiting = std::make_shared<node::Request>(std::move(request));
     const auto reply = [waiting](const TxnResponse& answer) {
         wire::EndTxnResponse response;
@@ -246,8 +272,10 @@ void handle_end_txn(BrokerContext& broker, node::Request request) {
         response.producer_epoch = answer.producer.epoch;
         waiting->reply(response);
     };
+
     const auto shard = authorized_transaction_shard(broker, *waiting, body.transactional_id);
     if (!shard) return reply(TxnResponse{0, shard.error().code, {}});
+
     const bool bumps = waiting->version() >= first_with_epoch_bump;
     (*shard)->core().end((*shard)->now(), (*shard)->register_reply(reply), body.transactional_id,
                          {base::ProducerId(body.producer_id), body.producer_epoch}, body.committed,

@@ -50,6 +50,7 @@ void write_marker(BrokerContext& broker, const std::shared_ptr<PendingMarkers>& 
         code_at(pending->response, at) = node::to_wire(refused);
         return;
     }
+
     ++pending->pending_count;
     const TransactionEnd end{
         base::ProducerId(marker.producer_id),
@@ -61,6 +62,7 @@ void write_marker(BrokerContext& broker, const std::shared_ptr<PendingMarkers>& 
             broker.coordinators().transaction_ended(key, end.producer, end.marker.committed);
         pending->decided();
     };
+
     broker.produce().append_marker(**found, end, stored);
 }
 
@@ -69,14 +71,17 @@ void write_marker(BrokerContext& broker, const std::shared_ptr<PendingMarkers>& 
 void handle_write_txn_markers(BrokerContext& broker, node::Request request) {
     wire::WriteTxnMarkersRequest body;
     if (!request.read(body)) return;
+
     const ErrorCode authz_error =
         broker.access().is_allowed_on_cluster(request, wire::AclOperation::alter)
             ? ErrorCode::none
             : broker.access().authorize_cluster(request, wire::AclOperation::cluster_action);
+
     const auto pending = std::make_shared<PendingMarkers>(PendingMarkers{std::move(request), {}});
     for (const auto& marker : body.markers) {
         auto& result = pending->response.markers.emplace_back();
         result.producer_id = marker.producer_id;
+
         for (const auto& topic : marker.topics) {
             auto& row = result.topics.emplace_back();
             row.name = topic.name;
@@ -87,7 +92,9 @@ void handle_write_txn_markers(BrokerContext& broker, node::Request request) {
             }
         }
     }
+
     if (authz_error != ErrorCode::none) return pending->decided();
+
     for (std::size_t m = 0; m < body.markers.size(); ++m) {
         for (std::size_t t = 0; t < body.markers[m].topics.size(); ++t) {
             const auto& topic = body.markers[m].topics[t];
@@ -97,6 +104,7 @@ void handle_write_txn_markers(BrokerContext& broker, node::Request request) {
             }
         }
     }
+
     pending->decided();
 }
 

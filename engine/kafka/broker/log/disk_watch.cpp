@@ -32,14 +32,17 @@ bool DiskWatch::can_write() const {
 
 void DiskWatch::on_write_failed(const base::Error& error) {
     if (full_ || dir_.offline()) return;
+
     full_ = true;
     base::log::warn(
         "storage",
         "write failed; giving up leadership and leaving the ISR until there is free disk space: {}",
         error.detail);
+
     const bool again = services_.clock.now() < recovered_at_ + flapping_window;
     probe_interval_ =
         again ? std::clamp(probe_interval_ * 2, min_probe_interval, max_probe_interval) : min_probe_interval;
+
     services_.loop.post([this, alive = std::weak_ptr(alive_)] {
         if (!alive.expired()) on_changed_();
     });

@@ -61,8 +61,10 @@ base::Result<bool> LogCleaner::compact_now(Partition& partition) {
 
 void LogCleaner::clean_dirtiest() {
     if (!enabled_) return;
+
     const base::Instant now = services_.clock.now();
     std::erase_if(retry_at_, [&](const auto& entry) { return entry.second <= now; });
+
     Partition* dirtiest = nullptr;
     std::optional<storage::CompactionPlan> best;
     for_each_log_([&](Partition& partition) {
@@ -70,9 +72,11 @@ void LogCleaner::clean_dirtiest() {
         auto plan = partition.log()->compaction_plan(partition.high_watermark());
         if (!plan || !*plan || !(*plan)->should_compact()) return;
         if (best && best->dirty_ratio() >= (*plan)->dirty_ratio()) return;
+
         best = std::move(*plan);
         dirtiest = &partition;
     });
+
     if (!dirtiest) return wait();
     begin(*dirtiest, std::move(*best));
 }
@@ -93,6 +97,7 @@ void LogCleaner::run_step() {
         const base::Instant begun = clock.now();
         auto step = compaction->step(step_bytes);
         const base::Duration took = clock.now() - begun;
+
         loop.post([this, compaction, alive, step = std::move(step), took]() mutable {
             if (!alive.expired() && compaction == compaction_) on_step_done(std::move(step), took);
         });
@@ -101,12 +106,14 @@ void LogCleaner::run_step() {
 
 void LogCleaner::on_step_done(Step step, base::Duration took) {
     if (!step) return end(step.error());
+
     if (*step) {
         auto work = partition_->log()->swap_in(**step);
         if (!work) return end(work.error());
         services_.disk_pool.run_idle(std::move(*work));
         on_changed_(*partition_);
     }
+
     if (compaction_->done()) return end({});
     timer_.set_after(took, [this] { run_step(); });
 }
@@ -115,18 +122,21 @@ void LogCleaner::end(const base::Result<>& result) {
     Partition& partition = *std::exchange(partition_, nullptr);
     const auto compaction = std::exchange(compaction_, nullptr);
     const storage::CompactionStats& stats = compaction->stats();
+
     if (result) {
         partition.log()->end_compaction(compaction->cleaned_to());
         const auto number = [](std::uint64_t count) { return static_cast<std::int64_t>(count); };
         partition.compacted = api::Compacted{services_.clock.wall_ms(), number(stats.records_before),
                                              number(stats.records_after), number(stats.bytes_before),
                                              number(stats.bytes_after)};
+
         base::log::info("storage", "{}: compaction kept {} of {} records, {} of {} bytes",
                         partition.name().text(), stats.records_after, stats.records_before, stats.bytes_after,
                         stats.bytes_before);
         on_changed_(partition);
         return clean_dirtiest(); // Continue with the next log.
     }
+
     partition.log()->end_compaction({});
     retry_at_[&partition] = services_.clock.now() + compaction_retry_delay;
     base::log::warn("storage", "{} was not compacted: {}", partition.name().text(), result.error().detail);

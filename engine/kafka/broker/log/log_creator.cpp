@@ -59,8 +59,10 @@ void LogCreator::start_batch() {
     Batch batch;
     for (; !waiting_.empty() && batch.size() < batch_size; waiting_.pop_front())
         batch.push_back(std::move(waiting_.front()));
+
     batch_running_ = !batch.empty();
     if (!batch_running_) return;
+
     disk_pool_.run([this, batch = std::move(batch), alive = std::weak_ptr(alive_), &loop = loop_] {
         for (const auto& job : batch) job->run();
         loop.post([this, batch, alive] {

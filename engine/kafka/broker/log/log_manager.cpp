@@ -86,6 +86,7 @@ void LogManager::serve_flush_waiters() {
         Partition* partition = waiter.partition;
         const bool usable = partition && partition->log() && !dir_.offline();
         const bool pending = usable && partition->log()->recovery_point() < waiter.end;
+
         if (pending && !flushing_.contains(partition)) flush_one(partition);
         if (pending && flushing_.contains(partition))
             flush_waiters_.push_back(std::move(waiter));
@@ -97,15 +98,18 @@ void LogManager::serve_flush_waiters() {
 void LogManager::flush() {
     if (syncing_all_) return; // The running sync schedules the next flush.
     if (dirty_.size() >= sync_all_threshold) return flush_all();
+
     for (auto it = dirty_.begin(); it != dirty_.end() && flushing_.size() < max_concurrent_flushes;) {
         Partition* partition = *it;
         if (!partition->log() || flushing_.contains(partition)) {
             ++it; // Its previous flush is still running.
             continue;
         }
+
         it = dirty_.erase(it);
         flush_one(partition);
     }
+
     flush_later();
 }
 
@@ -116,6 +120,7 @@ void LogManager::flush_later() {
 void LogManager::flush_one(Partition* partition) {
     storage::FlushJob job = partition->log()->flush_job();
     if (!job.run) return;
+
     flushing_.insert(partition);
     services_.disk_pool.run(
         [this, partition, job = std::move(job), alive = std::weak_ptr(alive_), &loop = services_.loop] {
@@ -134,6 +139,7 @@ void LogManager::flush_one(Partition* partition) {
 /// Several syncs for each of ten thousand logs would keep the disk busy for minutes.
 void LogManager::flush_all() {
     syncing_all_ = true;
+
     std::vector<std::pair<Partition*, storage::FlushJob::Mark>> marks;
     for (Partition* partition : std::exchange(dirty_, {})) {
         if (!partition->log() || flushing_.contains(partition)) {
@@ -143,14 +149,17 @@ void LogManager::flush_all() {
         marks.emplace_back(partition, partition->log()->flush_mark());
         flushing_.insert(partition);
     }
+
     services_.disk_pool.run([this, marks = std::move(marks), job = dir_.sync_job(),
                              alive = std::weak_ptr(alive_), &loop = services_.loop]() mutable {
         auto result = job();
         loop.post([this, marks = std::move(marks), result = std::move(result), alive] {
             if (alive.expired()) return;
+
             syncing_all_ = false;
             for (const auto& [partition, mark] : marks)
                 if (flushing_.erase(partition) > 0 && result) partition->log()->flushed(mark);
+
             if (result)
                 flush_later();
             else
@@ -168,10 +177,13 @@ void LogManager::checkpoint_now(std::function<void()> done) {
 /// Only one checkpoint runs at a time, because all write the same files.
 void LogManager::checkpoint() {
     if (checkpointing_) return;
+
     checkpointing_ = true;
     after_this_checkpoint_ = std::exchange(after_next_checkpoint_, {});
+
     std::vector<storage::CheckpointRow> rows;
     for_each_log_([&](Partition& partition) { rows.push_back(checkpoint_row(partition)); });
+
     services_.disk_pool.run(
         [this, job = dir_.checkpoint_job(rows), alive = std::weak_ptr(alive_), &loop = services_.loop] {
             if (const auto written = job(); !written)
@@ -203,15 +215,18 @@ void LogManager::on_metadata_caught_up() {
 void LogManager::apply_retention(Partition& partition) {
     storage::Log* log = partition.log();
     if (!log || !metadata_caught_up_) return;
+
     if (!log->config().remote_storage && log->has_remote_part()) {
         partition.advance_log_start(partition.local_log_start());
         checkpoint_now([] {});
         on_segments_deleted_(partition);
     }
+
     if (partition.has_staged()) {
         retention_due_.insert(&partition);
         return;
     }
+
     auto result = log->apply_retention(partition.high_watermark());
     if (!result) return warn_of_retention_error(partition, result.error());
     on_deleted(partition, std::move(*result));
@@ -224,6 +239,7 @@ void LogManager::apply_local_retention(Partition& partition) {
     if (partition.log()->segment_count() != segments) on_appended(partition); // It has rolled.
     if (!job) return warn_of_retention_error(partition, job.error());
     if (!*job) return;
+
     run_tier_job(partition, std::move(*job), [this, &partition](const base::Result<>& result) {
         if (!result) return warn_of_retention_error(partition, result.error());
         apply_retention(partition); // More segments may have been copied meanwhile.
@@ -234,12 +250,15 @@ void LogManager::run_tier_job(Partition& partition, std::shared_ptr<storage::Tie
                               std::function<void(const base::Result<>&)> done) {
     auto finish = [this, &partition, job, done = std::move(done), alive = std::weak_ptr(alive_)] {
         if (alive.expired() || job->cancelled()) return; // Removing the partition cancels the job.
+
         auto result = partition.log()->tiering().finish();
         if (const auto& failure = partition.log()->failure()) on_disk_error_(*failure);
         if (!result) return done(result.error());
+
         on_deleted(partition, std::move(*result));
         done({});
     };
+
     services_.disk_pool.run([job, finish = std::move(finish), &loop = services_.loop]() mutable {
         job->run();
         loop.post(std::move(finish));

@@ -33,6 +33,7 @@ void VolumeWatch::forget(const Partition& partition) {
 
 void VolumeWatch::update() {
     const bool reached = config_.volumes->set_used(config_.id, used_);
+
     // The size and its enforcement are changed on another thread.
     if (reached && !timer_.armed()) {
         timer_.set_after(volume_poll_interval, [this] {
@@ -40,12 +41,14 @@ void VolumeWatch::update() {
             update();
         });
     }
+
     if (full_ == (reached && enforced())) return;
     full_ = !full_;
     if (full_)
         base::log::warn("storage", "the volume is full with {} bytes; producers are refused", used_);
     else
         base::log::info("storage", "the volume accepts records again");
+
     callbacks_.changed();
 }
 
@@ -53,6 +56,7 @@ base::Result<> check_volumes(const node::Volumes& volumes, const Partition& part
     const auto full = volumes.first_full(partition.leader()->isr());
     // Tiering must record a copy before it can delete the local segment.
     if (!full || partition.name().topic == metadata::remote_log_metadata_topic) return {};
+
     return base::Error(
         kafka::ErrorCode::kafka_storage_error,
         fmt::format(

@@ -11,15 +11,18 @@ base::Duration QuotaWindow::use(double amount, double limit, base::Instant now) 
         usage_samples_.fill(0);
         sample_started_at_ = now;
     }
+
     for (; now - sample_started_at_ >= sample; sample_started_at_ += sample) {
         std::ranges::rotate(usage_samples_, usage_samples_.end() - 1);
         usage_samples_.front() = 0;
     }
     usage_samples_.front() += amount;
+
     const std::chrono::duration<double> seconds = (samples - 1) * sample + (now - sample_started_at_);
     const double all = std::accumulate(usage_samples_.begin(), usage_samples_.end(), 0.0);
     const double over = all / limit - seconds.count();
     if (over <= 0) return {};
+
     constexpr double max_seconds = 3600;
     return std::chrono::duration_cast<base::Duration>(
         std::chrono::duration<double>(std::min(over, max_seconds)));

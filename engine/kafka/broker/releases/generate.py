@@ -28,10 +28,12 @@ def max_versions(jar, listener):
         listeners = request.get('listeners', [] if 52 <= request['apiKey'] <= 55 else [listener])
         if request['validVersions'] == 'none' or listener not in listeners:
             continue
+
         versions = [int(number) for number in request['validVersions'].split('-')]
         stable = versions[-1] - bool(request.get('latestVersionUnstable'))
         if stable >= versions[0]:
             highest[request['apiKey']] = DIGITS[stable]
+
     return ''.join(highest.get(key, '-') for key in range(max(highest) + 1))
 
 

@@ -24,6 +24,7 @@ void add_proposal(wire::AlterPartitionRequest::TopicData& topic, std::int32_t in
     data.leader_epoch = proposal.leader_epoch.value;
     data.partition_epoch = proposal.partition_epoch;
     data.leader_recovery_state = proposal.recovering ? 1 : 0;
+
     for (const auto& member : proposal.isr) {
         auto& state = data.new_isr_with_epochs.emplace_back();
         state.broker_id = member.id.value;
@@ -66,19 +67,24 @@ void AlterPartitionManager::send_soon() {
 void AlterPartitionManager::send() {
     send_scheduled_ = false;
     if (!in_flight_.empty() || unsent_.empty()) return;
+
     auto request = std::make_shared<wire::AlterPartitionRequest>();
     request->broker_id = broker_.config().id.value;
     request->broker_epoch = broker_.channel().broker_epoch();
+
     std::map<base::TopicId, std::size_t> topics;
     for (auto& [key, proposal] : std::exchange(unsent_, {})) {
         Partition* partition = broker_.replicas().partition(key.topic, key.partition);
         if (!partition || !partition->leads() || !partition->leader()->still_wanted(proposal.id)) continue;
+
         const auto [at, fresh] = topics.try_emplace(key.topic, request->topics.size());
         if (fresh) request->topics.emplace_back().topic_id = key.topic;
         add_proposal(request->topics[at->second], key.partition, proposal);
         in_flight_.emplace(key, std::move(proposal));
     }
+
     if (in_flight_.empty()) return;
+
     const auto response = std::make_shared<wire::AlterPartitionResponse>();
     broker_.channel().call_controller(request, response, [alive = alive_, response](base::Result<> called) {
         if (*alive) (*alive)->handle_response(called, *response);
@@ -89,6 +95,7 @@ void AlterPartitionManager::handle_response(const base::Result<>& called,
                                             const wire::AlterPartitionResponse& response) {
     const base::log::NodeScope node(broker_.config().name);
     Proposals sent = std::exchange(in_flight_, {});
+
     const ErrorCode all = called ? static_cast<ErrorCode>(response.error_code) : called.error().code;
     if (all == ErrorCode::none) {
         for (const auto& topic : response.topics) {
@@ -98,9 +105,11 @@ void AlterPartitionManager::handle_response(const base::Result<>& called,
             }
         }
     }
+
     // Fail the proposals without a result: all of them after a controller change, stale epoch or disconnect.
     for (const auto& [key, proposal] : sent)
         refuse(key, proposal, all == ErrorCode::none ? ErrorCode::unknown_server_error : all);
+
     if (!unsent_.empty() && !retry_timer_.armed()) send_soon();
 }
 
@@ -109,14 +118,17 @@ void AlterPartitionManager::apply_partition_result(
     const wire::AlterPartitionResponse::PartitionData& result) {
     const auto code = static_cast<ErrorCode>(result.error_code);
     if (code != ErrorCode::none) return refuse(key, proposal, code);
+
     Partition* partition = broker_.replicas().partition(key.topic, key.partition);
     if (!partition || !partition->leads()) return;
+
     replica::Assignment committed = partition->assignment();
     committed.leader = base::BrokerId(result.leader_id);
     committed.leader_epoch = base::LeaderEpoch(result.leader_epoch);
     committed.partition_epoch = result.partition_epoch;
     committed.isr = metadata::to_replicas(result.isr);
     committed.recovering = result.leader_recovery_state != 0;
+
     broker_.replicas().apply_effects(*partition, partition->proposal_accepted(proposal.id, committed));
 }
 

@@ -15,15 +15,19 @@ void add_leader_hint(const BrokerContext& broker, const std::string& listener, c
                      std::int32_t index, Leader& hint, std::vector<Endpoint>& endpoints) {
     const metadata::TopicInfo* info = broker.image().topic(topic);
     if (!info || index < 0 || static_cast<std::size_t>(index) >= info->partitions.size()) return;
+
     const auto& partition = info->partitions[static_cast<std::size_t>(index)];
     const metadata::BrokerRegistration* leader = broker.image().broker(partition.leader);
     const auto* address = leader ? leader->endpoint(listener) : nullptr;
     if (!address) return;
+
     hint.leader_id = partition.leader.value;
     hint.leader_epoch = partition.leader_epoch.value;
+
     const auto known =
         std::ranges::any_of(endpoints, [&](const Endpoint& e) { return e.node_id == hint.leader_id; });
     if (known) return;
+
     auto& endpoint = endpoints.emplace_back();
     endpoint.node_id = hint.leader_id;
     endpoint.host = address->host;

@@ -23,18 +23,23 @@ storage::LogConfig log_config(const metadata::EffectiveTopicConfig& config) {
     log.segment_jitter_ms = config.segment_jitter_ms;
     log.segment_index_bytes = config.segment_index_bytes;
     log.index_interval_bytes = config.index_interval_bytes;
+
     log.retention_ms = config.retention_ms;
     log.retention_bytes = config.retention_bytes;
     log.delete_old = config.cleanup_delete;
+
     log.compact = config.cleanup_compact;
     log.delete_retention_ms = config.delete_retention_ms;
     log.min_compaction_lag_ms = config.min_compaction_lag_ms;
     log.max_compaction_lag_ms = config.max_compaction_lag_ms;
     log.min_cleanable_dirty_ratio = config.min_cleanable_dirty_ratio;
+
     log.flush_messages = config.flush_messages;
     log.preallocate = config.preallocate;
+
     log.remote_storage = config.remote_storage_enable;
     log.remote_copy_disabled = config.remote_log_copy_disable;
+
     const auto resolve = [](std::int64_t local, std::int64_t overall) {
         return local == -2 ? overall : local;
     };
@@ -116,14 +121,17 @@ Partition::Effects Partition::lead(const replica::Assignment& assignment) {
     const Instant now = context_.lag_clock.now();
     const bool new_epoch = assignment.leader_epoch > assignment_.leader_epoch;
     if (!leader_ && assignment.leader_epoch < assignment_.leader_epoch) return effects;
+
     if (new_epoch && has_staged()) effects = write_staged();
     if (new_epoch && log_) log_->begin_epoch(assignment.leader_epoch);
+
     follower_.reset();
     assignment_ = assignment;
     if (leader_) {
         add(effects, leader_->update(assignment, now));
         return effects;
     }
+
     const Offset before = high_watermark_;
     leader_.emplace(context_.self, assignment, context_.active,
                     replica::Leader::Start{.log_start = log_start(),
@@ -137,12 +145,14 @@ Partition::Effects Partition::lead(const replica::Assignment& assignment) {
         effects.high_watermark_moved = true;
         effects.readable_bytes += take_readable_bytes();
     }
+
     return effects;
 }
 
 Partition::Effects Partition::follow(const replica::Assignment& assignment) {
     Effects effects;
     if (assignment.leader_epoch < assignment_.leader_epoch) return effects;
+
     effects = resign();
     const bool same = follower_ && follower_->leader() == assignment.leader &&
                       follower_->epoch() == assignment.leader_epoch;
@@ -157,9 +167,11 @@ Partition::Effects Partition::follow(const replica::Assignment& assignment) {
 Partition::Effects Partition::resign() {
     Effects effects;
     if (!leader_) return effects;
+
     high_watermark_ = leader_->high_watermark();
     effects.completed = leader_->resign();
     leader_.reset();
+
     const Effects written = write_staged();
     effects.completed.insert(effects.completed.end(), written.completed.begin(), written.completed.end());
     effects.refused = written.refused;
@@ -193,12 +205,14 @@ std::int64_t Partition::take_readable_bytes() {
         bytes += uncommitted_.front().bytes;
         uncommitted_.pop_front();
     }
+
     // A transaction marker is small, but it makes all records that the open transaction blocked readable.
     constexpr std::int64_t plenty = 1 << 30;
     const Offset stable = last_stable_offset();
     const bool freed = blocked_stable_offset_ && stable > *blocked_stable_offset_;
     blocked_stable_offset_.reset();
     if (stable < high_watermark()) blocked_stable_offset_ = stable;
+
     if (freed) return plenty;
     return std::max<std::int64_t>(bytes, 1); // At least 1, so that waiting fetches wake up.
 }
@@ -213,6 +227,7 @@ records::ProduceRules Partition::rules(std::int16_t version) const {
     rules.log_append_time = config_.log_append_time;
     rules.timestamp_before_max_ms = config_.timestamp_before_max_ms;
     rules.timestamp_after_max_ms = config_.timestamp_after_max_ms;
+
     rules.now_ms = context_.clock.wall_ms();
     rules.compression = codec_of(config_.compression_type);
     rules.compression_level = level_of(config_);
@@ -294,22 +309,28 @@ Produced Partition::append_validated(records::Validated checked, const ProduceOp
 
 Produced Partition::append_marker(const TransactionEnd& end, const ProduceOptions& options) {
     Produced produced;
+
     const auto refuse = [&](const base::Error& error) {
         produced.code = error.code;
         produced.message = error.detail;
         return produced;
     };
+
     if (options.acks < 0 && !leader_->accepts_acks_all())
         return refuse(base::Error(ErrorCode::not_enough_replicas));
     const auto log = writable_log();
     if (!log) return refuse(log.error());
+
     const auto checked = (*log)->producers().check_marker(end.producer, end.producer_epoch, end.marker);
     if (!checked) return refuse(checked.error());
+
     if (end.marker.committed) abort_hanging_transaction(end.producer, end.transaction_epoch());
+
     base::Buffer batch =
         records::build_marker(end.marker, end.producer.value, end.producer_epoch, context_.clock.wall_ms());
     const auto header = records::parse_header(batch.bytes());
     const auto size = static_cast<std::int64_t>(batch.size());
+
     produced.base_offset = (*log)->append(std::move(batch), *header, leader_->epoch()).base_offset.value;
     produced.waits = true;
     staged_.push_back({options, (*log)->next_offset(), size});
@@ -339,6 +360,7 @@ bool Partition::has_hanging_transaction(base::ProducerId producer, std::int16_t 
 void Partition::abort_hanging_transaction(base::ProducerId producer, std::int16_t epoch) {
     const storage::ProducerEntry* hanging = log_->producers().find_hanging_transaction(producer, epoch);
     if (hanging == nullptr) return;
+
     base::log::warn("broker", "{}: aborting the hanging transaction of producer {} epoch {} at offset {}",
                     name_.text(), producer.value, hanging->epoch, hanging->transaction_start->value);
     base::Buffer marker =
@@ -352,6 +374,7 @@ Produced Partition::handle_duplicate(const storage::ProducerState::Duplicate& du
                                      const ProduceOptions& options, Produced produced) {
     // A duplicate gets the original batch's result, but not before the original is written or committed.
     produced.base_offset = duplicate.base_offset.value;
+
     const Offset end = duplicate.last_offset + 1;
     if (end > log_end() || (options.acks < 0 && end > high_watermark())) {
         staged_.push_back({options, end, 0});
@@ -364,21 +387,25 @@ Partition::Effects Partition::write_staged() {
     Effects effects;
     const auto staged = std::exchange(staged_, {});
     if (staged.empty() || !log_) return effects;
+
     if (is_creating_folder()) context_.creator->cancel_job(*this);
     const auto result = log_->write_staged();
     if (!result) effects.refused = result.error();
     const auto synced = result ? log_->flush_if_due() : base::Result<>();
     if (!synced) effects.refused = synced.error();
+
     for (const Instant now = context_.clock.now(); const Staged& entry : staged) {
         if (!result || entry.records == 0) continue;
         bytes_in_.add(entry.bytes, now);
         records_in_.add(entry.records, now);
     }
+
     if (!leader_) {
         for (const Staged& entry : staged)
             effects.completed.push_back({entry.options.waiter, ErrorCode::not_leader_or_follower});
         return effects;
     }
+
     std::int64_t bytes = 0;
     for (const Staged& entry : staged) {
         // After a failed write, only the batches that end at or before the log end offset were stored.
@@ -386,12 +413,14 @@ Partition::Effects Partition::write_staged() {
             effects.completed.push_back({entry.options.waiter, effects.refused->code});
             continue;
         }
+
         bytes += entry.bytes;
         if (entry.options.acks < 0)
             add(effects, leader_->wait(entry.options.waiter, entry.end, entry.options.deadline));
         else
             effects.completed.push_back({entry.options.waiter, ErrorCode::none});
     }
+
     if (bytes > 0) track_uncommitted(log_end(), bytes);
     if (syncs_before_commit_) // flush.messages may have synced the log already.
         add(effects, leader_->set_commit_limit(commit_limit(), context_.lag_clock.now()));
@@ -472,10 +501,12 @@ replica::EpochEnd Partition::View::end_of(base::LeaderEpoch requested) const {
     if (requested.value < 0) return {};
     // An empty log has no epoch checkpoint file and needs none.
     if (partition_.leader_ && requested == partition_.leader_->epoch()) return {requested, log_end()};
+
     if (partition_.log_) {
         const storage::EpochEnd end = partition_.log_->epoch_end_offset(requested);
         return {end.epoch, end.end};
     }
+
     if (!partition_.leader_ || requested > partition_.leader_->epoch()) return {};
     return {requested, log_start()};
 }

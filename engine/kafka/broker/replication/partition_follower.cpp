@@ -32,9 +32,11 @@ replica::FetchState Partition::fetch_state() const {
 Partition::Replicated Partition::append_fetched(const replica::FetchState& sent,
                                                 const wire::FetchResponse::PartitionData& response) {
     using Do = replica::FollowerStep::Do;
+
     Replicated done;
     done.awaits_folder = is_creating_folder();
     if (done.awaits_folder) return done;
+
     const base::Instant now = context_.clock.now();
     const replica::LeaderResponse leader_response{
         .code = static_cast<ErrorCode>(response.error_code),
@@ -47,6 +49,7 @@ Partition::Replicated Partition::append_fetched(const replica::FetchState& sent,
         done.code = leader_response.code;
         return done;
     }
+
     auto result = step.what == Do::append
                       ? append_replicated_records(response.records, sent.leader_epoch, done)
                       : truncate_log(step, done);
@@ -56,6 +59,7 @@ Partition::Replicated Partition::append_fetched(const replica::FetchState& sent,
         follower_->failed(now);
         return done;
     }
+
     if (done.awaits_folder) return done;
     follower_->succeeded();
     if (step.what == Do::append) adopt_leader_offsets(response, done);
@@ -70,12 +74,14 @@ void Partition::on_log_replaced() {
 base::Result<> Partition::truncate_log(const replica::FollowerStep& step, Replicated& done) {
     auto log = writable_log();
     if (!log) return log.error();
+
     if (step.what == replica::FollowerStep::Do::restart_from_remote) {
         done.awaits_folder = create_folder(base::no_epoch);
         done.restart_from_remote = !done.awaits_folder;
         done.truncated_to = step.at;
         return {};
     }
+
     const auto result = step.what == replica::FollowerStep::Do::start_over
                             ? (*log)->truncate_fully_and_start_at(step.at)
                             : (*log)->truncate_to(step.at);
@@ -89,16 +95,20 @@ base::Result<> Partition::append_replicated_records(const wire::Records& records
                                                     Replicated& done) {
     const base::Buffer run = contiguous_records(records);
     if (run.empty()) return {};
+
     auto log = writable_log();
     if (!log) return log.error();
+
     done.awaits_folder = create_folder(epoch);
     if (done.awaits_folder) return {};
+
     records::BatchWalker walk(run.bytes());
     base::LeaderEpoch latest = (*log)->latest_epoch();
     base::Result<> result;
     while (result) {
         const auto at = walk.next();
         if (!at) break;
+
         const base::LeaderEpoch of_batch(at->header.partition_leader_epoch);
         if (!records::crc_matches(at->bytes)) {
             result = Error(ErrorCode::corrupt_message,
@@ -114,11 +124,13 @@ base::Result<> Partition::append_replicated_records(const wire::Records& records
         }
         latest = of_batch;
     }
+
     // Keep the valid batches before a bad one. The next fetch starts after them.
     const Offset before = log_end();
     auto written = (*log)->write_staged();
     if (written) written = (*log)->flush_if_due();
     if (log_end() > before) track_uncommitted(log_end(), done.bytes);
+
     if (!result) return result;
     if (!written) return written;
     if (walk.error()) return *walk.error();
@@ -135,8 +147,10 @@ base::Result<> Partition::append_replicated_batch(storage::Log& log, const base:
         done.truncated = true;
         done.truncated_to = Offset(header.base_offset);
     }
+
     const auto appended = log.append_as_follower(batch, header);
     if (!appended) return appended.error();
+
     done.bytes += static_cast<std::int64_t>(batch.size());
     done.records += header.record_count;
     last_record_ms_ = std::max(last_record_ms_, header.max_timestamp);

@@ -12,18 +12,22 @@ base::Result<> replay_remote_batches(remote_storage::SegmentReader& reader,
                                      const tiering::SegmentMetadata& segment, tiering::OffsetRange range,
                                      storage::ProducerState& state, const std::stop_token& stop) {
     constexpr std::size_t bytes_per_read = 4U << 20U;
+
     while (!range.empty()) {
         const auto read = reader.read(segment, range.start, bytes_per_read, stop);
         if (!read) return read.error();
         if (read->data.empty()) break;
+
         records::BatchWalker walker(read->data.bytes());
         for (auto at = walker.next(); at && at->header.next_offset() <= range.end.value; at = walker.next()) {
             const base::Buffer batch = read->data.slice(at->position, at->bytes.size());
             state.record(at->header, 0, at->header.control() ? records::marker_in(batch) : std::nullopt);
         }
+
         range.start = read->next_offset;
         state.last_stable_offset(std::min(range.start, range.end)); // Frees the ended transactions.
     }
+
     return {};
 }
 
@@ -43,10 +47,12 @@ base::Result<storage::ProducerState> fetch_producer_snapshot(remote_storage::Obj
 RemoteProducerState::RemoteProducerState(const tiering::RemoteLog& log, const storage::EpochCache& epochs,
                                          base::Offset offset) {
     constexpr int max_snapshots = 8; // Limits the work on the loop, and the replay.
+
     for (int snapshots = 0;;) {
         const tiering::SegmentPtr segment = log.find(epochs.epoch_of(offset - 1), offset - 1);
         reaches_start_ = !segment;
         if (!segment || snapshots == max_snapshots) return;
+
         pieces_.push_back({segment, {segment->start_offset, offset}});
         if (pieces_.back().has_snapshot()) ++snapshots;
         offset = segment->start_offset;
@@ -60,20 +66,24 @@ RemoteProducerState::fetch(const std::shared_ptr<remote_storage::ObjectStore>& s
     auto piece = pieces_.begin();
     for (; piece != pieces_.end(); ++piece) {
         if (!piece->has_snapshot()) continue;
+
         auto snapshot = fetch_producer_snapshot(*store, *piece->segment, stop);
         if (snapshot) {
             state = std::move(*snapshot);
             break;
         }
+
         const bool has_fallback = reaches_start_ || piece + 1 != pieces_.end();
         if (!has_fallback || !remote_storage::is_damage(snapshot.error())) return snapshot.error();
     }
+
     remote_storage::SegmentReader reader(store);
     while (piece != pieces_.begin()) {
         --piece;
         if (auto done = replay_remote_batches(reader, *piece->segment, piece->offsets, state, stop); !done)
             return done.error();
     }
+
     return state.encode_snapshot();
 }
 

@@ -109,17 +109,20 @@ void ReplicaFetcher::pause(const Key& key, base::Instant until) {
 void ReplicaFetcher::resume_paused() {
     const base::Instant now = broker_.loop().turn_time();
     base::Instant next = base::Instant::max();
+
     for (auto at = paused_.begin(); at != paused_.end();) {
         if (at->second > now) {
             next = std::min(next, at->second);
             ++at;
             continue;
         }
+
         const Partition* partition = broker_.replicas().partition(at->first.topic, at->first.partition);
         if (partition && partition->follower())
             plan_.set(at->first, partition->fetch_state(), broker_.replicas().replication().max_bytes);
         at = paused_.erase(at);
     }
+
     if (next != base::Instant::max()) resume_timer_.set(next, [this] { resume_paused(); });
     schedule_send_changes();
 }
@@ -155,12 +158,14 @@ ReplicaFetcher::Awaitable<void> ReplicaFetcher::run() {
             co_await wait(timers_->connection);
             continue;
         }
+
         co_await connect();
         while (connection_) {
             timers_->connection.expires_at(asio::steady_timer::time_point::max());
             co_await wait(timers_->connection);
         }
         if (stopped_) co_return;
+
         timers_->connection.expires_after(
             std::min(min_reconnect_backoff * (1 << std::min(failed_connections_, 3)), max_reconnect_backoff));
         ++failed_connections_;
@@ -172,16 +177,20 @@ ReplicaFetcher::Awaitable<void> ReplicaFetcher::connect() {
     const metadata::BrokerRegistration* leader = broker_.image().broker(leader_);
     const auto* at = leader ? node::in_cluster_endpoint(*leader) : nullptr;
     if (!at) co_return;
+
     client::ConnectionOptions options;
     options.client_id = fmt::format("{}-fetcher-{}", broker_.config().name, leader_.value);
     options.connect_timeout = connect_timeout;
     options.from = broker_.connection_origin();
     options.tls = broker_.config().in_cluster_tls;
+
     auto connected = co_await client::Connection::connect(broker_.loop().context(),
                                                           net::Endpoint(at->host, at->port), options);
     if (stopped_ || !connected) co_return;
+
     connection_ = *connected;
     broker_.delayed_metadata().on_leader_connected(leader_);
+
     fetches_sent_ = 0;
     fetches_in_flight_ = 0;
     applying_ = false;
@@ -199,25 +208,30 @@ ReplicaFetcher::Awaitable<void> ReplicaFetcher::poll(ConnectionPtr connection) {
         const wire::FetchRequest request = next_request();
         const std::uint64_t sequence = ++fetches_sent_;
         const base::Duration timeout = milliseconds(request.max_wait_ms) + fetch_timeout_margin;
+
         wire::FetchResponse response;
         const auto called = co_await connection->call(request, response, fetch_version, timeout);
         while (connection == connection_ && applying_) co_await yield_to_loop(broker_.loop().executor());
         if (connection != connection_) co_return;
+
         if (!called || !plan_.handle_response(response)) {
             if (!called && called.error().code == kafka::ErrorCode::network_exception)
                 broker_.delayed_metadata().on_leader_disconnected(leader_);
             disconnect();
             co_return;
         }
+
         failed_connections_ = 0;
         ++empty_responses_;
         if (!response.responses.empty()) empty_responses_ = 0;
+
         applying_ = true;
         for (ResponsePosition place; !apply_response(response, place);) {
             co_await yield_to_loop(broker_.loop().executor());
             if (connection != connection_) co_return;
         }
         applying_ = false;
+
         // The next fetch is the acknowledgement, so a slow-disk fault delays it by the time of the write.
         const base::Instant taken = std::chrono::steady_clock::now();
         while (connection == connection_ && remaining_disk_delay(taken).count() > 0) {
@@ -228,6 +242,7 @@ ReplicaFetcher::Awaitable<void> ReplicaFetcher::poll(ConnectionPtr connection) {
         // A later fetch is in flight and continues the loop.
         if (sequence != fetches_sent_) break;
     }
+
     if (connection != connection_) co_return;
     --fetches_in_flight_;
     schedule_send_changes(); // Send any changes made in the meantime.
@@ -247,6 +262,7 @@ wire::FetchRequest ReplicaFetcher::next_request() {
     wire::FetchRequest request = plan_.next();
     request.replica_state.replica_id = broker_.config().id.value;
     request.replica_state.replica_epoch = broker_.channel().broker_epoch();
+
     // The first fetch does not wait, so that the session is established quickly.
     const milliseconds max_wait =
         replica::fetch_wait({.wait_max = milliseconds(settings.wait_max_ms),
@@ -262,6 +278,7 @@ wire::FetchRequest ReplicaFetcher::next_request() {
 bool ReplicaFetcher::apply_response(const wire::FetchResponse& response, ResponsePosition& at) {
     const base::log::NodeScope node(broker_.config().name);
     const base::Instant end = std::chrono::steady_clock::now() + max_apply_slice;
+
     for (; at.topic < response.responses.size(); ++at.topic, at.partition = 0) {
         const auto& topic = response.responses[at.topic];
         while (at.partition < topic.partitions.size()) {
@@ -278,6 +295,7 @@ void ReplicaFetcher::apply_partition_response(const Key& key,
     const replica::FetchState* sent_state = plan_.sent_state(key);
     Partition* partition = broker_.replicas().partition(key.topic, key.partition);
     if (!sent_state || !partition || !partition->follower()) return;
+
     const base::Instant next_fetch_at = broker_.replicas().append_fetched(*partition, *sent_state, response);
     if (next_fetch_at > broker_.loop().turn_time())
         pause(key, next_fetch_at);

@@ -16,9 +16,11 @@ ReplicaFetchers::~ReplicaFetchers() {
 void ReplicaFetchers::follow(const Partition& partition, base::BrokerId leader) {
     const auto key = partition.key();
     restarts_.erase(key);
+
     const auto known = leaders_.find(key);
     if (known != leaders_.end() && known->second != leader) unfollow(key);
     if (leader == base::no_broker) return;
+
     leaders_[key] = leader;
     auto& fetcher = fetchers_[leader];
     if (!fetcher) {

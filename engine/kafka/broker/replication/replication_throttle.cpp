@@ -31,6 +31,7 @@ void ReplicationThrottle::configure(const replica::TopicPartitionId& key,
         else
             keys.erase(key);
     };
+
     set("leader.replication.throttled.replicas", throttled_leaders_);
     set("follower.replication.throttled.replicas", throttled_followers_);
 }
@@ -46,15 +47,18 @@ bool ReplicationThrottle::applies(Side side, const replica::TopicPartitionId& ke
 
 bool list_contains_replica(std::string_view list, std::int32_t partition, base::BrokerId broker) {
     if (list == "*") return true;
+
     const std::string wanted = fmt::format("{}:{}", partition, broker.value);
     while (!list.empty()) {
         const std::size_t comma = std::min(list.find(','), list.size());
         std::string_view entry = list.substr(0, comma);
         list.remove_prefix(std::min(list.size(), comma + 1));
+
         while (!entry.empty() && entry.front() == ' ') entry.remove_prefix(1);
         while (!entry.empty() && entry.back() == ' ') entry.remove_suffix(1);
         if (entry == wanted) return true;
     }
+
     return false;
 }
 

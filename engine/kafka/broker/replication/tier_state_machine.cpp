@@ -109,11 +109,13 @@ void TierStateMachine::find_segment(bool metadata_synced) {
         };
         return read_remote(read, &TierStateMachine::on_leader_epochs);
     }
+
     if (metadata_synced) {
         return retry({ErrorCode::replica_not_available,
                       fmt::format("no remote segment holds offset {} in leader epoch {}",
                                   state_.local_start.value - 1, epoch_.value)});
     }
+
     auto on_synced = [this](const base::Result<>& synced) {
         if (!synced) return retry(synced.error());
         find_segment(true);
@@ -140,8 +142,10 @@ void TierStateMachine::on_earlier_epoch(Offset end, LeaderEpoch epoch) {
         return retry(
             {ErrorCode::replica_not_available, "the leader does not know the epochs of the remote tier"});
     }
+
     listed_epochs_.push_back({std::exchange(epoch_, epoch), end});
     if (end > state_.log_start) return find_epoch_before(epoch_, &TierStateMachine::on_earlier_epoch);
+
     state_.epochs.clear();
     for (auto entry = listed_epochs_.rbegin(); entry != listed_epochs_.rend(); ++entry)
         state_.epochs.assign(entry->epoch, entry->start);
@@ -174,14 +178,17 @@ void TierStateMachine::on_log_replaced(const base::Result<>& result) {
     const storage::TopicPartition& name = partition_.name();
     LogManager& logs = broker_.replicas().log_manager();
     const auto resume = while_alive([this] { done_(); });
+
     partition_.on_log_replaced();
     broker_.replicas().on_appended(partition_);
     broker_.fetch().on_partition_changed(partition_.key());
+
     if (!result) {
         base::log::warn("broker", "{} cannot restart its log: {}", name.text(), result.error().detail);
         return retry_timer_.set_after(tier_restart::max_backoff,
                                       [&logs, resume] { logs.checkpoint_now(resume); });
     }
+
     base::log::info("broker", "{}: the local log restarts at offset {}; the log start offset is {}",
                     name.text(), partition_.log_end().value, partition_.log_start().value);
     if (diverges_at_ < old_log_end_) {
@@ -189,6 +196,7 @@ void TierStateMachine::on_log_replaced(const base::Result<>& result) {
                                               old_log_end_.value, diverges_at_.value,
                                               partition_.leader_epoch().value});
     }
+
     if (partition_.log_end() >= old_log_end_) return resume();
     logs.checkpoint_now(resume); // The old recovery point would cover new batches.
 }
@@ -198,34 +206,41 @@ void TierStateMachine::list_offset(std::int64_t timestamp, OffsetStep next) {
     const auto response = std::make_shared<wire::ListOffsetsResponse>();
     request->replica_id = broker_.config().id.value;
     request->topics.emplace_back().name = partition_.name().topic;
+
     auto& query = request->topics[0].partitions.emplace_back();
     query.partition_index = partition_.key().partition;
     query.current_leader_epoch = partition_.leader_epoch().value;
     query.timestamp = timestamp;
+
     auto on_response = [this, response, next](const base::Result<>& called) {
         if (auto valid = tier_restart::check_response(called, *response); !valid) return retry(valid.error());
         const auto& listed = response->topics[0].partitions[0];
         (this->*next)(Offset(listed.offset), LeaderEpoch(listed.leader_epoch));
     };
+
     calls_.call(partition_.assignment().leader, request, response, tier_restart::list_offsets_version,
                 while_alive(on_response));
 }
 
 void TierStateMachine::find_epoch_before(LeaderEpoch epoch, OffsetStep next) {
     if (epoch.value <= 0) return (this->*next)(state_.log_start, base::no_epoch);
+
     const auto request = std::make_shared<wire::OffsetForLeaderEpochRequest>();
     const auto response = std::make_shared<wire::OffsetForLeaderEpochResponse>();
     request->replica_id = broker_.config().id.value;
     request->topics.emplace_back().topic = partition_.name().topic;
+
     auto& query = request->topics[0].partitions.emplace_back();
     query.partition = partition_.key().partition;
     query.current_leader_epoch = partition_.leader_epoch().value;
     query.leader_epoch = epoch.value - 1;
+
     auto on_response = [this, response, next](const base::Result<>& called) {
         if (auto valid = tier_restart::check_response(called, *response); !valid) return retry(valid.error());
         const auto& previous = response->topics[0].partitions[0];
         (this->*next)(Offset(previous.end_offset), LeaderEpoch(previous.leader_epoch));
     };
+
     calls_.call(partition_.assignment().leader, request, response,
                 tier_restart::offset_for_leader_epoch_version, while_alive(on_response));
 }
@@ -247,6 +262,7 @@ void TierStateMachine::retry(const Error& error) {
         base::log::warn("broker", "{} stays out of the ISR until it can restart from the remote tier: {}",
                         partition_.name().text(), error.detail);
     }
+
     const base::Duration limit =
         remote_storage::is_damage(error) ? tier_restart::max_backoff_after_damage : tier_restart::max_backoff;
     retry_timer_.set_after(std::clamp((now - started_at_) / 4, tier_restart::min_backoff, limit),

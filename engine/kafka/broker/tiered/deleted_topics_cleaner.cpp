@@ -20,12 +20,14 @@ bool DeletedTopicsCleaner::is_responsible() const {
 void DeletedTopicsCleaner::run() {
     timer_.cancel();
     if (runner_.busy() || !is_responsible()) return;
+
     const base::log::NodeScope node(context_.broker.config().name);
     const metadata::ClusterImage& image = context_.broker.image();
     const tiering::KnownTopics topics{image.last_offset(),
                                       [&](const base::TopicId& id) { return image.topic(id) != nullptr; }};
     const tiering::Now now = context_.now();
     if (auto step = task_.next(topics, context_.metadata.cache(), now)) return runner_.run(std::move(*step));
+
     // After a step, the task may be waiting to retry, or to look for an upload that was still running.
     const base::Duration max_wait =
         std::max(context_.options.max_backoff, context_.options.late_upload_delay);

@@ -54,7 +54,9 @@ void MetadataPartitionClient::poll() {
     const base::log::NodeScope node(broker_.config().name);
     complete_operations();
     if (operations_.empty()) return timer_.cancel();
+
     timer_.set_after(remote_metadata_retry_interval, [this] { poll(); });
+
     const metadata::PartitionInfo* info = partition();
     if (truncated_) {
         last_error_ = "It has lost committed records. Unless you have a backup, copy the records of the "
@@ -69,6 +71,7 @@ void MetadataPartitionClient::poll() {
 void MetadataPartitionClient::complete_operations() {
     const base::Instant oldest = broker_.loop().liveness_time() - remote_metadata_timeout;
     std::list<Operation> succeeded, expired;
+
     for (auto next = operations_.begin(); next != operations_.end();) {
         const auto at = next++;
         if (at->end && *at->end <= position_)
@@ -76,6 +79,7 @@ void MetadataPartitionClient::complete_operations() {
         else if (at->since < oldest)
             expired.splice(expired.end(), operations_, at);
     }
+
     for (const Operation& operation : succeeded) operation.done({});
     for (const Operation& operation : expired) {
         operation.done(
@@ -88,11 +92,13 @@ void MetadataPartitionClient::complete_operations() {
 void MetadataPartitionClient::send_next() {
     ++request_;
     sent_epoch_ = partition()->leader_epoch;
+
     bool reads = false, writes = false;
     for (const Operation& operation : operations_) {
         if (operation.end) return fetch();
         (operation.values.empty() ? reads : writes) = true;
     }
+
     wrote_last_ = writes && !(reads && wrote_last_);
     if (wrote_last_)
         produce();
@@ -106,6 +112,7 @@ void MetadataPartitionClient::call(std::shared_ptr<wire::Message> request,
     calls_.call(partition()->leader, std::move(request), std::move(response), version,
                 [this, number = request_, handle = std::move(handle)](base::Result<> result) {
                     if (number != request_) return;
+
                     sent_epoch_.reset();
                     if (result) result = handle();
                     last_error_ = result ? std::string() : result.error().detail;
@@ -122,14 +129,17 @@ void MetadataPartitionClient::set_end(base::Offset end) {
 /// (KIP-207).
 void MetadataPartitionClient::list_end_offset() {
     constexpr std::int16_t version = 7;
+
     for (Operation& operation : operations_)
         if (operation.values.empty()) operation.request = request_;
+
     const auto request = std::make_shared<wire::ListOffsetsRequest>();
     request->topics.emplace_back().name = remote_log_metadata_topic;
     auto& wanted = request->topics[0].partitions.emplace_back();
     wanted.partition_index = index_;
     wanted.current_leader_epoch = sent_epoch_->value;
     wanted.timestamp = -1; // The latest offset.
+
     const auto response = std::make_shared<wire::ListOffsetsResponse>();
     call(request, response, version, [this, response]() -> base::Result<> {
         const auto row = single_partition_result(
@@ -142,6 +152,7 @@ void MetadataPartitionClient::list_end_offset() {
                     "It ends at offset {}, but was read up to {}. It may have lost committed records.",
                     (*row)->offset, position_.value));
         }
+
         set_end(base::Offset((*row)->offset));
         return {};
     });
@@ -149,6 +160,7 @@ void MetadataPartitionClient::list_end_offset() {
 
 void MetadataPartitionClient::produce() {
     constexpr std::int16_t version = 11;
+
     records::BatchBuilder batch;
     std::int64_t bytes = 0;
     for (Operation& operation : operations_) {
@@ -160,6 +172,7 @@ void MetadataPartitionClient::produce() {
         }
     }
     const std::int32_t count = batch.count();
+
     const auto request = std::make_shared<wire::ProduceRequest>();
     request->acks = -1;
     request->timeout_ms = static_cast<std::int32_t>(remote_metadata_timeout.count());
@@ -167,11 +180,13 @@ void MetadataPartitionClient::produce() {
     auto& data = request->topic_data[0].partition_data.emplace_back();
     data.index = index_;
     data.records = wire::Records::of(base::Buffers{std::move(batch).build()});
+
     const auto response = std::make_shared<wire::ProduceResponse>();
     call(request, response, version, [this, response, count]() -> base::Result<> {
         const auto row = single_partition_result(
             response->responses, &wire::ProduceResponse::TopicProduceResponse::partition_responses);
         if (!row) return row.error();
+
         truncated_ = (*row)->base_offset < position_.value;
         if (!truncated_) set_end(base::Offset((*row)->base_offset + count));
         return {};
@@ -180,20 +195,24 @@ void MetadataPartitionClient::produce() {
 
 void MetadataPartitionClient::fetch() {
     constexpr std::int16_t version = 12;
+
     const auto request = std::make_shared<wire::FetchRequest>();
     request->topics.emplace_back().topic = remote_log_metadata_topic;
     auto& wanted = request->topics[0].partitions.emplace_back();
     wanted.partition = index_;
     wanted.fetch_offset = position_.value;
     wanted.partition_max_bytes = remote_metadata_request_bytes;
+
     const auto response = std::make_shared<wire::FetchResponse>();
     call(request, response, version, [this, response, from = position_]() -> base::Result<> {
         const auto row = single_partition_result(response->responses,
                                                  &wire::FetchResponse::FetchableTopicResponse::partitions);
         if (!row) return row.error();
+
         for (const base::Buffer& batches : (*row)->records.parts)
             if (const auto consumed = consume(batches); !consumed) return consumed;
         if (position_ == from) return base::Error(ErrorCode::offset_not_available);
+
         for (Operation& operation : operations_) operation.since = broker_.loop().liveness_time();
         return {};
     });
@@ -208,12 +227,14 @@ base::Result<> MetadataPartitionClient::consume(const base::Buffer& batches) {
             return base::Error(ErrorCode::corrupt_message,
                                fmt::format("Its batch at offset {} is corrupt.", position_.value));
         }
+
         auto reader = records::BatchReader::open(batches.slice(at->position, at->bytes.size()));
         if (!reader) return reader.error();
         while (reader->next(record))
             if (record.value) apply_(*record.value);
         position_ = base::Offset(at->header.last_offset() + 1);
     }
+
     if (walk.error()) return *walk.error();
     return {};
 }

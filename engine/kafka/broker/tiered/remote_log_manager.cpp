@@ -47,9 +47,11 @@ void RemoteLogManager::configure() {
     const auto count = [&](std::string_view key) {
         return static_cast<std::size_t>(tiering_setting(broker_, key));
     };
+
     interval_ = tiering_duration(broker_, "remote.log.manager.task.interval.ms");
     max_pending_reads_ = count("remote.log.reader.max.pending.tasks");
     fetch_budget_.change_rate(tiering_setting(broker_, "remote.log.manager.fetch.max.bytes.per.second"));
+
     pools_.readers.configure(count("remote.log.reader.threads"));
     pools_.expiration.configure(count("remote.log.manager.expiration.thread.pool.size"));
     pools_.copiers.configure(count("remote.log.manager.copier.thread.pool.size"),
@@ -97,6 +99,7 @@ void RemoteLogManager::tick_all() {
 /// Works in short slices, so that thousands of partitions do not show in the latency of requests.
 void RemoteLogManager::tick_due() {
     constexpr auto slice = std::chrono::microseconds(500);
+
     const base::log::NodeScope node(broker_.config().name);
     const base::Instant end = std::chrono::steady_clock::now() + slice;
     while (!due_.empty()) {
@@ -104,6 +107,7 @@ void RemoteLogManager::tick_due() {
             partition->tick();
             if (partition->finished()) partitions_.erase(due_.front());
         }
+
         due_.pop_front();
         if (const base::Instant now = std::chrono::steady_clock::now(); now > end)
             return due_timer_.set(now + slice, [this] { tick_due(); });
@@ -119,13 +123,16 @@ void RemoteLogManager::on_metadata_changed(const metadata::ImageDelta& delta) {
 /// Only the metadata shows that a deleted topic, or one that is no longer tiered, still has remote segments.
 void RemoteLogManager::find_leftovers() {
     if (!metadata_.topic_exists()) return;
+
     leftovers_timer_.set_after(std::chrono::minutes(1), [this] { find_leftovers(); });
+
     metadata_.sync_all([this](const base::Result<>& synced) {
         if (!synced) leftovers_timer_.set_after(interval_, [this] { find_leftovers(); });
         for (const auto& [id, log] : metadata_.cache().logs()) {
             Partition* partition = broker_.replicas().partition(id.topic_id, id.partition);
             if (partition && !log.empty() && !find(partition->key())) track(*partition);
         }
+
         cleaner_.run();
     });
 }

@@ -24,10 +24,12 @@ wire::CreateTopicsRequest::CreatableTopic new_remote_metadata_topic(const metada
     constexpr std::ptrdiff_t replicas = 3;
     const auto usable =
         std::ranges::count_if(image.brokers(), [](const auto& entry) { return !entry.second.cordoned(); });
+
     wire::CreateTopicsRequest::CreatableTopic topic;
     topic.name = remote_log_metadata_topic;
     topic.num_partitions = partitions;
     topic.replication_factor = static_cast<std::int16_t>(std::clamp<std::ptrdiff_t>(usable, 1, replicas));
+
     const auto set = [&](std::string_view key, std::string_view value) {
         topic.configs.emplace_back().name = key;
         topic.configs.back().value = value;
@@ -53,13 +55,16 @@ std::int32_t RemoteMetadataManager::partition_count() const {
 
 void RemoteMetadataManager::create_topic() {
     if (topic_exists() || std::exchange(creating_, true)) return;
+
     const auto request = std::make_shared<wire::CreateTopicsRequest>();
     request->timeout_ms = 30'000;
     request->topics.push_back(new_remote_metadata_topic(broker_.image()));
+
     const auto response = std::make_shared<wire::CreateTopicsResponse>();
     broker_.channel().call_controller(
         request, response, [this, response, alive = std::weak_ptr(alive_)](const base::Result<>& called) {
             if (alive.expired()) return;
+
             creating_ = false;
             if (!called)
                 creation_error_ = called.error().detail;
@@ -97,6 +102,7 @@ void RemoteMetadataManager::sync_all(Callback done) {
         Callback done;
         base::Result<> result;
     };
+
     const auto progress = std::make_shared<Progress>(Progress{partition_count(), std::move(done), {}});
     for (std::int32_t index = 0; index < partition_count(); ++index) {
         client(index).submit({}, [progress](base::Result<> result) {
@@ -113,6 +119,7 @@ void RemoteMetadataManager::write(const std::vector<tiering::MetadataRecord>& re
             fmt::format("{} does not exist yet. {}", remote_log_metadata_topic, creation_error_);
         return complete_later(std::move(done), base::Error(ErrorCode::replica_not_available, why));
     }
+
     MetadataPartitionClient::Values values;
     for (const tiering::MetadataRecord& record : records) values.push_back(tiering::encode(record));
     client(tiering::metadata_partition(tiering::partition_of(records.front()), partition_count()))

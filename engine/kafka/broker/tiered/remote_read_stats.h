@@ -19,6 +19,7 @@ public:
             damaged_.erase(segment);
             return;
         }
+
         ++errors_;
         if (remote_storage::is_damage(bytes.error())) {
             damaged_[segment] = bytes.error().detail;

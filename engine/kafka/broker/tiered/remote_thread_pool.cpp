@@ -48,6 +48,7 @@ void RemoteThreadPool::dispatch() {
         if (job.cancel.stop_requested()) continue;
         if (const base::Instant at = budget_.available_at(now); at > now)
             return budget_timer_.set(at, [this] { dispatch(); });
+
         budget_.take(job.bytes, now);
         start(std::move(job));
     }
@@ -58,6 +59,7 @@ void RemoteThreadPool::start(Job job) {
     auto on_loop = [this, id, alive = std::weak_ptr(alive_)] {
         if (!alive.expired()) finish(id);
     };
+
     {
         const std::lock_guard lock(mutex_);
         // The hold keeps the broker from reporting that it has stopped while the job uses its disk or loop.
@@ -67,8 +69,10 @@ void RemoteThreadPool::start(Job job) {
             loop.post(on_loop);
         });
     }
+
     account_busy_time();
     running_.emplace(id, std::move(job));
+
     if (threads_.size() >= running_.size()) return wake_.notify_one();
     threads_.emplace_back([this, journal = base::log::journal()] {
         base::log::set_journal(journal);
@@ -91,13 +95,16 @@ void RemoteThreadPool::serve() {
         // A batch thread does not preempt a loop when it wakes up.
         platform::use_batch_scheduling();
     }
+
     for (;;) {
         std::unique_lock lock(mutex_);
         wake_.wait(lock, [this] { return exiting_ || !handed_over_.empty(); });
         if (handed_over_.empty()) return;
+
         const auto job = std::move(handed_over_.front());
         handed_over_.pop_front();
         lock.unlock();
+
         job();
     }
 }

@@ -37,11 +37,13 @@ segments_of_objects(const std::vector<remote_storage::ObjectInfo>& objects) {
     for (const remote_storage::ObjectInfo& object : objects) {
         const auto name = remote_storage::parse_object_key(object.key);
         if (!name) continue;
+
         tiering::SegmentMetadata segment{.partition = {name->topic_id, name->partition, name->topic},
                                          .id = name->segment_id,
                                          .start_offset = name->base_offset};
         if (segments.empty() || segments.back() != segment) segments.push_back(std::move(segment));
     }
+
     return segments;
 }
 
@@ -65,17 +67,20 @@ void StepRunner::start(const tiering::WriteMetadata& step) {
 void StepRunner::start(const tiering::CopySegment& step) {
     storage::Log& log = *partition_->log();
     const base::Offset base_offset = step.segment->start_offset;
+
     auto copy = [segment = step.segment, open = log.tiering().upload_job(base_offset),
                  path = log.folder() / storage::offset_file_name(base_offset, ".log")](
                     ObjectStore& store, const std::stop_token& stop) -> Outcome {
         if (!open) return open.error();
         auto upload = (*open)();
         if (!upload) return upload.error();
+
         auto custom = remote_storage::copy_segment(
             store, *segment, segment_source_of(std::move(*upload), path.string()), stop);
         if (!custom) return custom.error();
         return tiering::StepResult{.custom_metadata = std::move(*custom)};
     };
+
     run_on(context_.pools.copiers, std::move(copy), step.segment->size);
 }
 
@@ -105,6 +110,7 @@ void StepRunner::start(const tiering::ListSegments& step) {
                const auto objects = store.list(
                    of ? remote_storage::partition_prefix(of->topic, of->partition, of->topic_id) : "", stop);
                if (!objects) return objects.error();
+
                tiering::StepResult result{.listed = segments_of_objects(*objects)};
                if (of) // A key holds only the start of a long topic name.
                    for (tiering::SegmentMetadata& segment : result.listed) segment.partition = *of;
@@ -124,6 +130,7 @@ void StepRunner::finish(Outcome outcome) {
     const tiering::Step step = std::move(*step_);
     step_.reset();
     record(step, outcome.has_value());
+
     if (outcome) return done_(step, std::move(*outcome));
     if (std::exchange(error_, outcome.error().detail).empty()) {
         base::log::warn("storage", "{}: a tiered storage task failed and will be retried: {}", subject(),
@@ -140,10 +147,12 @@ void StepRunner::clear_error() {
 void StepRunner::record(const tiering::Step& step, bool ok) const {
     using metrics::Counter;
     Meter& meter = context_.broker.accounting().meter();
+
     if (const auto* copy = std::get_if<tiering::CopySegment>(&step)) {
         const tiering::SegmentMetadata& segment = *copy->segment;
         meter.count(Counter::remote_copies);
         if (!ok) return meter.count(Counter::remote_copy_errors);
+
         meter.count(Counter::remote_copy_bytes, segment.size);
         base::log::info("storage", "{}: copied offsets {} to {} ({} bytes) to the remote tier", subject(),
                         segment.start_offset.value, segment.end_offset.value, segment.size);

@@ -40,9 +40,11 @@ void TieredPartition::on_changed() {
         ++enable_changes_;
         if (synced_epoch_) synced_epoch_ = base::no_epoch;
     }
+
     if (!enabled) disabled_at_ = context_.broker.image().last_offset();
     if (!partition_.leads()) deletion_pending_ = false;
     active_at_ = context_.broker.loop().turn_time();
+
     if (!task_ || (partition_.leads() && task_->epoch() == partition_.leader_epoch())) return;
     runner_.reset();
     task_.reset();
@@ -70,10 +72,12 @@ void TieredPartition::sync(std::function<void(base::Result<>)> done) {
                                    sync_error_ = result ? std::string() : result.error().detail;
                                    if (result)
                                        synced_epoch_ = changes == enable_changes_ ? epoch : base::no_epoch;
+
                                    if (result && !synced() && syncs_in_flight_ == 0)
                                        sync({}); // This one is already outdated.
                                    advance();
                                }
+
                                if (done) done(result);
                            });
 }
@@ -87,6 +91,7 @@ base::Result<const tiering::RemoteView*> TieredPartition::view() {
                            fmt::format("The remote log metadata of {} is not loaded yet. {}",
                                        partition_.name().text(), sync_error_));
     }
+
     view_.refresh(remote_log(), lineage_of(partition_));
     return &view_;
 }
@@ -109,9 +114,11 @@ bool TieredPartition::is_idle() {
         (is_short_retention(config.retention_ms) && partition_.log_start() < partition_.log_end()) ||
         (is_short_retention(config.local_retention_ms) &&
          partition_.local_log_start() < partition_.log_end());
+
     if (std::exchange(seen_offsets_, offsets) != offsets || expires_soon || !synced() || awaits_copy())
         active_at_ = now;
     if (now - active_at_ > idle_tiering_interval && now - ticked_at_ < idle_tiering_interval) return true;
+
     ticked_at_ = now;
     return false;
 }
@@ -151,8 +158,10 @@ void TieredPartition::apply_local_retention() {
 
 void TieredPartition::lead() {
     if (!synced() && sync_error_.empty()) return;
+
     const auto leader = leader_state_of(partition_, context_.broker);
     if (leader && synced()) run_task(*leader);
+
     const tiering::CopyLag lag = leader ? tiering::copy_lag(*leader, view_) : tiering::CopyLag();
     api::RemoteLogState state{.highest_remote_offset = view_.highest_offset().value,
                               .size = view_.size(),
@@ -169,6 +178,7 @@ void TieredPartition::lead() {
         state.segment_error = fmt::format("No remote segment of {} holds the offsets {} to {}.",
                                           partition_.name().text(), gap->start.value, gap->end.value - 1);
     }
+
     if (std::exchange(state_, state) != state) context_.broker.replicas().on_partition_changed(partition_);
 }
 
@@ -178,10 +188,12 @@ void TieredPartition::run_task(const tiering::LeaderState& state) {
                       static_cast<std::uint32_t>(context_.broker.rng().below(UINT32_MAX)));
         runner_.emplace(context_, &partition_, std::bind_front(&TieredPartition::on_step_done, this));
     }
+
     // Deletions wait for the followers' log start offsets. An idle follower reports its own only after a
     // response.
     if (state.low_watermark.value >= 0 && state.low_watermark < state.lineage.log_start)
         context_.broker.fetch().on_partition_changed(partition_.key());
+
     if (auto step = task_->next(state, context_.metadata.cache(), view_, context_.now())) {
         const bool trims = std::holds_alternative<tiering::AdvanceLogStart>(*step);
         if (!state.policy.enabled && std::holds_alternative<tiering::WriteMetadata>(*step))
@@ -189,6 +201,7 @@ void TieredPartition::run_task(const tiering::LeaderState& state) {
         runner_->run(std::move(*step));
         if (trims) view_.refresh(remote_log(), lineage_of(partition_));
     }
+
     if (!task_->failing()) runner_->clear_error();
 }
 
@@ -202,6 +215,7 @@ void TieredPartition::on_step_done(const tiering::Step& step, tiering::StepResul
             ++copy_errors_;
         context_.broker.replicas().on_partition_changed(partition_);
     }
+
     if (result.ok && std::holds_alternative<tiering::WriteMetadata>(step)) deletion_pending_ = false;
     task_->done(std::move(result), active_at_);
     advance();

@@ -33,6 +33,7 @@ base::Result<tiering::LeaderState> leader_state_of(Partition& partition, BrokerC
     storage::Log& log = *partition.log();
     const auto closed = log.tiering().closed_segments(partition.log_start());
     if (!closed) return closed.error();
+
     const replica::Leader& leader = *partition.leader();
     const auto follows = [](const replica::Progress& replica) { return replica.in_sync && replica.log_end; };
     tiering::LeaderState state{
@@ -43,6 +44,7 @@ base::Result<tiering::LeaderState> leader_state_of(Partition& partition, BrokerC
         .low_watermark = leader.low_watermark(),
         .all_replicas_follow = std::ranges::all_of(leader.progress(broker.loop().liveness_time()), follows),
         .image_offset = broker.image().last_offset()};
+
     state.segments.reserve(closed->size() + 1);
     const auto add = [&](const storage::ClosedSegment& segment) {
         state.segments.push_back({{segment.base_offset, segment.next_offset},

@@ -43,6 +43,7 @@ Awaitable<base::Result<std::vector<Acl>>> describe_acls(const ClusterClient& clu
     const auto state = cluster.state();
     wire::DescribeAclsRequest request;
     fill_acl_filter(request, query);
+
     const auto error_of = [](const wire::DescribeAclsResponse& response, bool) {
         return response.error_code == 0 ? no_error()
                                         : broker_error(response.error_code, response.error_message);
@@ -50,6 +51,7 @@ Awaitable<base::Result<std::vector<Acl>>> describe_acls(const ClusterClient& clu
     const auto done = co_await call_with_retries<wire::DescribeAclsResponse>(state, request, error_of,
                                                                              base::Duration(), broker);
     if (!done) co_return done.error();
+
     std::vector<Acl> acls;
     for (const auto& resource : done->resources)
         for (const auto& entry : resource.acls) acls.push_back(acl_of(resource, entry));
@@ -58,6 +60,7 @@ Awaitable<base::Result<std::vector<Acl>>> describe_acls(const ClusterClient& clu
 
 Awaitable<base::Result<>> create_acls(const ClusterClient& cluster, std::vector<Acl> acls) {
     const auto state = cluster.state();
+
     wire::CreateAclsRequest request;
     for (const Acl& acl : acls) {
         auto& creation = request.creations.emplace_back();
@@ -69,12 +72,14 @@ Awaitable<base::Result<>> create_acls(const ClusterClient& cluster, std::vector<
         creation.operation = static_cast<std::int8_t>(acl.operation);
         creation.permission_type = static_cast<std::int8_t>(acl.permission);
     }
+
     const auto error_of = [count = acls.size()](const wire::CreateAclsResponse& response, bool) {
         if (response.results.size() != count) return missing_in_response("the ACLs");
         for (const auto& result : response.results)
             if (result.error_code != 0) return broker_error(result.error_code, result.error_message);
         return no_error();
     };
+
     const auto done =
         co_await call_with_retries<wire::CreateAclsResponse>(state, request, error_of, base::Duration());
     if (!done) co_return done.error();
@@ -85,12 +90,14 @@ Awaitable<base::Result<std::vector<Acl>>> delete_acls(const ClusterClient& clust
     const auto state = cluster.state();
     wire::DeleteAclsRequest request;
     fill_acl_filter(request.filters.emplace_back(), query);
+
     const auto error_of = [](const wire::DeleteAclsResponse& response, bool) {
         return first_error(response.filter_results, "the ACLs");
     };
     const auto done =
         co_await call_with_retries<wire::DeleteAclsResponse>(state, request, error_of, base::Duration());
     if (!done) co_return done.error();
+
     std::vector<Acl> acls;
     for (const auto& result : done->filter_results) {
         for (const auto& deleted : result.matching_acls) {

@@ -46,6 +46,7 @@ send_in_bulk(std::shared_ptr<ClusterClient::State> state, std::vector<Request> r
     Rejected rejected;
     // These items had `when_repeated` at the first attempt, so a repetition is not its cause.
     std::set<typename Rejected::key_type> rejected_at_first;
+
     const auto error_of = [&](const Response& response, bool again) {
         for (const Item& item : response.*results) {
             if (!again && item.error_code == static_cast<std::int16_t>(when_repeated))
@@ -58,9 +59,11 @@ send_in_bulk(std::shared_ptr<ClusterClient::State> state, std::vector<Request> r
         }
         return no_error();
     };
+
     for (const Request& request : requests) {
         const auto done = co_await call_with_retries<Response>(state, request, error_of, base::Duration());
         if (!done) co_return done.error();
+
         for (const Item& item : (*done).*results) {
             const auto code = static_cast<kafka::ErrorCode>(item.error_code);
             if (code == kafka::ErrorCode::none) continue;
@@ -68,6 +71,7 @@ send_in_bulk(std::shared_ptr<ClusterClient::State> state, std::vector<Request> r
                 rejected[bulk_key(item.*key)] = broker_error(item.error_code, item.error_message);
         }
     }
+
     state->topics.clear();
     co_return rejected;
 }
@@ -77,25 +81,30 @@ send_in_bulk(std::shared_ptr<ClusterClient::State> state, std::vector<Request> r
 Awaitable<base::Result<Rejections>> create_topics(const ClusterClient& cluster,
                                                   const std::vector<NewTopic>& topics, bool validate_only) {
     using Response = wire::CreateTopicsResponse;
+
     std::vector<wire::CreateTopicsRequest> requests;
     std::int64_t partitions = 0;
     for (const NewTopic& topic : topics) {
         const std::int64_t weight = std::max(topic.partitions, 1) + std::ssize(topic.configs);
         if (partitions > 0 && partitions + weight > bulk_partitions) requests.emplace_back();
+
         auto& request = request_with_room(requests, &wire::CreateTopicsRequest::topics);
         partitions = weight + (request.topics.empty() ? 0 : partitions);
         request.timeout_ms = admin_timeout_ms;
         request.validate_only = validate_only;
+
         auto& wanted = request.topics.emplace_back();
         wanted.name = topic.name;
         wanted.num_partitions = topic.partitions;
         wanted.replication_factor = topic.replication_factor;
+
         for (const auto& [name, value] : topic.configs) {
             auto& config = wanted.configs.emplace_back();
             config.name = name;
             config.value = value;
         }
     }
+
     return send_in_bulk<Rejections>(cluster.state(), std::move(requests), &Response::topics,
                                     &Response::CreatableTopicResult::name,
                                     kafka::ErrorCode::topic_already_exists);
@@ -104,6 +113,7 @@ Awaitable<base::Result<Rejections>> create_topics(const ClusterClient& cluster,
 Awaitable<base::Result<Rejections>> delete_topics(const ClusterClient& cluster,
                                                   const std::vector<std::string>& names) {
     using Response = wire::DeleteTopicsResponse;
+
     std::vector<wire::DeleteTopicsRequest> requests;
     for (const std::string& name : names) {
         auto& request = request_with_room(requests, &wire::DeleteTopicsRequest::topics);
@@ -111,6 +121,7 @@ Awaitable<base::Result<Rejections>> delete_topics(const ClusterClient& cluster,
         request.topics.emplace_back().name = name; // Version 6 and later.
         request.topic_names.push_back(name);       // Before version 6.
     }
+
     return send_in_bulk<Rejections>(cluster.state(), std::move(requests), &Response::responses,
                                     &Response::DeletableTopicResult::name,
                                     kafka::ErrorCode::unknown_topic_or_partition);
@@ -120,18 +131,22 @@ Awaitable<base::Result<Rejections>> grow_topics(const ClusterClient& cluster,
                                                 const std::map<std::string, std::int32_t>& totals,
                                                 bool validate_only) {
     using Response = wire::CreatePartitionsResponse;
+
     std::vector<wire::CreatePartitionsRequest> requests;
     std::int64_t partitions = 0;
     for (const auto& [name, total] : totals) {
         if (partitions > 0 && partitions + total > bulk_partitions) requests.emplace_back();
+
         auto& request = request_with_room(requests, &wire::CreatePartitionsRequest::topics);
         partitions = total + (request.topics.empty() ? 0 : partitions);
         request.timeout_ms = admin_timeout_ms;
         request.validate_only = validate_only;
+
         auto& wanted = request.topics.emplace_back();
         wanted.name = name;
         wanted.count = total;
     }
+
     return send_in_bulk<Rejections>(cluster.state(), std::move(requests), &Response::results,
                                     &Response::CreatePartitionsTopicResult::name,
                                     kafka::ErrorCode::invalid_partitions);
@@ -141,13 +156,16 @@ Awaitable<base::Result<Rejections>> alter_topic_configs(const ClusterClient& clu
                                                         const std::map<std::string, ConfigChanges>& changes,
                                                         bool validate_only) {
     using Response = wire::IncrementalAlterConfigsResponse;
+
     std::vector<wire::IncrementalAlterConfigsRequest> requests;
     for (const auto& [topic, configs] : changes) {
         auto& request = request_with_room(requests, &wire::IncrementalAlterConfigsRequest::resources);
         request.validate_only = validate_only;
+
         auto& resource = request.resources.emplace_back();
         resource.resource_type = bulk_topic_resource;
         resource.resource_name = topic;
+
         for (const auto& [name, value] : configs) {
             auto& change = resource.configs.emplace_back();
             change.name = name;
@@ -155,6 +173,7 @@ Awaitable<base::Result<Rejections>> alter_topic_configs(const ClusterClient& clu
             change.value = value;
         }
     }
+
     return send_in_bulk<Rejections>(cluster.state(), std::move(requests), &Response::responses,
                                     &Response::AlterConfigsResourceResponse::resource_name,
                                     kafka::ErrorCode::none);
@@ -164,18 +183,22 @@ Awaitable<base::Result<std::map<std::string, TopicShape>>>
 list_topic_shapes(const ClusterClient& cluster, std::optional<std::int32_t> broker) {
     const auto state = cluster.state();
     const wire::MetadataRequest request;
+
     const auto error_of = [](const wire::MetadataResponse& response, bool) {
         return response.error_code == 0 ? no_error() : broker_error(response.error_code);
     };
     const auto done = co_await call_with_retries<wire::MetadataResponse>(state, request, error_of,
                                                                          base::Duration(), broker);
     if (!done) co_return done.error();
+
     std::map<std::string, TopicShape> shapes;
     for (const auto& topic : done->topics) {
         if (!topic.name || topic.partitions.empty()) continue;
+
         TopicShape& shape = shapes[*topic.name];
         shape.partitions = static_cast<std::int32_t>(topic.partitions.size());
         shape.internal = topic.is_internal;
+
         std::size_t replicas = INT16_MAX;
         for (const auto& partition : topic.partitions) {
             replicas = std::min(replicas, partition.replica_nodes.size());
@@ -187,6 +210,7 @@ list_topic_shapes(const ClusterClient& cluster, std::optional<std::int32_t> brok
         }
         shape.replication_factor = static_cast<std::int16_t>(replicas);
     }
+
     co_return shapes;
 }
 
@@ -241,6 +265,7 @@ Awaitable<base::Result<TopicOverrides>> describe_topic_overrides(const ClusterCl
                                                                  const std::vector<std::string>& names,
                                                                  std::optional<std::int32_t> broker) {
     const auto state = cluster.state();
+
     std::vector<wire::DescribeConfigsRequest> requests;
     for (const std::string& name : names) {
         auto& resource =
@@ -248,12 +273,14 @@ Awaitable<base::Result<TopicOverrides>> describe_topic_overrides(const ClusterCl
         resource.resource_type = bulk_topic_resource;
         resource.resource_name = name;
     }
+
     const auto error_of = [](const wire::DescribeConfigsResponse&, bool) { return no_error(); };
     TopicOverrides overrides;
     for (const auto& request : requests) {
         const auto done = co_await call_with_retries<wire::DescribeConfigsResponse>(state, request, error_of,
                                                                                     base::Duration(), broker);
         if (!done) co_return done.error();
+
         if (done->results.size() != request.resources.size()) co_return missing_in_response("every topic");
         for (const auto& result : done->results) {
             if (result.error_code != 0) {
@@ -266,22 +293,26 @@ Awaitable<base::Result<TopicOverrides>> describe_topic_overrides(const ClusterCl
             }
         }
     }
+
     co_return overrides;
 }
 
 Awaitable<base::Result<QuotaRejections>> alter_quotas(const ClusterClient& cluster,
                                                       const QuotaChanges& changes, bool validate_only) {
     using Response = wire::AlterClientQuotasResponse;
+
     std::vector<wire::AlterClientQuotasRequest> requests;
     for (const auto& [entity, limits] : changes) {
         auto& request = request_with_room(requests, &wire::AlterClientQuotasRequest::entries);
         request.validate_only = validate_only;
+
         auto& entry = request.entries.emplace_back();
         for (const auto& [type, name] : entity) {
             auto& part = entry.entity.emplace_back();
             part.entity_type = type;
             part.entity_name = name;
         }
+
         for (const auto& [key, value] : limits) {
             auto& change = entry.ops.emplace_back();
             change.key = key;
@@ -289,6 +320,7 @@ Awaitable<base::Result<QuotaRejections>> alter_quotas(const ClusterClient& clust
             change.remove = !value;
         }
     }
+
     return send_in_bulk<QuotaRejections>(cluster.state(), std::move(requests), &Response::entries,
                                          &Response::EntryData::entity, kafka::ErrorCode::none);
 }
@@ -305,6 +337,7 @@ Awaitable<base::Result<>> create_many_acls(const ClusterClient& cluster, const s
 
 Awaitable<base::Result<>> delete_exact_acls(const ClusterClient& cluster, const std::vector<Acl>& acls) {
     const auto state = cluster.state();
+
     std::vector<wire::DeleteAclsRequest> requests;
     for (const Acl& acl : acls) {
         auto& filter = request_with_room(requests, &wire::DeleteAclsRequest::filters).filters.emplace_back();
@@ -316,6 +349,7 @@ Awaitable<base::Result<>> delete_exact_acls(const ClusterClient& cluster, const 
         filter.operation = static_cast<std::int8_t>(acl.operation);
         filter.permission_type = static_cast<std::int8_t>(acl.permission);
     }
+
     const auto error_of = [](const wire::DeleteAclsResponse& response, bool) {
         for (const auto& result : response.filter_results) {
             if (result.error_code != 0) return broker_error(result.error_code, result.error_message);
@@ -324,6 +358,7 @@ Awaitable<base::Result<>> delete_exact_acls(const ClusterClient& cluster, const 
         }
         return no_error();
     };
+
     for (const auto& request : requests) {
         const auto done =
             co_await call_with_retries<wire::DeleteAclsResponse>(state, request, error_of, base::Duration());
@@ -339,6 +374,7 @@ Awaitable<base::Result<>> delete_credential(const ClusterClient& cluster, const 
     auto& deletion = request.deletions.emplace_back();
     deletion.name = user;
     deletion.mechanism = static_cast<std::int8_t>(mechanism);
+
     const auto error_of = [](const wire::AlterUserScramCredentialsResponse& response, bool) {
         return first_error(response.results, "the user");
     };

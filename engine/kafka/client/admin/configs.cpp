@@ -18,11 +18,13 @@ using DescribedConfig = wire::DescribeConfigsResponse::DescribeConfigsResourceRe
 std::string convert_synonym_unit(const std::string& key,
                                  const wire::DescribeConfigsResponse::DescribeConfigsSynonym& from) {
     constexpr std::int64_t minute_ms = 60'000, hour_ms = 60 * minute_ms;
+
     const std::int64_t unit = from.name.ends_with(".hours")     ? hour_ms
                               : from.name.ends_with(".minutes") ? minute_ms
                                                                 : 1;
     std::string value = from.value.value_or("");
     if (unit == 1 || !key.ends_with(".ms")) return value;
+
     std::int64_t n = 0;
     const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), n);
     if (error != std::errc() || end != value.data() + value.size() || n < 0 ||
@@ -46,6 +48,7 @@ TopicConfig config_of(const DescribedConfig& from, std::int8_t own_source) {
     config.sensitive = from.is_sensitive;
     config.type = from.config_type;
     config.documentation = from.documentation.value_or("");
+
     for (const auto& synonym : from.synonyms) {
         if (!synonym.value) continue;
         TopicConfig::Layer& layer = config.layers.emplace_back();
@@ -53,10 +56,12 @@ TopicConfig config_of(const DescribedConfig& from, std::int8_t own_source) {
         layer.name = synonym.name;
         layer.value = convert_synonym_unit(from.name, synonym);
     }
+
     if (config.source != own_source) {
         config.default_value = config.value;
         return config;
     }
+
     const auto next = std::ranges::find_if(
         config.layers, [&](const TopicConfig::Layer& layer) { return layer.source > own_source; });
     if (next != config.layers.end()) config.default_value = next->value;
@@ -97,19 +102,23 @@ ConfigResource ConfigResource::all_brokers() {
 Awaitable<base::Result<std::vector<TopicConfig>>> ClusterClient::describe_config(ConfigResource owner) {
     const auto state = state_;
     const base::Duration topic_timeout = state->options.missing_topic_timeout;
+
     wire::DescribeConfigsRequest::DescribeConfigsResource resource;
     resource.resource_type = owner.type;
     resource.resource_name = owner.name;
+
     wire::DescribeConfigsRequest request;
     request.resources.push_back(std::move(resource));
     request.include_synonyms = true;
     request.include_documentation = true;
+
     const auto error_of = [owner](const wire::DescribeConfigsResponse& response, bool) {
         return first_error(response.results, resource_label(owner));
     };
     const auto done = co_await call_with_retries<wire::DescribeConfigsResponse>(
         state, request, error_of, topic_timeout, node_of(owner));
     if (!done) co_return done.error();
+
     std::vector<TopicConfig> configs;
     for (const auto& config : done->results[0].configs)
         configs.push_back(config_of(config, source_of(owner)));
@@ -122,17 +131,20 @@ Awaitable<base::Result<>> ClusterClient::alter_config(ConfigResource owner, Conf
                                                       bool only_check) {
     const auto state = state_;
     const base::Duration topic_timeout = state->options.missing_topic_timeout;
+
     wire::IncrementalAlterConfigsRequest request;
     request.validate_only = only_check;
     auto& resource = request.resources.emplace_back();
     resource.resource_type = owner.type;
     resource.resource_name = owner.name;
+
     for (auto& [name, value] : changes) {
         auto& change = resource.configs.emplace_back();
         change.name = name;
         change.config_operation = value ? set_operation : delete_operation;
         change.value = std::move(value);
     }
+
     const auto error_of = [owner](const wire::IncrementalAlterConfigsResponse& response, bool) {
         return first_error(response.responses, resource_label(owner));
     };

@@ -41,6 +41,7 @@ public:
         wire::ConsumerGroupDescribeRequest consumer;
         wire::ShareGroupDescribeRequest share;
         wire::StreamsGroupDescribeRequest streams;
+
         for (const GroupSnapshot& snapshot : snapshots) {
             const GroupRow& row = snapshot.row;
             if (row.state == "Empty") continue;
@@ -49,6 +50,7 @@ public:
             if (has_group_type(row, "share")) share.group_ids.push_back(row.id);
             if (has_group_type(row, "streams")) streams.group_ids.push_back(row.id);
         }
+
         base::Result<> done;
         if (!classic.groups.empty()) done = co_await describe<wire::DescribeGroupsResponse>(classic);
         if (done && !consumer.group_ids.empty())
@@ -56,6 +58,7 @@ public:
         if (done && !share.group_ids.empty())
             done = co_await describe<wire::ShareGroupDescribeResponse>(share);
         if (done && !streams.group_ids.empty()) done = co_await describe_streams(streams);
+
         if (done && reads_groups_in_batches(*broker_))
             done = co_await fetch_offsets_together();
         else if (done)
@@ -101,9 +104,11 @@ private:
     template <class Response>
     Awaitable<base::Result<>> describe(const wire::Message& request) {
         if (!broker_->version_for(request.info())) co_return base::Result<>();
+
         Response response;
         ++requests;
         const auto done = co_await broker_->call(request, response);
+
         for (const auto& group : response.groups) {
             if (GroupSnapshot* snapshot = accept(group.group_id, group.error_code))
                 snapshot->details = details_of(group);
@@ -116,12 +121,15 @@ private:
 
     Awaitable<base::Result<>> describe_streams(const wire::StreamsGroupDescribeRequest& request) {
         if (!broker_->version_for(request.info())) co_return base::Result<>();
+
         wire::StreamsGroupDescribeResponse response;
         ++requests;
         const auto done = co_await broker_->call(request, response);
         if (!done) co_return done;
+
         auto details = co_await streams_details(broker_, response);
         if (!details) co_return details.error();
+
         for (std::size_t i = 0; i < details->size(); ++i) {
             if (GroupSnapshot* snapshot = accept(response.groups[i].group_id, response.groups[i].error_code))
                 snapshot->details = std::move((*details)[i]);
@@ -136,10 +144,12 @@ private:
                 request.groups.emplace_back().group_id = snapshot.row.id;
         }
         if (request.groups.empty()) co_return base::Result<>();
+
         wire::OffsetFetchResponse response;
         ++requests;
         const auto done = co_await call_up_to(broker_, last_named_offset_fetch, request, response,
                                               wire::OffsetFetchRequest::api);
+
         for (const auto& group : response.groups)
             add_committed(accept(group.group_id, group.error_code), group.topics);
         co_return done;
@@ -149,10 +159,12 @@ private:
         for (const GroupSnapshot& snapshot : snapshots) {
             wire::OffsetFetchRequest request;
             request.group_id = snapshot.row.id;
+
             wire::OffsetFetchResponse response;
             ++requests;
             const auto done = co_await broker_->call(request, response);
             if (!done) co_return done;
+
             add_committed(accept(request.group_id, response.error_code), response.topics);
         }
         co_return base::Result<>();
@@ -165,9 +177,11 @@ private:
                 request.groups.emplace_back().group_id = snapshot.row.id;
         }
         if (request.groups.empty() || !broker_->version_for(request.info())) co_return base::Result<>();
+
         wire::DescribeShareGroupOffsetsResponse response;
         ++requests;
         const auto done = co_await broker_->call(request, response);
+
         for (const auto& group : response.groups) {
             GroupSnapshot* snapshot = accept(group.group_id, group.error_code);
             for (const auto& topic : group.topics) {
@@ -208,6 +222,7 @@ Awaitable<base::Result<std::vector<GroupSnapshot>>> read_groups(std::shared_ptr<
     const auto done = co_await batch.read();
     if (requests) *requests += batch.requests;
     if (!done) co_return done.error();
+
     for (GroupSnapshot& snapshot : batch.snapshots) {
         std::ranges::sort(snapshot.offsets, {},
                           [](const GroupOffset& it) { return std::tie(it.topic, it.partition); });
@@ -220,16 +235,20 @@ Awaitable<base::Result<std::vector<GroupSnapshot>>> read_all_groups(const Cluste
     const std::vector<std::string> no_topics;
     const auto metadata = co_await state->refresh_metadata(no_topics);
     if (!metadata) co_return metadata.error();
+
     std::vector<GroupSnapshot> all;
     for (const Node& node : metadata->nodes) {
         const auto broker = co_await state->connection_to(node.endpoint);
         if (!broker) co_return broker.error();
+
         auto listed = co_await list_coordinated_groups(*broker);
         if (!listed) co_return listed.error();
+
         auto snapshots = co_await read_groups(*broker, std::move(*listed), nullptr);
         if (!snapshots) co_return snapshots.error();
         std::ranges::move(*snapshots, std::back_inserter(all));
     }
+
     std::ranges::sort(all,
                       [](const GroupSnapshot& a, const GroupSnapshot& b) { return a.row.id < b.row.id; });
     co_return all;

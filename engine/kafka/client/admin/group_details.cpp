@@ -13,6 +13,7 @@ std::vector<GroupRow> rows_of(const wire::ListGroupsResponse& response) {
         row.type = entry.group_type;
         row.protocol = entry.protocol_type;
     }
+
     return rows;
 }
 
@@ -21,6 +22,7 @@ GroupDetails details_of(const wire::DescribeGroupsResponse::DescribedGroup& from
     group.id = from.group_id;
     group.state = from.group_state;
     group.assignor = from.protocol_data;
+
     for (const auto& entry : from.members) {
         GroupMember& member = group.members.emplace_back();
         member.id = entry.member_id;
@@ -30,6 +32,7 @@ GroupDetails details_of(const wire::DescribeGroupsResponse::DescribedGroup& from
         member.rack = decode_rack(entry.member_metadata);
         member.partitions = decode_assignment(entry.member_assignment);
     }
+
     return group;
 }
 
@@ -38,6 +41,7 @@ GroupDetails details_of(const wire::ConsumerGroupDescribeResponse::DescribedGrou
     group.id = from.group_id;
     group.state = from.group_state;
     group.assignor = from.assignor_name;
+
     for (const auto& entry : from.members) {
         GroupMember& member = group.members.emplace_back();
         member.id = entry.member_id;
@@ -50,6 +54,7 @@ GroupDetails details_of(const wire::ConsumerGroupDescribeResponse::DescribedGrou
                 member.partitions.emplace_back(topic.topic_name, partition);
         }
     }
+
     return group;
 }
 
@@ -58,6 +63,7 @@ GroupDetails details_of(const wire::ShareGroupDescribeResponse::DescribedGroup& 
     group.id = from.group_id;
     group.state = from.group_state;
     group.assignor = from.assignor_name;
+
     for (const auto& entry : from.members) {
         GroupMember& member = group.members.emplace_back();
         member.id = entry.member_id;
@@ -69,6 +75,7 @@ GroupDetails details_of(const wire::ShareGroupDescribeResponse::DescribedGroup& 
                 member.partitions.emplace_back(topic.topic_name, partition);
         }
     }
+
     return group;
 }
 

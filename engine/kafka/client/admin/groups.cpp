@@ -65,6 +65,7 @@ Awaitable<base::Result<std::vector<GroupRow>>> list_groups(const ClusterClient& 
 Awaitable<base::Result<GroupDetails>> describe_group(const ClusterClient& cluster, std::string id) {
     const StatePtr state = cluster.state();
     const std::vector<std::string> one(1, id);
+
     wire::ConsumerGroupDescribeRequest newer;
     newer.group_ids = one;
     const auto judge_newer = [](const wire::ConsumerGroupDescribeResponse& response) {
@@ -73,8 +74,10 @@ Awaitable<base::Result<GroupDetails>> describe_group(const ClusterClient& cluste
     const auto known = co_await call_coordinator<wire::ConsumerGroupDescribeResponse>(
         state, group_coordinator, id, newer, judge_newer);
     if (known) co_return details_of(known->groups[0]);
+
     // Fall back to DescribeGroups for classic groups and older brokers.
     if (!is_of_other_type(known.error())) co_return known.error();
+
     wire::DescribeGroupsRequest request;
     request.groups = one;
     const auto error_of = [](const wire::DescribeGroupsResponse& response) {
@@ -82,13 +85,17 @@ Awaitable<base::Result<GroupDetails>> describe_group(const ClusterClient& cluste
     };
     const auto done = co_await call_coordinator<wire::DescribeGroupsResponse>(state, group_coordinator, id,
                                                                               request, error_of);
+
     // Before version 6, an unknown group is reported as "Dead".
     if (done && done->groups[0].group_state != "Dead") co_return details_of(done->groups[0]);
     if (!done && done.error().code != kafka::ErrorCode::group_id_not_found) co_return done.error();
+
     auto streams = co_await describe_streams_group(cluster, id);
     if (streams || !is_of_other_type(streams.error())) co_return streams;
+
     auto sharing = co_await describe_share_group(cluster, id);
     if (sharing || !is_of_other_type(sharing.error())) co_return sharing;
+
     co_return base::Error(kafka::ErrorCode::group_id_not_found);
 }
 
@@ -98,6 +105,7 @@ Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterCli
     wire::OffsetFetchRequest request; // All topics.
     request.group_id = id;
     request.require_stable = stable;
+
     const auto error_of = [](const wire::OffsetFetchResponse& response) {
         for (const auto& topic : response.topics) {
             for (const auto& partition : topic.partitions)
@@ -108,10 +116,12 @@ Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterCli
     const auto done = co_await call_coordinator<wire::OffsetFetchResponse>(
         state, group_coordinator, id, request, error_of, max_single_group_version);
     if (!done) co_return done.error();
+
     std::vector<GroupOffset> offsets;
     for (const auto& topic : done->topics) {
         for (const auto& partition : topic.partitions) {
             if (partition.committed_offset < 0) continue;
+
             GroupOffset& offset = offsets.emplace_back();
             offset.topic = topic.name;
             offset.partition = partition.partition_index;
@@ -119,11 +129,13 @@ Awaitable<base::Result<std::vector<GroupOffset>>> group_offsets(const ClusterCli
             offset.leader_epoch = partition.committed_leader_epoch;
         }
     }
+
     if (offsets.empty()) {
         // It may be a share group, whose offsets are kept elsewhere.
         auto shared = co_await share_group_offsets(cluster, id);
         if (shared) co_return shared;
     }
+
     std::ranges::sort(offsets, {}, [](const GroupOffset& it) { return std::pair(it.topic, it.partition); });
     co_return offsets;
 }
@@ -140,6 +152,7 @@ Awaitable<base::Result<>> commit_group_offsets(const ClusterClient& cluster, std
     request.group_id = id;
     request.member_id = who.member;
     request.generation_id_or_member_epoch = who.generation;
+
     for (const GroupOffset& offset : offsets) {
         auto topic = std::ranges::find(request.topics, offset.topic,
                                        &wire::OffsetCommitRequest::OffsetCommitRequestTopic::name);
@@ -147,12 +160,14 @@ Awaitable<base::Result<>> commit_group_offsets(const ClusterClient& cluster, std
             request.topics.emplace_back().name = offset.topic;
             topic = request.topics.end() - 1;
         }
+
         auto& partition = topic->partitions.emplace_back();
         partition.partition_index = offset.partition;
         partition.committed_offset = offset.offset;
         partition.committed_leader_epoch = offset.leader_epoch;
         partition.committed_metadata = "";
     }
+
     const auto error_of = [](const wire::OffsetCommitResponse& response) {
         return first_rejection(response);
     };
@@ -168,6 +183,7 @@ Awaitable<base::Result<>> delete_group(const ClusterClient& cluster, std::string
     const StatePtr state = cluster.state();
     wire::DeleteGroupsRequest request;
     request.groups_names.push_back(id);
+
     const auto error_of = [](const wire::DeleteGroupsResponse& response) {
         if (response.results.size() != 1) return missing_in_response("the group");
         return response.results[0].error_code == 0 ? no_error()

@@ -24,6 +24,7 @@ base::Error first_rejection(const wire::AlterPartitionReassignmentsResponse& res
 
 base::Error first_rejection(const wire::ElectLeadersResponse& response) {
     if (response.error_code != 0) return broker_error(response.error_code);
+
     for (const auto& topic : response.replica_election_results) {
         for (const auto& partition : topic.partition_result) {
             const auto code = static_cast<kafka::ErrorCode>(partition.error_code);
@@ -37,6 +38,7 @@ base::Error first_rejection(const wire::ElectLeadersResponse& response) {
 wire::AlterPartitionReassignmentsRequest request_of(std::vector<Reassignment> moves) {
     std::map<std::string, std::vector<Reassignment*>> by_topic;
     for (Reassignment& move : moves) by_topic[move.topic].push_back(&move);
+
     wire::AlterPartitionReassignmentsRequest request;
     request.timeout_ms = admin_timeout_ms;
     for (const auto& [name, partitions] : by_topic) {
@@ -48,6 +50,7 @@ wire::AlterPartitionReassignmentsRequest request_of(std::vector<Reassignment> mo
             if (!move->replicas.empty()) partition.replicas = std::move(move->replicas);
         }
     }
+
     return request;
 }
 
@@ -56,6 +59,7 @@ wire::AlterPartitionReassignmentsRequest request_of(std::vector<Reassignment> mo
 Awaitable<base::Result<>> ClusterClient::reassign(std::vector<Reassignment> moves) {
     const auto state = state_;
     const base::Duration topic_timeout = state->options.missing_topic_timeout;
+
     auto request = request_of(std::move(moves));
     const auto error_of = [](const wire::AlterPartitionReassignmentsResponse& response, bool) {
         return first_rejection(response);
@@ -70,6 +74,7 @@ Awaitable<base::Result<bool>> is_reassigning(const ClusterClient& cluster, std::
     const auto state = cluster.state();
     wire::ListPartitionReassignmentsRequest request;
     request.timeout_ms = admin_timeout_ms;
+
     const auto error_of = [](const wire::ListPartitionReassignmentsResponse& response, bool) {
         return response.error_code == 0 ? no_error()
                                         : broker_error(response.error_code, response.error_message);
@@ -77,6 +82,7 @@ Awaitable<base::Result<bool>> is_reassigning(const ClusterClient& cluster, std::
     const auto done = co_await call_with_retries<wire::ListPartitionReassignmentsResponse>(
         state, request, error_of, base::Duration());
     if (!done) co_return done.error();
+
     std::set<ClusterClient::TopicPartition> ongoing;
     for (const auto& topic : done->topics) {
         for (const auto& partition : topic.partitions) {
@@ -84,6 +90,7 @@ Awaitable<base::Result<bool>> is_reassigning(const ClusterClient& cluster, std::
             ongoing.emplace(topic.name, -1);
         }
     }
+
     for (const Reassignment& move : moves)
         if (ongoing.contains(std::pair(move.topic, move.partition))) co_return true;
     co_return false;
@@ -92,9 +99,11 @@ Awaitable<base::Result<bool>> is_reassigning(const ClusterClient& cluster, std::
 Awaitable<base::Result<>> ClusterClient::elect_leaders(bool unclean, std::vector<TopicPartition> partitions) {
     const auto state = state_;
     const base::Duration topic_timeout = state->options.missing_topic_timeout;
+
     wire::ElectLeadersRequest request;
     request.election_type = unclean ? unclean_election : preferred_election;
     request.timeout_ms = admin_timeout_ms;
+
     std::map<std::string, std::vector<std::int32_t>> by_topic;
     for (auto& [topic, partition] : partitions) by_topic[topic].push_back(partition);
     if (!by_topic.empty()) request.topic_partitions.emplace();
@@ -103,6 +112,7 @@ Awaitable<base::Result<>> ClusterClient::elect_leaders(bool unclean, std::vector
         topic.topic = name;
         topic.partitions = std::move(indexes);
     }
+
     const auto error_of = [](const wire::ElectLeadersResponse& response, bool) {
         return first_rejection(response);
     };
@@ -115,8 +125,10 @@ Awaitable<base::Result<>> ClusterClient::elect_leaders(bool unclean, std::vector
 Awaitable<base::Result<>> ClusterClient::unregister_broker(std::int32_t broker) {
     const auto state = state_;
     const base::Duration topic_timeout = state->options.missing_topic_timeout;
+
     wire::UnregisterBrokerRequest request;
     request.broker_id = broker;
+
     const auto error_of = [](const wire::UnregisterBrokerResponse& response, bool again) {
         const auto code = static_cast<kafka::ErrorCode>(response.error_code);
         // An earlier attempt may have succeeded although its response was lost.
@@ -124,6 +136,7 @@ Awaitable<base::Result<>> ClusterClient::unregister_broker(std::int32_t broker) 
         if (response.error_code == 0) return no_error();
         return broker_error(response.error_code, response.error_message);
     };
+
     const auto done =
         co_await call_with_retries<wire::UnregisterBrokerResponse>(state, request, error_of, topic_timeout);
     if (!done) co_return done.error();

@@ -8,6 +8,7 @@ namespace client {
 Awaitable<base::Result<std::vector<Quota>>> describe_quotas(const ClusterClient& cluster,
                                                             std::optional<std::int32_t> broker) {
     const auto state = cluster.state();
+
     const wire::DescribeClientQuotasRequest request;
     const auto error_of = [](const wire::DescribeClientQuotasResponse& response, bool) {
         return response.error_code == 0 ? no_error()
@@ -16,6 +17,7 @@ Awaitable<base::Result<std::vector<Quota>>> describe_quotas(const ClusterClient&
     const auto done = co_await call_with_retries<wire::DescribeClientQuotasResponse>(
         state, request, error_of, base::Duration(), broker);
     if (!done) co_return done.error();
+
     std::vector<Quota> quotas;
     if (!done->entries) co_return quotas;
     for (const auto& entry : *done->entries) {
@@ -29,6 +31,7 @@ Awaitable<base::Result<std::vector<Quota>>> describe_quotas(const ClusterClient&
 Awaitable<base::Result<>> alter_quota(const ClusterClient& cluster, ClientQuotaEntity owner,
                                       std::map<std::string, std::optional<double>> changes) {
     const auto state = cluster.state();
+
     wire::AlterClientQuotasRequest request;
     auto& entry = request.entries.emplace_back();
     for (const auto& [type, name] : owner) {
@@ -36,12 +39,14 @@ Awaitable<base::Result<>> alter_quota(const ClusterClient& cluster, ClientQuotaE
         part.entity_type = type;
         part.entity_name = name;
     }
+
     for (const auto& [key, value] : changes) {
         auto& change = entry.ops.emplace_back();
         change.key = key;
         change.value = value.value_or(0);
         change.remove = !value;
     }
+
     const auto error_of = [](const wire::AlterClientQuotasResponse& response, bool) {
         return first_error(response.entries, "the quota");
     };

@@ -25,6 +25,7 @@ Awaitable<base::Result<GroupDetails>> describe_share_group(const ClusterClient& 
     const StatePtr state = cluster.state();
     wire::ShareGroupDescribeRequest request;
     request.group_ids.push_back(id);
+
     const auto error_of = [](const wire::ShareGroupDescribeResponse& response) {
         return single_group_error(response.groups);
     };
@@ -39,16 +40,19 @@ Awaitable<base::Result<std::vector<GroupOffset>>> share_group_offsets(const Clus
     const StatePtr state = cluster.state();
     wire::DescribeShareGroupOffsetsRequest request; // All topics.
     request.groups.emplace_back().group_id = id;
+
     const auto error_of = [](const wire::DescribeShareGroupOffsetsResponse& response) {
         return single_group_error(response.groups);
     };
     const auto done = co_await call_coordinator<wire::DescribeShareGroupOffsetsResponse>(
         state, group_coordinator, id, request, error_of);
     if (!done) co_return done.error();
+
     std::vector<GroupOffset> offsets;
     for (const auto& topic : done->groups[0].topics) {
         for (const auto& partition : topic.partitions) {
             if (partition.error_code != 0 || partition.start_offset < 0) continue;
+
             GroupOffset& offset = offsets.emplace_back();
             offset.topic = topic.topic_name;
             offset.partition = partition.partition_index;
@@ -56,6 +60,7 @@ Awaitable<base::Result<std::vector<GroupOffset>>> share_group_offsets(const Clus
             offset.leader_epoch = partition.leader_epoch;
         }
     }
+
     std::ranges::sort(offsets, {}, [](const GroupOffset& it) { return std::pair(it.topic, it.partition); });
     co_return offsets;
 }
@@ -63,6 +68,7 @@ Awaitable<base::Result<std::vector<GroupOffset>>> share_group_offsets(const Clus
 Awaitable<base::Result<>> alter_share_group_offsets(const ClusterClient& cluster, std::string id,
                                                     std::vector<GroupOffset> offsets) {
     const StatePtr state = cluster.state();
+
     wire::AlterShareGroupOffsetsRequest request;
     request.group_id = id;
     for (const GroupOffset& offset : offsets) {
@@ -72,6 +78,7 @@ Awaitable<base::Result<>> alter_share_group_offsets(const ClusterClient& cluster
         partition.partition_index = offset.partition;
         partition.start_offset = offset.offset;
     }
+
     const auto error_of = [](const wire::AlterShareGroupOffsetsResponse& response) {
         return first_rejection(response);
     };

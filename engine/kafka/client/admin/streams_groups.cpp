@@ -42,6 +42,7 @@ GroupDetails streams_group_details(const DescribedStreams& from, const Partition
     group.state = from.group_state;
     if (!from.members.empty())
         group.assignor = "sticky"; // The response does not name it. Kafka 4.3 has no other.
+
     auto inputs = inputs_of(from);
     for (const auto& entry : from.members) {
         GroupMember& member = group.members.emplace_back();
@@ -50,6 +51,7 @@ GroupDetails streams_group_details(const DescribedStreams& from, const Partition
         member.host = entry.client_host;
         member.instance = entry.instance_id;
         member.rack = entry.rack_id;
+
         for (const auto& tasks : entry.assignment.active_tasks) {
             for (const std::string& topic : inputs[tasks.subtopology_id]) {
                 for (const std::int32_t partition : tasks.partitions) {
@@ -60,6 +62,7 @@ GroupDetails streams_group_details(const DescribedStreams& from, const Partition
         }
         std::ranges::sort(member.partitions);
     }
+
     return group;
 }
 
@@ -73,8 +76,10 @@ streams_details(std::shared_ptr<Connection> broker, const wire::StreamsGroupDesc
         const auto done = co_await broker->call(request, metadata);
         if (!done) co_return done.error();
     }
+
     PartitionCounts counts;
     for (const auto& topic : metadata.topics) counts[topic.name.value_or("")] = std::ssize(topic.partitions);
+
     std::vector<GroupDetails> all;
     for (const DescribedStreams& group : response.groups) all.push_back(streams_group_details(group, counts));
     co_return all;
@@ -84,14 +89,17 @@ Awaitable<base::Result<GroupDetails>> describe_streams_group(const ClusterClient
     const StatePtr state = cluster.state();
     wire::StreamsGroupDescribeRequest request;
     request.group_ids.push_back(id);
+
     const auto error_of = [](const wire::StreamsGroupDescribeResponse& response) {
         return single_group_error(response.groups);
     };
     const auto done = co_await call_coordinator<wire::StreamsGroupDescribeResponse>(state, group_coordinator,
                                                                                     id, request, error_of);
     if (!done) co_return done.error();
+
     const auto broker = co_await state->any_connection();
     if (!broker) co_return broker.error();
+
     auto details = co_await streams_details(*broker, *done);
     if (!details) co_return details.error();
     co_return std::move(details->front());

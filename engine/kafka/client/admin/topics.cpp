@@ -14,6 +14,7 @@ namespace client {
 Awaitable<base::Result<>> ClusterClient::create_topic(NewTopic topic) {
     const auto state = state_;
     const base::Duration topic_timeout = state->options.missing_topic_timeout;
+
     wire::CreateTopicsRequest::CreatableTopic wanted;
     wanted.name = topic.name;
     wanted.num_partitions = topic.partitions;
@@ -24,9 +25,11 @@ Awaitable<base::Result<>> ClusterClient::create_topic(NewTopic topic) {
         config.value = value;
         wanted.configs.push_back(std::move(config));
     }
+
     wire::CreateTopicsRequest request;
     request.topics.push_back(std::move(wanted));
     request.timeout_ms = admin_timeout_ms;
+
     const auto error_of = [](const wire::CreateTopicsResponse& response, bool again) {
         base::Error error = first_error(response.topics, "the topic");
         if (again && error.code == kafka::ErrorCode::topic_already_exists) return no_error();
@@ -35,23 +38,27 @@ Awaitable<base::Result<>> ClusterClient::create_topic(NewTopic topic) {
     const auto done =
         co_await call_with_retries<wire::CreateTopicsResponse>(state, request, error_of, topic_timeout);
     if (!done) co_return done.error();
+
     state->invalidate_topic(topic.name);
     co_return base::Result<>();
 }
 
 Awaitable<base::Result<>> ClusterClient::delete_topic(std::string name) {
     const auto state = state_;
+
     wire::DeleteTopicsRequest::DeleteTopicState wanted;
     wanted.name = name;
     wire::DeleteTopicsRequest request;
     request.topics.push_back(std::move(wanted)); // Version 6 and later.
     request.topic_names.push_back(name);         // Before version 6.
     request.timeout_ms = admin_timeout_ms;
+
     const auto error_of = [](const wire::DeleteTopicsResponse& response, bool again) {
         base::Error error = first_error(response.responses, "the topic");
         if (again && error.code == kafka::ErrorCode::unknown_topic_or_partition) return no_error();
         return error;
     };
+
     const auto done =
         co_await call_with_retries<wire::DeleteTopicsResponse>(state, request, error_of, base::Duration());
     state->invalidate_topic(name);
@@ -62,15 +69,18 @@ Awaitable<base::Result<>> ClusterClient::delete_topic(std::string name) {
 Awaitable<base::Result<>> ClusterClient::create_partitions(std::string topic, std::int32_t total) {
     const auto state = state_;
     const base::Duration topic_timeout = state->options.missing_topic_timeout;
+
     wire::CreatePartitionsRequest::CreatePartitionsTopic wanted;
     wanted.name = topic;
     wanted.count = total;
     wire::CreatePartitionsRequest request;
     request.topics.push_back(std::move(wanted));
     request.timeout_ms = admin_timeout_ms;
+
     const auto error_of = [](const wire::CreatePartitionsResponse& response, bool) {
         return first_error(response.results, "the topic");
     };
+
     const auto done =
         co_await call_with_retries<wire::CreatePartitionsResponse>(state, request, error_of, topic_timeout);
     state->invalidate_topic(topic);
@@ -81,15 +91,18 @@ Awaitable<base::Result<>> ClusterClient::create_partitions(std::string topic, st
 Awaitable<base::Result<std::int64_t>> ClusterClient::delete_records(std::string topic, std::int32_t partition,
                                                                     std::int64_t offset) {
     const auto state = state_;
+
     wire::DeleteRecordsRequest::DeleteRecordsPartition wanted;
     wanted.partition_index = partition;
     wanted.offset = offset;
     wire::DeleteRecordsRequest::DeleteRecordsTopic in_topic;
     in_topic.name = topic;
     in_topic.partitions.push_back(wanted);
+
     wire::DeleteRecordsRequest request;
     request.topics.push_back(std::move(in_topic));
     request.timeout_ms = admin_timeout_ms;
+
     Retry retry = state->retry();
     for (;;) {
         base::Error error;
@@ -110,6 +123,7 @@ Awaitable<base::Result<std::int64_t>> ClusterClient::delete_records(std::string 
         } else {
             error = leader.error();
         }
+
         if (state->closed || !retry.allows(error)) co_return error;
         co_await retry.pause();
     }
@@ -117,10 +131,12 @@ Awaitable<base::Result<std::int64_t>> ClusterClient::delete_records(std::string 
 
 Awaitable<base::Result<>> await_topic(ClusterClient& cluster, std::string name) {
     constexpr base::Duration propagation_timeout = std::chrono::seconds(5);
+
     const auto state = cluster.state();
     const std::vector<std::string> no_topics;
     const auto brokers = co_await cluster.metadata(no_topics);
     if (!brokers) co_return brokers.error();
+
     wire::MetadataRequest request;
     request.topics.emplace().emplace_back().name = name;
     request.allow_auto_topic_creation = false;
@@ -128,12 +144,14 @@ Awaitable<base::Result<>> await_topic(ClusterClient& cluster, std::string name) 
         if (response.topics.size() != 1) return missing_in_response("the topic");
         return response.topics[0].error_code == 0 ? no_error() : broker_error(response.topics[0].error_code);
     };
+
     for (const Node& node : brokers->nodes) {
         // The result is ignored, because a broker that lags is no reason to fail.
         const auto known = co_await call_with_retries<wire::MetadataResponse>(state, request, error_of,
                                                                               propagation_timeout, node.id);
         if (!known && state->closed) co_return known.error();
     }
+
     const std::vector<std::int32_t> all_partitions;
     const auto offsets = co_await cluster.list_offsets(name, all_partitions, latest);
     if (!offsets) co_return offsets.error();

@@ -25,6 +25,7 @@ TransactionRow row_of(const Described& from) {
     row.producer_epoch = from.producer_epoch;
     row.started_ms = from.transaction_start_time_ms;
     row.timeout_ms = from.transaction_timeout_ms;
+
     for (const auto& topic : from.topics) {
         for (const std::int32_t partition : topic.partitions)
             row.partitions.emplace_back(topic.topic, partition);
@@ -36,6 +37,7 @@ TransactionRow row_of(const Described& from) {
 Awaitable<base::Result<TransactionRow>> describe_transaction_by_id(StatePtr state, std::string id) {
     wire::DescribeTransactionsRequest request;
     request.transactional_ids.push_back(id);
+
     const auto error_of = [](const wire::DescribeTransactionsResponse& response) {
         if (response.transaction_states.size() != 1) return missing_in_response("the transaction");
         const std::int16_t code = response.transaction_states[0].error_code;
@@ -52,12 +54,14 @@ Awaitable<base::Result<std::vector<TransactionRow>>> describe_at_coordinator(Sta
                                                                              std::vector<std::string> ids) {
     std::vector<TransactionRow> rows;
     if (ids.empty()) co_return rows;
+
     wire::DescribeTransactionsRequest request;
     request.transactional_ids = ids;
     const auto error_of = [](const wire::DescribeTransactionsResponse&) { return no_error(); };
     const auto done = co_await call_coordinator<wire::DescribeTransactionsResponse>(
         state, transaction_coordinator, ids.front(), request, error_of);
     if (!done) co_return done.error();
+
     for (const Described& entry : done->transaction_states) {
         // It may have expired since.
         constexpr auto expired = kafka::ErrorCode::transactional_id_not_found;
@@ -66,11 +70,13 @@ Awaitable<base::Result<std::vector<TransactionRow>>> describe_at_coordinator(Sta
             rows.push_back(row_of(entry));
             continue;
         }
+
         auto moved = co_await describe_transaction_by_id(state, entry.transactional_id);
         if (!moved && moved.error().code == expired) continue;
         if (!moved) co_return moved.error();
         rows.push_back(std::move(*moved));
     }
+
     co_return rows;
 }
 
@@ -89,6 +95,7 @@ void collect_open_producers(const wire::DescribeProducersResponse& response, Clu
             if (partition.error_code != 0) state.invalidate_topic(topic.name); // The leader may have changed.
             for (const auto& entry : partition.active_producers) {
                 if (entry.current_txn_start_offset < 0) continue;
+
                 OpenProducer& producer = found.emplace_back();
                 producer.topic = topic.name;
                 producer.partition = partition.partition_index;
@@ -119,14 +126,17 @@ Awaitable<base::Result<std::vector<TransactionRow>>> list_transactions(const Clu
     const wire::ListTransactionsRequest request;
     const auto responses = co_await call_all_brokers<wire::ListTransactionsResponse>(state, request);
     if (!responses) co_return responses.error();
+
     std::vector<TransactionRow> rows;
     for (const auto& response : *responses) {
         std::vector<std::string> ids;
         for (const auto& entry : response.transaction_states) ids.push_back(entry.transactional_id);
+
         auto some = co_await describe_at_coordinator(state, ids);
         if (!some) co_return some.error();
         std::ranges::move(*some, std::back_inserter(rows));
     }
+
     std::ranges::sort(rows, {}, &TransactionRow::id);
     co_return rows;
 }
@@ -136,9 +146,11 @@ Awaitable<base::Result<>> abort_transaction(const ClusterClient& cluster, std::s
     // Check first, because InitProducerId would create an unknown transactional id.
     const auto known = co_await describe_transaction_by_id(state, id);
     if (!known) co_return known.error();
+
     wire::InitProducerIdRequest request;
     request.transactional_id = id;
     request.transaction_timeout_ms = fencing_timeout_ms;
+
     const auto error_of = [](const wire::InitProducerIdResponse& response) {
         if (response.error_code == 0) return no_error();
         const base::Error error = broker_error(response.error_code);
@@ -146,6 +158,7 @@ Awaitable<base::Result<>> abort_transaction(const ClusterClient& cluster, std::s
         if (error.code != kafka::ErrorCode::concurrent_transactions) return error;
         return base::Error(kafka::ErrorCode::coordinator_load_in_progress, error.detail);
     };
+
     const auto done = co_await call_coordinator<wire::InitProducerIdResponse>(
         state, transaction_coordinator, id, request, error_of, max_init_producer_version);
     if (!done) co_return done.error();
@@ -155,13 +168,16 @@ Awaitable<base::Result<>> abort_transaction(const ClusterClient& cluster, std::s
 Awaitable<base::Result<TopicPartitions>> unstable_partitions(ClusterClient& cluster) {
     const auto known = co_await cluster.metadata();
     if (!known) co_return known.error();
+
     TopicPartitions found;
     const std::vector<std::int32_t> all_of_them;
     for (const Topic& topic : known->topics) {
         const auto stable = co_await cluster.list_offsets(topic.name, all_of_them, latest, true);
         if (!stable) co_return stable.error();
+
         const auto ends = co_await cluster.list_offsets(topic.name, all_of_them, latest, false);
         if (!ends) co_return ends.error();
+
         for (std::size_t i = 0; i < stable->size() && i < ends->size(); ++i) {
             if ((*stable)[i].offset < (*ends)[i].offset)
                 found.emplace_back(topic.name, (*stable)[i].partition);
@@ -173,34 +189,41 @@ Awaitable<base::Result<TopicPartitions>> unstable_partitions(ClusterClient& clus
 Awaitable<base::Result<std::vector<OpenProducer>>> open_producers(const ClusterClient& cluster,
                                                                   TopicPartitions partitions) {
     const StatePtr state = cluster.state();
+
     std::map<net::Endpoint, wire::DescribeProducersRequest> by_leader;
     for (const auto& [topic, partition] : partitions) {
         const auto leader = co_await state->find_leader(topic, partition);
         if (leader) add_partition(by_leader[leader->endpoint], topic, partition);
     }
+
     std::vector<OpenProducer> found;
     for (const auto& [endpoint, request] : by_leader) {
         const auto connection = co_await state->connection_to(endpoint);
         if (!connection) continue; // The broker is down; a new leader will follow.
+
         wire::DescribeProducersResponse response;
         const auto done = co_await (*connection)->call(request, response);
         if (!done) co_return done.error();
         collect_open_producers(response, *state, found);
     }
+
     co_return found;
 }
 
 Awaitable<base::Result<>> abort_hanging(const ClusterClient& cluster, OpenProducer producer) {
     const StatePtr state = cluster.state();
+
     wire::WriteTxnMarkersRequest request;
     auto& marker = request.markers.emplace_back();
     marker.producer_id = producer.producer_id;
     marker.producer_epoch = producer.producer_epoch;
     // The epoch is -1 before the first marker.
     marker.coordinator_epoch = std::max(0, producer.coordinator_epoch);
+
     auto& topic = marker.topics.emplace_back();
     topic.name = producer.topic;
     topic.partition_indexes.push_back(producer.partition);
+
     Retry retry = state->retry();
     for (;;) {
         base::Error error;
@@ -213,6 +236,7 @@ Awaitable<base::Result<>> abort_hanging(const ClusterClient& cluster, OpenProduc
         } else {
             error = leader.error();
         }
+
         state->invalidate_topic(producer.topic);
         if (state->closed || !retry.allows(error)) co_return error;
         co_await retry.pause();

@@ -28,6 +28,7 @@ Awaitable<base::Result<>> broker_has_credential(std::shared_ptr<ClusterClient::S
                                                 security::ScramMechanism mechanism, std::int32_t iterations) {
     wire::DescribeUserScramCredentialsRequest request;
     request.users.emplace().emplace_back().name = user;
+
     const auto error_of = [&](const wire::DescribeUserScramCredentialsResponse& response, bool) {
         for (const auto& result : response.results) {
             for (const auto& info : result.credential_infos) {
@@ -38,6 +39,7 @@ Awaitable<base::Result<>> broker_has_credential(std::shared_ptr<ClusterClient::S
         return base::Error(ErrorCode::request_timed_out,
                            fmt::format("broker {} has not received the credentials of {} yet", broker, user));
     };
+
     const auto done = co_await call_with_retries<wire::DescribeUserScramCredentialsResponse>(
         state, request, error_of, base::Duration(), broker);
     if (!done) co_return done.error();
@@ -49,10 +51,12 @@ Awaitable<base::Result<>> broker_has_credential(std::shared_ptr<ClusterClient::S
 Awaitable<base::Result<std::vector<User>>> describe_users(const ClusterClient& cluster,
                                                           std::optional<std::int32_t> broker) {
     const auto state = cluster.state();
+
     wire::DescribeUserScramCredentialsRequest request;
     // An empty list means all users, as null does. Kafka 4.3 never answers null from an unauthorized
     // principal.
     request.users.emplace();
+
     const auto error_of = [](const wire::DescribeUserScramCredentialsResponse& response, bool) {
         return response.error_code == 0 ? no_error()
                                         : broker_error(response.error_code, response.error_message);
@@ -60,6 +64,7 @@ Awaitable<base::Result<std::vector<User>>> describe_users(const ClusterClient& c
     const auto done = co_await call_with_retries<wire::DescribeUserScramCredentialsResponse>(
         state, request, error_of, base::Duration(), broker);
     if (!done) co_return done.error();
+
     std::vector<User> users;
     for (const auto& result : done->results) {
         User& user = users.emplace_back();
@@ -69,6 +74,7 @@ Awaitable<base::Result<std::vector<User>>> describe_users(const ClusterClient& c
                 user.iterations[*mechanism] = info.iterations;
         }
     }
+
     std::ranges::sort(users, {}, &User::name);
     co_return users;
 }
@@ -81,6 +87,7 @@ Awaitable<base::Result<>> set_password(const ClusterClient& cluster, std::string
                               "Choose another name: * and ANONYMOUS are reserved in ACLs, and clients strip "
                               "leading and trailing spaces");
     }
+
     wire::AlterUserScramCredentialsRequest request;
     auto& wanted = request.upsertions.emplace_back();
     wanted.name = user;
@@ -88,12 +95,15 @@ Awaitable<base::Result<>> set_password(const ClusterClient& cluster, std::string
     wanted.iterations = iterations;
     wanted.salt = net::secure_random(salt_size);
     wanted.salted_password = security::salted_password(mechanism, password, wanted.salt, iterations);
+
     const auto done = co_await call_with_retries<wire::AlterUserScramCredentialsResponse>(
         state, request, alter_user_error, base::Duration());
     if (!done) co_return done.error();
+
     const std::vector<std::string> no_topics;
     const auto refreshed = co_await state->refresh_metadata(no_topics);
     if (!refreshed) co_return refreshed.error();
+
     for (const Node& node : refreshed->nodes) {
         const auto known = co_await broker_has_credential(state, node.id, user, mechanism, iterations);
         if (!known) co_return known.error();
@@ -105,19 +115,23 @@ Awaitable<base::Result<>> remove_user(const ClusterClient& cluster, std::string 
     const auto state = cluster.state();
     const auto users = co_await describe_users(cluster);
     if (!users) co_return users.error();
+
     const auto found = std::ranges::find(*users, user, &User::name);
     if (found == users->end())
         co_return base::Error(ErrorCode::resource_not_found, fmt::format("there is no user {}", user));
+
     // Kafka accepts only one change per user in a request.
     for (const auto& [mechanism, iterations] : found->iterations) {
         wire::AlterUserScramCredentialsRequest request;
         auto& deletion = request.deletions.emplace_back();
         deletion.name = user;
         deletion.mechanism = static_cast<std::int8_t>(mechanism);
+
         const auto done = co_await call_with_retries<wire::AlterUserScramCredentialsResponse>(
             state, request, alter_user_error, base::Duration());
         if (!done) co_return done.error();
     }
+
     co_return base::Result<>();
 }
 

@@ -38,12 +38,14 @@ bool decoded_text_contains(const RecordView& record, const ScanFilter& filter,
         const auto& bytes = part == serde::RecordPart::key ? record.key : record.value;
         const auto header = serde::find_schema_header(record.headers, part);
         if (!bytes || !serde::parse_frame(*bytes, header)) continue;
+
         serde::Decoded decoded = serde::Decoder().decode(*bytes, {&filter.schemas->cache(), header});
         if (decoded.frame && decoded.tried.empty() &&
             contains_text(base::as_bytes(decoded.text), filter.contains))
             return true;
         if (decoded.is_undecodable_frame()) undecodable = std::move(decoded);
     }
+
     return false;
 }
 
@@ -58,6 +60,7 @@ bool matches_where(const RecordView& record, const ScanFilter& filter, std::int3
     parts.offset = record.offset;
     parts.timestamp_ms = record.timestamp;
     if (filter.schemas) parts.schemas = &filter.schemas->cache();
+
     return filter.where->matches(parts, &undecodable);
 }
 
@@ -65,11 +68,13 @@ bool matches(const RecordView& record, const ScanFilter& filter, std::int32_t pa
              std::optional<serde::Decoded>& undecodable) {
     if (filter.key && !(record.key && std::ranges::equal(*record.key, *filter.key))) return false;
     if (filter.where && !matches_where(record, filter, partition, undecodable)) return false;
+
     const std::string_view text = filter.contains;
     if (text.empty()) return true;
     if (record.key && contains_text(*record.key, text)) return true;
     if (record.value && contains_text(*record.value, text)) return true;
     if (filter.schemas && decoded_text_contains(record, filter, undecodable)) return true;
+
     return std::any_of(record.headers.begin(), record.headers.end(), [&](const records::HeaderView& header) {
         return contains_text(base::as_bytes(header.key), text) ||
                (header.value && contains_text(*header.value, text));
@@ -111,12 +116,14 @@ ScanRecord record_of(const RecordView& view, const BatchHeader& batch, std::int3
     record.log_append_time = batch.log_append_time();
     record.key = copy_bytes(view.key);
     record.value = copy_bytes(view.value);
+
     for (const records::HeaderView& from : view.headers) {
         RecordHeader header;
         header.key = std::string(from.key);
         if (from.value) header.value.emplace(from.value->begin(), from.value->end());
         record.headers.push_back(std::move(header));
     }
+
     record.leader_epoch = batch.partition_leader_epoch;
     record.codec = batch.codec();
     record.batch_offset = batch.base_offset;
@@ -137,9 +144,11 @@ constexpr std::int64_t max_producer_delay_ms = 600'000;
 void rank_replayed_record(const RecordView& record, ScanPosition& position) {
     if (record.offset <= position.newest_at) return;
     if (record.timestamp >= position.newest_ms - max_producer_delay_ms) return;
+
     const std::int64_t at = position.seen.empty() ? position.now_ms : position.seen.front().time_ms;
     if (at <= position.reached_ms) return;
     position.reached_ms = at;
+
     ScanCursor& place = position.replays.emplace_back();
     place.partition = position.partition;
     place.offset = record.offset;
@@ -150,10 +159,12 @@ void rank_replayed_record(const RecordView& record, ScanPosition& position) {
 std::int64_t rank_of(const RecordView& record, const ScanFilter& filter, ScanPosition& position) {
     std::int64_t& reached = position.reached_ms;
     reached = std::max(reached, record.timestamp);
+
     while (!position.seen.empty() && position.seen.front().offset <= record.offset) {
         reached = std::max(reached, position.seen.front().time_ms);
         position.seen.erase(position.seen.begin());
     }
+
     rank_replayed_record(record, position);
     if (position.first_ms == max_time_ms) position.first_ms = reached;
     return filter.by_time ? record.timestamp : reached;
@@ -173,21 +184,27 @@ base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& d
     AbortedTxnTracker transactions(follows ? data.aborted_transactions : std::nullopt,
                                    position.aborted_producers);
     RecordView view;
+
     const auto look_at = [&](const BatchHeader& header, bool aborted) {
         if (view.offset < position.next || view.offset >= position.end) return;
+
         ++result.scanned;
         const std::int64_t rank = rank_of(view, filter, position);
         if (!matches_with_schemas(view, filter, position.partition, result)) return;
+
         ++result.matched;
         if (view.timestamp < filter.from_ms || view.timestamp > filter.to_ms) return;
+
         ScanRecord& record = result.found.emplace_back(record_of(view, header, position.partition, rank));
         result.expanded_bytes += sizeof record + size_of(view) + view.headers.size() * sizeof(RecordHeader);
         if (position.beyond_stable) record.transaction_status = ScanRecord::TransactionStatus::pending;
         if (aborted) record.transaction_status = ScanRecord::TransactionStatus::aborted;
+
         if (!header.control()) return;
         const auto type = records::parse_control_key(view);
         record.control = type ? records::name(*type) : std::string_view("UNKNOWN");
     };
+
     for (const base::Buffer& part : data.records.parts) {
         records::BatchWalker walk(part.bytes());
         while (const auto at = walk.next()) {
@@ -196,6 +213,7 @@ base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& d
                 return corrupt_batch_error(position,
                                            {kafka::ErrorCode::invalid_record, "its offset is impossible"});
             }
+
             const bool control = at->header.control();
             const bool aborted = follows && transactions.hides(at->header);
             const bool wanted = control ? follows || filter.control : !(aborted && filter.read_committed);
@@ -203,12 +221,14 @@ base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& d
                 position.next = std::max(position.next, at->header.next_offset());
                 continue;
             }
+
             if (!records::crc_matches(at->bytes)) {
                 return corrupt_batch_error(position,
                                            {kafka::ErrorCode::invalid_record, "its checksum is wrong"});
             }
             auto reader = records::BatchReader::open(part.slice(at->position, at->bytes.size()));
             if (!reader) return corrupt_batch_error(position, reader.error());
+
             while (reader->next(view)) {
                 if (!control || filter.control) look_at(at->header, aborted && !control);
                 if (control) transactions.ends(at->header, view);
@@ -216,12 +236,14 @@ base::Result<BatchScan> scan_batches(const wire::FetchResponse::PartitionData& d
                 position.next = result.found.back().offset + 1;
                 return result;
             }
+
             result.expanded_bytes += reader->payload().size();
             if (reader->error()) return corrupt_batch_error(position, *reader->error());
             position.next = std::max(position.next, at->header.next_offset());
         }
         if (walk.error()) return corrupt_batch_error(position, *walk.error());
     }
+
     return result;
 }
 

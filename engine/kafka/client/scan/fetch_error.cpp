@@ -12,6 +12,7 @@ base::Error fetch_error(std::int16_t code, std::int32_t partition, std::int64_t 
         cause = "its disk or the remote store is failing";
     if (error.code == kafka::ErrorCode::unknown_server_error)
         cause = "if the topic is tiered, a remote segment may be missing";
+
     if (!cause.empty()) {
         error.detail = fmt::format(
             "The broker cannot read offset {} of partition {}: {}. See the broker's log for the file", offset,

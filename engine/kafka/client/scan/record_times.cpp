@@ -29,6 +29,7 @@ Awaitable<base::Result<std::int64_t>> find_largest_timestamp(ClusterClient& clie
     const auto direct = co_await client.list_offsets(topic, partitions, max_timestamp);
     if (direct) co_return largest_timestamp_of(*direct);
     if (direct.error().code != kafka::ErrorCode::unsupported_version) co_return direct.error();
+
     std::int64_t beyond = std::int64_t{1} << 43; // The year 2248.
     while (known >= 0 && beyond - known > 1) {
         const std::int64_t middle = known + (beyond - known) / 2;
@@ -39,6 +40,7 @@ Awaitable<base::Result<std::int64_t>> find_largest_timestamp(ClusterClient& clie
         else
             known = largest_timestamp_of(*found);
     }
+
     co_return known;
 }
 
@@ -54,25 +56,30 @@ Awaitable<base::Result<RecordTimes>> count_by_time(ClusterClient& client, std::s
     const auto last =
         co_await find_largest_timestamp(client, topic, partitions, largest_timestamp_of(*first));
     if (!last) co_return last.error();
+
     times.from_ms = std::numeric_limits<std::int64_t>::max();
     for (const PartitionOffset& entry : *first)
         if (entry.timestamp >= 0) times.from_ms = std::min(times.from_ms, entry.timestamp);
     times.to_ms = std::max(times.to_ms, *last);
     if (times.from_ms > times.to_ms) co_return RecordTimes();
+
     std::int64_t before = sum_of(*first, *ends);
     for (std::int32_t part = 1; part <= parts; ++part) {
         // The last bucket absorbs the remainder.
         const std::int64_t edge = times.from_ms + (times.to_ms - times.from_ms) / parts * part;
+
         TopicOffsets here;
         if (part < parts) {
             auto listed = co_await client.list_offsets(topic, partitions, edge);
             if (!listed) co_return listed.error();
             here = std::move(*listed);
         }
+
         const std::int64_t upto = part < parts ? sum_of(here, *ends) : sum_of(*ends, *ends);
         times.counts.push_back(std::max<std::int64_t>(0, upto - before));
         before = std::max(before, upto);
     }
+
     co_return times;
 }
 

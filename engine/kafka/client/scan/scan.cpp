@@ -26,6 +26,7 @@ Scan::State::State(std::shared_ptr<ClusterClient::State> c, ScanQuery q, OnPage 
       wake(cluster->context, boost::asio::steady_timer::time_point::max()),
       all_read(cluster->context, boost::asio::steady_timer::time_point::max()) {
     query.limit = std::max<std::int64_t>(1, query.limit);
+
     filter.contains = query.contains;
     if (query.key) filter.key = base::Bytes(*query.key);
     filter.where = query.where;
@@ -35,6 +36,7 @@ Scan::State::State(std::shared_ptr<ClusterClient::State> c, ScanQuery q, OnPage 
     filter.mark_aborted = query.mark_aborted;
     filter.by_time =
         query.order == Order::time && (query.start == Start::newest || query.start == Start::oldest);
+
     if (!filter.by_time || query.after.empty()) return;
     (query.start == Start::newest ? filter.to_ms : filter.from_ms) = query.after.front().time_ms;
 }
@@ -44,12 +46,14 @@ Scan::State::State(std::shared_ptr<ClusterClient::State> c, ScanQuery q, OnPage 
 /// Moves records whose order is final to `ready`.
 void Scan::State::merge_ready() {
     if (!merge || stopping) return;
+
     while (matched < query.limit) {
         auto record = merge->take();
         if (!record) break;
         ++matched;
         ready.push_back(std::move(*record));
     }
+
     if (matched >= query.limit)
         stop_reading();
     else
@@ -62,10 +66,12 @@ std::vector<ScanCursor> Scan::State::cursor_after(const std::vector<ScanRecord>&
     if (filter.by_time && !records.empty())
         places.push_back(cursor_of_record(query.start == Start::newest ? records.front() : records.back()));
     if (filter.by_time) return places;
+
     std::map<std::int32_t, std::int64_t> first;
     for (const Range& range : ranges) first[range.partition] = range.end;
     for (const ScanRecord& record : records)
         first[record.partition] = std::min(first[record.partition], record.offset);
+
     for (const auto& [partition, offset] : first) {
         ScanCursor& place = places.emplace_back();
         place.partition = partition;
@@ -86,6 +92,7 @@ void Scan::State::emit_top_records() {
 
 void Scan::State::finish(const base::Result<>& result) {
     if (std::exchange(read_to_end, true)) return; // A cancelled scan calls this twice.
+
     if (!result && !failure && !cancelled) failure = result.error();
     if (top_records) emit_top_records();
     if (merge && !cancelled && !failure) next = merge->next_cursor();
@@ -94,6 +101,7 @@ void Scan::State::finish(const base::Result<>& result) {
                               fmt::format("Skipped because there is no leader: partition {} of {}",
                                           fmt::join(offline, ", "), query.topic));
     }
+
     if (cancelled && !top_records) ready.clear();
     stop_reading();
     emit_page_if_due();
@@ -112,24 +120,28 @@ void Scan::State::emit_page_if_due() {
     if (is_finished || (paused && !cancelled)) return;
     const bool has_progress = !ready.empty() || !warnings.empty() || scanned != shown_scanned || read_to_end;
     if (!has_progress) return;
+
     const base::Instant now = std::chrono::steady_clock::now();
     // Progress-only pages are rate-limited; the last page is not.
     const bool last = read_to_end && ready.size() <= page_records;
     const bool progress = ready.empty();
     const base::Instant due = (progress ? std::max(started_at, last_page_at) : last_page_at) + query.pace;
     if (now < due && !last && !cancelled) return schedule_page(due);
+
     ScanPage page;
     const std::size_t count = std::min(page_records, ready.size());
     for (std::size_t i = 0; i < count; ++i) {
         page.records.push_back(std::move(ready.front()));
         ready.pop_front();
     }
+
     page.scanned = shown_scanned = scanned;
     page.warnings = std::exchange(warnings, {});
     page.matched = matched;
     page.total = total;
     if (query.on_record) page.offsets_left = unread_offsets();
     page.bytes_read = bytes_read;
+
     is_finished = page.finished = read_to_end && ready.empty();
     if (is_finished) {
         page.cancelled = cancelled;
@@ -137,6 +149,7 @@ void Scan::State::emit_page_if_due() {
         page.next = std::move(next);
         page.ends = std::move(ends);
     }
+
     last_page_at = now;
     wake.cancel();
     if (!ready.empty()) schedule_page(now + query.pace);
@@ -161,14 +174,17 @@ std::shared_ptr<Scan> Scan::start(const ClusterClient& client, ScanQuery query, 
         };
         boost::asio::co_spawn(state->cluster->context, state->read_all(), done);
     });
+
     return std::make_shared<Scan>(state);
 }
 
 void Scan::cancel() {
     if (state_->is_finished || state_->cancelled) return;
+
     state_->cancelled = true;
     state_->paused = false;
     state_->stop_reading();
+
     // The last page does not wait for pending requests.
     boost::asio::post(state_->cluster->context, [state = state_] {
         if (state->read_to_end) state->ready.clear(), state->next.clear();

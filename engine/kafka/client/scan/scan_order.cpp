@@ -70,9 +70,11 @@ std::vector<ScanCursor> Merge::next_cursor() const {
             place.offset = lane.waiting.front().offset;
             place.time_ms = lane.waiting.front().rank_ms;
         }
+
         more = more || !lane.waiting.empty() || !lane.done;
         places.push_back(place);
     }
+
     if (!more) places.clear();
     return places;
 }
@@ -89,11 +91,13 @@ void TopRecords::add(std::vector<ScanRecord> found) {
 
 void TopRecords::select_best() {
     if (std::exchange(is_sorted_, true)) return;
+
     const auto better = [this](const ScanRecord& a, const ScanRecord& b) {
         return end_ == End::last ? ranks_before(b, a) : ranks_before(a, b);
     };
     std::sort(kept_.begin(), kept_.end(), better);
     if (kept_.size() < limit_) return;
+
     std::map<std::int32_t, std::size_t> seen;
     std::vector<bool> certain;
     std::size_t room = limit_;
@@ -101,12 +105,14 @@ void TopRecords::select_best() {
         certain.push_back(seen[record.partition]++ < share_ && room > 0);
         if (certain.back()) --room;
     }
+
     std::vector<ScanRecord> chosen;
     for (std::size_t i = 0; i < kept_.size(); ++i) {
         if (!certain[i] && room == 0) continue;
         if (!certain[i] && --room == 0) threshold_ = kept_[i].rank_ms;
         chosen.push_back(std::move(kept_[i]));
     }
+
     has_dropped_ = has_dropped_ || chosen.size() < kept_.size();
     kept_ = std::move(chosen);
 }

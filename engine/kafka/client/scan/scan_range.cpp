@@ -69,36 +69,43 @@ Awaitable<base::Result<>> Scan::State::read_all() {
 Awaitable<base::Result<>> Scan::State::find_ranges() {
     const auto self = shared_from_this();
     const std::int64_t now = cluster->clock.wall_ms();
+
     // Another client may have added partitions or recreated the topic since it was cached.
     const std::vector<std::string> names(1, query.topic);
     if (cluster->topics.contains(query.topic)) (void)co_await cluster->refresh_metadata(names);
     const auto topic = co_await cluster->topic(query.topic);
     if (!topic) co_return topic.error();
     topic_id = topic->id;
+
     // Fetch the end offsets first, so that a live scan includes records written while it waits for a leader.
     auto* const skipped_partitions = scans_all_partitions ? &offline : nullptr;
     const auto last = co_await cluster->list_offsets(query.topic, query.partitions, latest,
                                                      query.read_committed, skipped_partitions);
     if (!last) co_return last.error();
+
     query.partitions.clear();
     for (const PartitionOffset& one : *last) query.partitions.push_back(one.partition);
     const auto first = co_await cluster->list_offsets(query.topic, query.partitions, earliest, false);
     if (!first) co_return first.error();
+
     for (std::size_t i = 0; i < last->size(); ++i) {
         Range range;
         range.partition = (*last)[i].partition;
         range.first = (*first)[i].offset;
         range.end = std::max(range.first, (*last)[i].offset);
         range.leader_epoch = (*last)[i].leader_epoch;
+
         ScanCursor end;
         end.partition = range.partition;
         end.offset = range.end;
         end.time_ms = now;
         end.leader_epoch = range.leader_epoch;
         ends.push_back(end);
+
         range.started_ms = now;
         ranges.push_back(range);
     }
+
     co_return base::Result<>();
 }
 
@@ -109,11 +116,13 @@ ScanPosition Scan::State::forward_position(const Range& range, std::int64_t by_t
     position.partition = range.partition;
     position.leader_epoch = range.leader_epoch;
     position.end = query.start == Start::live ? max_time_ms : range.end;
+
     position.next = range.first;
     // A partition that is missing from the cursor is new and is read from its start.
     if (query.start == Start::live && query.after.empty()) position.next = range.end;
     if (query.start == Start::offset) position.next = std::max(range.first, query.start_value);
     if (query.start == Start::time) position.next = by_time < 0 ? range.end : std::max(range.first, by_time);
+
     const bool goes_on = merge || query.start == Start::live;
     if (const auto after = find_by_partition(query.after, range.partition);
         goes_on && after != query.after.end()) {
@@ -167,6 +176,7 @@ Awaitable<bool> Scan::State::add_partition_when_online(std::int32_t partition) {
     const std::vector<std::int32_t> one(1, partition);
     const std::int64_t since = ranges.front().started_ms;
     Retry retrying = cluster->retry();
+
     while (!stopping && !cluster->closed) {
         co_await retrying.pause();
         const auto end = co_await cluster->list_offsets(query.topic, one, latest, query.read_committed);
@@ -174,6 +184,7 @@ Awaitable<bool> Scan::State::add_partition_when_online(std::int32_t partition) {
         const auto since_offsets =
             co_await cluster->list_offsets(query.topic, one, since, query.read_committed);
         if (!since_offsets || stopping) continue;
+
         const std::int64_t from = since_offsets->front().offset < 0
                                       ? end->front().offset
                                       : std::min(since_offsets->front().offset, end->front().offset);
@@ -185,6 +196,7 @@ Awaitable<bool> Scan::State::add_partition_when_online(std::int32_t partition) {
         start_reader(readers.back());
         co_return true;
     }
+
     co_return false;
 }
 
@@ -196,16 +208,19 @@ ScanPosition Scan::State::backward_position(Range& range, std::int64_t from) con
     position.next = std::max(range.first, from);
     position.leader_epoch = range.leader_epoch;
     position.end = range.read_from;
+
     if (range.newest_at >= 0 && range.newest_at < position.next) position.reached_ms = range.newest_ms;
     if (range.newest_at >= 0) {
         position.newest_at = range.newest_at;
         position.newest_ms = range.newest_ms;
         position.now_ms = range.started_ms;
     }
+
     for (const ScanCursor& place : query.seen)
         if (place.partition == range.partition) position.seen.push_back(place);
     const auto rank = [](const ScanCursor& place) { return std::pair(place.offset, place.time_ms); };
     std::ranges::sort(position.seen, {}, rank);
+
     range.read_from = position.next;
     range.first_ms = max_time_ms;
     return position;
@@ -214,16 +229,20 @@ ScanPosition Scan::State::backward_position(Range& range, std::int64_t from) con
 Awaitable<base::Result<>> Scan::State::read_backward() {
     const auto self = shared_from_this();
     const auto limit = static_cast<std::size_t>(query.limit);
+
     // Reserve a share per partition, or one that recently received old timestamps would not appear at all.
     const std::size_t count = std::max<std::size_t>(1, ranges.size());
     const std::size_t one = 2 * limit >= 3 * count ? 1 : 0; // The minimum share, if the page has room.
     const std::size_t share = filter.by_time ? 0 : std::max(one, limit / (2 * count));
     top_records.emplace(TopRecords::End::last, limit, share);
     std::int64_t depth = filtered() ? std::max(query.limit, search_depth) : query.limit;
+
     const auto placed = co_await seek_after_last_page();
     if (!placed) co_return placed.error();
+
     std::vector<std::int64_t> from;
     for (const Range& range : ranges) from.push_back(range.read_from - depth);
+
     for (;;) {
         ScanPositions positions;
         for (std::size_t i = 0; i < ranges.size(); ++i) {
@@ -232,8 +251,10 @@ Awaitable<base::Result<>> Scan::State::read_backward() {
             total += positions.back().end - positions.back().next;
         }
         if (positions.empty()) co_return base::Result<>();
+
         const auto done = co_await read_ranges(std::move(positions));
         if (!done || stopping) co_return done;
+
         depth *= 2;
         auto further = co_await required_start_offsets(depth);
         if (!further) co_return further.error();
@@ -250,7 +271,9 @@ Awaitable<base::Result<>> Scan::State::seek_after_last_page() {
             range.end = std::clamp(after->offset, range.first, range.end);
         range.read_from = range.end;
     }
+
     if (filter.by_time) co_return base::Result<>();
+
     // Records after the highest timestamp were written later than it. If the broker does not support this
     // lookup, only the timestamps that are read determine the order.
     const auto newest = co_await cluster->list_offsets(query.topic, query.partitions, max_timestamp, false);
@@ -265,6 +288,7 @@ Awaitable<base::Result<std::vector<std::int64_t>>> Scan::State::required_start_o
     const auto self = shared_from_this();
     const std::optional<std::int64_t> threshold = top_records->threshold();
     std::vector<std::int64_t> from;
+
     if (threshold && filter.by_time && *threshold >= 0) {
         // No record before these offsets reaches the threshold.
         const auto found =
@@ -276,6 +300,7 @@ Awaitable<base::Result<std::vector<std::int64_t>>> Scan::State::required_start_o
         }
         co_return from;
     }
+
     for (const Range& range : ranges) {
         const bool enough = threshold && !filter.by_time && *threshold >= range.first_ms;
         from.push_back(enough ? range.read_from : range.read_from - depth);

@@ -38,13 +38,16 @@ Awaitable<std::vector<Scan::State::ReaderPtr>> Scan::State::readers_of(ScanPosit
     std::map<net::Endpoint, ReaderPtr> by_leader;
     for (ScanPosition& position : positions) {
         if (position.done()) continue;
+
         const auto leader = co_await cluster->find_leader(query.topic, position.partition);
         net::Endpoint endpoint; // Stays empty for a partition without a leader.
         if (leader) endpoint = leader->endpoint;
+
         auto& reader = by_leader[endpoint];
         if (!reader) reader = std::make_shared<Reader>();
         reader->positions.push_back(std::move(position));
     }
+
     // Reuse the connections of the previous readers.
     for (const ReaderPtr& old : readers) {
         for (auto& [endpoint, connection] : std::exchange(old->connections, {})) {
@@ -54,6 +57,7 @@ Awaitable<std::vector<Scan::State::ReaderPtr>> Scan::State::readers_of(ScanPosit
                 connection->close();
         }
     }
+
     std::vector<ReaderPtr> found;
     for (const auto& [endpoint, reader] : by_leader) found.push_back(reader);
     co_return found;
@@ -70,6 +74,7 @@ Awaitable<base::Result<>> Scan::State::read_ranges(ScanPositions positions) {
 
 void Scan::State::start_reader(const ReaderPtr& reader) {
     ++reading;
+
     const auto done = [self = shared_from_this()](const std::exception_ptr& thrown,
                                                   const base::Result<>& result) {
         if (thrown) self->failure = base::Error(kafka::ErrorCode::unknown_server_error);
@@ -77,6 +82,7 @@ void Scan::State::start_reader(const ReaderPtr& reader) {
         if (self->failure) self->stop_reading();
         if (--self->reading == 0) self->all_read.cancel();
     };
+
     boost::asio::co_spawn(cluster->context, read(reader), done);
 }
 
@@ -85,7 +91,9 @@ void Scan::State::look_for_new_partitions() {
     constexpr auto interval = std::chrono::seconds(2);
     const base::Instant now = std::chrono::steady_clock::now();
     if (query.start != Start::live || !scans_all_partitions || now < partitions_checked_at + interval) return;
+
     partitions_checked_at = now;
+
     const auto on_metadata = [self = shared_from_this()](const std::exception_ptr&,
                                                          const base::Result<Metadata>& known) {
         if (self->stopping || !known || known->topics.empty()) return;
@@ -93,6 +101,7 @@ void Scan::State::look_for_new_partitions() {
             self->failure = topic_recreated_error();
             return self->stop_reading();
         }
+
         const auto reader = std::make_shared<Reader>();
         for (auto index = self->ranges.size() + self->offline.size();
              index < known->topics[0].partitions.size(); ++index) {
@@ -101,9 +110,11 @@ void Scan::State::look_for_new_partitions() {
             reader->positions.push_back(self->forward_position(self->ranges.back(), -1));
         }
         if (reader->positions.empty()) return;
+
         self->readers.push_back(reader);
         self->start_reader(reader);
     };
+
     boost::asio::co_spawn(cluster->context,
                           cluster->refresh_metadata(std::vector<std::string>(1, query.topic)), on_metadata);
 }
@@ -118,6 +129,7 @@ Awaitable<bool> Scan::State::wait_until_fetchable(ReaderPtr reader) {
         return paused || ready.size() >= max_undelivered_records ||
                (!positions.empty() && std::none_of(positions.begin(), positions.end(), is_wanted));
     };
+
     while (!stopping && held()) co_await wake.async_wait(net::awaiting);
     co_return !stopping;
 }
@@ -127,8 +139,10 @@ Awaitable<base::Result<>> Scan::State::read(ReaderPtr reader) {
     for (;;) {
         std::erase_if(reader->positions, [](const ScanPosition& position) { return position.done(); });
         if (reader->positions.empty()) co_return base::Result<>();
+
         const bool go_on = co_await wait_until_fetchable(reader);
         if (!go_on) co_return base::Result<>();
+
         const auto done = co_await read_once(reader);
         if (stopping) co_return base::Result<>();
         if (done) {
@@ -136,6 +150,7 @@ Awaitable<base::Result<>> Scan::State::read(ReaderPtr reader) {
             look_for_new_partitions();
             continue;
         }
+
         if (!reader->retry) reader->retry.emplace(cluster->retry());
         cluster->invalidate_topic(query.topic);
         // A live scan survives a leaderless partition and reads the others meanwhile.
@@ -144,6 +159,7 @@ Awaitable<base::Result<>> Scan::State::read(ReaderPtr reader) {
             if (scans_all_partitions && !reader->retry->allows(done.error()))
                 reader->retry.emplace(cluster->retry());
         }
+
         const bool corrupt =
             done.error().code == kafka::ErrorCode::corrupt_message; // A retry cannot repair it.
         if (cluster->closed || corrupt || !reader->retry->allows(done.error())) co_return done.error();
@@ -156,11 +172,13 @@ Awaitable<base::Result<std::shared_ptr<Connection>>> Scan::State::connection(Rea
     const auto self = shared_from_this();
     const auto leader = co_await cluster->find_leader(query.topic, reader->positions.front().partition);
     if (!leader) co_return leader.error();
+
     const auto known = reader->connections.find(leader->endpoint);
     if (known != reader->connections.end() && known->second->open()) co_return known->second;
     if (const auto spare = cluster->spare_connections.extract(leader->endpoint);
         spare && !stopping && spare.mapped()->open() && !spare.mapped()->session_ends_soon())
         co_return reader->connections[leader->endpoint] = spare.mapped();
+
     auto made = co_await cluster->dedicated_connection(leader->endpoint);
     if (!made) co_return made.error();
     if (stopping) (*made)->close();
@@ -175,6 +193,7 @@ std::size_t Scan::State::group_by_leader(Reader& reader, const Connection& conne
     const std::int32_t first = reader.positions.front().partition;
     const bool is_stable =
         uses_read_committed(reader.positions.front()); // A fetch has a single isolation level.
+
     const auto here = [&](const ScanPosition& position) {
         if (position.partition == first) return true;
         if (topic == cluster->topics.end() || !needs_records(position) ||
@@ -183,6 +202,7 @@ std::size_t Scan::State::group_by_leader(Reader& reader, const Connection& conne
         const auto leader = cluster->leader_in(topic->second, position.partition);
         return leader && leader->endpoint == connection.remote();
     };
+
     const auto behind = std::stable_partition(reader.positions.begin(), reader.positions.end(), here);
     return static_cast<std::size_t>(behind - reader.positions.begin());
 }
@@ -194,9 +214,11 @@ wire::FetchRequest Scan::State::request_for(const Reader& reader, std::size_t gr
     request.min_bytes = 1;
     request.max_bytes = response_bytes;
     request.isolation_level = uses_read_committed(reader.positions.front()) ? 1 : 0;
+
     wire::FetchRequest::FetchTopic topic;
     topic.topic = query.topic;
     topic.topic_id = topic_id;
+
     for (std::size_t i = 0; i < group; ++i) {
         wire::FetchRequest::FetchPartition partition;
         partition.partition = reader.positions[i].partition;
@@ -207,6 +229,7 @@ wire::FetchRequest Scan::State::request_for(const Reader& reader, std::size_t gr
                                                    min_partition_bytes, max_partition_bytes);
         topic.partitions.push_back(partition);
     }
+
     request.topics.push_back(std::move(topic));
     return request;
 }
@@ -217,21 +240,25 @@ Awaitable<base::Result<>> Scan::State::read_once(ReaderPtr reader) {
     const auto is_wanted = [this](const ScanPosition& position) { return needs_records(position); };
     std::rotate(positions.begin(), std::find_if(positions.begin(), positions.end(), is_wanted),
                 positions.end());
+
     const auto made = co_await connection(reader);
     if (!made) co_return made.error();
     if (stopping) co_return base::Result<>(); // This reader has released the connection.
+
     if (const auto known = cluster->topics.find(query.topic);
         known != cluster->topics.end() && known->second.id != topic_id) {
         failure = topic_recreated_error();
         stop_reading();
         co_return base::Result<>();
     }
+
     const std::size_t group = group_by_leader(*reader, **made);
     const wire::FetchRequest request = request_for(*reader, group);
     const auto agreed = (*made)->version_for(wire::FetchRequest::api);
     if (!agreed) co_return agreed.error();
     const std::int16_t version =
         std::min(*agreed, topic_id.is_zero() ? fetch_by_name_version : fetch_by_id_version);
+
     wire::FetchResponse response;
     const base::Instant sent_at = std::chrono::steady_clock::now();
     const std::uint64_t left_before = offsets_left(positions);
@@ -239,13 +266,17 @@ Awaitable<base::Result<>> Scan::State::read_once(ReaderPtr reader) {
     const auto done = co_await (*made)->call(request, response, version);
     reader->fetching = false;
     if (!done) co_return done.error();
+
     const auto taken = co_await take(reader, response);
+
     // Rotate the partitions so that none starves.
     const std::size_t turn = group == positions.size() ? 1 : group;
     std::rotate(positions.begin(), positions.begin() + static_cast<std::ptrdiff_t>(turn), positions.end());
+
     // The final records are delivered with the last page, which follows immediately.
     const bool last = reading == 1 && std::ranges::all_of(positions, &ScanPosition::done);
     if (!last && !stopping) emit_page_if_due();
+
     const bool stalled = is_stalled(*reader, offsets_left(positions) != left_before,
                                     std::chrono::steady_clock::now() - sent_at);
     if (!taken || !stalled) co_return taken;
@@ -253,6 +284,7 @@ Awaitable<base::Result<>> Scan::State::read_once(ReaderPtr reader) {
         co_return base::Error(kafka::ErrorCode::offset_not_available,
                               (*made)->remote().text() + " does not return the records that it reports");
     }
+
     // A broker that ignores max_wait_ms must not keep this thread busy.
     boost::asio::steady_timer pause(cluster->context, sent_at + fruitless_fetch_interval);
     co_await pause.async_wait(net::awaiting);
@@ -273,16 +305,20 @@ bool Scan::State::is_stalled(Reader& reader, bool advanced, base::Duration took)
 Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchResponse& response) {
     const auto self = shared_from_this();
     if (response.error_code != 0) co_return broker_error(response.error_code);
+
     std::vector<ScanRecord> live;
     std::optional<base::Error> bad;
+
     std::map<std::int32_t, ScanPosition*> unanswered;
     for (ScanPosition& position : reader->positions) unanswered.emplace(position.partition, &position);
+
     std::vector<ScanPosition*> refused;
     std::size_t expanded_bytes = 0;
     for (const auto& topic : response.responses) {
         for (const auto& data : topic.partitions) {
             const auto entry = unanswered.extract(data.partition_index);
             if (!entry || stopping || expanded_bytes > max_expanded_fetch_bytes) continue;
+
             ScanPosition* const at = entry.mapped();
             const auto code = static_cast<kafka::ErrorCode>(data.error_code);
             if (code == kafka::ErrorCode::offset_out_of_range ||
@@ -290,6 +326,7 @@ Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchR
                 refused.push_back(at);
                 continue;
             }
+
             bytes_read += static_cast<std::int64_t>(data.records.size());
             auto scan = co_await scan_with_schemas(*at, data);
             if (stopping) continue;
@@ -300,6 +337,7 @@ Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchR
                 bad = scan.error();
         }
     }
+
     std::sort(live.begin(), live.end(), ranks_before);
     std::move(live.begin(), live.end(), std::back_inserter(ready));
 
@@ -351,9 +389,11 @@ base::Result<BatchScan> Scan::State::scan_partition(ScanPosition& position,
     const bool at_end = data.high_watermark <= position.next;
     const bool at_stable_end = uses_read_committed(position) && data.last_stable_offset <= position.next;
     const bool goes_beyond = at_stable_end && !at_end && !query.read_committed;
+
     // The last offsets may have no records (markers, compaction), so do not wait for more.
     if (data.records.size() == 0 && (at_end || at_stable_end) && !goes_beyond && query.start != Start::live)
         position.end = position.next;
+
     auto scan = scan_batches(data, filter, position);
     // A live scan returns to read_committed, to learn the outcome of later transactions.
     position.beyond_stable =
@@ -364,8 +404,10 @@ base::Result<BatchScan> Scan::State::scan_partition(ScanPosition& position,
 Awaitable<base::Result<BatchScan>>
 Scan::State::scan_with_schemas(ScanPosition& position, const wire::FetchResponse::PartitionData& data) {
     if (!query.schemas) co_return scan_partition(position, data);
+
     SchemaResolver& schemas = *query.schemas;
     schemas.expire_failures(std::chrono::steady_clock::now());
+
     const ScanPosition start = position;
     auto scan = scan_partition(position, data);
     while (scan && scan->needs_schemas) {
@@ -373,10 +415,12 @@ Scan::State::scan_with_schemas(ScanPosition& position, const wire::FetchResponse
         schemas.resolve([weak = weak_from_this()] {
             if (const auto self = weak.lock()) self->wake.cancel();
         });
+
         while (!stopping && schemas.is_busy()) co_await wake.async_wait(net::awaiting);
         if (stopping) co_return BatchScan();
         scan = scan_partition(position, data);
     }
+
     if (!scan || scan->undecodable == 0) co_return std::move(scan);
     if (query.where && schemas.is_unavailable()) {
         failure = base::Error(kafka::ErrorCode::resource_not_found,
@@ -384,6 +428,7 @@ Scan::State::scan_with_schemas(ScanPosition& position, const wire::FetchResponse
         stop_reading();
         co_return BatchScan();
     }
+
     if (schemas.undecodable == 0) schemas.undecodable_reason = scan->undecodable_reason;
     schemas.undecodable += scan->undecodable;
     co_return std::move(scan);
@@ -399,24 +444,29 @@ bool Scan::State::was_on_previous_page(const ScanRecord& record) const {
 
 void Scan::State::collect_records(ScanPosition& position, BatchScan scan, std::vector<ScanRecord>& live) {
     scanned += scan.scanned;
+
     // Report replayed runs, so that the next scan ranks them in the same way.
     ends.insert(ends.begin(), position.replays.begin(), position.replays.end());
     position.replays.clear();
+
     if (merge) return merge->add(std::move(scan.found), position);
     matched += scan.matched;
     if (query.on_record) {
         std::ranges::for_each(scan.found, std::ref(query.on_record));
         return;
     }
+
     if (!top_records) {
         std::move(scan.found.begin(), scan.found.end(), std::back_inserter(live));
         return;
     }
+
     if (filter.by_time && !query.after.empty())
         std::erase_if(scan.found, [this](const ScanRecord& record) { return was_on_previous_page(record); });
     top_records->add(std::move(scan.found));
     for (Range& range : ranges)
         if (range.partition == position.partition) range.first_ms = position.first_ms;
+
     // Narrow the filter, so that records that cannot qualify are not copied.
     if (const auto bound = top_records->bound(); bound && filter.by_time)
         (query.start == Start::newest ? filter.from_ms : filter.to_ms) = *bound;

@@ -16,6 +16,7 @@ bool SchemaResolver::needs_lookup(serde::RecordPart part, base::Bytes bytes,
     const auto frame = serde::parse_frame(bytes, schema_header);
     if (!frame || frame->framing == serde::Framing::avro_single_object) return false;
     if (const auto* number = std::get_if<std::int32_t>(&frame->id); number && *number <= 0) return false;
+
     const Request request{frame->id, {part, frame->doubtful}};
     if (cache_.find(request.id) || !has_budget(request)) return false;
     if (queue_.size() < max_queued && std::ranges::count(queue_, request.id, &Request::id) == 0)
@@ -32,11 +33,13 @@ void SchemaResolver::run_queue() {
     while (!queue_.empty() && !has_budget(queue_.front())) queue_.pop_front();
     fetching_ = !queue_.empty();
     if (!fetching_) return on_idle_();
+
     const serde::SchemaId id = queue_.front().id;
     if (outage_) {
         return finish_request(
             {.id = id, .status = serde::SchemaLookup::Status::unavailable, .error = *outage_});
     }
+
     fetch_(id, [weak = weak_from_this()](serde::SchemaLookup lookup) {
         if (const auto self = weak.lock()) self->finish_request(std::move(lookup));
     });
@@ -46,6 +49,7 @@ void SchemaResolver::finish_request(serde::SchemaLookup lookup) {
     using Status = serde::SchemaLookup::Status;
     last_lookup_at_ = std::chrono::steady_clock::now();
     if (lookup.status == Status::unavailable) outage_ = lookup.error;
+
     auto entry = std::make_shared<const serde::ResolvedSchema>(std::move(lookup));
     if (!cache_.insert(entry)) {
         entry = std::make_shared<const serde::ResolvedSchema>(
@@ -54,6 +58,7 @@ void SchemaResolver::finish_request(serde::SchemaLookup lookup) {
                                 .error = "The records use too many schemas. Read fewer at a time."});
         cache_.insert(entry);
     }
+
     if (!entry->schema) ++misses_[queue_.front().budget];
     new_.push_back(std::move(entry));
     queue_.pop_front();
@@ -71,6 +76,7 @@ void SchemaResolver::expire_failures(base::Instant now) {
 std::string SchemaResolver::explain(const serde::Decoded& decoded) const {
     if (decoded.frame->framing == serde::Framing::avro_single_object)
         return "An Avro single object needs the schema file that it was written with.";
+
     const std::string id = serde::schema_id_text(decoded.frame->id);
     if (!decoded.tried.empty() && decoded.tried.front().problem.why != serde::Problem::Why::no_schema) {
         return fmt::format("The data does not match schema {}: {}.", id,

@@ -68,6 +68,7 @@ template <class Body, class Decide>
 void decide_and_reply(Controller& controller, node::Request request, Decide decide) {
     Body body;
     if (!request.read(body)) return;
+
     const auto decided = [&] {
         if constexpr (std::is_invocable_v<Decide&, const Body&, const node::Request&>)
             return decide(body, request);
@@ -75,6 +76,7 @@ void decide_and_reply(Controller& controller, node::Request request, Decide deci
             return decide(body);
     };
     using Response = decltype(decided().response);
+
     if (!controller.active()) return refuse<Response>(request, base::Error(kafka::ErrorCode::not_controller));
     auto decision = decided();
     commit_and_reply(controller, std::move(request), std::move(decision));
@@ -89,9 +91,11 @@ void decide_within_quota(Controller& controller, node::Request request, std::int
     const bool counts = request.forwarded();
     const std::string user = request.caller().principal.name;
     const std::string client = request.header().client_id.value_or("");
+
     decide_and_reply<Body>(
         controller, std::move(request), [&](const Body& body, const node::Request& client_request) {
             base::Duration wait{};
+
             const metadata::MutationQuota quota = [&](std::size_t partitions) -> base::Result<> {
                 const base::Instant now = controller.loop().turn_time();
                 wait =
@@ -102,10 +106,12 @@ void decide_within_quota(Controller& controller, node::Request request, std::int
                     wait =
                         std::max(wait, controller.mutation_quotas().take_serverless(partitions, strict, now));
                 }
+
                 if (!strict || wait == base::Duration::zero()) return {};
                 constexpr auto code = kafka::ErrorCode::throttling_quota_exceeded;
                 return base::Error(code, std::string(kafka::message(code)));
             };
+
             auto decision = decide(client_request, body, counts ? quota : metadata::MutationQuota());
             decision.response.throttle_time_ms =
                 static_cast<std::int32_t>(std::chrono::ceil<std::chrono::milliseconds>(wait).count());
@@ -230,13 +236,16 @@ void handle_broker_registration(Controller& controller, node::Request request) {
 void handle_broker_heartbeat(Controller& controller, node::Request request) {
     if (!authorize_or_reply<wire::BrokerHeartbeatResponse>(controller, request, Operation::cluster_action))
         return;
+
     wire::BrokerHeartbeatRequest body;
     if (!request.read(body)) return;
     if (!controller.active())
         return refuse<wire::BrokerHeartbeatResponse>(request, base::Error(kafka::ErrorCode::not_controller));
+
     controller.track_broker_connection(base::BrokerId(body.broker_id), request.connection().id());
     auto decision = controller.core().heartbeat(body, controller.clock().now());
     const wire::BrokerHeartbeatResponse& response = decision.response;
+
     // Respond without waiting for pending writes. Otherwise, on a slow disk, brokers and the controller would
     // time each other out.
     const bool changes_nothing =
@@ -265,20 +274,25 @@ void handle_controller_registration(Controller& controller, node::Request reques
 
 void handle_envelope(Controller& controller, node::Request request) {
     if (!authorize_or_reply<wire::EnvelopeResponse>(controller, request, Operation::cluster_action)) return;
+
     wire::EnvelopeRequest body;
     if (!request.read(body)) return;
+
     base::Buffer frame = base::Buffer::of(std::move(body.request_data));
     auto parsed = wire::parse_request(frame);
+
     const auto refuse = [&](kafka::ErrorCode code) {
         wire::EnvelopeResponse response;
         response.error_code = node::to_wire(code);
         request.reply(response);
     };
     if (!parsed) return refuse(kafka::ErrorCode::invalid_request);
+
     auto peer = net::PeerKind::stranger;
     auto caller = node::decode_caller(body, &peer);
     if (!caller) return refuse(caller.error().code);
     if (!controller.active()) return refuse(kafka::ErrorCode::not_controller);
+
     const auto* api = node::find_api(controller_apis(), parsed->header.request_api_key);
     if (!api || !api->forwardable || !api->versions.contain(parsed->header.request_api_version))
         return refuse(kafka::ErrorCode::invalid_request);

@@ -26,6 +26,7 @@ void refuse_as_serverless(std::vector<Item>& items, std::vector<ItemResult>& res
     extract_denied(items, [&](const Item& item) {
         std::string message = violation_of(item);
         if (message.empty()) return true;
+
         ItemResult& result = results.emplace_back();
         name(result, item);
         result.error_code = node::to_wire(ErrorCode::invalid_request);
@@ -44,6 +45,7 @@ bool is_compacted(const metadata::ClusterImage& image, std::string_view topic) {
 void keep_cleanup_policy(const metadata::ClusterImage& image, wire::AlterConfigsRequest& request) {
     for (auto& resource : request.resources) {
         if (resource.resource_type != static_cast<std::int8_t>(metadata::ConfigResourceType::topic)) continue;
+
         const auto& configs = image.configs_of(metadata::ConfigResourceType::topic, resource.resource_name);
         if (const auto policy = configs.find("cleanup.policy"); policy != configs.end()) {
             auto& kept = resource.configs.emplace_back();
@@ -73,6 +75,7 @@ std::string serverless_topic_violation(const wire::CreateTopicsRequest::Creatabl
         compacted |=
             config.name == "cleanup.policy" && config.value.value_or("").find("compact") != std::string::npos;
     }
+
     return count.add(std::max<std::int64_t>({1, topic.num_partitions, std::ssize(topic.assignments)}),
                      compacted);
 }
@@ -112,6 +115,7 @@ Decision<Response> decide_on_configs(node::AccessControl& access, const node::Re
         if (code != ErrorCode::none) codes.push_back(code);
         return code == ErrorCode::none;
     });
+
     Response rejected;
     const auto violation_of = [](const auto& resource) {
         std::string message;
@@ -122,6 +126,7 @@ Decision<Response> decide_on_configs(node::AccessControl& access, const node::Re
         }
         return message;
     };
+
     if (access.is_serverless(request)) {
         refuse_as_serverless(allowed.resources, rejected.responses, violation_of,
                              [](auto& result, const auto& resource) {
@@ -129,8 +134,10 @@ Decision<Response> decide_on_configs(node::AccessControl& access, const node::Re
                                  result.resource_name = resource.resource_name;
                              });
     }
+
     Decision<Response> decision = decide(allowed);
     for (auto& result : rejected.responses) decision.response.responses.push_back(std::move(result));
+
     for (std::size_t i = 0; i < refused.size(); ++i) {
         auto& result = decision.response.responses.emplace_back();
         result.resource_type = refused[i].resource_type;
@@ -146,14 +153,17 @@ bool may_delete(Controller& controller, const node::Request& request, const std:
     node::AccessControl& access = controller.access();
     const metadata::TopicInfo* topic = name ? nullptr : controller.core().image().topic(id);
     if (!name && !topic) return true; // The core reports the unknown topic.
+
     const std::string& of = name ? *name : topic->name;
     const bool any = access.is_allowed_on_cluster(request, Operation::delete_);
     const bool known = any || access.is_allowed_on_topic(request, Operation::describe, of);
     const bool missing = name && !controller.core().image().topic(std::string_view(of));
     if (known && missing) return true;
+
     const ErrorCode code = any ? access.authorize_service_topic(request, Operation::delete_, of)
                                : access.authorize_topic(request, Operation::delete_, of);
     if (code == ErrorCode::none && known) return true;
+
     auto& result = response.responses.emplace_back();
     if (name || known) result.name = of;
     result.topic_id = id;
@@ -180,11 +190,13 @@ Decision<wire::CreateTopicsResponse> create_topics(Controller& controller, const
         for (auto& topic : allowed.topics)
             if (topic.assignments.empty()) topic.replication_factor = 3;
     }
+
     const bool any = access.is_allowed_on_cluster(request, Operation::create);
     const auto refused = extract_denied(allowed.topics, [&](const auto& topic) {
         return (any ? access.authorize_service_topic(request, Operation::create, topic.name)
                     : access.authorize_topic(request, Operation::create, topic.name)) == ErrorCode::none;
     });
+
     wire::CreateTopicsResponse rejected;
     if (access.is_serverless(request)) {
         refuse_as_serverless(
@@ -194,6 +206,7 @@ Decision<wire::CreateTopicsResponse> create_topics(Controller& controller, const
             },
             [](auto& result, const auto& topic) { result.name = topic.name; });
     }
+
     auto decision = controller.core().create_topics(allowed, quota);
     for (auto& result : rejected.topics) decision.response.topics.push_back(std::move(result));
     for (auto& topic : decision.response.topics) {
@@ -201,6 +214,7 @@ Decision<wire::CreateTopicsResponse> create_topics(Controller& controller, const
             !access.is_allowed_on_topic(request, Operation::describe_configs, topic.name))
             hide_configs(topic);
     }
+
     std::set<std::string_view> names;
     for (const auto& topic : refused) {
         if (!names.insert(topic.name).second) continue;
@@ -208,6 +222,7 @@ Decision<wire::CreateTopicsResponse> create_topics(Controller& controller, const
         result.name = topic.name;
         set_denied(result, ErrorCode::topic_authorization_failed);
     }
+
     return decision;
 }
 
@@ -217,12 +232,14 @@ Decision<wire::DeleteTopicsResponse> delete_topics(Controller& controller, const
     const std::int16_t version = request.version();
     wire::DeleteTopicsRequest allowed = body;
     wire::DeleteTopicsResponse refused;
+
     extract_denied(allowed.topic_names, [&](const std::string& name) {
         return may_delete(controller, request, name, {}, refused);
     });
     extract_denied(allowed.topics, [&](const auto& topic) {
         return may_delete(controller, request, topic.name, topic.topic_id, refused);
     });
+
     auto decision = controller.core().delete_topics(allowed, version, quota);
     for (auto& result : refused.responses) decision.response.responses.push_back(std::move(result));
     return decision;
@@ -237,6 +254,7 @@ Decision<wire::CreatePartitionsResponse> create_partitions(Controller& controlle
     const auto refused = extract_denied(allowed.topics, [&](const auto& topic) {
         return access.authorize_topic(request, Operation::alter, topic.name) == ErrorCode::none;
     });
+
     wire::CreatePartitionsResponse rejected;
     const metadata::ClusterImage& image = controller.core().image();
     if (access.is_serverless(request)) {
@@ -249,6 +267,7 @@ Decision<wire::CreatePartitionsResponse> create_partitions(Controller& controlle
         refuse_as_serverless(allowed.topics, rejected.results, violation_of,
                              [](auto& result, const auto& topic) { result.name = topic.name; });
     }
+
     auto decision = controller.core().create_partitions(allowed, quota);
     for (auto& result : rejected.results) decision.response.results.push_back(std::move(result));
     for (const auto& topic : refused) {
@@ -282,6 +301,7 @@ Decision<wire::AlterClientQuotasResponse> alter_client_quotas(Controller& contro
                                                               const wire::AlterClientQuotasRequest& body) {
     const ErrorCode code = authorize_cluster(controller, request, Operation::alter_configs);
     if (code == ErrorCode::none) return controller.core().alter_client_quotas(body);
+
     Decision<wire::AlterClientQuotasResponse> refused;
     for (const auto& entry : body.entries) {
         auto& result = refused.response.entries.emplace_back();
@@ -292,6 +312,7 @@ Decision<wire::AlterClientQuotasResponse> alter_client_quotas(Controller& contro
         }
         set_denied(result, code);
     }
+
     return refused;
 }
 
@@ -299,9 +320,11 @@ Decision<wire::ElectLeadersResponse> elect_leaders(Controller& controller, const
                                                    const wire::ElectLeadersRequest& body) {
     const ErrorCode code = authorize_cluster(controller, request, Operation::alter);
     if (code == ErrorCode::none) return controller.core().elect_leaders(body);
+
     Decision<wire::ElectLeadersResponse> refused;
     refused.response.error_code = node::to_wire(code);
     if (!body.topic_partitions) return refused;
+
     for (const auto& topic : *body.topic_partitions) {
         auto& topic_result = refused.response.replica_election_results.emplace_back();
         topic_result.topic = topic.topic;
@@ -311,6 +334,7 @@ Decision<wire::ElectLeadersResponse> elect_leaders(Controller& controller, const
             set_denied(result, code);
         }
     }
+
     return refused;
 }
 

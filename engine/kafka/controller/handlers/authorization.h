@@ -18,6 +18,7 @@ void refuse(node::Request& request, const base::Error& error) {
     if constexpr (requires(Response response) { response.error_code; }) {
         if (request.forwarded() && error.code == kafka::ErrorCode::not_controller)
             return request.reply_error(error);
+
         Response response;
         response.error_code = node::to_wire(error.code);
         request.reply(response);

@@ -29,18 +29,22 @@ void decide_on_token(
     kafka::ErrorCode (*authorize)(Controller&, const node::Request&, const Body&) = nullptr) {
     Body body;
     if (!request.read(body)) return;
+
     const auto refuse_with = [](node::Request& rejected, kafka::ErrorCode code) {
         Response response;
         response.error_code = node::to_wire(code);
         rejected.reply(response);
     };
+
     if (!controller.active()) return refuse_with(request, kafka::ErrorCode::not_controller);
     const auto authz_error = authorize ? authorize(controller, request, body) : kafka::ErrorCode::none;
     if (authz_error != kafka::ErrorCode::none) return refuse_with(request, authz_error);
+
     const metadata::TokenRequestContext requester{request.caller().principal.text(),
                                                   controller.clock().wall_ms(),
                                                   node::token_secrets(controller.config().settings)};
     auto decision = (controller.core().*decide)(body, requester);
+
     const auto waiting = std::make_shared<node::Request>(std::move(request));
     controller.commit(
         decision.records,

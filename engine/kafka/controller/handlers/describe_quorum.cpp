@@ -34,10 +34,12 @@ void describe_quorum_partition(Controller& controller, QuorumPartitionResult& re
         result.error_code = node::to_wire(ErrorCode::not_leader_or_follower);
         return;
     }
+
     const raft::Description quorum = controller.quorum().core().describe();
     result.leader_id = quorum.leader.value;
     result.leader_epoch = quorum.epoch.value;
     result.high_watermark = quorum.high_watermark.value;
+
     for (const auto& replica : quorum.voters) result.current_voters.push_back(state_of(controller, replica));
     for (const auto& replica : quorum.observers) result.observers.push_back(state_of(controller, replica));
 }
@@ -48,12 +50,15 @@ void handle_describe_quorum(Controller& controller, node::Request request) {
     constexpr std::int16_t first_with_nodes = 2;
     if (!authorize_or_reply<wire::DescribeQuorumResponse>(controller, request, wire::AclOperation::describe))
         return;
+
     wire::DescribeQuorumRequest body;
     if (!request.read(body)) return;
+
     wire::DescribeQuorumResponse response;
     for (const auto& requested : body.topics) {
         auto& topic = response.topics.emplace_back();
         topic.topic_name = requested.topic_name;
+
         for (const auto& partition : requested.partitions) {
             auto& result = topic.partitions.emplace_back();
             result.partition_index = partition.partition_index;
@@ -63,16 +68,19 @@ void handle_describe_quorum(Controller& controller, node::Request request) {
                 result.error_code = node::to_wire(ErrorCode::unknown_topic_or_partition);
         }
     }
+
     if (request.version() >= first_with_nodes && controller.quorum().leads()) {
         for (const node::ControllerEndpoint& voter : controller.config().controllers) {
             auto& node = response.nodes.emplace_back();
             node.node_id = voter.id.value;
+
             auto& listener = node.listeners.emplace_back();
             listener.name = node::controller_listener;
             listener.host = voter.endpoint.host;
             listener.port = voter.endpoint.port;
         }
     }
+
     request.reply(response);
 }
 

@@ -21,8 +21,10 @@ using kafka::ErrorCode;
 template <class WireRequest, class RaftResponse, class Response>
 void serve_raft_request(Controller& controller, node::Request request) {
     if (!authorize_or_reply<Response>(controller, request, wire::AclOperation::cluster_action)) return;
+
     WireRequest body;
     if (!request.read(body)) return;
+
     const auto requested = read_request(body, controller.quorum().identity());
     if (!requested) {
         Response response;
@@ -31,6 +33,7 @@ void serve_raft_request(Controller& controller, node::Request request) {
                                                 : ErrorCode::invalid_request);
         return request.reply(response);
     }
+
     const auto reply = [&controller](node::Request waiting, const raft::Response& result) {
         Response response;
         write_response(response, std::get<RaftResponse>(result), controller.quorum().identity());
@@ -51,6 +54,7 @@ ErrorCode check_chunk(Controller& controller, const ChunkRequest& requested) {
         if (requested.current_leader_epoch > core.epoch().value) return ErrorCode::unknown_leader_epoch;
     }
     if (!controller.quorum().leads()) return ErrorCode::not_leader_or_follower;
+
     const node::SnapshotId id{base::Offset(requested.snapshot_id.end_offset),
                               base::LeaderEpoch(requested.snapshot_id.epoch)};
     if (!controller.snapshots().has(id)) return ErrorCode::snapshot_not_found;
@@ -66,11 +70,13 @@ void read_chunk(platform::Disk& disk, const std::filesystem::path& path, std::in
         result.error_code = node::to_wire(ErrorCode::snapshot_not_found);
         return;
     }
+
     result.size = static_cast<std::int64_t>(*size);
     if (position >= result.size) {
         result.error_code = node::to_wire(ErrorCode::position_out_of_range);
         return;
     }
+
     const std::int64_t wanted =
         std::min<std::int64_t>(std::clamp(max_bytes, 1, max_chunk_bytes), result.size - position);
     base::Buffer chunk = base::Buffer::uninitialised(static_cast<std::size_t>(wanted));
@@ -101,8 +107,10 @@ void handle_end_quorum_epoch(Controller& controller, node::Request request) {
 void handle_metadata_fetch(Controller& controller, node::Request request) {
     if (!authorize_or_reply<wire::FetchResponse>(controller, request, wire::AclOperation::cluster_action))
         return;
+
     wire::FetchRequest body;
     if (!request.read(body)) return;
+
     const auto requested = read_request(body, controller.quorum().identity());
     if (!requested && requested.error().code != ErrorCode::inconsistent_cluster_id)
         return request.close_connection("a controller serves only the metadata log");
@@ -111,16 +119,19 @@ void handle_metadata_fetch(Controller& controller, node::Request request) {
         response.error_code = node::to_wire(requested.error().code);
         return request.reply(response);
     }
+
     const std::int32_t max_bytes = std::min(body.max_bytes, body.topics[0].partitions[0].partition_max_bytes);
     const auto reply = [&controller, max_bytes](node::Request waiting, const raft::Response& result) {
         raft::FetchResponse fetched = std::get<raft::FetchResponse>(result);
         auto records = controller.quorum().read(fetched, max_bytes);
         if (!records) fetched.error = records.error().code;
+
         wire::FetchResponse response;
         write_response(response, fetched, records ? std::move(*records) : base::Buffers{},
                        controller.quorum().identity());
         waiting.reply(response);
     };
+
     controller.quorum().serve(std::move(request), *requested, reply);
 }
 
@@ -128,18 +139,22 @@ void handle_fetch_snapshot(Controller& controller, node::Request request) {
     if (!authorize_or_reply<wire::FetchSnapshotResponse>(controller, request,
                                                          wire::AclOperation::cluster_action))
         return;
+
     wire::FetchSnapshotRequest body;
     if (!request.read(body)) return;
     if (body.topics.size() != 1 || body.topics[0].partitions.size() != 1)
         return request.close_connection("a controller serves only snapshots of the metadata log");
+
     auto response = std::make_shared<wire::FetchSnapshotResponse>();
     if (body.cluster_id && *body.cluster_id != controller.quorum().identity().cluster_id) {
         response->error_code = node::to_wire(ErrorCode::inconsistent_cluster_id);
         return request.reply(*response);
     }
+
     const ChunkRequest& requested = body.topics[0].partitions[0];
     auto& topic = response->topics.emplace_back();
     topic.name = body.topics[0].name;
+
     auto& result = topic.partitions.emplace_back();
     result.index = requested.partition;
     result.snapshot_id.end_offset = requested.snapshot_id.end_offset;
@@ -148,12 +163,14 @@ void handle_fetch_snapshot(Controller& controller, node::Request request) {
     result.unaligned_records = wire::Records::of(base::Buffers{});
     result.current_leader.leader_id = controller.quorum().core().leader().value;
     result.current_leader.leader_epoch = controller.quorum().core().epoch().value;
+
     result.error_code = node::to_wire(check_chunk(controller, requested));
     if (result.error_code != 0) return request.reply(*response);
 
     controller.quorum().snapshot_read_by(base::BrokerId(body.replica_id));
     const auto path = controller.snapshots().path_of(
         {base::Offset(requested.snapshot_id.end_offset), base::LeaderEpoch(requested.snapshot_id.epoch)});
+
     const auto waiting = std::make_shared<node::Request>(std::move(request));
     controller.services().disk_pool.run([&disk = controller.services().disk, &loop = controller.loop(), path,
                                          position = requested.position, max_bytes = body.max_bytes, response,

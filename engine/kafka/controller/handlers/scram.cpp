@@ -24,6 +24,7 @@ wire::AlterUserScramCredentialsResponse refused_users(const wire::AlterUserScram
     std::set<std::string> users;
     for (const auto& entry : body.deletions) users.insert(entry.name);
     for (const auto& entry : body.upsertions) users.insert(entry.name);
+
     wire::AlterUserScramCredentialsResponse refused;
     for (const std::string& user : users) {
         auto& result = refused.results.emplace_back();
@@ -39,10 +40,12 @@ wire::AlterUserScramCredentialsResponse refused_users(const wire::AlterUserScram
 void handle_alter_user_scram_credentials(Controller& controller, node::Request request) {
     wire::AlterUserScramCredentialsRequest body;
     if (!request.read(body)) return;
+
     // The response has no field for NOT_CONTROLLER. Clients go through a broker, which finds the active one.
     if (!controller.active()) return request.close_connection("this is not the active controller");
     const auto authz_error = authorize_cluster(controller, request, wire::AclOperation::alter);
     if (authz_error != kafka::ErrorCode::none) return request.reply(refused_users(body, authz_error));
+
     auto decision = controller.core().alter_scram_credentials(body, derive_stored_keys);
     auto waiting = std::make_shared<node::Request>(std::move(request));
     controller.commit(

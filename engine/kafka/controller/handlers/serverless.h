@@ -19,6 +19,7 @@ inline std::string validate_config(std::string_view key, const std::optional<std
     constexpr std::string_view settable[] = {"compression.type", "max.message.bytes",
                                              "message.timestamp.type", "retention.bytes", "retention.ms"};
     constexpr long long max_batch_bytes = 8 << 20;
+
     if (key == "cleanup.policy")
         return is_new ? "" : "On Serverless, cleanup.policy can be set only when a topic is created.";
     if (std::ranges::count(settable, key) == 0)

@@ -28,12 +28,14 @@ std::vector<CurrentAssignment::TopicPartitions> held_to_record(const HeldPartiti
     for (const auto& [id, indexes] : partitions) {
         auto& topic = topics.emplace_back();
         topic.topic_id = id;
+
         auto& epochs = topic.assignment_epochs.emplace();
         for (const auto& [index, epoch] : indexes) {
             topic.partitions.push_back(index);
             epochs.push_back(epoch);
         }
     }
+
     return topics;
 }
 
@@ -74,6 +76,7 @@ void ConsumerGroup::apply_value(const std::string& id,
         members_.erase(id);
         return;
     }
+
     ConsumerMember& member = members_[id];
     member.id = id;
     member.instance_id = value->instance_id;
@@ -84,6 +87,7 @@ void ConsumerGroup::apply_value(const std::string& id,
     member.topics = {value->subscribed_topic_names.begin(), value->subscribed_topic_names.end()};
     member.pattern = value->subscribed_topic_regex.value_or("");
     member.assignor = value->server_assignor;
+
     member.classic.reset();
     if (const auto& classic = value->classic_member_metadata) {
         member.classic.emplace().session_timeout_ms = classic->session_timeout_ms;
@@ -111,8 +115,10 @@ void ConsumerGroup::apply_value(const std::string& id,
                                 const std::optional<wire::ConsumerGroupCurrentMemberAssignmentValue>& value) {
     const auto found = members_.find(id);
     if (!value && found == members_.end()) return;
+
     const auto blank = wire::ConsumerGroupCurrentMemberAssignmentValue();
     const auto& now = value ? *value : blank;
+
     ConsumerMember& member = members_[id];
     member.id = id;
     member.epoch = value ? now.member_epoch : leaving_epoch;
@@ -120,6 +126,7 @@ void ConsumerGroup::apply_value(const std::string& id,
     // An unknown state from a newer Kafka version makes the member wait for reconciliation.
     member.state = now.state >= 0 && now.state <= 2 ? static_cast<ConsumerMember::State>(now.state)
                                                     : ConsumerMember::State::unreleased_partitions;
+
     member.assigned = held_from_record(now.assigned_partitions, now.member_epoch);
     member.revoking = held_from_record(now.partitions_pending_revocation, now.member_epoch);
 }
@@ -142,6 +149,7 @@ ConsumerRecord metadata_record(const ConsumerMember& member) {
     value.subscribed_topic_names = {member.topics.begin(), member.topics.end()};
     value.subscribed_topic_regex = member.pattern;
     value.server_assignor = member.assignor;
+
     if (member.classic) {
         auto& classic = value.classic_member_metadata.emplace(
             wire::ConsumerGroupMemberMetadataValue::ClassicMemberMetadata());
@@ -152,6 +160,7 @@ ConsumerRecord metadata_record(const ConsumerMember& member) {
             protocol.metadata = metadata;
         }
     }
+
     return Entry<wire::ConsumerGroupMemberMetadataValue>{member.id, std::move(value)};
 }
 
@@ -178,11 +187,13 @@ ConsumerRecord target_record(const std::string& member, const Partitions& target
 std::vector<ConsumerRecord> ConsumerGroup::tombstones() const {
     std::vector<ConsumerRecord> records;
     if (unwritten()) return records;
+
     for (const auto& [id, member] : members_)
         records.push_back(Entry<wire::ConsumerGroupCurrentMemberAssignmentValue>{id, std::nullopt});
     for (const auto& [member, target] : targets_)
         records.push_back(Entry<wire::ConsumerGroupTargetAssignmentMemberValue>{member, std::nullopt});
     records.push_back(Entry<wire::ConsumerGroupTargetAssignmentMetadataValue>{});
+
     for (const auto& [id, member] : members_)
         records.push_back(Entry<wire::ConsumerGroupMemberMetadataValue>{id, std::nullopt});
     for (const auto& [pattern, topics] : patterns_)
@@ -260,6 +271,7 @@ std::optional<std::string> ConsumerGroup::preferred_assignor() const {
 void ConsumerGroup::check_invariants() const {
     std::map<std::pair<base::TopicId, std::int32_t>, std::string> readers, wanted;
     std::set<std::string> instances;
+
     for (const auto& [id, member] : members_) {
         RIPARIUM_ASSERT(member.id == id, "a member is found by its id");
         RIPARIUM_ASSERT(!member.instance_id || instances.insert(*member.instance_id).second,
@@ -274,6 +286,7 @@ void ConsumerGroup::check_invariants() const {
             }
         }
     }
+
     for (const auto& [id, target] : targets_) {
         RIPARIUM_ASSERT(members_.contains(id), "only members have target assignments");
         for (const auto& [topic, indexes] : target) {
@@ -283,6 +296,7 @@ void ConsumerGroup::check_invariants() const {
             }
         }
     }
+
     RIPARIUM_ASSERT(assignment_epoch_ <= epoch_, "the assignment epoch is not ahead of the group epoch");
 }
 

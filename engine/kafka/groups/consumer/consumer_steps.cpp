@@ -33,6 +33,7 @@ ConsumerMember with_request_fields(ConsumerMember member, const Caller& caller,
     if (request.server_assignor) member.assignor = request.server_assignor;
     if (const auto& names = request.subscribed_topic_names) member.topics = {names->begin(), names->end()};
     if (request.subscribed_topic_regex) member.pattern = *request.subscribed_topic_regex;
+
     member.classic.reset();
     member.client_id = caller.client_id;
     member.client_host = caller.client_host;
@@ -42,6 +43,7 @@ ConsumerMember with_request_fields(ConsumerMember member, const Caller& caller,
 Result<> check_epoch(const ConsumerMember& member, const ConsumerHeartbeat& request) {
     const std::int32_t received = request.member_epoch;
     if (received == 0 || received == member.epoch) return {};
+
     // The response with the new epoch may have been lost.
     const auto assigned = [&](const auto& topic) {
         const auto held = member.assigned.find(topic.topic_id);
@@ -49,6 +51,7 @@ Result<> check_epoch(const ConsumerMember& member, const ConsumerHeartbeat& requ
             return held != member.assigned.end() && held->second.contains(partition);
         });
     };
+
     if (received < member.epoch && received == member.previous_epoch && request.topic_partitions &&
         std::ranges::all_of(*request.topic_partitions, assigned))
         return {};
@@ -72,12 +75,14 @@ void set_response_assignment(ConsumerHeartbeatResponse& response, const HeldPart
 Result<> check_heartbeat(const ConsumerHeartbeat& request, std::int16_t version, const Settings& settings) {
     const auto invalid = [](std::string why) { return Error(ErrorCode::invalid_request, std::move(why)); };
     const std::int32_t epoch = request.member_epoch;
+
     if (is_blank(request.member_id) &&
         (version >= heartbeat_with_client_member_id || epoch > 0 || epoch == leaving_epoch))
         return invalid("MemberId can't be empty.");
     if (is_blank(request.group_id)) return invalid("GroupId can't be empty.");
     if (is_blank(request.instance_id)) return invalid("InstanceId can't be empty.");
     if (is_blank(request.rack_id)) return invalid("RackId can't be empty.");
+
     if (epoch == 0) {
         // librdkafka sends such a heartbeat between resubscribing and revoking its partitions, and treats
         // INVALID_REQUEST as fatal. Short heartbeat intervals make this likely, so in that case the member is
@@ -88,6 +93,7 @@ Result<> check_heartbeat(const ConsumerHeartbeat& request, std::int16_t version,
             return Error(ErrorCode::unknown_member_id,
                          "The member has left. It must rejoin with a full request.");
         }
+
         if (request.rebalance_timeout_ms == -1)
             return invalid("RebalanceTimeoutMs must be provided in first request.");
         if (!request.topic_partitions || !request.topic_partitions->empty())
@@ -101,6 +107,7 @@ Result<> check_heartbeat(const ConsumerHeartbeat& request, std::int16_t version,
     } else if (epoch < static_leave_epoch) {
         return invalid("MemberEpoch is invalid.");
     }
+
     const auto& known = settings.consumer_assignors;
     if (request.server_assignor && std::ranges::find(known, *request.server_assignor) == known.end()) {
         return Error(ErrorCode::unsupported_assignor,
@@ -182,14 +189,17 @@ Result<ConsumerMember> ConsumerSteps::find(const Caller& caller, const ConsumerH
                      fmt::format("The consumer group has reached its maximum capacity of {} members.",
                                  settings_.consumer_max_size));
     }
+
     if (request.instance_id) return find_static(id, request);
     if (!known && request.member_epoch != 0) {
         return Error(ErrorCode::unknown_member_id,
                      fmt::format("Member {} is not a member of group {}.", id, draft_.id));
     }
+
     ConsumerMember member;
     member.id = id;
     if (!known) return member;
+
     if (const auto checked = check_epoch(*known, request); !checked) return checked.error();
     return *known;
 }
@@ -202,12 +212,14 @@ Result<ConsumerMember> ConsumerSteps::find_static(const std::string& id,
         if (const auto checked = check_epoch(*existing, request); !checked) return checked.error();
         return *existing;
     }
+
     if (request.member_epoch != 0) {
         if (!existing) return Error(ErrorCode::unknown_member_id, "Instance id " + instance + " is unknown.");
         return Error(ErrorCode::fenced_instance_id,
                      fmt::format("Static member {} with instance id {} was fenced by member {}.", id,
                                  instance, existing->id));
     }
+
     ConsumerMember member;
     if (const ConsumerMember* dynamic = group_.member(id)) member = *dynamic;
     if (existing) {
@@ -217,9 +229,11 @@ Result<ConsumerMember> ConsumerSteps::find_static(const std::string& id,
                                      "instance id is owned by {} member.",
                                      id, instance, existing->id));
         }
+
         member = *existing;
         member.epoch = member.previous_epoch = 0;
     }
+
     member.id = id;
     return member;
 }
@@ -236,6 +250,7 @@ Result<ConsumerHeartbeatResponse> ConsumerSteps::leave(const ConsumerHeartbeat& 
                      fmt::format("Static member {} with instance id {} was fenced by member {}.",
                                  request.member_id, *request.instance_id, member->id));
     }
+
     if (request.member_epoch == static_leave_epoch) {
         // The partitions stay reserved. Their epochs are reset for the member that takes over.
         ConsumerMember away = *member;
@@ -247,6 +262,7 @@ Result<ConsumerHeartbeatResponse> ConsumerSteps::leave(const ConsumerHeartbeat& 
     } else {
         remove(request.member_id);
     }
+
     ConsumerHeartbeatResponse response;
     response.member_id = request.member_id;
     response.member_epoch = request.member_epoch;
@@ -271,11 +287,14 @@ void ConsumerSteps::forget(const std::string& member) {
 void ConsumerSteps::on_subscriptions_changed(bool resubscribed) {
     const bool topics_changed = draft_.topics_seen != topics_.version();
     if (!resubscribed && !topics_changed && !access_changed_ && !resolver_.pending()) return;
+
     draft_.topics_seen = topics_.version();
     const bool matches_others = resolve_patterns(topics_changed);
+
     wire::ConsumerGroupMetadataValue value;
     value.metadata_hash = hash_topic_metadata(group_.subscribed_topics(topics_));
     if (!resubscribed && !matches_others && value.metadata_hash == group_.metadata_hash()) return;
+
     value.epoch = group_.epoch() + 1;
     draft_.write(Entry<wire::ConsumerGroupMetadataValue>{{}, value});
 }
@@ -284,6 +303,7 @@ bool ConsumerSteps::resolve_patterns(bool topics_changed) {
     std::set<std::string> wanted;
     for (const auto& [id, member] : group_.members())
         if (!member.pattern.empty()) wanted.insert(member.pattern);
+
     const auto known = group_.patterns();
     for (const auto& [text, topics] : known) {
         if (!wanted.contains(text)) {
@@ -292,6 +312,7 @@ bool ConsumerSteps::resolve_patterns(bool topics_changed) {
         }
     }
     resolver_.retain(wanted);
+
     std::vector<std::string> stale;
     for (const std::string& text : wanted) {
         const bool resolved_before = known.contains(text);
@@ -300,14 +321,17 @@ bool ConsumerSteps::resolve_patterns(bool topics_changed) {
         if (topics_changed || other_subscribers || (!resolved_before && !resolver_.is_scanning(text)))
             resolver_.request(text);
     }
+
     RegexResolver::Results resolved = resolver_.advance(topics_);
     // A new subscriber's permissions apply at once, even if the scan has not finished.
     for (const std::string& text : stale) resolved.try_emplace(text, known.at(text));
+
     bool changed = false;
     for (auto& [text, matching] : resolved) {
         const auto before = known.find(text);
         access_.restrict(group_, text, matching);
         if (before != known.end() && before->second == matching) continue;
+
         changed = true;
         wire::ConsumerGroupRegularExpressionValue value;
         value.topics = {matching.begin(), matching.end()};
@@ -315,6 +339,7 @@ bool ConsumerSteps::resolve_patterns(bool topics_changed) {
         value.timestamp = now_.wall;
         draft_.write(Entry<wire::ConsumerGroupRegularExpressionValue>{text, std::move(value)});
     }
+
     return changed;
 }
 
@@ -323,6 +348,7 @@ void ConsumerSteps::assign_if_due() {
     const bool too_soon = group_.assigned_at() != 0 && settings_.consumer_assignment_interval_ms > 0 &&
                           now_.wall < group_.assigned_at() + settings_.consumer_assignment_interval_ms;
     if (too_soon) return; // A later heartbeat computes the assignment.
+
     std::vector<Subscriber> members;
     TopicSizes sizes;
     for (const auto& [id, member] : group_.members()) {
@@ -333,11 +359,13 @@ void ConsumerSteps::assign_if_due() {
             sizes[topic.id] = topic.partitions;
         }
     }
+
     const std::string assignor = group_.preferred_assignor().value_or(settings_.consumer_assignors.at(0));
     const Assignment assignment =
         assignor == range_assignor ? assign_range(members, sizes) : assign_uniform(members, sizes);
     for (const auto& [id, target] : assignment)
         if (!group_.has_target(id) || group_.target(id) != target) draft_.write(target_record(id, target));
+
     wire::ConsumerGroupTargetAssignmentMetadataValue made;
     made.assignment_epoch = group_.epoch();
     made.assignment_timestamp = now_.wall;

@@ -24,6 +24,7 @@ std::vector<Part> current_assignments(const ConsumerGroup& group, const Topics& 
     std::vector<Part> parts;
     for (const auto& [id, member] : group.members()) {
         Part& part = parts.emplace_back(to_part(member));
+
         for (const auto& [topic_id, indexes] : member.assigned) {
             const auto topic = topics.find(topic_id);
             if (!topic) continue; // The topic was deleted.
@@ -31,6 +32,7 @@ std::vector<Part> current_assignments(const ConsumerGroup& group, const Topics& 
             for (const auto& [index, since] : indexes) read.push_back(index);
         }
     }
+
     return parts;
 }
 
@@ -43,6 +45,7 @@ std::vector<Part> causes_between(const ConsumerSessions& consumers, const Consum
                                  const Settings& settings) {
     const ConsumerGroup& previous = consumers.state;
     std::vector<Part> causes;
+
     for (const auto& [id, member] : updated.members()) {
         const ConsumerMember* before = previous.member(id);
         if (!before && !(member.instance_id && previous.static_member(*member.instance_id)))
@@ -50,8 +53,10 @@ std::vector<Part> causes_between(const ConsumerSessions& consumers, const Consum
         else if (before && (before->topics != member.topics || before->pattern != member.pattern))
             causes.push_back(to_part(member, Cause::subscribed));
     }
+
     for (const auto& [id, member] : previous.members()) {
         if (updated.member(id) || successor_of(member, updated)) continue;
+
         const auto expired = consumers.timed_out.find(id);
         Part& part = causes.emplace_back(
             to_part(member, expired == consumers.timed_out.end() ? Cause::left : expired->second));
@@ -62,6 +67,7 @@ std::vector<Part> causes_between(const ConsumerSessions& consumers, const Consum
                                                             .count());
         }
     }
+
     return causes;
 }
 
@@ -73,6 +79,7 @@ std::optional<Rebalance> trace_consumer_change(const Now& now, Group& group, con
     const ConsumerGroup& previous = consumers.state;
     std::vector<Part> causes = causes_between(consumers, updated, settings);
     consumers.timed_out.clear();
+
     const auto is_replaced = [&](const auto& entry) {
         return !updated.member(entry.first) && successor_of(entry.second, updated);
     };
@@ -80,6 +87,7 @@ std::optional<Rebalance> trace_consumer_change(const Now& now, Group& group, con
     if (!group.trace && (updated.epoch() != previous.epoch() || replaced || !causes.empty()))
         group.trace.emplace(current_assignments(previous, topics), previous.epoch(), now.instant);
     if (!group.trace) return std::nullopt;
+
     for (const auto& [id, member] : previous.members()) {
         if (const ConsumerMember* successor = updated.member(id) ? nullptr : successor_of(member, updated)) {
             group.trace->renamed(id, successor->id);
@@ -87,9 +95,11 @@ std::optional<Rebalance> trace_consumer_change(const Now& now, Group& group, con
         }
     }
     for (Part& part : causes) group.trace->record_cause(std::move(part));
+
     const bool settled = std::ranges::all_of(
         updated.members(), [&](const auto& entry) { return entry.second.reconciled_to(updated.epoch()); });
     if (!settled) return std::nullopt; // An empty group counts as settled.
+
     Rebalance over = std::exchange(group.trace, std::nullopt)
                          ->end(current_assignments(updated, topics), updated.epoch(), now.instant);
     over.group = group.id();

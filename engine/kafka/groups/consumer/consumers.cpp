@@ -18,6 +18,7 @@ void ConsumerSessions::watch(const Now& now, const Settings& settings) {
     for (const auto& [id, member] : state.members()) {
         session_deadlines.try_emplace(id, now.instant + timeout_of(member, settings));
         if (member.classic) continue;
+
         if (member.state == ConsumerMember::State::unrevoked_partitions) {
             rebalance_deadlines.try_emplace(id, now.instant +
                                                     std::chrono::milliseconds(member.rebalance_timeout_ms));
@@ -39,6 +40,7 @@ void Coordinator::tick_consumers(const Now& now, Group& group) {
         refuse_all(consumers, ErrorCode::coordinator_not_available);
         consumers.response_deadline = Instant::max();
     }
+
     consumers.expire_timers(now.instant);
     if (!consumers.overdue.empty()) process_queue(now, group);
     wake_by(consumers.next_deadline());
@@ -69,6 +71,7 @@ Settings Coordinator::settings_of(const std::string& group) const {
     Settings settings = settings_;
     const auto found = overrides_.find(group);
     if (found == overrides_.end()) return settings;
+
     const GroupOverrides& own = found->second;
     settings.consumer_session_timeout_ms =
         own.session_timeout_ms.value_or(settings.consumer_session_timeout_ms);
@@ -83,12 +86,14 @@ void Coordinator::consumer_heartbeat(const Now& now, const Caller& caller, const
     const auto refused = [&](const Error& error) { respond(caller.token, heartbeat_error(error)); };
     if (const auto checked = check_heartbeat(request, caller.version, settings_); !checked)
         return refused(checked.error());
+
     const std::string& id = request.group_id;
     const bool joins = request.member_epoch == 0;
     if (group_id_in_use_(id) || (find(id) && find(id)->streams))
         return refused({ErrorCode::group_id_not_found, fmt::format("Group {} is not a consumer group.", id)});
     if (!find(id) && !joins)
         return refused({ErrorCode::group_id_not_found, fmt::format("Consumer group {} not found.", id)});
+
     Group& group = find_or_create(id);
     if (group.removing) return refused(Error(ErrorCode::coordinator_not_available));
     if (!group.consumers) {
@@ -98,11 +103,13 @@ void Coordinator::consumer_heartbeat(const Now& now, const Caller& caller, const
         }
         if (const auto upgraded = upgrade(group); !upgraded) return refused(upgraded.error());
     }
+
     ConsumerSessions& consumers = *group.consumers;
     consumers.extend_session(request.member_id,
                              now.instant +
                                  std::chrono::milliseconds(settings_of(id).consumer_session_timeout_ms));
     consumers.waiting.push_back({caller, request});
+
     process_queue(now, group);
     revert_unused_upgrade(now, group);
     drop_if_unused(id);
@@ -124,6 +131,7 @@ base::Result<CoordinatorResponse> apply_request(ConsumerSteps steps,
         if (!joined) return joined.error();
         return CoordinatorResponse(std::move(*joined));
     }
+
     auto response = steps.heartbeat(pending.caller, std::get<ConsumerHeartbeat>(pending.request));
     if (!response) return response.error();
     return CoordinatorResponse(std::move(*response));
@@ -135,20 +143,25 @@ base::Result<CoordinatorResponse> apply_request(ConsumerSteps steps,
 void Coordinator::process_queue(const Now& now, Group& group) {
     ConsumerSessions& consumers = *group.consumers;
     if (consumers.draft) return;
+
     const Settings settings = settings_of(group.id());
     consumers.resolver.begin_turn();
+
     std::optional<ConsumerDraft> draft;
     const auto steps = [&] {
         if (!draft) draft = ConsumerDraft{group.id(), consumers.state, consumers.topics_seen, {}};
         for (const ConsumerRecord& record : std::exchange(consumers.inherited, {})) draft->write(record);
         return ConsumerSteps(settings, topics_, now, *draft, consumers.access, consumers.resolver);
     };
+
     for (const std::string& id : std::exchange(consumers.overdue, {}))
         if (consumers.state.member(id)) steps().remove(id);
+
     std::vector<OutgoingResponse> responses;
     while (!consumers.waiting.empty() && (!draft || draft->records.size() < max_draft_records)) {
         const ConsumerSessions::PendingRequest pending = std::move(consumers.waiting.front());
         consumers.waiting.pop_front();
+
         const auto* heartbeat_request = std::get_if<ConsumerHeartbeat>(&pending.request);
         if (!draft && heartbeat_request && !consumers.resolver.pending() &&
             changes_nothing(consumers.state, consumers.topics_seen, pending.caller, *heartbeat_request,
@@ -158,12 +171,14 @@ void Coordinator::process_queue(const Now& now, Group& group) {
                     heartbeat_response(*consumers.state.member(heartbeat_request->member_id), settings));
             continue;
         }
+
         auto result = apply_request(steps(), pending);
         if (result)
             responses.push_back({pending.caller.token, std::move(*result)});
         else
             refuse(pending, result.error());
     }
+
     const bool classic = draft && !draft->group.members().empty() && draft->group.all_classic();
     if (classic && consumers.state.unwritten()) { // The heartbeat that began the upgrade was rejected.
         for (OutgoingResponse& reply : responses)
@@ -172,6 +187,7 @@ void Coordinator::process_queue(const Now& now, Group& group) {
     }
     if (classic && !consumers.state.all_classic() && settings_.consumer_downgrade)
         return downgrade(now, group, *draft, std::move(responses));
+
     if (draft && !draft->records.empty())
         return write_draft(now, group, std::move(*draft), std::move(responses));
     if (draft) consumers.topics_seen = draft->topics_seen;
@@ -184,10 +200,12 @@ void Coordinator::write_draft(const Now& now, Group& group, ConsumerDraft draft,
     std::vector<records::KeyValue> records;
     if (group.generation() > 0) records.push_back(group_tombstone(group.id())); // Upgrade from classic.
     std::ranges::move(std::exchange(draft.records, {}), std::back_inserter(records));
+
     consumers.draft = std::move(draft);
     consumers.responses = std::move(responses);
     consumers.response_deadline = now.instant + settings_.commit_timeout;
     wake_by(consumers.response_deadline);
+
     append(std::move(records), [this, id = group.id()](const Now& then, ErrorCode code) {
         on_draft_stored(then, id, code);
         drop_if_unused(id);
@@ -197,6 +215,7 @@ void Coordinator::write_draft(const Now& now, Group& group, ConsumerDraft draft,
 void Coordinator::on_draft_stored(const Now& now, const std::string& id, ErrorCode code) {
     Group* group = find(id);
     if (!group || !group->consumers || !group->consumers->draft) return;
+
     ConsumerSessions& consumers = *group->consumers;
     const ConsumerDraft draft = std::move(*std::exchange(consumers.draft, std::nullopt));
     if (code == ErrorCode::none) {
@@ -208,9 +227,11 @@ void Coordinator::on_draft_stored(const Now& now, const std::string& id, ErrorCo
     } else {
         consumers.access = {}; // It describes the discarded draft. The next heartbeats rebuild it.
     }
+
     consumers.watch(now, settings_of(id));
     // The group is unchanged, so the clients must retry.
     if (code != ErrorCode::none && consumers.state.unwritten()) refuse_all(consumers, code);
+
     for (OutgoingResponse& reply : std::exchange(consumers.responses, {})) {
         const auto* joined = std::get_if<wire::JoinGroupResponse>(&reply.response);
         const ConsumerMember* member = joined ? consumers.state.member(joined->member_id) : nullptr;
@@ -220,6 +241,7 @@ void Coordinator::on_draft_stored(const Now& now, const std::string& id, ErrorCo
         }
         respond(reply.token, with_result(std::move(reply.response), code));
     }
+
     process_queue(now, *group);
     wake_by(consumers.next_deadline());
     revert_unused_upgrade(now, *group);

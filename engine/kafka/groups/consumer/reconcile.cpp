@@ -53,14 +53,17 @@ AssignmentDiff difference(const ConsumerGroup& group, const ConsumerMember& memb
                           const std::set<base::TopicId>& subscribed) {
     AssignmentDiff all;
     const Partitions& target = group.target(member.id);
+
     const auto meant = [&](const base::TopicId& topic, std::int32_t partition) {
         const auto found = target.find(topic);
         return found != target.end() && found->second.contains(partition) && subscribed.contains(topic);
     };
+
     for (const auto& [topic, partitions] : member.assigned) {
         for (const auto& [partition, since] : partitions)
             (meant(topic, partition) ? all.kept : all.revoked)[topic][partition] = since;
     }
+
     for (const auto& [topic, partitions] : target) {
         if (!subscribed.contains(topic)) continue;
         for (const std::int32_t partition : partitions) {
@@ -73,6 +76,7 @@ AssignmentDiff difference(const ConsumerGroup& group, const ConsumerMember& memb
                 all.added[topic].insert(partition);
         }
     }
+
     return all;
 }
 
@@ -80,17 +84,20 @@ ConsumerMember next_assignment(const ConsumerGroup& group, ConsumerMember member
                                const std::set<base::TopicId>& subscribed) {
     AssignmentDiff all = difference(group, member, subscribed);
     member.assigned = std::move(all.kept);
+
     if (still_owns(owned, all.revoked)) {
         member.state = MemberState::unrevoked_partitions;
         member.revoking = std::move(all.revoked);
         move_to_epoch(member, member.epoch);
         return member;
     }
+
     member.revoking.clear();
     for (const auto& [topic, partitions] : all.added) {
         for (const std::int32_t partition : partitions)
             member.assigned[topic][partition] = group.assignment_epoch();
     }
+
     member.state = all.waits ? MemberState::unreleased_partitions : MemberState::stable;
     move_to_epoch(member, group.assignment_epoch());
     return member;
@@ -107,6 +114,7 @@ ConsumerMember without_unsubscribed(ConsumerMember member, const Owned& owned,
             revoked[topic].insert(partitions.begin(), partitions.end());
     }
     if (kept == member.assigned) return member;
+
     member.assigned = std::move(kept);
     if (still_owns(owned, revoked)) {
         member.state = MemberState::unrevoked_partitions;
@@ -121,8 +129,10 @@ ConsumerMember without_unsubscribed(ConsumerMember member, const Owned& owned,
 ConsumerMember reconcile(const ConsumerGroup& group, const ConsumerMember& member, const Owned& owned,
                          bool resubscribed, const Topics& topics) {
     if (!resubscribed && member.reconciled_to(group.assignment_epoch())) return member;
+
     std::set<base::TopicId> subscribed;
     for (const auto& [name, topic] : group.topics_of(member, topics)) subscribed.insert(topic.id);
+
     const bool settled = member.reconciled_to(group.assignment_epoch());
     const bool revokes =
         member.state == MemberState::unrevoked_partitions && still_owns(owned, member.revoking);

@@ -39,6 +39,7 @@ RegexResolver::Results RegexResolver::advance(const Topics& topics) {
             current_.reset();
         }
     }
+
     return results;
 }
 
@@ -57,15 +58,19 @@ bool RegexResolver::continue_scan(const Topics& topics) {
     Scan& scan = *current_;
     const auto size = static_cast<std::int64_t>(scan.pattern.program_size());
     bool finished = true;
+
     topics.each([&](const Topics::Topic& topic) {
         if (!finished || topic.name <= scan.last_topic) return;
+
         const bool first_in_turn = budget_ == steps_per_turn;
         budget_ -= steps_per_topic + size * std::ssize(topic.name);
         finished = budget_ >= 0 || first_in_turn;
         if (!finished) return;
+
         if (scan.pattern.matches(topic.name)) scan.matching.emplace(topic.name);
         scan.last_topic = topic.name;
     });
+
     return finished;
 }
 

@@ -25,6 +25,7 @@ SubscriberAccess::Subscribers SubscriberAccess::subscribers_of(const ConsumerGro
         else
             subscribers.emplace(std::nullopt, nullptr);
     }
+
     return subscribers;
 }
 
@@ -39,6 +40,7 @@ void SubscriberAccess::restrict(const ConsumerGroup& group, const std::string& r
                                 std::set<std::string>& topics) {
     auto& principals = resolved_for_[regex];
     principals.clear();
+
     const auto current = group.patterns().find(regex);
     for (const auto& subscriber : subscribers_of(group, regex)) {
         principals.push_back(subscriber.first);

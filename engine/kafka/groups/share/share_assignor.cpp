@@ -13,10 +13,12 @@ public:
     SimpleAssignor(std::vector<const Subscriber*> readers, const Partitions& partitions) {
         for (const auto& [topic, indexes] : partitions)
             for (const std::int32_t index : indexes) partitions_.push_back({topic, index, 0});
+
         const std::size_t count = readers.size(), parts = partitions_.size();
         // Partitions are shared as needed for every member to get at least one.
         if (parts > 0) members_per_partition_ = (count + parts - 1) / parts;
         const std::size_t shares = members_per_partition_ * parts;
+
         // The quotas differ by at most one and add up to `shares`. So while a partition has no member, some
         // member has quota left for it, whichever previous assignments were kept.
         const auto up_to = [&](std::size_t reader) { return (shares * reader + count - 1) / count; };
@@ -31,6 +33,7 @@ public:
             for (std::size_t part = 0; part < partitions_.size(); ++part)
                 if (partitions_[part].readers < round) assign_to_least_loaded(part);
         }
+
         for (const MemberQuota& reader : members_) {
             for (std::size_t part = 0; part < partitions_.size(); ++part) {
                 if (reader.has[part])
@@ -93,20 +96,24 @@ Assignment assign_simple(const std::vector<Subscriber>& members, const Partition
         assignment[member.id];
         by_subscription[member.topics].push_back(&member);
     }
+
     const auto share = [&](const std::vector<const Subscriber*>& readers, const Partitions& parts) {
         if (!readers.empty()) SimpleAssignor(readers, parts).add_to(assignment);
     };
+
     const bool alike = by_subscription.size() == 1;
     Partitions together;
     for (const auto& [topic, indexes] : partitions) {
         if (alike && by_subscription.begin()->first.contains(topic)) together[topic] = indexes;
         if (alike) continue;
+
         // Subscriptions differ, so assign each topic separately.
         std::vector<const Subscriber*> readers;
         for (const Subscriber& member : members)
             if (member.topics.contains(topic)) readers.push_back(&member);
         share(readers, {{topic, indexes}});
     }
+
     if (alike) share(by_subscription.begin()->second, together);
     return assignment;
 }

@@ -52,6 +52,7 @@ void ShareGroup::apply_value(const std::string& id,
         members_.erase(id);
         return;
     }
+
     ShareMember& member = members_[id];
     member.id = id;
     member.rack_id = value->rack_id;
@@ -77,6 +78,7 @@ void ShareGroup::apply_value(const std::string& id,
 void ShareGroup::apply_value(const std::string& id,
                              const std::optional<wire::ShareGroupCurrentMemberAssignmentValue>& value) {
     if (!value && !members_.contains(id)) return;
+
     ShareMember& member = members_[id]; // After compaction, the metadata record may come later.
     member.id = id;
     member.epoch = value ? value->member_epoch : 0;
@@ -121,17 +123,21 @@ ShareRecord share_target_record(const std::string& member, const Partitions& tar
 ShareRecord progress_record(const ShareProgress& progress, const Topics& topics) {
     using Value = wire::ShareGroupStatePartitionMetadataValue;
     Value value;
+
     const auto name = [&topics](auto& row) {
         const auto topic = topics.find(row.topic_id);
         row.topic_name = topic ? topic->name : unknown_topic;
     };
+
     value.initializing_topics = to_rows<Value::TopicPartitionsInfo>(progress.init_requested);
     value.initialized_topics = to_rows<Value::TopicPartitionsInfo>(progress.initialized);
     for (const base::TopicId& topic : progress.deleting)
         value.deleting_topics.emplace_back().topic_id = topic;
+
     for (auto& row : value.initializing_topics) name(row);
     for (auto& row : value.initialized_topics) name(row);
     for (auto& row : value.deleting_topics) name(row);
+
     return Entry<Value>{{}, std::move(value)};
 }
 
@@ -139,11 +145,13 @@ ShareRecord progress_record(const ShareProgress& progress, const Topics& topics)
 std::vector<ShareRecord> ShareGroup::tombstones() const {
     std::vector<ShareRecord> records;
     if (unwritten()) return records;
+
     for (const auto& [id, member] : members_)
         records.push_back(Entry<wire::ShareGroupCurrentMemberAssignmentValue>{id, std::nullopt});
     for (const auto& [member, target] : targets_)
         records.push_back(Entry<wire::ShareGroupTargetAssignmentMemberValue>{member, std::nullopt});
     records.push_back(Entry<wire::ShareGroupTargetAssignmentMetadataValue>{});
+
     for (const auto& [id, member] : members_)
         records.push_back(Entry<wire::ShareGroupMemberMetadataValue>{id, std::nullopt});
     records.push_back(Entry<wire::ShareGroupStatePartitionMetadataValue>{});

@@ -36,12 +36,14 @@ base::Result<bool> ShareGroups::replay(base::Bytes key, std::optional<base::Byte
     auto parsed = parse_entries<ShareRecord>(key, value);
     if (!parsed) return parsed.error();
     if (!*parsed) return false;
+
     const ShareGroupRecord& record = **parsed;
     auto found = groups_.find(record.group);
     if (found == groups_.end()) {
         if (is_tombstone(record.record)) return true;
         found = groups_.emplace(record.group, std::make_unique<Sessions>()).first;
     }
+
     found->second->state.apply(record.record);
     if (found->second->state.unwritten()) groups_.erase(found);
     return true;
@@ -59,9 +61,11 @@ void ShareGroups::loaded(const Now& now) {
 void ShareGroups::stored(const Now& now, std::uint64_t id, ErrorCode code) {
     const auto written = pending_writes_.extract(id);
     if (written.empty()) return;
+
     const std::string group = written.mapped();
     const auto found = groups_.find(group);
     if (found == groups_.end() || !found->second->draft) return;
+
     Sessions& sessions = *found->second;
     const ShareDraft draft = std::move(*std::exchange(sessions.draft, std::nullopt));
     if (code == ErrorCode::none) {
@@ -69,6 +73,7 @@ void ShareGroups::stored(const Now& now, std::uint64_t id, ErrorCode code) {
         sessions.topics_seen = draft.topics_seen;
         changed_.insert(group);
     }
+
     finish_write(now, group, sessions, code);
     process_queue(now, group);
     drop_if_unused(group);
@@ -79,11 +84,13 @@ void ShareGroups::finish_write(const Now& now, const std::string& group, Session
     on_state_changed(now, group, sessions);
     for (OutgoingResponse& reply : std::exchange(sessions.responses, {}))
         ready_.responses.push_back({reply.token, with_result(std::move(reply.response), code)});
+
     for (PendingCall& next : std::exchange(sessions.calls, {})) {
         if (code == ErrorCode::none) {
             call(std::move(next));
             continue;
         }
+
         refuse(next.requester, code);
         for (const auto& partition : next.call.partitions) {
             if (const auto topic = sessions.initializing.find(partition.topic);
@@ -118,25 +125,31 @@ void ShareGroups::submit(const Now& now, const std::string& group, Task task) {
 void ShareGroups::process_queue(const Now& now, const std::string& group) {
     Sessions& sessions = *groups_.at(group);
     if (sessions.draft || (sessions.waiting.empty() && sessions.overdue.empty())) return;
+
     const ShareSettings settings = settings_of(group);
     ShareDraft draft{group, sessions.state, sessions.topics_seen, {}};
     ShareSteps steps(settings, topics_, now, draft);
+
     for (const std::string& id : std::exchange(sessions.overdue, {}))
         if (draft.group.member(id)) steps.remove(id);
     while (!sessions.waiting.empty() && draft.records.size() < max_draft_records) {
         const Task task = std::move(sessions.waiting.front());
         sessions.waiting.pop_front();
+
         auto response = task.run(sessions, steps);
         if (response && task.requester.token != 0)
             sessions.responses.push_back({task.requester.token, std::move(*response)});
     }
+
     if (draft.records.empty()) {
         sessions.topics_seen = draft.topics_seen;
         return finish_write(now, group, sessions, ErrorCode::none);
     }
+
     const std::uint64_t id = next_id_++;
     ready_.append.push_back({id, std::exchange(draft.records, {}), std::nullopt});
     pending_writes_.emplace(id, group);
+
     sessions.draft = std::move(draft);
     sessions.response_deadline = now.instant + settings_.commit_timeout;
     wake_by(sessions.response_deadline);
@@ -168,6 +181,7 @@ void ShareGroups::refuse_all(Sessions& sessions, ErrorCode code) {
         refuse(next.requester, code);
         next.requester.token = 0;
     }
+
     // The coordinator's own tasks stay, because no client would retry them.
     for (Task& task : std::exchange(sessions.waiting, {})) {
         refuse(task.requester, code);
@@ -188,13 +202,16 @@ void ShareGroups::heartbeat(const Now& now, const Caller& caller, const ShareHea
     using Response = wire::ShareGroupHeartbeatResponse;
     const Requester requester{caller.token, Response()};
     const auto refused = [&](const Error& error) { respond(requester, share_error<Response>(error)); };
+
     if (const auto checked = check_heartbeat(request); !checked) return refused(checked.error());
     const std::string& group = request.group_id;
     if (group_id_in_use_(group))
         return refused({ErrorCode::group_id_not_found, fmt::format("Group {} is not a share group.", group)});
+
     const auto found = groups_.find(group);
     if (found == groups_.end() && request.member_epoch != 0)
         return refused({ErrorCode::group_id_not_found, fmt::format("Share group {} not found.", group)});
+
     if (found != groups_.end()) {
         Sessions& sessions = *found->second;
         const ShareSettings settings = settings_of(group);
@@ -207,6 +224,7 @@ void ShareGroups::heartbeat(const Now& now, const Caller& caller, const ShareHea
                            heartbeat_response(*sessions.state.member(request.member_id), settings));
         }
     }
+
     submit(now, group,
            {requester, [this, caller, request](Sessions& sessions, ShareSteps& steps) {
                 auto result = steps.heartbeat(caller, request);
@@ -220,10 +238,13 @@ void ShareGroups::heartbeat(const Now& now, const Caller& caller, const ShareHea
 void ShareGroups::initialize_missing(const std::string& group, Sessions& sessions, ShareSteps& steps) {
     const Partitions missing = missing_partitions(steps.group(), sessions.initializing, topics_);
     if (missing.empty()) return;
+
     steps.request_init(missing);
     for (const auto& [topic, indexes] : missing)
         sessions.initializing[topic].insert(indexes.begin(), indexes.end());
+
     const ShareCall call{0, true, group, steps.group().epoch(), to_call_partitions(missing)};
+
     const auto then = [this, group, partitions = call.partitions](const Now& at, const Codes& codes,
                                                                   const Requester&) {
         if (!groups_.contains(group)) return;
@@ -232,6 +253,7 @@ void ShareGroups::initialize_missing(const std::string& group, Sessions& session
             const auto& entry = partitions[i];
             (codes[i] == ErrorCode::none ? good : bad)[entry.topic].insert(entry.index);
         }
+
         submit(at, group, {{}, [good, bad, partitions](Sessions& current, ShareSteps& next) {
                                // Not earlier: a queued heartbeat would initialize them again.
                                for (const auto& entry : partitions)
@@ -241,6 +263,7 @@ void ShareGroups::initialize_missing(const std::string& group, Sessions& session
                                return std::optional<CoordinatorResponse>();
                            }});
     };
+
     sessions.calls.push_back({call, then, {}});
 }
 
@@ -259,6 +282,7 @@ void ShareGroups::each(const std::function<void(const std::string&, const ShareG
 wire::ShareGroupDescribeResponse::DescribedGroup ShareGroups::describe(const std::string& id) const {
     wire::ShareGroupDescribeResponse::DescribedGroup row;
     row.group_id = id;
+
     const ShareGroup* group = find(id);
     if (!group) {
         row.error_code = to_wire(ErrorCode::group_id_not_found);
@@ -266,10 +290,12 @@ wire::ShareGroupDescribeResponse::DescribedGroup ShareGroups::describe(const std
                                                  : fmt::format("Group {} not found.", id);
         return row;
     }
+
     row.group_state = group->state_name();
     row.group_epoch = group->epoch();
     row.assignment_epoch = group->assignment_epoch();
     row.assignor_name = simple_assignor;
+
     for (const auto& [member_id, member] : group->members()) {
         auto& described = row.members.emplace_back();
         described.member_id = member_id;
@@ -278,15 +304,18 @@ wire::ShareGroupDescribeResponse::DescribedGroup ShareGroups::describe(const std
         described.client_id = member.client_id;
         described.client_host = member.client_host;
         described.subscribed_topic_names = {member.topics.begin(), member.topics.end()};
+
         for (const auto& [topic_id, indexes] : member.assigned) {
             const auto topic = topics_.find(topic_id);
             if (!topic) continue; // The topic was deleted.
+
             auto& assigned = described.assignment.topic_partitions.emplace_back();
             assigned.topic_id = topic_id;
             assigned.topic_name = topic->name;
             assigned.partitions = {indexes.begin(), indexes.end()};
         }
     }
+
     return row;
 }
 
@@ -295,8 +324,10 @@ ShareGroups::list(const wire::ListGroupsRequest& filters) const {
     constexpr std::string_view type = "share";
     std::vector<wire::ListGroupsResponse::ListedGroup> rows;
     if (!matches_filter(filters.types_filter, type)) return rows;
+
     each([&](const std::string& id, const ShareGroup& group) {
         if (!matches_filter(filters.states_filter, group.state_name())) return;
+
         auto& row = rows.emplace_back();
         row.group_id = id;
         row.protocol_type = type;
@@ -333,6 +364,7 @@ void ShareGroups::topic_deleted(const Now& now, const base::TopicId& topic) {
             known.deleting.contains(topic))
             concerned.push_back(id);
     }
+
     for (const std::string& id : concerned) {
         submit(now, id, {{}, [topic](Sessions&, ShareSteps& steps) {
                              steps.forget(topic);
@@ -350,15 +382,18 @@ void ShareGroups::tick(const Now& now) {
             refuse_all(*sessions, ErrorCode::coordinator_not_available);
             sessions->response_deadline = Instant::max();
         }
+
         std::erase_if(sessions->session_deadlines, [&, &overdue = sessions->overdue](const auto& entry) {
             if (entry.second > now.instant) return false;
             overdue.insert(entry.first);
             return true;
         });
         if (!sessions->overdue.empty()) due.push_back(id);
+
         if (sessions->draft) wake_by(sessions->response_deadline);
         for (const auto& [member, until] : sessions->session_deadlines) wake_by(until);
     }
+
     for (const std::string& id : due) process_queue(now, id);
 }
 

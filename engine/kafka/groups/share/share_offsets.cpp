@@ -33,10 +33,12 @@ std::vector<ShareCall::Partition> partitions_to_delete(const ShareProgress& prog
     const auto init_requested = progress.init_requested.find(topic.id);
     if (initialized == progress.initialized.end() && init_requested == progress.init_requested.end())
         return progress.deleting.contains(topic.id) ? all_of(topic) : std::vector<ShareCall::Partition>();
+
     std::set<std::int32_t> indexes;
     if (initialized != progress.initialized.end()) indexes = initialized->second;
     if (init_requested != progress.init_requested.end())
         indexes.insert(init_requested->second.begin(), init_requested->second.end());
+
     std::vector<ShareCall::Partition> partitions;
     for (const std::int32_t index : indexes) partitions.push_back({topic.id, index, -1});
     return partitions;
@@ -69,17 +71,21 @@ void ShareGroups::alter_offsets(const Now& now, Token token,
                                       {ErrorCode::group_id_not_found,
                                        fmt::format("Group {} is not a share group.", request.group_id)}));
     }
+
     const auto run = [this, requester, request](Sessions& sessions,
                                                 ShareSteps& steps) -> std::optional<CoordinatorResponse> {
         if (!steps.group().members().empty()) return share_error<Response>(Error(ErrorCode::non_empty_group));
+
         Response response;
         ShareCall call{0, true, request.group_id, steps.group().epoch(), {}};
         Partitions wanted;
+
         for (const auto& requested : request.topics) {
             const auto topic = topics_.find(requested.topic_name);
             auto& reply = response.responses.emplace_back();
             reply.topic_name = requested.topic_name;
             if (topic) reply.topic_id = topic->id;
+
             for (const auto& partition : requested.partitions) {
                 auto& row = reply.partitions.emplace_back();
                 row.partition_index = partition.partition_index;
@@ -90,13 +96,16 @@ void ShareGroups::alter_offsets(const Now& now, Token token,
                 }
             }
         }
+
         if (call.partitions.empty()) return response;
         for (const auto& entry : call.partitions) {
             if (sessions.initializing[entry.topic].contains(entry.index))
                 return share_error<Response>(still_initializing());
         }
+
         steps.request_init(wanted);
         for (const auto& entry : call.partitions) sessions.initializing[entry.topic].insert(entry.index);
+
         const auto then = [this, response, call](const Now& at, const Codes& codes,
                                                  const Requester& waiting) {
             Response reply = response;
@@ -112,6 +121,7 @@ void ShareGroups::alter_offsets(const Now& now, Token token,
                     }
                 }
             }
+
             const auto finish = [call, good, bad, reply](Sessions& current, ShareSteps& next) {
                 for (const auto& entry : call.partitions)
                     current.initializing[entry.topic].erase(entry.index);
@@ -119,11 +129,14 @@ void ShareGroups::alter_offsets(const Now& now, Token token,
                 next.initialization_failed(bad);
                 return std::optional<CoordinatorResponse>(reply);
             };
+
             submit(at, call.group, {.requester = waiting, .run = finish, .outlives_request = true});
         };
+
         sessions.calls.push_back({call, then, requester});
         return std::nullopt;
     };
+
     submit(now, request.group_id, {requester, run});
 }
 
@@ -133,6 +146,7 @@ void ShareGroups::delete_offsets(const Now& now, Token token,
                                  const wire::DeleteShareGroupOffsetsRequest& request) {
     using Response = wire::DeleteShareGroupOffsetsResponse;
     const Requester requester{token, Response()};
+
     const auto run = [this, requester, request](Sessions& sessions,
                                                 ShareSteps& steps) -> std::optional<CoordinatorResponse> {
         if (const auto checked = check_empty(request.group_id, steps.group()); !checked)
@@ -142,27 +156,33 @@ void ShareGroups::delete_offsets(const Now& now, Token token,
                 topic && !sessions.initializing[topic->id].empty())
                 return share_error<Response>(still_initializing());
         }
+
         Response response;
         ShareCall call{0, false, request.group_id, steps.group().epoch(), {}};
         for (const auto& requested : request.topics) {
             auto& row = response.responses.emplace_back();
             row.topic_name = requested.topic_name;
+
             const auto topic = topics_.find(requested.topic_name);
             if (!topic) {
                 set_row_error(row, ErrorCode::unknown_topic_or_partition);
                 continue;
             }
+
             const auto partitions = partitions_to_delete(steps.group().progress(), *topic);
             if (partitions.empty()) {
                 set_row_error(row, ErrorCode::unknown_topic_or_partition);
                 row.error_message = "There is no offset information to delete.";
                 continue;
             }
+
             row.topic_id = topic->id;
             std::ranges::copy(partitions, std::back_inserter(call.partitions));
             steps.request_deletion(topic->id);
         }
+
         if (call.partitions.empty()) return response;
+
         const auto then = [this, response, call](const Now& at, const Codes& codes,
                                                  const Requester& waiting) {
             Response reply = response;
@@ -178,9 +198,11 @@ void ShareGroups::delete_offsets(const Now& now, Token token,
                                         return std::optional<CoordinatorResponse>(reply);
                                     }});
         };
+
         sessions.calls.push_back({call, then, requester});
         return std::nullopt;
     };
+
     submit(now, request.group_id, {requester, run});
 }
 
@@ -188,35 +210,43 @@ void ShareGroups::delete_offsets(const Now& now, Token token,
 
 void ShareGroups::delete_group(const Now& now, Token token, const std::string& group) {
     const Requester requester{token, Deleted()};
+
     const auto run = [this, requester, group](Sessions& sessions,
                                               ShareSteps& steps) -> std::optional<CoordinatorResponse> {
         if (const auto checked = check_empty(group, steps.group()); !checked)
             return Deleted{checked.error().code};
         for (const auto& [topic, indexes] : sessions.initializing)
             if (!indexes.empty()) return Deleted{still_initializing().code};
+
         ShareCall call{0, false, group, steps.group().epoch(), {}};
         const ShareProgress progress = steps.group().progress();
         std::set<base::TopicId> topics = progress.deleting;
         for (const auto* known : {&progress.initialized, &progress.init_requested})
             for (const auto& [topic, indexes] : *known) topics.insert(topic);
+
         for (const base::TopicId& id : topics) {
             const auto topic = topics_.find(id);
             if (!topic) continue; // Its state was deleted with the topic.
+
             std::ranges::copy(partitions_to_delete(progress, *topic), std::back_inserter(call.partitions));
             steps.request_deletion(id);
         }
+
         if (call.partitions.empty()) {
             steps.write_tombstones();
             return Deleted{};
         }
+
         const auto then = [this, group](const Now& at, const Codes& codes, const Requester& waiting) {
             const auto failed = std::ranges::find_if(codes, [](ErrorCode c) { return c != ErrorCode::none; });
             if (failed != codes.end()) return respond(waiting, Deleted{*failed});
             write_tombstones(at, group, waiting);
         };
+
         sessions.calls.push_back({call, then, requester});
         return std::nullopt;
     };
+
     submit(now, group, {requester, run});
 }
 

@@ -60,10 +60,12 @@ Error unknown_member(const std::string& member, const std::string& group) {
 
 Result<> check_heartbeat(const ShareHeartbeat& request) {
     const auto invalid = [](std::string why) { return Error(ErrorCode::invalid_request, std::move(why)); };
+
     if (base::trimmed(request.member_id).empty()) return invalid("MemberId can't be empty.");
     if (base::trimmed(request.group_id).empty()) return invalid("GroupId can't be empty.");
     if (request.rack_id && base::trimmed(*request.rack_id).empty()) return invalid("RackId can't be empty.");
     if (request.member_epoch < leaving_epoch) return invalid("MemberEpoch is invalid.");
+
     const auto& names = request.subscribed_topic_names;
     if (request.member_epoch == 0 && (!names || names->empty()))
         return invalid("SubscribedTopicNames must be set in first request.");
@@ -84,11 +86,14 @@ Partitions missing_partitions(const ShareGroup& group, const Partitions& initial
 
 bool assignment_lags(const ShareGroup& group, const Topics& topics) {
     if (group.members().empty() || group.assignment_epoch() < group.epoch()) return false;
+
     Partitions assigned;
     for (const auto& [id, member] : group.members()) add_to_partitions(assigned, group.target(id));
+
     for (const auto& [name, topic] : group.subscribed_topics(topics)) {
         const auto initialized = group.progress().initialized.find(topic.id);
         if (initialized == group.progress().initialized.end()) continue;
+
         const auto given = assigned.find(topic.id);
         if (given == assigned.end() || given->second != initialized->second) return true;
     }
@@ -115,6 +120,7 @@ ShareHeartbeatResponse heartbeat_response(const ShareMember& member, const Share
 
 Result<ShareHeartbeatResponse> ShareSteps::heartbeat(const Caller& caller, const ShareHeartbeat& request) {
     if (request.member_epoch < 0) return leave(request);
+
     const ShareMember* known = group_.member(request.member_id);
     if (!known && group_.members().size() >= settings_.max_size) {
         return Error(ErrorCode::group_max_size_reached,
@@ -122,19 +128,23 @@ Result<ShareHeartbeatResponse> ShareSteps::heartbeat(const Caller& caller, const
                                  settings_.max_size));
     }
     if (!known && request.member_epoch != 0) return unknown_member(request.member_id, draft_.id);
+
     ShareMember before;
     before.id = request.member_id;
     if (known) {
         if (const auto checked = check_epoch(*known, request.member_epoch); !checked) return checked.error();
         before = *known;
     }
+
     const bool fresh = !known;
     const ShareMember member = with_request_fields(before, caller, request);
     if (fresh || member != before) draft_.write(metadata_record(member));
+
     const bool changed = on_subscriptions_changed(member.topics != before.topics);
     assign_if_due();
     const ShareMember next = reconcile(member, changed);
     if (fresh || next != member) draft_.write(assignment_record(next));
+
     ShareHeartbeatResponse response = heartbeat_response(next, settings_);
     if (request.member_epoch == 0 || request.subscribed_topic_names || next.assigned != before.assigned) {
         auto& assignment = response.assignment.emplace();
@@ -181,6 +191,7 @@ void ShareSteps::assign_if_due() {
     const bool too_soon = group_.assigned_at() != 0 && settings_.assignment_interval_ms > 0 &&
                           now_.wall < group_.assigned_at() + settings_.assignment_interval_ms;
     if (too_soon) return; // A later heartbeat computes the assignment.
+
     std::vector<Subscriber> members;
     for (const auto& [id, member] : group_.members()) {
         Subscriber& subscriber = members.emplace_back(Subscriber{id, std::nullopt, {}, group_.target(id)});
@@ -191,6 +202,7 @@ void ShareSteps::assign_if_due() {
         if (!group_.has_target(id) || group_.target(id) != target)
             draft_.write(share_target_record(id, target));
     }
+
     wire::ShareGroupTargetAssignmentMetadataValue made;
     made.assignment_epoch = group_.epoch();
     made.assignment_timestamp = now_.wall;
@@ -202,12 +214,14 @@ void ShareSteps::assign_if_due() {
 ShareMember ShareSteps::reconcile(const ShareMember& member, bool again) const {
     const bool behind = member.epoch != group_.assignment_epoch();
     if (!behind && !again) return member;
+
     ShareMember next = member;
     next.assigned.clear();
     for (const auto& [id, indexes] : group_.target(member.id)) {
         const auto topic = topics_.find(id);
         if (topic && member.topics.contains(std::string(topic->name))) next.assigned[id] = indexes;
     }
+
     if (behind) next.previous_epoch = std::exchange(next.epoch, group_.assignment_epoch());
     return next;
 }

@@ -26,6 +26,7 @@ bool drop_unreleased(StreamsTasks& wanted, const StreamsGroup& group, const Stre
     const std::size_t before = wanted.size();
     for (const auto& [id, other] : group.members()) {
         if (id == member.id || wanted.empty()) continue;
+
         const bool same_process = other.metadata.process_id == member.metadata.process_id;
         for (const StreamsTasks* tasks : {&other.assigned, &other.revoking}) {
             for (const auto& [task, held] : *tasks) {
@@ -35,6 +36,7 @@ bool drop_unreleased(StreamsTasks& wanted, const StreamsGroup& group, const Stre
             }
         }
     }
+
     return wanted.size() < before;
 }
 
@@ -46,25 +48,30 @@ std::optional<StreamsMember> reconcile(const StreamsGroup& group, const StreamsM
     // A pending revocation is completed first, even if the target has changed again.
     if (member.reconciled_to(group.assignment_epoch()) || still_owns_tasks(owned, member.revoking))
         return std::nullopt;
+
     StreamsMember next = member;
     next.previous_epoch = member.epoch; // It stays acceptable, because the response may be lost.
     next.assigned.clear();
     next.revoking.clear();
+
     StreamsTasks wanted = group.target(member.id) ? *group.target(member.id) : StreamsTasks();
     for (const auto& [task, held] : member.assigned) {
         const bool keeps = has_task(wanted, task, held.role);
         (keeps ? next.assigned : next.revoking)[task] = held;
         if (keeps) wanted.erase(task);
     }
+
     if (still_owns_tasks(owned, next.revoking)) {
         next.state = TaskState::unrevoked_tasks;
         return next;
     }
+
     next.revoking.clear();
     next.state = drop_unreleased(wanted, group, member) ? TaskState::unreleased_tasks : TaskState::stable;
     next.epoch = group.assignment_epoch();
     for (const auto& [task, held] : wanted)
         next.assigned[task] = {held.role, held.role == TaskRole::active ? next.epoch : 0};
+
     if (next.epoch == member.epoch && next.state == member.state && next.assigned == member.assigned)
         return std::nullopt;
     return next;

@@ -16,6 +16,7 @@ public:
             for (std::int32_t partition = 0; partition < range.count; ++partition)
                 tasks_[{range.subtopology, partition}].standbys = static_cast<std::size_t>(range.standbys);
         }
+
         for (std::size_t thread = 0; thread < threads.size(); ++thread) {
             all_threads_.push_back(thread);
             process_of_.push_back(&processes_[threads[thread].process]);
@@ -53,10 +54,12 @@ private:
     std::optional<std::size_t> place(TaskEntry& entry, TaskRole role, const Threads& candidates,
                                      std::size_t limit) {
         auto& [task, placement] = entry;
+
         const auto load = [&](std::size_t thread) {
             const Process& process = *process_of_[thread];
             return std::pair(double(process.tasks) / double(process.threads), assigned_[thread].size());
         };
+
         std::optional<std::size_t> best;
         for (const std::size_t thread : candidates) {
             if (assigned_[thread].size() < limit && !placement.processes.contains(process_of_[thread]) &&
@@ -64,6 +67,7 @@ private:
                 best = thread;
         }
         if (!best) return best;
+
         assigned_[*best][task] = {role};
         ++process_of_[*best]->tasks;
         placement.processes.insert(process_of_[*best]);
@@ -82,11 +86,13 @@ private:
     void assign_active() {
         const std::size_t share = tasks_.size() / assigned_.size();
         std::size_t extra = tasks_.size() % assigned_.size();
+
         const auto offer = [&](TaskEntry& entry, const Threads& candidates) {
             if (!entry.second.processes.empty()) return;
             const auto thread = place(entry, TaskRole::active, candidates, share + (extra > 0 ? 1 : 0));
             if (thread && assigned_[*thread].size() > share) --extra;
         };
+
         const std::vector<TaskEntry*> order = by_partition();
         for (TaskEntry* entry : order) offer(*entry, entry->second.had_active);
         for (TaskEntry* entry : order) offer(*entry, entry->second.had_standby);
@@ -100,11 +106,13 @@ private:
             placement.standbys = std::min(placement.standbys, processes_.size() - 1);
             total += 1 + placement.standbys;
         }
+
         const auto fill = [this](TaskEntry& entry, const Threads& candidates, std::size_t limit) {
             while (entry.second.processes.size() <= entry.second.standbys &&
                    place(entry, TaskRole::standby, candidates, limit)) {
             }
         };
+
         const std::size_t share = (total + assigned_.size() - 1) / assigned_.size();
         for (TaskEntry* entry : by_partition()) {
             fill(*entry, entry->second.had_active, share);

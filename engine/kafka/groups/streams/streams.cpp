@@ -34,20 +34,25 @@ StreamsSessions::Context Coordinator::streams_context(const Now& now, const Grou
 void Coordinator::streams_heartbeat(const Now& now, const Caller& caller, const StreamsHeartbeat& request) {
     const auto refused = [&](const Error& error) { respond(caller.token, streams_error(error)); };
     if (const auto checked = check_heartbeat(request); !checked) return refused(checked.error());
+
     const std::string& id = request.group_id;
     const Group* known = find(id);
     if (known && known->removing) return refused(Error(ErrorCode::coordinator_not_available));
+
     // A join replaces an empty classic group and keeps its offsets: this is how an application migrates.
     const bool may_create = request.member_epoch == 0 && !group_id_in_use_(id) &&
                             (!known || (!known->consumers && known->is_empty()));
     if (!may_create && !(known && known->streams))
         return refused(no_streams_group(id, known || group_id_in_use_(id)));
+
     Group& group = find_or_create(id);
     if (!group.streams) group.streams = std::make_unique<StreamsSessions>();
     group.pending_members.clear();
+
     const std::int32_t timeout_ms = streams_context(now, group).settings.session_timeout_ms;
     group.streams->extend_session(request.member_id, now.instant + std::chrono::milliseconds(timeout_ms));
     group.streams->waiting.push_back({caller, request});
+
     process_streams(now, group);
     drop_if_unused(id);
     verify();
@@ -58,10 +63,12 @@ void Coordinator::process_streams(const Now& now, Group& group) {
     std::vector<records::KeyValue> records = streams.process_queue(streams_context(now, group));
     if (streams.is_unused()) return group.streams.reset();
     if (records.empty()) return;
+
     if (group.generation() > 0)
         records.insert(records.begin(), group_tombstone(group.id())); // It was classic.
     streams.response_deadline = now.instant + settings_.commit_timeout;
     wake_by(streams.response_deadline);
+
     append(std::move(records), [this, id = group.id()](const Now& then, ErrorCode code) {
         on_streams_stored(then, id, code);
         drop_if_unused(id);
@@ -85,6 +92,7 @@ void Coordinator::tick_streams(const Now& now, Group& group) {
         streams.refuse_all(ready_, ErrorCode::request_timed_out);
         streams.response_deadline = now.instant + settings_.commit_timeout;
     }
+
     streams.expire_timers(now.instant);
     wake_by(streams.next_deadline());
     if (!streams.overdue.empty()) process_streams(now, group);
@@ -109,6 +117,7 @@ Coordinator::describe_streams(const std::string& id) const {
         row.error_code = to_wire(error.code);
         row.error_message = error.detail;
     }
+
     row.group_id = id;
     return row;
 }

@@ -25,6 +25,7 @@ StreamsTasks read_held_tasks(const StoredTasks& active, const StoredTasks& stand
                 has_epochs ? (*ids.assignment_epochs)[i] : member_epoch;
         }
     }
+
     return tasks;
 }
 
@@ -55,6 +56,7 @@ DescribedStreams::Subtopology describe_subtopology(const wire::StreamsSubtopolog
     row.repartition_sink_topics = from.repartition_sink_topics;
     row.state_changelog_topics = from.state_changelog_topics;
     row.repartition_source_topics = from.repartition_source_topics;
+
     std::ranges::sort(row.source_topics);
     std::ranges::sort(row.repartition_sink_topics);
     for (auto* internal : {&row.state_changelog_topics, &row.repartition_source_topics}) {
@@ -114,6 +116,7 @@ void StreamsGroup::apply_value(const std::string& id,
 
 void StreamsGroup::apply_value(const std::string& id, Maybe<TaskAssignment> value) {
     if (!value && !members_.contains(id)) return;
+
     const TaskAssignment stored = value.value_or(TaskAssignment());
     StreamsMember& member = members_[id];
     member.id = id;
@@ -122,6 +125,7 @@ void StreamsGroup::apply_value(const std::string& id, Maybe<TaskAssignment> valu
     // An unknown state from a newer Kafka version makes the member wait for reconciliation.
     member.state = stored.state >= 1 && stored.state <= 3 ? static_cast<StreamsMember::State>(stored.state)
                                                           : StreamsMember::State::unreleased_tasks;
+
     member.assigned = read_held_tasks(stored.active_tasks, stored.standby_tasks, member.epoch);
     member.revoking = read_held_tasks(stored.active_tasks_pending_revocation,
                                       stored.standby_tasks_pending_revocation, member.epoch);
@@ -178,6 +182,7 @@ StreamsGroup::InputPartitions StreamsGroup::partitions_of(const StreamsTasks& ta
     for (const auto& ids : to_task_ids(tasks, role)) {
         const auto* subtopology = topology_ ? topology_->find(ids.subtopology_id) : nullptr;
         if (!subtopology) continue;
+
         for (const std::string& name : input_topics(*subtopology)) {
             const auto topic = topics.find(name);
             // A merged input can have fewer partitions than its subtopology has tasks.
@@ -185,6 +190,7 @@ StreamsGroup::InputPartitions StreamsGroup::partitions_of(const StreamsTasks& ta
             if (end != ids.partitions.begin()) partitions.try_emplace(name, ids.partitions.begin(), end);
         }
     }
+
     return partitions;
 }
 
@@ -204,6 +210,7 @@ DescribedStreams::DescribedGroup StreamsGroup::describe(const Topics& topics) co
     row.group_state = state_name();
     row.group_epoch = epoch();
     row.assignment_epoch = assignment_epoch_;
+
     if (topology_) {
         row.topology = DescribedStreams::Topology();
         row.topology->epoch = topology_->epoch();
@@ -211,6 +218,7 @@ DescribedStreams::DescribedGroup StreamsGroup::describe(const Topics& topics) co
         for (const auto& subtopology : topology_->subtopologies())
             described.push_back(describe_subtopology(subtopology, has_valid_topics(*this), topics));
     }
+
     for (const auto& [id, member] : members_) {
         auto& described = row.members.emplace_back();
         described.member_id = id;
@@ -227,6 +235,7 @@ DescribedStreams::DescribedGroup StreamsGroup::describe(const Topics& topics) co
         if (target(id))
             described.target_assignment = tasks_by_role<DescribedStreams::Assignment>(*target(id));
     }
+
     return row;
 }
 
@@ -238,15 +247,18 @@ void StreamsGroup::check_invariants() const {
                             "an active task has one owner");
         }
     };
+
     for (const auto& [id, member] : members_) {
         RIPARIUM_ASSERT(member.epoch <= epoch(), "no member is ahead of its group");
         add_active(owned, member.assigned);
         add_active(owned, member.revoking);
     }
+
     for (const auto& [id, tasks] : targets_) {
         RIPARIUM_ASSERT(members_.contains(id), "only members have target assignments");
         add_active(wanted, tasks);
     }
+
     RIPARIUM_ASSERT(assignment_epoch_ <= epoch(), "the assignment epoch is not ahead of the group epoch");
 }
 

@@ -34,8 +34,10 @@ std::vector<Part> streams_parts(const StreamsGroup& group, const Topics& topics)
 
 std::vector<records::KeyValue> StreamsSessions::process_queue(const Context& context) {
     if (draft) return {};
+
     StreamsSteps steps(context.settings, context.topics, context.now, context.id, state, runtime_);
     for (const std::string& member : std::exchange(overdue, {})) steps.remove(member);
+
     while (!waiting.empty() && (!steps.draft || steps.draft->records.size() < max_draft_records)) {
         const PendingRequest pending = std::move(waiting.front());
         waiting.pop_front();
@@ -44,6 +46,7 @@ std::vector<records::KeyValue> StreamsSessions::process_queue(const Context& con
         (steps.draft ? responses : context.ready.responses)
             .push_back({pending.caller.token, result ? std::move(*result) : streams_error(result.error())});
     }
+
     draft = std::move(steps.draft);
     return draft ? std::exchange(draft->records, {}) : std::vector<records::KeyValue>();
 }
@@ -53,9 +56,11 @@ void StreamsSessions::stored(const Context& context, ErrorCode code) {
         trace_change(context, draft->group);
         commit(std::move(draft->group));
     }
+
     std::erase_if(timed_out, [this](const auto& entry) { return !overdue.contains(entry.first); });
     draft.reset();
     runtime_.endpoints.reset();
+
     watch(context);
     for (OutgoingResponse& reply : std::exchange(responses, {}))
         context.ready.responses.push_back({reply.token, with_result(std::move(reply.response), code)});
@@ -83,17 +88,21 @@ void StreamsSessions::trace_change(const Context& context, const StreamsGroup& u
     if (!trace_ && updated.epoch() > state.epoch())
         trace_.emplace(streams_parts(state, context.topics), state.epoch(), context.now.instant);
     if (!trace_) return;
+
     for (const auto& [id, member] : updated.members())
         if (!state.member(id)) trace_->record_cause(streams_part(member, Cause::joined));
     for (const auto& [id, member] : state.members()) {
         if (updated.member(id)) continue;
+
         const auto timeout = timed_out.extract(id);
         Part part = streams_part(member, timeout ? timeout.mapped() : Cause::left);
         if (part.cause == Cause::session_timeout) part.timeout_ms = context.settings.session_timeout_ms;
         if (part.cause == Cause::rebalance_timeout) part.timeout_ms = member.metadata.rebalance_timeout_ms;
         trace_->record_cause(std::move(part));
     }
+
     if (!updated.members().empty() && updated.state_name() != "Stable") return;
+
     Rebalance& over = context.ready.rebalances.emplace_back(
         trace_->end(streams_parts(updated, context.topics), updated.epoch(), context.now.instant));
     over.group = context.id;

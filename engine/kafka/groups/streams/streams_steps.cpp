@@ -32,6 +32,7 @@ std::optional<std::string> unsupported_feature(const StreamsHeartbeat& request) 
     if (request.task_offsets) return "TaskOffsets are not supported yet.";
     if (request.task_end_offsets) return "TaskEndOffsets are not supported yet.";
     if (request.warmup_tasks && !request.warmup_tasks->empty()) return "WarmupTasks are not supported yet.";
+
     if (request.topology) {
         for (const auto& subtopology : request.topology->subtopologies) {
             if (!subtopology.source_topic_regex.empty())
@@ -50,9 +51,11 @@ std::optional<std::string> invalid_field(const StreamsHeartbeat& request) {
         return fmt::format("MemberEpoch is {}, but must be greater than or equal to -2.",
                            request.member_epoch);
     }
+
     const bool joins = request.member_epoch == 0;
     if (joins && request.rebalance_timeout_ms == -1)
         return "RebalanceTimeoutMs must be provided in first request.";
+
     const std::pair<const char*, const ReportedTasks*> lists[] = {{"ActiveTasks", &request.active_tasks},
                                                                   {"StandbyTasks", &request.standby_tasks},
                                                                   {"WarmupTasks", &request.warmup_tasks}};
@@ -61,11 +64,13 @@ std::optional<std::string> invalid_field(const StreamsHeartbeat& request) {
             return fmt::format("{} must be empty when (re-)joining.", name);
         if (tasks->has_value() != request.active_tasks.has_value())
             return "If one task-type is non-null, all must be non-null.";
+
         const auto is_long = [](const auto& ids) {
             return ids.subtopology_id.size() > max_subtopology_id_size;
         };
         if (*tasks && std::ranges::any_of(**tasks, is_long)) return "A subtopology id is too long.";
     }
+
     if (joins && !request.topology) return "Topology must be non-null when (re-)joining.";
     if (!joins && request.topology) return "Topology can only be provided when (re-)joining.";
     return std::nullopt;
@@ -73,6 +78,7 @@ std::optional<std::string> invalid_field(const StreamsHeartbeat& request) {
 
 base::Result<> check_tasks_exist(const StreamsTasks& owned, const ConfiguredTopology& configured) {
     if (configured.problem) return {};
+
     for (const auto& [task, held] : owned) {
         const auto count = configured.task_counts.find(task.subtopology);
         if (count == configured.task_counts.end()) {
@@ -179,11 +185,13 @@ base::Result<> StreamsSteps::check_member(const StreamsHeartbeat& request,
                      fmt::format("The streams group has reached its maximum capacity of {} members.",
                                  settings_.max_size));
     }
+
     if (!member) {
         return Error(ErrorCode::unknown_member_id,
                      fmt::format("Member {:.255} is not a member of group {:.255}.", request.member_id, id_));
     }
     if (epoch == streams_leave_epoch || epoch == member->epoch) return {};
+
     // The response with the new epoch was lost. That is safe if the member owns nothing that it must not.
     if (epoch == member->previous_epoch && owned && includes_tasks(member->assigned, *owned)) return {};
     return Error(
@@ -210,11 +218,14 @@ base::Result<> StreamsSteps::configure(const StreamsHeartbeat& request) {
                 "Topology updates are not supported yet. Delete the group, or use a new application.id.");
         }
     }
+
     if (!topology) return Error(ErrorCode::fenced_member_epoch, "The group has no topology. Join it again.");
     if (topology == runtime_.configured_topology && topics_.version() == runtime_.configured_topics)
         return {};
+
     auto configured = configure_topology(*topology, topics_);
     if (!configured) return configured.error();
+
     runtime_.configured = std::move(*configured);
     runtime_.configured_topology = std::move(topology);
     runtime_.configured_topics = topics_.version();
@@ -228,12 +239,14 @@ bool StreamsSteps::update_member(const Caller& caller, const StreamsHeartbeat& r
     auto metadata = known ? known->metadata : wire::StreamsGroupMemberMetadataValue();
     metadata.client_id = caller.client_id;
     metadata.client_host = caller.client_host;
+
     if (request.rack_id) metadata.rack_id = request.rack_id;
     if (request.rebalance_timeout_ms != -1) metadata.rebalance_timeout_ms = request.rebalance_timeout_ms;
     if (request.topology) metadata.topology_epoch = request.topology->epoch;
     if (request.process_id) metadata.process_id = *request.process_id;
     if (request.user_endpoint) metadata.user_endpoint = request.user_endpoint;
     if (request.client_tags) metadata.client_tags = *request.client_tags;
+
     if (known && same_fields(known->metadata, metadata)) return false;
     write(Entry<wire::StreamsGroupMemberMetadataValue>{request.member_id, std::move(metadata)});
     return true;
@@ -245,9 +258,11 @@ void StreamsSteps::update_epoch(bool members_changed) {
     value.epoch = group().epoch();
     value.metadata_hash = runtime_.configured.metadata_hash;
     if (!runtime_.configured.problem) value.validated_topology_epoch = group().topology()->epoch();
+
     auto& standbys = value.last_assignment_configs.emplace().emplace_back();
     standbys.key = "num.standby.replicas";
     standbys.value = std::to_string(settings_.standby_replicas);
+
     if (!members_changed && group().metadata() && same_fields(*group().metadata(), value)) return;
     ++value.epoch;
     write(Entry<wire::StreamsGroupMetadataValue>{{}, std::move(value)});
@@ -268,8 +283,10 @@ std::optional<StreamsStatus> StreamsSteps::assign_if_due() {
         return streams_status(StreamsStatusCode::assignment_delayed,
                               fmt::format("Assignment delayed due to the configured {}.", cause));
     };
+
     if (now_.instant < runtime_.initial_delay_end) return delayed("initial rebalance delay");
     if (group().assignment_epoch() >= group().epoch()) return std::nullopt;
+
     // The wall clock of the previous coordinator may have been ahead.
     const std::int64_t elapsed = now_.wall - group().assigned_at();
     if (elapsed >= 0 && elapsed < settings_.assignment_interval_ms) return delayed("assignment interval");
@@ -279,6 +296,7 @@ std::optional<StreamsStatus> StreamsSteps::assign_if_due() {
         const bool stateful = !group().topology()->find(subtopology)->state_changelog_topics.empty();
         ranges.push_back({subtopology, count, stateful ? settings_.standby_replicas : 0});
     }
+
     std::vector<std::string> ids;
     std::vector<StreamThread> threads;
     for (const auto& [id, member] : group().members()) {
@@ -286,11 +304,13 @@ std::optional<StreamsStatus> StreamsSteps::assign_if_due() {
         threads.push_back(
             {member.metadata.process_id, group().target(id) ? *group().target(id) : StreamsTasks()});
     }
+
     const std::vector<StreamsTasks> targets = assign_sticky(threads, ranges);
     for (std::size_t i = 0; i < ids.size(); ++i) {
         if (!group().target(ids[i]) || targets[i] != threads[i].before)
             write(target_record(ids[i], targets[i]));
     }
+
     wire::StreamsGroupTargetAssignmentMetadataValue value;
     value.assignment_epoch = group().epoch();
     value.assignment_timestamp = now_.wall;
@@ -309,6 +329,7 @@ std::vector<StreamsStatus> StreamsSteps::statuses(const StreamsMember& member,
     }
     if (delay) all.push_back(std::move(*delay));
     if (runtime_.configured.problem) all.push_back(*runtime_.configured.problem);
+
     if (runtime_.shutdown_requester) {
         all.push_back(streams_status(StreamsStatusCode::shutdown_application,
                                      fmt::format("Streams group member {:.255} encountered a fatal error and "
@@ -321,11 +342,13 @@ std::vector<StreamsStatus> StreamsSteps::statuses(const StreamsMember& member,
 /// Members only send the epoch back. It is a checksum, so that it stays valid when the coordinator moves.
 const StreamsResponse& StreamsSteps::endpoints() {
     if (runtime_.endpoints) return *runtime_.endpoints;
+
     std::map<std::pair<std::string, std::uint16_t>, StreamsTasks> served;
     for (const auto& [id, member] : group().members()) {
         if (const auto& endpoint = member.metadata.user_endpoint)
             served[{endpoint->host, endpoint->port}].insert(member.assigned.begin(), member.assigned.end());
     }
+
     StreamsResponse& information = runtime_.endpoints.emplace();
     auto& rows = information.partitions_by_user_endpoint.emplace();
     for (const auto& [endpoint, tasks] : served) {
@@ -335,6 +358,7 @@ const StreamsResponse& StreamsSteps::endpoints() {
         row.standby_partitions =
             to_topic_partitions(group().partitions_of(tasks, TaskRole::standby, topics_));
     }
+
     if (!rows.empty()) {
         information.endpoint_information_epoch =
             static_cast<std::int32_t>(base::crc32c(wire::with_prefix(0, information, 0)) >> 1);

@@ -37,6 +37,7 @@ base::Result<> check_subtopology(const StreamsTopology& topology, const StreamsS
     }
     if (topology.find(id) != &subtopology)
         return invalid_topology(fmt::format("Subtopology {} is defined twice.", id));
+
     const std::vector<std::string> inputs = input_topics(subtopology);
     if (inputs.empty()) return invalid_topology(fmt::format("No source topics found for subtopology {}", id));
     if (repeats_input_topic(subtopology))
@@ -46,6 +47,7 @@ base::Result<> check_subtopology(const StreamsTopology& topology, const StreamsS
         if (topology.reader_of(topic) != &subtopology)
             return invalid_topology(fmt::format("Topic {} is a source of two subtopologies.", topic));
     }
+
     for (const auto& topic : subtopology.state_changelog_topics) {
         if (topic.partitions != 0) {
             return invalid_topology(
@@ -57,6 +59,7 @@ base::Result<> check_subtopology(const StreamsTopology& topology, const StreamsS
         if (topic.partitions < 0)
             return invalid_topology(fmt::format("Topic {} has a negative partition count.", topic.name));
     }
+
     const auto in_range = [](const std::vector<std::int16_t>& indexes, const auto& topics) {
         return std::ranges::all_of(indexes,
                                    [&](auto index) { return index >= 0 && index < std::ssize(topics); });
@@ -93,20 +96,24 @@ public:
                 ready.insert(&subtopology);
             }
         }
+
         for (const StreamsSubtopology* current = nullptr; !ready.empty();) {
             const auto next = ready.upper_bound(current);
             current = ready.extract(next == ready.end() ? ready.begin() : next).value();
             done.insert(current);
+
             std::int32_t count = 1; // Stands in for a missing source topic.
             for (const std::string& topic : current->source_topics) count = std::max(count, actual(topic));
             for (const auto& topic : current->repartition_source_topics)
                 count = std::max(count, decided(topic.name));
+
             for (const std::string& sink : current->repartition_sink_topics) {
                 decided_.try_emplace(sink, count);
                 if (const auto* reader = topology_.reader_of(sink); reader && !done.contains(reader))
                     ready.insert(reader);
             }
         }
+
         for (const StreamsSubtopology& subtopology : topology_.subtopologies()) {
             for (const auto& topic : subtopology.repartition_source_topics) {
                 if (decided(topic.name) == 0) {
@@ -123,12 +130,14 @@ public:
     /// REQUIRES: all source topics exist.
     Mismatch enforce_copartitioning() {
         for (const std::string& topic : fixed_) fixed_counts_.insert(count_of(topic));
+
         for (const StreamsSubtopology& subtopology : topology_.subtopologies()) {
             for (const auto& group : subtopology.copartition_groups) {
                 Counts sources, repartitions;
                 const auto add = [this](Counts& to, const std::string& topic) {
                     to[topic] = count_of(topic);
                 };
+
                 for (const std::int16_t index : group.source_topics)
                     add(sources, subtopology.source_topics[static_cast<std::size_t>(index)]);
                 for (const std::int16_t index : group.repartition_source_topics) {
@@ -153,6 +162,7 @@ public:
             for (const auto& topic : subtopology.state_changelog_topics)
                 (internal[topic.name] = topic).partitions = tasks;
         }
+
         for (const auto& [name, topic] : internal) {
             if (actual(name) != 0 && actual(name) != topic.partitions) {
                 return fmt::format(
@@ -183,6 +193,7 @@ private:
     Mismatch copartition(const Counts& sources, const Counts& repartitions) {
         const Counts& given = sources.empty() ? repartitions : sources;
         if (given.empty()) return std::nullopt;
+
         const auto [fewest, most] = std::ranges::minmax_element(given, {}, &Counts::value_type::second);
         if (sources.empty() ? fixed_counts_.size() > 1 : fewest->second != most->second) {
             std::vector<std::string> entries;
@@ -190,6 +201,7 @@ private:
             return fmt::format("Following topics do not have the same number of partitions: [{{{:.10000}}}]",
                                fmt::to_string(fmt::join(entries, ", ")));
         }
+
         const std::int32_t wanted =
             sources.empty() && !fixed_.empty() ? *fixed_counts_.begin() : most->second;
         for (const auto& [name, count] : repartitions) {
@@ -255,14 +267,17 @@ std::string summarize_topics(const std::vector<std::string>& items) {
 
 base::Result<ConfiguredTopology> configure_topology(const StreamsTopology& topology, const Topics& topics) {
     if (topology.epoch() < 0) return invalid_topology("Topology epoch must be non-negative.");
+
     std::set<std::string> required, missing;
     for (const StreamsSubtopology& subtopology : topology.subtopologies()) {
         if (const auto checked = check_subtopology(topology, subtopology); !checked) return checked.error();
+
         for (std::string& topic : input_topics(subtopology)) required.insert(std::move(topic));
         for (const auto& topic : subtopology.state_changelog_topics) required.insert(topic.name);
         for (const std::string& topic : subtopology.source_topics)
             if (!topics.find(topic)) missing.insert(topic);
     }
+
     PartitionCounts counts(topology, topics);
     if (const auto decided = counts.decide_repartition_topics(); !decided) return decided.error();
 
@@ -270,19 +285,23 @@ base::Result<ConfiguredTopology> configure_topology(const StreamsTopology& topol
     SubscribedTopics existing;
     add_existing(existing, required, topics);
     configured.metadata_hash = hash_topic_metadata(existing);
+
     const auto not_ready = [&configured](StreamsStatusCode code, std::string detail) {
         configured.problem = streams_status(code, std::move(detail));
         configured.task_counts.clear();
         return configured;
     };
+
     if (!missing.empty()) {
         return not_ready(
             StreamsStatusCode::missing_source_topics,
             fmt::format("Source topics {} are missing.", summarize_topics({missing.begin(), missing.end()})));
     }
+
     auto mismatch = counts.enforce_copartitioning();
     if (!mismatch) mismatch = counts.complete(configured);
     if (mismatch) return not_ready(StreamsStatusCode::incorrectly_partitioned_topics, std::move(*mismatch));
+
     if (configured.topics_to_create.empty()) return configured;
     std::vector<std::string> names;
     for (const auto& topic : configured.topics_to_create) names.push_back(topic.name);

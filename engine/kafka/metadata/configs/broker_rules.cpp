@@ -48,17 +48,21 @@ ConfigViolation check_group_constraints(const ProposedConfigs& wanted) {
         for (const std::string_view what :
              {"heartbeat.interval.ms", "session.timeout.ms", "assignment.interval.ms"})
             if (auto why = check_group_bounds(wanted, group, what)) return why;
+
         const std::string beat = fmt::format("group.{}.heartbeat.interval.ms", group);
         const std::string session = fmt::format("group.{}.session.timeout.ms", group);
         if (wanted[beat] >= wanted[session]) return fmt::format("{} must be less than {}", beat, session);
     }
+
     for (const std::string_view what :
          {"delivery.count.limit", "partition.max.record.locks", "record.lock.duration.ms"})
         if (auto why = check_group_bounds(wanted, "share", what)) return why;
+
     constexpr std::string_view protocols = "group.coordinator.rebalance.protocols";
     const std::string enabled = wanted.text(protocols);
     if (std::ranges::count(parse_list(enabled), "classic") == 0)
         return std::string("Disabling the 'classic' protocol is not supported.");
+
     if (auto why = check_not_greater(wanted, "group.share.max.size", "group.share.max.share.sessions"))
         return why;
     return check_not_greater(wanted, "group.streams.num.standby.replicas",
@@ -71,9 +75,11 @@ ConfigViolation check_connection_constraints(const ProposedConfigs& wanted) {
         return std::string(
             "connection.failed.authentication.delay.ms must be less than connections.max.idle.ms");
     }
+
     const std::int64_t queued = wanted["queued.max.request.bytes"];
     if (queued > 0 && queued < wanted["socket.request.max.bytes"])
         return std::string("queued.max.request.bytes must be larger or equal to socket.request.max.bytes");
+
     if (wanted["max.connections.per.ip"] == 0 &&
         parse_list(wanted.text("max.connections.per.ip.overrides")).empty()) {
         return std::string(
@@ -88,6 +94,7 @@ ConfigViolation check_log_constraints(const ProposedConfigs& wanted) {
     const std::int64_t cleaners = std::max<std::int64_t>(1, wanted["log.cleaner.threads"]);
     if (wanted["log.cleaner.dedupe.buffer.size"] / cleaners <= min_bytes_per_cleaner)
         return std::string("log.cleaner.dedupe.buffer.size must be at least 1MB per cleaner thread.");
+
     if (auto why = check_not_greater(wanted, "replica.fetch.wait.max.ms", "replica.socket.timeout.ms"))
         return why;
     if (auto why = check_not_greater(wanted, "replica.fetch.wait.max.ms", "replica.lag.time.max.ms"))
@@ -136,6 +143,7 @@ ConfigViolation check_dynamic_keys(const ClusterImage::Configs& changed) {
             return key && key->scope == scope;
         };
     };
+
     if (auto why = list_invalid_keys(changed, "Cannot update these configs dynamically",
                                      scope_is(DynamicScope::read_only)))
         return why;
@@ -145,6 +153,7 @@ ConfigViolation check_dynamic_keys(const ClusterImage::Configs& changed) {
                                          return key && key->layout_derived;
                                      }))
         return why;
+
     return list_invalid_keys(
         changed,
         "These security configs can be dynamically updated only per-listener using the listener prefix",
@@ -155,6 +164,7 @@ ConfigViolation check_thread_counts(const ClusterImage::Configs& changed, const 
                                     const ConfigLayers& after) {
     for (const std::string_view pool : thread_pools) {
         if (!changed.contains(pool)) continue;
+
         const std::int64_t old = broker_integer(pool, before), wanted = broker_integer(pool, after);
         const auto refused = [&](std::string_view rule) {
             return fmt::format(
@@ -162,6 +172,7 @@ ConfigViolation check_thread_counts(const ClusterImage::Configs& changed, const 
                 "value {}",
                 pool, wanted, rule, old);
         };
+
         if (wanted < old / 2) return refused("be at least half");
         if (wanted > old * 2) return refused("not be greater than double");
     }
@@ -179,6 +190,7 @@ ClusterImage::Configs changes(const ClusterImage::Configs& wanted, const Cluster
         }
         changed.emplace(name, value);
     }
+
     return changed;
 }
 
@@ -189,19 +201,23 @@ base::Result<> validate_dynamic_broker_configs(const ClusterImage::Configs& want
     const auto refused = [](std::string why) {
         return base::Error{kafka::ErrorCode::invalid_request, std::move(why)};
     };
+
     const auto changed = changes(wanted, per_broker ? before.dynamic_broker : before.dynamic_default);
     if (auto why = check_dynamic_keys(changed)) return refused(std::move(*why));
+
     for (const auto& [name, value] : changed) {
         const ConfigDefinition* key = find_listener_config(name); // Kafka accepts unknown (plug-in) keys.
         if (!key) continue;
         if (const auto ok = validate_value(*key, value); !ok) return refused(ok.error().detail);
     }
+
     constexpr std::string_view needs_broker_id =
         "Cannot update these configs at default cluster level, broker id must be specified";
     if (!per_broker) {
         if (auto why = list_invalid_keys(changed, needs_broker_id, is_per_broker_key))
             return refused(std::move(*why));
     }
+
     ConfigLayers after = before;
     (per_broker ? after.dynamic_broker : after.dynamic_default) = &wanted;
     if (auto why = check_all_constraints(after)) return refused(std::move(*why));
@@ -216,6 +232,7 @@ base::Result<> validate_static_broker_configs(const StaticConfig& values) {
     const auto invalid = [](std::string why) {
         return base::Error{kafka::ErrorCode::invalid_config, std::move(why)};
     };
+
     // Names are written to server.properties unescaped, and per-listener names are not checked below.
     constexpr std::string_view name_characters =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
@@ -230,15 +247,18 @@ base::Result<> validate_static_broker_configs(const StaticConfig& values) {
                                        "up to 4.2, such as 3.6.0 or 3.9.x.kraft",
                                        value, name));
         }
+
         const ConfigDefinition* key = find_config(release_of(values), ConfigResourceType::broker, name);
         if (!key && strip_listener_prefix(name)) continue; // For example a per-mechanism SASL key.
         if (!key) return invalid(fmt::format("Unknown broker config name: {}", name));
+
         if (key->layout_derived)
             return invalid(fmt::format("{} is derived from the cluster's layout and cannot be set", name));
         if (name == custom_listeners_key)
             if (const auto parsed = parse_custom_listeners(value); !parsed) return parsed.error();
         if (const auto ok = validate_value(*key, value); !ok) return ok;
     }
+
     ConfigLayers layers;
     layers.static_broker = &values;
     if (auto why = check_all_constraints(layers)) return invalid(std::move(*why));

@@ -28,10 +28,12 @@ bool config_equals_ignore_case(std::string_view a, std::string_view b) {
 std::vector<std::string_view> split(std::string_view text) {
     std::vector<std::string_view> elements;
     text = parse_string(text);
+
     while (!text.empty()) {
         const auto comma = text.find(',');
         elements.push_back(parse_string(text.substr(0, comma)));
         if (comma == std::string_view::npos) break;
+
         text.remove_prefix(comma + 1);
         if (text.empty()) elements.emplace_back();
     }
@@ -72,6 +74,7 @@ std::optional<double> parse_numeric_config(ConfigType type, std::string_view tex
 base::Result<> check_number(const ConfigDefinition& key, std::string_view value) {
     const auto n = parse_numeric_config(key.type, value);
     if (!n) return invalid(key, value, fmt::format("Not a number of type {}", type_name(key.type)));
+
     const ConfigRule& rule = key.rule;
     if (rule.kind == ConfigRule::Kind::range) {
         if (*n < rule.minimum)
@@ -113,6 +116,7 @@ base::Result<> check_throttled_replicas(const ConfigDefinition& key, std::string
         return e.empty() || (colon != std::string_view::npos && is_number(e.substr(0, colon)) &&
                              is_number(e.substr(colon + 1)));
     };
+
     if (std::ranges::all_of(elements, is_pair) || fmt::format("{}", fmt::join(elements, "")) == "*")
         return {};
     return invalid(key, value,
@@ -129,6 +133,7 @@ base::Result<> check_list(const ConfigDefinition& key, std::string_view value) {
                                             ? "any non-empty value"
                                             : fmt::format("[{}]", fmt::join(key.rule.words, ", "))));
     }
+
     for (const std::string_view element : elements) {
         if (element.empty()) return invalid(key, "values must not be empty.");
         if (const auto ok = check_allowed_value(key, element); !ok) return ok;
@@ -140,12 +145,14 @@ base::Result<> check_list(const ConfigDefinition& key, std::string_view value) {
 base::Result<> check_host_counts(const ConfigDefinition& key, std::string_view value) {
     auto elements = split(value);
     while (!elements.empty() && elements.back().empty()) elements.pop_back();
+
     for (const std::string_view element : elements) {
         const auto colon = element.rfind(':');
         const auto of_host = [](char c) {
             return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') ||
                    std::string_view("-%._:").find(c) != std::string_view::npos;
         };
+
         if (colon == std::string_view::npos || !std::ranges::all_of(element.substr(0, colon), of_host) ||
             !parse_numeric_config(ConfigType::int32, element.substr(colon + 1)))
             return invalid(key, value, "It must be a list of host:count");
@@ -156,6 +163,7 @@ base::Result<> check_host_counts(const ConfigDefinition& key, std::string_view v
 base::Result<> check_string_value(const ConfigDefinition& key, std::string_view value) {
     const std::string_view text = parse_string(value);
     if (text.empty() && !key.rule.may_be_empty) return invalid(key, value, "String must be non-empty");
+
     // Custom classes cannot be loaded here, and Kafka rejects a class that it cannot load.
     if (key.type == ConfigType::class_name && !text.starts_with("org.apache.kafka."))
         return invalid(key, value, fmt::format("Class {} could not be found.", text));
@@ -180,6 +188,7 @@ std::optional<std::int64_t> parse_integer(std::string_view text) {
         text.remove_prefix(1);
         if (text.starts_with('-')) return std::nullopt;
     }
+
     std::int64_t n = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), n);
     if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
@@ -190,20 +199,25 @@ std::optional<std::int64_t> parse_integer(std::string_view text) {
 // Overflow gives infinity and underflow gives zero.
 std::optional<double> parse_double(std::string_view text) {
     text = parse_string(text);
+
     const bool negative = text.starts_with('-');
     if (negative || text.starts_with('+')) text.remove_prefix(1);
     const auto with_sign = [negative](double n) { return negative ? -n : n; };
+
     if (text == "NaN") return std::nan("");
     if (text == "Infinity") return with_sign(HUGE_VAL);
+
     const bool hex = text.starts_with("0x") || text.starts_with("0X");
     if (hex && text.find_first_of("pP") == std::string_view::npos) return std::nullopt;
     if (hex) text.remove_prefix(2);
     if (text.empty() || !(hex || text[0] == '.' || is_number(text.substr(0, 1)))) return std::nullopt;
     if (std::string_view("dDfF").find(text.back()) != std::string_view::npos) text.remove_suffix(1);
+
     double n = 0;
     const auto format = hex ? std::chars_format::hex : std::chars_format::general;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), n, format);
     if (end != text.data() + text.size() || error == std::errc::invalid_argument) return std::nullopt;
+
     if (error == std::errc::result_out_of_range) {
         const auto exponent = text.find_first_of(hex ? "pP" : "eE");
         const bool small = exponent != std::string_view::npos && text.substr(exponent + 1).starts_with('-');

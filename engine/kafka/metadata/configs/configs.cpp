@@ -99,6 +99,7 @@ ResolvedConfig resolve_topic_config(const ConfigDefinition& key, const ConfigLay
     if (const std::string* value = find_config_value(layers.topic, key.name))
         resolver.add(key.name, *value, 1, ConfigSource::topic);
     add_broker_layers(resolver, key.synonyms, layers);
+
     // The first broker synonym that has a default supplies it. Otherwise the key's own default applies.
     bool has_default = false;
     const KafkaRelease release = release_of(layers);
@@ -108,6 +109,7 @@ ResolvedConfig resolve_topic_config(const ConfigDefinition& key, const ConfigLay
         resolver.add(synonym.name, *broker_key->default_value, synonym.scale, ConfigSource::default_value);
         has_default = true;
     }
+
     if (!has_default && key.default_value)
         resolver.add(key.name, *key.default_value, 1, ConfigSource::default_value);
     return resolver.take();
@@ -131,12 +133,14 @@ ResolvedConfig resolve_broker_config(const ConfigDefinition& key, const ConfigLa
     const auto family = synonyms_in_other_units(key.name);
     const std::span<const BrokerSynonym> names =
         family.empty() ? std::span<const BrokerSynonym>(own) : family;
+
     add_broker_layers(resolver, names, layers);
     for (const BrokerSynonym& name : names) {
         const ConfigDefinition* definition = name.name == key.name ? &key : find_broker_config(name.name);
         if (definition->default_value)
             resolver.add(name.name, *definition->default_value, 1, ConfigSource::default_value);
     }
+
     return resolver.take_from(key.name);
 }
 
@@ -162,23 +166,27 @@ base::Result<> validate_topic_configs(const ClusterImage::Configs& overrides, co
     const auto invalid = [](std::string why) {
         return base::Error{kafka::ErrorCode::invalid_config, std::move(why)};
     };
+
     for (const auto& [name, value] : overrides) {
         const ConfigDefinition* key = find_config(release_of(broker), ConfigResourceType::topic, name);
         if (key == nullptr) return invalid(fmt::format("Unknown topic config name: {}", name));
         if (const auto ok = validate_value(*key, value); !ok) return ok;
     }
+
     ConfigLayers layers = broker;
     layers.topic = &overrides;
     const auto number = [&](std::string_view key) {
         return parse_integer(resolve_topic_config(*find_topic_config(key), layers).value.value_or(""))
             .value_or(0);
     };
+
     const std::int64_t min_lag = number("min.compaction.lag.ms"), max_lag = number("max.compaction.lag.ms");
     if (min_lag > max_lag) {
         return invalid(fmt::format(
             "conflict topic config setting min.compaction.lag.ms ({}) > max.compaction.lag.ms ({})", min_lag,
             max_lag));
     }
+
     return validate_tiered_topic(layers);
 }
 

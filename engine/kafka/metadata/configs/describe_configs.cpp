@@ -28,8 +28,10 @@ public:
         result.resource_type = resource.resource_type;
         result.resource_name = resource.resource_name;
         result.error_message = "";
+
         keys_.clear();
         if (const auto& keys = resource.configuration_keys) keys_.insert(keys->begin(), keys->end());
+
         const auto outcome = fill(resource, result);
         if (!outcome) {
             result.error_code = static_cast<std::int16_t>(outcome.error().code);
@@ -43,6 +45,7 @@ private:
     base::Result<> fill(const Resource& resource, Result& result) {
         const auto type = static_cast<ConfigResourceType>(resource.resource_type);
         if (!has_config_resource(release_, type)) return unsupported_type(resource);
+
         switch (type) {
         case ConfigResourceType::topic:
             return topic(resource, result);
@@ -89,8 +92,10 @@ private:
         const auto type = static_cast<ConfigResourceType>(resource.resource_type);
         ConfigLayers layers = config_layers(image_, broker_id_, static_config_);
         layers.topic = &image_.configs_of(type, resource.resource_name);
+
         for (const ConfigDefinition& key : config_definitions(type)) {
             if (!wanted(key.name)) continue;
+
             ResolvedConfig resolved = resolve_topic_config(key, layers);
             if (resolved.source == ConfigSource::topic) resolved.source = own;
             if (key.synonyms.empty()) { // As in Kafka, a default with no broker key has no synonyms.
@@ -100,6 +105,7 @@ private:
             }
             for (ConfigSynonym& from : resolved.synonyms)
                 if (from.source == ConfigSource::topic) from.source = own;
+
             add(result, key, std::move(resolved), false);
         }
         return {};
@@ -122,6 +128,7 @@ private:
                     names.insert(name);
             }
         }
+
         for (const auto* layer : {layers.dynamic_broker, layers.dynamic_default}) {
             if (layer)
                 for (const auto& [name, value] : *layer) names.insert(name);
@@ -135,9 +142,11 @@ private:
         const ConfigDefinition* known = find_config(release_, ConfigResourceType::broker, name);
         ConfigDefinition key = known ? *known : ConfigDefinition();
         if (!known) key.type = ConfigType::unknown; // A plug-in's key may hold a secret.
+
         const bool by_itself = key.name == name;
         key.name = name;
         if (!by_itself) key.default_value.reset(); // A listener key inherits its base key's default.
+
         auto resolved = resolve_broker_config(key, layers);
         if (layers.dynamic_default && !layers.dynamic_broker && !layers.static_broker) {
             std::erase_if(resolved.synonyms, [](const ConfigSynonym& from) {
@@ -153,6 +162,7 @@ private:
             return base::Error{ErrorCode::invalid_request,
                                fmt::format("Broker id must be an integer, but it is: {}", name)};
         }
+
         if (*id != broker_id_.value) {
             return base::Error{
                 ErrorCode::invalid_request,
@@ -171,6 +181,7 @@ private:
         entry.config_source = static_cast<std::int8_t>(resolved.source);
         entry.config_type = static_cast<std::int8_t>(key.type);
         if (request_.include_documentation) entry.documentation = key.documentation;
+
         if (!request_.include_synonyms) return;
         for (ConfigSynonym& from : resolved.synonyms) {
             auto& synonym = entry.synonyms.emplace_back();
@@ -210,20 +221,24 @@ wire::ListConfigResourcesResponse list_config_resources(const ClusterImage& imag
     const std::set<Type> known = version == 0 ? std::set{Type::client_metrics}
                                               : std::set{Type::topic, Type::broker, Type::broker_logger,
                                                          Type::client_metrics, Type::group};
+
     std::set<Type> wanted;
     for (const std::int8_t type : request.resource_types) wanted.insert(static_cast<Type>(type));
     if (wanted.empty()) wanted = known;
+
     wire::ListConfigResourcesResponse response;
     if (!std::ranges::includes(known, wanted)) {
         response.error_code = static_cast<std::int16_t>(ErrorCode::unsupported_version);
         return response;
     }
+
     const auto add = [&](Type type, std::string name) {
         if (!wanted.contains(type)) return;
         auto& resource = response.config_resources.emplace_back();
         resource.resource_type = static_cast<std::int8_t>(type);
         resource.resource_name = std::move(name);
     };
+
     for (const auto& [resource, configs] : image.configs()) {
         if (resource.type == Type::group || resource.type == Type::client_metrics)
             add(resource.type, resource.name);

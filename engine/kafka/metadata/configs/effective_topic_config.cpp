@@ -56,8 +56,10 @@ public:
         flag("remote.log.delete.on.disable", out.remote_log_delete_on_disable);
         if (!release_.is_native() && text(msk_disable_policy_key) == "Delete")
             out.remote_log_delete_on_disable = true;
+
         number("local.retention.ms", out.local_retention_ms);
         number("local.retention.bytes", out.local_retention_bytes);
+
         // The brokers' default policy can change after the topic has been validated.
         if (out.remote_storage_enable) out.cleanup_compact = false;
     }
@@ -81,31 +83,39 @@ CompressionType compression_of(std::string_view name) {
 EffectiveTopicConfig effective_topic_config(const ConfigLayers& layers) {
     const TopicConfigReader read(layers);
     EffectiveTopicConfig c;
+
     read.policy(c);
     read.number("retention.ms", c.retention_ms);
     read.number("retention.bytes", c.retention_bytes);
+
     read.number("segment.bytes", c.segment_bytes);
     read.number("segment.ms", c.segment_ms);
     read.number("segment.jitter.ms", c.segment_jitter_ms);
     read.number("segment.index.bytes", c.segment_index_bytes);
     read.number("index.interval.bytes", c.index_interval_bytes);
+
     read.number("file.delete.delay.ms", c.file_delete_delay_ms);
     read.number("flush.messages", c.flush_messages);
     read.number("flush.ms", c.flush_ms);
     read.flag("preallocate", c.preallocate);
+
     read.number("max.message.bytes", c.max_message_bytes);
     read.number("min.insync.replicas", c.min_insync_replicas);
+
     if (const auto type = read.text("compression.type")) c.compression_type = compression_of(*type);
     read.number("compression.gzip.level", c.gzip_level);
     read.number("compression.lz4.level", c.lz4_level);
     read.number("compression.zstd.level", c.zstd_level);
+
     if (const auto type = read.text("message.timestamp.type")) c.log_append_time = *type == "LogAppendTime";
     read.timestamp_limits(c);
+
     read.number("delete.retention.ms", c.delete_retention_ms);
     read.number("min.compaction.lag.ms", c.min_compaction_lag_ms);
     read.number("max.compaction.lag.ms", c.max_compaction_lag_ms);
     if (const auto ratio = read.text("min.cleanable.dirty.ratio"))
         c.min_cleanable_dirty_ratio = parse_double(*ratio).value_or(c.min_cleanable_dirty_ratio);
+
     read.flag("unclean.leader.election.enable", c.unclean_leader_election);
     read.tiered_storage(c);
     return c;

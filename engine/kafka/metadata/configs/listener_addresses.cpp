@@ -26,13 +26,16 @@ std::optional<ListenerAddress> parse_listener_address(std::string_view text) {
     ListenerAddress address;
     address.adds_broker_id = text.ends_with(added_broker_id);
     if (address.adds_broker_id) text.remove_suffix(added_broker_id.size());
+
     const std::size_t scheme = text.find("://"), colon = text.rfind(':');
     if (scheme == 0 || scheme == text.npos || colon == scheme) return std::nullopt;
     for (const char c : text.substr(0, scheme))
         address.name += c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+
     const std::string_view host = text.substr(scheme + 3, colon - scheme - 3);
     const bool is_ipv6 = host.starts_with('[') && host.ends_with(']');
     address.host = is_ipv6 ? host.substr(1, host.size() - 2) : host;
+
     const auto port = std::from_chars(text.data() + colon + 1, text.data() + text.size(), address.port);
     if (port.ptr != text.data() + text.size() || address.port == 0 ||
         address.port_of(highest_broker_id) < address.port || host.size() > max_host_length ||
@@ -56,9 +59,11 @@ base::Result<std::vector<ListenerAddress>> parse_listener_addresses(std::string_
     const auto invalid = [](std::string why) {
         return base::Error(kafka::ErrorCode::invalid_config, std::move(why));
     };
+
     std::vector<ListenerAddress> all;
     for (const std::string& entry : base::split(text, ',')) {
         if (base::trimmed(entry).empty()) continue;
+
         auto address = parse_listener_address(base::trimmed(entry));
         if (!address) {
             return invalid(
@@ -70,8 +75,10 @@ base::Result<std::vector<ListenerAddress>> parse_listener_addresses(std::string_
         }
         if (all.size() == max_listeners)
             return invalid(fmt::format("Give at most {} listeners.", max_listeners));
+
         all.push_back(std::move(*address));
     }
+
     return all;
 }
 
@@ -87,8 +94,10 @@ base::Result<std::vector<ListenerAddress>> parse_custom_listeners(std::string_vi
         return base::Error(kafka::ErrorCode::invalid_config,
                            fmt::format("Invalid {}: {}", custom_listeners_key, why));
     };
+
     auto all = parse_listener_addresses(text);
     if (!all) return invalid(all.error().detail);
+
     for (ListenerAddress& address : *all) {
         if (!own_names.contains(address.name)) {
             return invalid(fmt::format("{} is not one of {}.", address.name,
@@ -100,6 +109,7 @@ base::Result<std::vector<ListenerAddress>> parse_custom_listeners(std::string_vi
                             "{0}://kafka.example.com:9000+{{broker_id}}.",
                             address.name));
         }
+
         const auto is_same = [&](const ListenerAddress& it) {
             return it.host == address.host && it.port == address.port;
         };
@@ -107,8 +117,10 @@ base::Result<std::vector<ListenerAddress>> parse_custom_listeners(std::string_vi
             return invalid(
                 fmt::format("{} has the address of another listener. Give it other ports.", address.name));
         }
+
         address.name = own_names.at(address.name);
     }
+
     return all;
 }
 

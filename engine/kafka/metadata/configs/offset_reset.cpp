@@ -28,11 +28,13 @@ std::optional<std::int64_t> take_fraction(std::string_view& text) {
     std::int64_t ms = 0;
     std::size_t digits = 0;
     constexpr std::size_t most_digits = 9;
+
     for (std::int64_t each = 100; digits < text.size() && text[digits] >= '0' && text[digits] <= '9';
          ++digits) {
         ms += (text[digits] - '0') * each;
         each /= 10;
     }
+
     text.remove_prefix(digits);
     if (digits > most_digits) return std::nullopt;
     return ms;
@@ -43,6 +45,7 @@ std::optional<std::int64_t> take_fraction(std::string_view& text) {
 std::optional<std::int64_t> parse_duration(std::string_view text) {
     if (text.empty() || upper(text.front()) != 'P') return std::nullopt;
     text.remove_prefix(1);
+
     std::int64_t total = 0;
     bool is_time_unit = false, any = false;
     const auto* unit = units.begin();
@@ -53,24 +56,29 @@ std::optional<std::int64_t> parse_duration(std::string_view text) {
             text.remove_prefix(1);
             continue;
         }
+
         std::int64_t number = 0;
         const auto read = std::from_chars(text.data(), text.data() + text.size(), number);
         if (read.ec != std::errc() || number < 0) return std::nullopt;
         text.remove_prefix(static_cast<std::size_t>(read.ptr - text.data()));
+
         std::optional<std::int64_t> fraction;
         if (!text.empty() && (text.front() == '.' || text.front() == ',')) {
             fraction = take_fraction(text);
             if (!fraction || text.empty() || upper(text.front()) != 'S') return std::nullopt;
         }
+
         while (unit != units.end() && !text.empty() &&
                (unit->is_time_unit != is_time_unit || unit->letter != upper(text.front())))
             ++unit;
         if (unit == units.end() || text.empty() || number > max_duration_ms / unit->ms) return std::nullopt;
+
         total += number * unit->ms + fraction.value_or(0);
         any = true;
         ++unit;
         text.remove_prefix(1);
     }
+
     if (!any) return std::nullopt;
     return total;
 }

@@ -28,11 +28,13 @@ base::Result<> validate_group_configs(const ClusterImage::Configs& wanted, const
     const auto invalid = [](std::string why) {
         return base::Error(ErrorCode::invalid_config, std::move(why));
     };
+
     for (const auto& [name, value] : wanted) {
         const ConfigDefinition* key = find_config(ConfigResourceType::group, name);
         if (key == nullptr) return invalid(fmt::format("Unknown group config name: {}", name));
         if (const auto ok = validate_value(*key, value); !ok) return ok;
         if (key->type != ConfigType::int32) continue;
+
         // consumer.session.timeout.ms lies between group.consumer.min.session.timeout.ms and its maximum.
         const auto dot = name.find('.');
         const std::string_view kind = std::string_view(name).substr(0, dot);
@@ -40,18 +42,21 @@ base::Result<> validate_group_configs(const ClusterImage::Configs& wanted, const
         const std::string min_key = fmt::format("group.{}.min.{}", kind, what);
         const std::string max_key =
             fmt::format("group.{}.max.{}", kind, what == "num.standby.replicas" ? "standby.replicas" : what);
+
         const std::int64_t number = parse_integer(value).value_or(0);
         if (find_broker_config(min_key) && number < broker_integer(min_key, broker))
             return invalid(fmt::format("{} must be greater than or equal to {}", name, min_key));
         if (find_broker_config(max_key) && number > broker_integer(max_key, broker))
             return invalid(fmt::format("{} must be less than or equal to {}", name, max_key));
     }
+
     ConfigLayers layers = broker;
     layers.topic = &wanted;
     const auto value_of = [&](std::string_view name) {
         const auto resolved = resolve_topic_config(*find_config(ConfigResourceType::group, name), layers);
         return parse_integer(resolved.value.value_or("")).value_or(0);
     };
+
     for (const std::string_view kind : {"consumer", "share", "streams"}) {
         const std::string session = fmt::format("{}.session.timeout.ms", kind);
         const std::string heartbeat = fmt::format("{}.heartbeat.interval.ms", kind);
@@ -63,11 +68,13 @@ base::Result<> validate_group_configs(const ClusterImage::Configs& wanted, const
 
 base::Result<> validate_client_metrics_configs(const ClusterImage::Configs& wanted) {
     constexpr std::int64_t shortest_ms = 100, longest_ms = 3'600'000;
+
     for (const auto& [name, value] : wanted) {
         const ConfigDefinition* key = find_config(ConfigResourceType::client_metrics, name);
         if (key == nullptr)
             return base::Error(ErrorCode::invalid_request, "Unknown client metrics configuration: " + name);
         if (const auto ok = validate_value(*key, value); !ok) return ok;
+
         const std::int64_t number = parse_integer(value).value_or(0);
         if (name == "interval.ms" && (number < shortest_ms || number > longest_ms)) {
             return base::Error(
@@ -76,6 +83,7 @@ base::Result<> validate_client_metrics_configs(const ClusterImage::Configs& want
                     "Invalid value {} for interval.ms, interval must be between 100 and 3600000 (1 hour)",
                     value));
         }
+
         if (name != "match") continue;
         for (const std::string_view pattern : parse_list(value)) {
             if (!is_client_pattern(pattern)) {

@@ -50,6 +50,7 @@ std::array<RetentionLimits, 2> retention_limits(const EffectiveTopicConfig& conf
 base::Result<> check_local_retention(const EffectiveTopicConfig& config, std::string_view prefix) {
     for (const auto& [unit, local, total] : retention_limits(config)) {
         if (total < 0 || (local != -1 && local <= total)) continue;
+
         const std::string rule =
             local == -1 ? fmt::format("-1 as {}retention.{} value is set as {}.", prefix, unit, total)
                         : fmt::format("more than {}retention.{} property value: {}", prefix, unit, total);
@@ -62,6 +63,7 @@ base::Result<> check_local_retention(const EffectiveTopicConfig& config, std::st
 
 base::Result<> check_copy_disable(const EffectiveTopicConfig& config) {
     if (!config.remote_log_copy_disable) return {};
+
     for (const auto& [unit, local, total] : retention_limits(config)) {
         if (local != same_as_total_retention && local != total) {
             return invalid_tiering(fmt::format(
@@ -81,6 +83,7 @@ base::Result<> check_msk_minimums(const EffectiveTopicConfig& config) {
         std::int64_t value, minimum;
         std::string_view readable;
     };
+
     for (const Minimum& limit : {Minimum{"segment.bytes", config.segment_bytes, 48 << 20, "48 MiB"},
                                  Minimum{"segment.ms", config.segment_ms, 600'000, "10 minutes"},
                                  Minimum{"retention.ms", config.retention_ms, 259'200'000, "3 days"}}) {
@@ -99,10 +102,12 @@ base::Result<> check_msk_topic_change(const ClusterImage::Configs& present, cons
         return invalid_tiering("Tiered storage was disabled for this topic, and Amazon MSK cannot enable it "
                                "again. Create a new topic.");
     }
+
     ConfigLayers before = wanted;
     before.topic = &present;
     // A tiered topic may override an inherited compaction, which would block every other change.
     if (enables_tiering(present) && has_cleanup_policy(before, "compact")) return {};
+
     for (const std::string_view policy : {"compact", "delete"}) {
         if (has_cleanup_policy(before, policy) != has_cleanup_policy(wanted, policy)) {
             return invalid_tiering("An Amazon MSK cluster with tiered storage does not support altering the "
@@ -114,6 +119,7 @@ base::Result<> check_msk_topic_change(const ClusterImage::Configs& present, cons
 
 base::Result<> check_disabling_tiering(const ConfigLayers& wanted) {
     if (effective_topic_config(wanted).remote_log_delete_on_disable) return {};
+
     const bool is_msk = !release_of(wanted).is_native();
     return invalid_tiering(
         fmt::format("It is invalid to disable remote storage without deleting remote data. {}If you want to "
@@ -137,6 +143,7 @@ base::Result<> validate_tiered_topic(const ConfigLayers& layers) {
         return invalid_tiering("Remote log storage only supports topics with cleanup.policy=delete or "
                                "cleanup.policy being an empty list.");
     }
+
     const EffectiveTopicConfig config = effective_topic_config(layers);
     if (auto ok = check_local_retention(config, ""); !ok) return ok;
     if (auto ok = check_copy_disable(config); !ok) return ok;
@@ -150,6 +157,7 @@ base::Result<> validate_tiering_change(std::string_view topic, const ClusterImag
     if (enabled && (is_internal_topic(topic) || topic == remote_log_metadata_topic))
         return invalid_tiering(fmt::format("The internal topic {} cannot use remote log storage.", topic));
     if (auto ok = check_remote_log_metadata_configs(topic, *wanted.topic); !ok) return ok;
+
     if (!present) return {};
     if (!enabled && enables_tiering(*present))
         if (auto ok = check_disabling_tiering(wanted); !ok) return ok;

@@ -19,6 +19,7 @@ base::Result<> ControllerCore::apply(const MetadataRecord& record, Offset offset
                                      ImageDelta& delta) {
     const auto done = image_.apply(record, offset, epoch, delta);
     if (!done) return done;
+
     if (const auto* registered = std::get_if<RegisterBrokerRecord>(&record)) {
         sessions_[BrokerId(registered->broker_id)].registration_offset = offset.value;
     } else if (const auto* unregistered = std::get_if<UnregisterBrokerRecord>(&record)) {
@@ -46,14 +47,17 @@ Decision<NoResponse> ControllerCore::activate(base::Instant now) {
         session.shutdown_offset.reset();
         session.logs.clear();
     }
+
     activated_at_ = now;
     next_balance_ = now + balance_interval();
+
     Decision<NoResponse> decision;
     if (image_.in_transaction()) {
         AbortTransactionRecord abort;
         abort.reason = "failover";
         decision.records.push_back(versioned(std::move(abort)));
     }
+
     // The previous controller may have committed only the first batches of a large decision that unfenced a
     // broker. One pass with any active broker elects all the leaders that are still missing.
     const auto& brokers = image_.brokers();
@@ -67,17 +71,20 @@ std::vector<RecordToWrite> ControllerCore::bootstrap_records(const Bootstrap& bo
     BeginTransactionRecord begin;
     begin.name = "Bootstrap records";
     records.push_back(versioned(std::move(begin)));
+
     records.push_back(to_feature_record(metadata_version_feature, metadata_version));
     records.push_back(to_feature_record(elr_feature, 1));
     records.push_back(to_feature_record(group_feature, 1));
     records.push_back(to_feature_record(share_feature, 1));
     records.push_back(to_feature_record(streams_feature, 1));
     records.push_back(to_feature_record(transaction_feature, 2));
+
     ConfigRecord minimum;
     minimum.resource_type = static_cast<std::int8_t>(ConfigResourceType::broker);
     minimum.name = "min.insync.replicas";
     minimum.value = std::to_string(bootstrap.min_insync_replicas);
     records.push_back(versioned(std::move(minimum)));
+
     records.push_back(versioned(EndTransactionRecord{}));
     return records;
 }
@@ -90,17 +97,20 @@ ControllerCore::allocate_producer_ids(const wire::AllocateProducerIdsRequest& re
         decision.reason = ok.error().detail;
         return decision;
     }
+
     const std::int64_t first = image_.next_producer_id();
     if (first > INT64_MAX - producer_id_block_size) {
         decision.response.error_code = static_cast<std::int16_t>(kafka::ErrorCode::unknown_server_error);
         decision.reason = "all producer ids are used up";
         return decision;
     }
+
     ProducerIdsRecord record;
     record.broker_id = request.broker_id;
     record.broker_epoch = request.broker_epoch;
     record.next_producer_id = first + producer_id_block_size;
     decision.records.push_back(versioned(std::move(record)));
+
     decision.response.producer_id_start = first;
     decision.response.producer_id_len = producer_id_block_size;
     return decision;

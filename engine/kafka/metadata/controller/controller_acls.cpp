@@ -59,14 +59,17 @@ public:
     Acls matching(const AclFilter& filter) {
         const bool exact_name =
             filter.name && static_cast<wire::PatternType>(filter.pattern_type) != wire::PatternType::match;
+
         Acls found;
         for (const AccessControlEntryRecord* acl : exact_name ? by_name_[*filter.name] : all_) {
             if (--budget_ < 0) return {};
             if (!filter.matches(*acl)) continue;
+
             found.push_back(acl);
             budget_ -= match_cost + std::ssize(acl->resource_name) / 8 + std::ssize(acl->principal) / 8 +
                        std::ssize(acl->host) / 8;
         }
+
         return found;
     }
     bool exceeded() const { return budget_ < 0; }
@@ -85,6 +88,7 @@ private:
 Decision<wire::CreateAclsResponse> ControllerCore::create_acls(const wire::CreateAclsRequest& request) {
     Decision<wire::CreateAclsResponse> decision;
     AclTable created;
+
     for (const auto& requested : request.creations) {
         auto& result = decision.response.results.emplace_back();
         AccessControlEntryRecord acl = acl_record(requested);
@@ -93,16 +97,19 @@ Decision<wire::CreateAclsResponse> ControllerCore::create_acls(const wire::Creat
             continue;
         }
         if (image_.acls().has_equal_acl(acl) || created.has_equal_acl(acl)) continue; // A duplicate succeeds.
+
         do acl.id = base::Uuid::random(rng_);
         while (image_.acls().by_id().contains(acl.id));
         created.put(acl);
     }
+
     if (created.by_id().size() > max_acl_changes) {
         const base::Error error(kafka::ErrorCode::policy_violation,
                                 fmt::format("Cannot create more than {} ACLs at once.", max_acl_changes));
         for (auto& result : decision.response.results) set_acl_error(result, error);
         return decision;
     }
+
     for (const auto& [id, acl] : created.by_id()) decision.records.push_back(versioned(acl));
     return decision;
 }
@@ -111,6 +118,7 @@ Decision<wire::DeleteAclsResponse> ControllerCore::delete_acls(const wire::Delet
     Decision<wire::DeleteAclsResponse> decision;
     std::set<base::Uuid> to_delete;
     AclMatcher matcher(image_.acls());
+
     for (const auto& requested : request.filters) {
         auto& result = decision.response.filter_results.emplace_back();
         const AclFilter filter(requested);
@@ -118,11 +126,13 @@ Decision<wire::DeleteAclsResponse> ControllerCore::delete_acls(const wire::Delet
             set_acl_error(result, checked.error());
             continue;
         }
+
         for (const AccessControlEntryRecord* acl : matcher.matching(filter)) {
             result.matching_acls.push_back(deleted_acl(*acl));
             to_delete.insert(acl->id);
         }
     }
+
     if (to_delete.size() > max_acl_changes || matcher.exceeded()) {
         const base::Error error(
             kafka::ErrorCode::invalid_request,
@@ -136,6 +146,7 @@ Decision<wire::DeleteAclsResponse> ControllerCore::delete_acls(const wire::Delet
         }
         return decision;
     }
+
     for (const base::Uuid& id : to_delete) {
         RemoveAccessControlEntryRecord record;
         record.id = id;

@@ -40,11 +40,14 @@ base::Result<> check_directories(const ClusterImage& image, const wire::BrokerRe
     const auto invalid = [](std::string why) {
         return base::Error{ErrorCode::invalid_registration, std::move(why)};
     };
+
     if (request.log_dirs.empty()) return invalid("No directories specified in request");
     if (std::any_of(request.log_dirs.begin(), request.log_dirs.end(), is_reserved_directory_id))
         return invalid("Reserved directory ID in request");
+
     const std::set<base::Uuid> directories(request.log_dirs.begin(), request.log_dirs.end());
     if (directories.size() != request.log_dirs.size()) return invalid("Duplicate directory ID in request");
+
     for (const auto& [id, broker] : image.brokers()) {
         if (id.value == request.broker_id) continue;
         for (const base::Uuid& directory : broker.directories) {
@@ -62,6 +65,7 @@ base::Result<> check_features(const ClusterImage& image, const wire::BrokerRegis
         FeatureRange range; // A feature that is not listed is unsupported.
         for (const auto& feature : request.features)
             if (feature.name == name) range = {feature.min_supported_version, feature.max_supported_version};
+
         if (level < range.min || level > range.max) {
             return base::Error{
                 ErrorCode::unsupported_version,
@@ -78,6 +82,7 @@ template <class Record, class Request>
 Record record_of(const Request& request) {
     Record r;
     r.incarnation_id = request.incarnation_id;
+
     for (const auto& listener : request.listeners) {
         auto& endpoint = r.end_points.emplace_back();
         endpoint.name = listener.name;
@@ -85,12 +90,14 @@ Record record_of(const Request& request) {
         endpoint.port = listener.port;
         endpoint.security_protocol = listener.security_protocol;
     }
+
     for (const auto& requested : request.features) {
         auto& feature = r.features.emplace_back();
         feature.name = requested.name;
         feature.min_supported_version = requested.min_supported_version;
         feature.max_supported_version = requested.max_supported_version;
     }
+
     return r;
 }
 
@@ -156,6 +163,7 @@ base::Result<> ControllerCore::check_broker_epoch(std::int32_t broker, std::int6
         return base::Error{ErrorCode::stale_broker_epoch,
                            fmt::format("No broker registration found for broker id {}", broker)};
     }
+
     if (registered->epoch != epoch) {
         return base::Error{
             ErrorCode::stale_broker_epoch,
@@ -191,6 +199,7 @@ base::Result<> ControllerCore::check_registration(const wire::BrokerRegistration
                            fmt::format("Expected cluster ID {}, but got cluster ID {}", settings_.cluster_id,
                                        request.cluster_id)};
     }
+
     const BrokerRegistration* existing = image_.broker(BrokerId(request.broker_id));
     if (existing != nullptr && existing->incarnation_id != request.incarnation_id && !existing->fenced &&
         session_valid(existing->id, now)) {
@@ -201,6 +210,7 @@ base::Result<> ControllerCore::check_registration(const wire::BrokerRegistration
         return base::Error{ErrorCode::broker_id_not_registered,
                            "Controller does not support registering ZK brokers."};
     }
+
     if (const auto ok = check_directories(image_, request); !ok) return ok;
     return check_features(image_, request);
 }
@@ -214,12 +224,14 @@ ControllerCore::register_broker(const wire::BrokerRegistrationRequest& request, 
         decision.reason = ok.error().detail;
         return decision;
     }
+
     const BrokerId id(request.broker_id);
     const BrokerRegistration* existing = image_.broker(id);
     auto record = record_of<RegisterBrokerRecord>(request);
     record.broker_id = request.broker_id;
     record.rack = request.rack;
     record.log_dirs = request.log_dirs;
+
     Session& session = sessions_[id];
     if (existing != nullptr && existing->incarnation_id == request.incarnation_id) {
         record.fenced = existing->fenced;
@@ -234,6 +246,7 @@ ControllerCore::register_broker(const wire::BrokerRegistrationRequest& request, 
             change_partitions({.unclean_shutdown = id}, decision.records);
         else if (existing != nullptr)
             change_partitions({.leaving = id}, decision.records);
+
         if (existing == nullptr) {
             for (ConfigRecord& deletion : broker_config_deletions(image_, request))
                 decision.records.push_back(versioned(std::move(deletion)));
@@ -242,6 +255,7 @@ ControllerCore::register_broker(const wire::BrokerRegistrationRequest& request, 
         record.broker_epoch = next_offset.value + std::ssize(decision.records);
         session = Session{};
     }
+
     extend_session(session, now);
     decision.response.broker_epoch = record.broker_epoch;
     decision.records.push_back(versioned(std::move(record)));
@@ -298,12 +312,14 @@ ControllerCore::BrokerState ControllerCore::next_state(const BrokerRegistration&
                                                        const wire::BrokerHeartbeatRequest& request) const {
     if (broker.fenced) {
         if (request.want_shut_down) return BrokerState::shutdown_now;
+
         const bool caught_up = request.current_metadata_offset >= session.registration_offset;
         // A controlled shutdown cannot be cancelled. Only the next incarnation may lead again.
         const bool wanted = !request.want_fence || is_last_active_broker(broker.id);
         const bool may_serve = wanted && !broker.in_controlled_shutdown;
         return may_serve && caught_up ? BrokerState::unfenced : BrokerState::fenced;
     }
+
     if (!broker.in_controlled_shutdown) {
         if (request.want_fence && !is_irreplaceable(broker))
             return request.want_shut_down ? BrokerState::shutdown_now : BrokerState::fenced;
@@ -311,6 +327,7 @@ ControllerCore::BrokerState ControllerCore::next_state(const BrokerRegistration&
         return leads_any_partition(image_, broker.id) ? BrokerState::controlled_shutdown
                                                       : BrokerState::shutdown_now;
     }
+
     // The records up to here moved its leaderships. It may stop when all active brokers have seen them.
     if (!session.shutdown_offset) session.shutdown_offset = image_.last_offset().value;
     if (leads_any_partition(image_, broker.id)) return BrokerState::controlled_shutdown;
@@ -326,10 +343,12 @@ Decision<wire::BrokerHeartbeatResponse> ControllerCore::heartbeat(const wire::Br
         decision.reason = ok.error().detail;
         return decision;
     }
+
     const BrokerRegistration& broker = *image_.broker(BrokerId(request.broker_id));
     Session& session = sessions_[broker.id];
     extend_session(session, now);
     session.metadata_offset = request.current_metadata_offset;
+
     const BrokerState next = next_state(broker, session, request);
     if (next == BrokerState::fenced || next == BrokerState::shutdown_now) {
         if (!broker.fenced) {
@@ -349,12 +368,14 @@ Decision<wire::BrokerHeartbeatResponse> ControllerCore::heartbeat(const wire::Br
         change_partitions({.leaving = broker.id}, decision.records);
         decision.reason = "it asked to shut down";
     }
+
     session.logs.clear();
     for (const ReplicaLogInfo& log : request.leaderless_logs)
         session.logs.try_emplace({log.topic_id, log.partition_index}, log);
     if (next == BrokerState::unfenced)
         recover_partitions(session, {.arriving = broker.id}, now, decision.records);
     if (request.cordoned_log_dirs) append_cordoned(broker, *request.cordoned_log_dirs, decision.records);
+
     decision.response.is_caught_up = request.current_metadata_offset >= session.registration_offset;
     decision.response.is_fenced = next == BrokerState::fenced || next == BrokerState::shutdown_now;
     decision.response.should_shut_down = next == BrokerState::shutdown_now;
@@ -371,12 +392,14 @@ ControllerCore::unregister_broker(const wire::UnregisterBrokerRequest& request) 
             fmt::format("Broker ID {} is not currently registered", request.broker_id);
         return decision;
     }
+
     // Its data cannot be trusted if it returns, so treat this as an unclean shutdown.
     if (image_.feature_level(elr_feature) > 0)
         change_partitions({.unclean_shutdown = broker->id}, decision.records);
     else
         change_partitions({.leaving = broker->id}, decision.records);
     append_config_owner(image_, *broker, decision.records);
+
     UnregisterBrokerRecord r;
     r.broker_id = broker->id.value;
     r.broker_epoch = broker->epoch;
@@ -396,13 +419,16 @@ std::optional<Decision<TickResult>> ControllerCore::tick(base::Instant now) {
 std::optional<Decision<TickResult>> ControllerCore::fence_expired_broker(base::Instant now) {
     const auto due = next_session_end();
     if (!due || now < *due) return std::nullopt;
+
     if (now > *due + session_timeout_ / 2) {
         for (auto& [id, session] : sessions_) session.deadline = now + session_timeout_;
         return std::nullopt;
     }
+
     for (const auto& [id, session] : sessions_) {
         const BrokerRegistration* broker = image_.broker(id);
         if (broker == nullptr || broker->fenced || now < session.deadline) continue;
+
         Decision<TickResult> decision;
         decision.response.fenced = id;
         decision.response.session = session_timeout_;
@@ -412,6 +438,7 @@ std::optional<Decision<TickResult>> ControllerCore::fence_expired_broker(base::I
         fence(*broker, decision.records);
         return decision;
     }
+
     return std::nullopt;
 }
 

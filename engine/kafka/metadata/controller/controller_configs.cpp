@@ -44,6 +44,7 @@ base::Result<> check_alter_resource(const Resource& resource, NullAllowed null_a
     }
     if (!nulls.empty())
         return invalid_request(fmt::format("Null value not supported for : {}", fmt::join(nulls, ", ")));
+
     const auto type = static_cast<ConfigResourceType>(resource.resource_type);
     if (config_definitions(type).empty())
         return invalid_request(fmt::format("Unknown resource type {}", resource.resource_type));
@@ -54,6 +55,7 @@ base::Result<> check_alter_resource(const Resource& resource, NullAllowed null_a
 std::string apply_list_operation(std::string_view present, std::string_view change, bool append) {
     std::vector<std::string_view> elements = parse_list(present);
     const std::vector<std::string_view> changes = parse_list(change);
+
     if (append) {
         const std::unordered_set<std::string_view> known(elements.begin(), elements.end());
         for (const std::string_view element : changes)
@@ -62,6 +64,7 @@ std::string apply_list_operation(std::string_view present, std::string_view chan
         const std::unordered_set<std::string_view> removed(changes.begin(), changes.end());
         std::erase_if(elements, [&](std::string_view element) { return removed.contains(element); });
     }
+
     return fmt::format("{}", fmt::join(elements, ","));
 }
 
@@ -77,6 +80,7 @@ base::Result<> change(ClusterImage::Configs& configs, ConfigResourceType type, c
         configs.erase(config.name);
         return {};
     }
+
     if (operation != Operation::append && operation != Operation::subtract)
         return invalid_request(fmt::format("Unknown operation type {}.", config.config_operation));
     const bool append = operation == Operation::append;
@@ -86,6 +90,7 @@ base::Result<> change(ClusterImage::Configs& configs, ConfigResourceType type, c
                            fmt::format("Can't {} to key {} because its type is not LIST.",
                                        append ? "APPEND" : "SUBTRACT", config.name)};
     }
+
     const auto present = configs.find(config.name);
     const std::string before =
         present != configs.end() ? present->second : std::string(definition->default_value.value_or(""));
@@ -96,6 +101,7 @@ base::Result<> change(ClusterImage::Configs& configs, ConfigResourceType type, c
                            fmt::format("The value of {} would exceed the maximum size of {} bytes.",
                                        config.name, wire::max_string_size)};
     }
+
     configs[config.name] = std::move(after);
     return {};
 }
@@ -105,9 +111,11 @@ base::Result<> check_min_isr(const ClusterImage& image, const ConfigResource& re
                              const ClusterImage::Configs& wanted) {
     constexpr std::string_view key = "min.insync.replicas";
     if (image.feature_level(elr_feature) == 0) return {};
+
     const auto invalid = [](std::string why) {
         return base::Error{ErrorCode::invalid_config, std::move(why)};
     };
+
     if (!resource.name.empty() && wanted.contains(key))
         return invalid("Broker-level min.insync.replicas cannot be altered while ELR is enabled.");
     const bool present = image.configs_of(ConfigResourceType::broker, "").contains(key);
@@ -132,6 +140,7 @@ template <class Response, class Request, class Alter>
 Decision<Response> alter_each(const Request& request, Alter alter) {
     Decision<Response> decision;
     const std::set<ConfigResource> duplicates = repeated_resources(request.resources);
+
     for (const auto& r : request.resources) {
         const ConfigResource resource{static_cast<ConfigResourceType>(r.resource_type), r.resource_name};
         if (duplicates.contains(resource)) {
@@ -139,15 +148,18 @@ Decision<Response> alter_each(const Request& request, Alter alter) {
                                     invalid_request("Each resource must appear at most once."));
             continue;
         }
+
         auto records = alter(resource, r);
         if (!records) {
             add_alter_config_result(decision.response, r.resource_type, r.resource_name, records.error());
             continue;
         }
+
         add_alter_config_result(decision.response, r.resource_type, r.resource_name, {});
         decision.records.insert(decision.records.end(), std::make_move_iterator(records->begin()),
                                 std::make_move_iterator(records->end()));
     }
+
     if (request.validate_only) decision.records.clear();
     return decision;
 }
@@ -161,12 +173,14 @@ base::Result<> check_broker_resource(const ClusterImage& image, const StaticConf
         if (!id || *id > INT32_MAX)
             return invalid_request("Unable to parse broker name as a base 10 number.");
         if (*id < 0) return invalid_request("Invalid negative broker ID.");
+
         node = BrokerId(static_cast<std::int32_t>(*id));
         if (image.broker(node) == nullptr && !image.controllers().contains(node)) {
             return base::Error{ErrorCode::broker_id_not_registered,
                                fmt::format("No node with id {} found.", *id)};
         }
     }
+
     if (const auto ok = check_min_isr(image, resource, wanted); !ok) return ok;
     const ConfigLayers before = config_layers(image, node, static_config);
     return validate_dynamic_broker_configs(wanted, before, !resource.name.empty());
@@ -178,6 +192,7 @@ base::Result<> ControllerCore::check_configs(const ConfigResource& resource,
                                              const ClusterImage::Configs& wanted) const {
     if (!has_config_resource(release_of(settings_.static_config), resource.type))
         return invalid_request(fmt::format("Unknown resource type {}", static_cast<int>(resource.type)));
+
     if (resource.type == ConfigResourceType::topic) {
         if (resource.name.empty()) return invalid_request("Default topic resources are not allowed.");
         if (const auto ok = validate_topic_name(resource.name); !ok) return ok;
@@ -186,17 +201,21 @@ base::Result<> ControllerCore::check_configs(const ConfigResource& resource,
             return base::Error{ErrorCode::unknown_topic_or_partition,
                                fmt::format("The topic '{}' does not exist.", resource.name)};
         }
+
         return validate_tiering_change(resource.name, &image_.configs_of(resource.type, resource.name),
                                        layers(&wanted));
     }
+
     if (resource.type == ConfigResourceType::group) {
         if (resource.name.empty()) return invalid_request("Default group resources are not allowed.");
         return validate_group_configs(wanted, layers(nullptr));
     }
+
     if (resource.type == ConfigResourceType::client_metrics) {
         if (resource.name.empty()) return invalid_request("Subscription name can't be empty");
         return validate_client_metrics_configs(wanted);
     }
+
     return check_broker_resource(image_, settings_.static_config, resource, wanted);
 }
 
@@ -208,8 +227,10 @@ base::Result<ControllerCore::Records> ControllerCore::set_configs(const ConfigRe
         for (const auto& [key, value] : present)
             if (!find_config(release_of(settings_.static_config), resource.type, key)) wanted.erase(key);
     }
+
     if (const auto ok = check_configs(resource, wanted); !ok) return ok.error();
     if (resource.type == ConfigResourceType::topic) mark_disabled_tiering(present, layers(nullptr), wanted);
+
     Records records;
     const auto write = [&](const std::string& key, std::optional<std::string> value) {
         ConfigRecord r;
@@ -219,12 +240,14 @@ base::Result<ControllerCore::Records> ControllerCore::set_configs(const ConfigRe
         r.value = std::move(value);
         records.push_back(versioned(std::move(r)));
     };
+
     for (const auto& [key, value] : wanted) {
         const auto found = present.find(key);
         if (found == present.end() || found->second != value) write(key, value);
     }
     for (const auto& [key, value] : present)
         if (!wanted.contains(key)) write(key, std::nullopt);
+
     after_config_change(resource, wanted, records);
     return records;
 }
@@ -234,13 +257,16 @@ ControllerCore::incremental_alter_configs(const wire::IncrementalAlterConfigsReq
     const auto may_be_null = [](const Alterable& config) {
         return config.config_operation == static_cast<std::int8_t>(Operation::remove);
     };
+
     const auto alter = [&](const ConfigResource& resource, const auto& requested) -> base::Result<Records> {
         if (const auto ok = check_alter_resource(requested, may_be_null); !ok) return ok.error();
+
         ClusterImage::Configs wanted = image_.configs_of(resource.type, resource.name);
         for (const Alterable& config : requested.configs)
             if (const auto ok = change(wanted, resource.type, config); !ok) return ok.error();
         return set_configs(resource, std::move(wanted));
     };
+
     return alter_each<wire::IncrementalAlterConfigsResponse>(request, alter);
 }
 

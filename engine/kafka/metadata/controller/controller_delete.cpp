@@ -54,6 +54,7 @@ TopicsToDelete parse_topics_to_delete(const wire::DeleteTopicsRequest& request, 
             named.ids.push_back(topic.topic_id);
         }
     }
+
     for (const std::string& name : drop_duplicates(named.names))
         add_delete_topic_result(response, name, {}, invalid_delete("Duplicate topic name."));
     for (const TopicId& id : drop_duplicates(named.ids))
@@ -83,6 +84,7 @@ Decision<wire::DeleteTopicsResponse> ControllerCore::delete_topics(const wire::D
             add_delete_topic_result(response, topic.name, topic.topic_id, base::Error(code));
         return decision;
     }
+
     const TopicsToDelete named = parse_topics_to_delete(request, response);
     std::map<TopicId, std::string> targets;
     for (const TopicId& id : named.ids) {
@@ -92,6 +94,7 @@ Decision<wire::DeleteTopicsResponse> ControllerCore::delete_topics(const wire::D
         else
             targets.emplace(id, topic->name);
     }
+
     for (const std::string& name : named.names) {
         const TopicInfo* topic = image_.topic(name);
         if (topic == nullptr) {
@@ -103,17 +106,20 @@ Decision<wire::DeleteTopicsResponse> ControllerCore::delete_topics(const wire::D
                 invalid_delete("The provided topic name maps to an ID that was already supplied."));
         }
     }
+
     for (const auto& [id, name] : targets) {
         const auto allowed = admit_deletion(*image_.topic(id), layers(nullptr), quota);
         if (!allowed) {
             add_delete_topic_result(response, name, id, allowed);
             continue;
         }
+
         RemoveTopicRecord record;
         record.topic_id = id;
         decision.records.push_back(versioned(std::move(record)));
         add_delete_topic_result(response, name, id, {});
     }
+
     return decision;
 }
 

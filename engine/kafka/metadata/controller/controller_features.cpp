@@ -41,6 +41,7 @@ std::optional<std::string> unsafe_elr_downgrade(const ClusterImage& image, const
     if (update.feature != elr_feature || update.max_version_level > 0 ||
         static_cast<UpgradeType>(update.upgrade_type) != UpgradeType::safe_downgrade)
         return std::nullopt;
+
     // Without ELR, a partition that awaits unclean recovery gets a leader whose log was not compared.
     for (const auto& [topic, index] : image.lookup()->leaderless().sorted()) {
         const PartitionInfo& p = topic->partitions[static_cast<std::size_t>(index.value)];
@@ -61,11 +62,13 @@ base::Result<> ControllerCore::check_feature(const FeatureUpdate& update) const 
                            fmt::format("Invalid update version {} for feature {}. {}",
                                        update.max_version_level, update.feature, why));
     };
+
     const auto type = static_cast<UpgradeType>(update.upgrade_type);
     if (type != UpgradeType::upgrade && type != UpgradeType::safe_downgrade &&
         type != UpgradeType::unsafe_downgrade)
         return refuse("The controller does not support the given upgrade type.");
     if (update.max_version_level < 0) return refuse("A feature version cannot be less than 0.");
+
     const FeatureRanges own = supported_features();
     if (const auto why = unsupported(fmt::format("Local controller {}", settings_.id.value), own, update))
         return refuse(*why);
@@ -77,6 +80,7 @@ base::Result<> ControllerCore::check_feature(const FeatureUpdate& update) const 
         if (const auto why = unsupported(fmt::format("Controller {}", id.value), controller.features, update))
             return refuse(*why);
     }
+
     const std::int16_t present = image_.feature_level(update.feature);
     if (update.max_version_level < present && type == UpgradeType::upgrade) {
         return refuse("Can't downgrade the version of this feature without setting the upgrade type to "
@@ -84,6 +88,7 @@ base::Result<> ControllerCore::check_feature(const FeatureUpdate& update) const 
     }
     if (update.max_version_level > present && type != UpgradeType::upgrade)
         return refuse("Can't downgrade to a newer version.");
+
     if (!own.contains(update.feature)) return refuse(fmt::format("Feature {} not found.", update.feature));
     if (const auto why = unsafe_elr_downgrade(image_, update)) return refuse(*why);
     return {};
@@ -95,6 +100,7 @@ void ControllerCore::set_elr_enabled(bool on, Records& records) const {
     for (const auto& [topic, index] : image_.lookup()->leaderless().sorted()) {
         const PartitionInfo& p = topic->partitions[static_cast<std::size_t>(index.value)];
         if (p.isr.empty() == on) continue;
+
         PartitionChangeRecord change;
         change.topic_id = topic->id;
         change.partition_id = index.value;
@@ -102,12 +108,15 @@ void ControllerCore::set_elr_enabled(bool on, Records& records) const {
         change.isr = on ? std::vector<std::int32_t>() : to_wire_ids(known.empty() ? p.replicas : known);
         change.eligible_leader_replicas = on ? to_wire_ids(p.isr) : std::vector<std::int32_t>();
         change.last_known_elr.emplace();
+
         // A partition that was waiting for unclean recovery may have an active replica in its new ISR.
         const auto leader = std::ranges::find_if(*change.isr, [&](auto id) { return active(BrokerId(id)); });
         if (leader != change.isr->end()) change.leader = *leader;
         records.push_back(versioned(std::move(change)));
     }
+
     if (!on) return records.push_back(versioned(ClearElrRecord{}));
+
     // ELR requires a single cluster-wide min.insync.replicas.
     const ConfigLayers at_start{.static_broker = &settings_.static_config};
     if (!image_.configs_of(ConfigResourceType::broker, "").contains(min_isr_key))
@@ -124,27 +133,33 @@ ControllerCore::update_features(const wire::UpdateFeaturesRequest& request) {
     Decision<wire::UpdateFeaturesResponse> decision;
     std::map<std::string_view, const FeatureUpdate*> updates; // The last update of a feature wins.
     for (const FeatureUpdate& update : request.feature_updates) updates[update.feature] = &update;
+
     for (const auto& [name, update] : updates) {
         const auto checked = check_feature(*update);
         if (checked) continue;
+
         decision.response.error_code = static_cast<std::int16_t>(checked.error().code);
         decision.response.error_message =
             "The update failed for all features since the following feature had an error: " +
             checked.error().detail;
         return decision;
     }
+
     for (const auto& [name, update] : updates) {
         auto& result = decision.response.results.emplace_back();
         result.feature = name;
         result.error_message = "NONE"; // Kafka sends this text on success.
+
         const std::int16_t level = update->max_version_level;
         if (request.validate_only || level == image_.feature_level(name)) continue;
         if (name == elr_feature) set_elr_enabled(level > 0, decision.records);
+
         FeatureLevelRecord record;
         record.name = name;
         record.feature_level = level;
         decision.records.push_back(versioned(std::move(record)));
     }
+
     return decision;
 }
 

@@ -51,11 +51,13 @@ ErrorCode check(const ClusterImage& image, const PartitionInfo& p, BrokerId send
     if (requested.leader_epoch < p.leader_epoch.value) return ErrorCode::fenced_leader_epoch;
     if (sender != p.leader) return ErrorCode::invalid_request;
     if (requested.partition_epoch < p.partition_epoch) return ErrorCode::invalid_update_version;
+
     const Replicas isr = ids_of(states);
     const auto is_replica = [&](BrokerId id) { return contains(p.replicas, id); };
     if (isr.empty() || has_duplicates(isr) || !std::ranges::all_of(isr, is_replica) ||
         !contains(isr, p.leader))
         return ErrorCode::invalid_request;
+
     const bool recovering = requested.leader_recovery_state == 1;
     if (recovering && (isr.size() > 1 || !p.recovering)) return ErrorCode::invalid_request;
     if (!std::ranges::all_of(states, [&](const auto& state) { return eligible(image, state); }))
@@ -78,6 +80,7 @@ TopicRules ControllerCore::rules_of(const TopicInfo& topic) const {
     const auto value_of = [&](std::string_view key) {
         return resolve_topic_config(*find_topic_config(key), all).value.value_or("");
     };
+
     TopicRules rules;
     const auto minimum =
         static_cast<std::int32_t>(parse_integer(value_of("min.insync.replicas")).value_or(1));
@@ -100,20 +103,25 @@ Decision<AlterResponse> ControllerCore::alter_partition(const Request& request, 
         decision.reason = ok.error().detail;
         return decision;
     }
+
     const BrokerRules brokers = broker_rules();
     std::set<std::pair<base::Uuid, std::int32_t>> seen;
     for (const auto& requested_topic : request.topics) {
         auto& topic_result = decision.response.topics.emplace_back();
         topic_result.topic_id = requested_topic.topic_id;
+
         const TopicInfo* topic = image_.topic(TopicId(requested_topic.topic_id));
         TopicRules rules;
         if (topic != nullptr) rules = rules_of(*topic);
+
         for (const auto& requested : requested_topic.partitions) {
             auto& result = topic_result.partitions.emplace_back();
             result.partition_index = requested.partition_index;
+
             const PartitionIndex index(requested.partition_index);
             const PartitionInfo* now = topic == nullptr ? nullptr : image_.partition(topic->id, index);
             const auto states = proposed_isr(requested, version);
+
             auto code =
                 topic == nullptr ? ErrorCode::unknown_topic_id : ErrorCode::unknown_topic_or_partition;
             if (now != nullptr) code = check(image_, *now, BrokerId(request.broker_id), requested, states);
@@ -121,14 +129,17 @@ Decision<AlterResponse> ControllerCore::alter_partition(const Request& request, 
                 code = ErrorCode::invalid_request;
             result.error_code = static_cast<std::int16_t>(code);
             if (code != ErrorCode::none) continue;
+
             PartitionTarget target(*now);
             target.isr = ids_of(states);
             target.recovering = requested.leader_recovery_state == 1;
+
             PartitionInfo after = *now;
             if (auto record = change_partition(topic->id, index, *now, std::move(target), rules, brokers)) {
                 apply_change(after, *record);
                 decision.records.push_back(versioned(std::move(*record)));
             }
+
             // The new ISR completed a reassignment that removes the leader.
             if (after.leader != now->leader)
                 result.error_code = static_cast<std::int16_t>(ErrorCode::new_leader_elected);
@@ -136,6 +147,7 @@ Decision<AlterResponse> ControllerCore::alter_partition(const Request& request, 
                 fill(result, after);
         }
     }
+
     return decision;
 }
 

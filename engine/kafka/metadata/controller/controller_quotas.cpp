@@ -18,6 +18,7 @@ base::Error bad_quota(std::string why) {
 
 base::Result<> check_quota_entity(const QuotaEntry& entry) {
     if (entry.entity.empty()) return bad_quota("Invalid empty client quota entity");
+
     std::set<std::string_view> types;
     for (const auto& part : entry.entity) {
         if (part.entity_type != "user" && part.entity_type != "client-id" && part.entity_type != "ip")
@@ -27,6 +28,7 @@ base::Result<> check_quota_entity(const QuotaEntry& entry) {
         if (!types.insert(part.entity_type).second)
             return bad_quota(fmt::format("Duplicate entity type {}", part.entity_type));
     }
+
     if (types.contains("ip") && types.size() > 1) {
         return bad_quota(
             "Invalid quota entity combination, IP entity should not be combined with User or ClientId");
@@ -44,9 +46,11 @@ base::Result<> check_quota_value(const std::string& key, double value, bool for_
     if (!known) return bad_quota(fmt::format("Invalid configuration key {}", key));
     if (!(value > 0) || !std::isfinite(value))
         return bad_quota(fmt::format("{} must be greater than 0", key));
+
     constexpr double tolerated = 1e-6;
     if (whole && std::abs(value - std::round(value)) > tolerated)
         return bad_quota(fmt::format("{} cannot be a fractional value.", key));
+
     constexpr double max_connection_rate = 2147483647;
     constexpr double max_long = 0x1p63;
     if (whole && value > (key == connection_creation_rate ? max_connection_rate : max_long))
@@ -58,10 +62,12 @@ base::Result<> check_quota_value(const std::string& key, double value, bool for_
 
 base::Result<> ControllerCore::alter_quota(const QuotaEntry& entry, Records& records) const {
     if (auto checked = check_quota_entity(entry); !checked) return checked;
+
     ClusterImage::QuotaEntity entity;
     for (const auto& part : entry.entity) entity.emplace_back(part.entity_type, part.entity_name);
     std::sort(entity.begin(), entity.end());
     const bool for_ip = entity.front().first == "ip";
+
     Records wanted;
     std::set<std::string_view> keys;
     for (const auto& op : entry.ops) {
@@ -69,9 +75,11 @@ base::Result<> ControllerCore::alter_quota(const QuotaEntry& entry, Records& rec
         if (op.remove && !check_quota_value(op.key, 1, for_ip)) continue; // An unknown key is never set.
         if (!op.remove)
             if (auto checked = check_quota_value(op.key, op.value, for_ip); !checked) return checked;
+
         const auto present = image_.quotas().find({entity, op.key});
         const bool there = present != image_.quotas().end();
         if (op.remove ? !there : there && present->second.value == op.value) continue;
+
         ClientQuotaRecord record;
         for (const auto& [type, name] : entity) {
             auto& part = record.entity.emplace_back();
@@ -83,6 +91,7 @@ base::Result<> ControllerCore::alter_quota(const QuotaEntry& entry, Records& rec
         record.remove = op.remove;
         wanted.push_back(versioned(std::move(record)));
     }
+
     records.insert(records.end(), wanted.begin(), wanted.end());
     return {};
 }
@@ -97,11 +106,13 @@ ControllerCore::alter_client_quotas(const wire::AlterClientQuotasRequest& reques
             same.entity_type = part.entity_type;
             same.entity_name = part.entity_name;
         }
+
         if (const auto done = alter_quota(entry, decision.records); !done) {
             result.error_code = static_cast<std::int16_t>(done.error().code);
             result.error_message = done.error().detail;
         }
     }
+
     if (request.validate_only) decision.records.clear();
     return decision;
 }

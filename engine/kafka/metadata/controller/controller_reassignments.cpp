@@ -46,12 +46,14 @@ ControllerCore::Change ControllerCore::cancel_reassignment(const TopicInfo& topi
         return base::Error(ErrorCode::no_reassignment_in_progress,
                            std::string(kafka::message(ErrorCode::no_reassignment_in_progress)));
     }
+
     const TopicRules rules = rules_of(topic);
     PartitionTarget target(p);
     target.replicas = without(p.replicas, p.adding);
     target.isr = without(p.isr, p.adding);
     target.adding.clear();
     target.removing.clear();
+
     // This also applies when the ISR is already empty. The replicas to be removed may be the only ones with
     // all committed records, and without them the partition would stay offline.
     if (target.isr.empty() && !rules.unclean_allowed) {
@@ -73,6 +75,7 @@ ControllerCore::Change ControllerCore::change_reassignment(const TopicInfo& topi
             ErrorCode::invalid_replication_factor,
             fmt::format("The replication factor is changed from {} to {}", settled_size(p), wanted.size()));
     }
+
     const TopicRules rules = rules_of(topic);
     PartitionTarget target = reassignment_target(p, to_replicas(wanted));
     return change_partition(topic.id, index, p, std::move(target), rules, broker_rules());
@@ -85,12 +88,14 @@ base::Result<> ControllerCore::reassign(const std::string& name, const Target& r
         return base::Error(ErrorCode::unknown_topic_or_partition,
                            fmt::format("Unable to find a topic named {}.", name));
     }
+
     const PartitionIndex index(requested.partition_index);
     const PartitionInfo* p = image_.partition(topic->id, index);
     if (p == nullptr) {
         return base::Error(ErrorCode::unknown_topic_or_partition,
                            fmt::format("Unable to find partition {}:{}.", name, requested.partition_index));
     }
+
     auto record = requested.replicas
                       ? change_reassignment(*topic, index, *p, *requested.replicas, may_change_factor)
                       : cancel_reassignment(*topic, index, *p);
@@ -103,13 +108,16 @@ Decision<wire::AlterPartitionReassignmentsResponse>
 ControllerCore::alter_reassignments(const wire::AlterPartitionReassignmentsRequest& request) {
     Decision<wire::AlterPartitionReassignmentsResponse> decision;
     decision.response.allow_replication_factor_change = request.allow_replication_factor_change;
+
     std::set<std::pair<std::string, std::int32_t>> seen;
     for (const auto& topic : request.topics) {
         auto& topic_result = decision.response.responses.emplace_back();
         topic_result.name = topic.name;
+
         for (const Target& requested : topic.partitions) {
             auto& result = topic_result.partitions.emplace_back();
             result.partition_index = requested.partition_index;
+
             base::Result<> outcome;
             if (!seen.emplace(topic.name, requested.partition_index).second) {
                 outcome = base::Error(ErrorCode::invalid_request, "Duplicate partition.");
@@ -122,15 +130,18 @@ ControllerCore::alter_reassignments(const wire::AlterPartitionReassignmentsReque
             result.error_message = outcome.error().detail;
         }
     }
+
     return decision;
 }
 
 wire::ListPartitionReassignmentsResponse
 ControllerCore::list_reassignments(const wire::ListPartitionReassignmentsRequest& request) const {
     wire::ListPartitionReassignmentsResponse response;
+
     const auto add = [&](const TopicInfo& topic, PartitionIndex index) {
         const PartitionInfo* p = image_.partition(topic.id, index);
         if (p == nullptr || !reassigning(*p)) return;
+
         if (response.topics.empty() || response.topics.back().name != topic.name)
             response.topics.emplace_back().name = topic.name;
         auto& ongoing = response.topics.back().partitions.emplace_back();
@@ -139,10 +150,12 @@ ControllerCore::list_reassignments(const wire::ListPartitionReassignmentsRequest
         ongoing.adding_replicas = to_wire_ids(p->adding);
         ongoing.removing_replicas = to_wire_ids(p->removing);
     };
+
     if (!request.topics) {
         for (const auto& [topic, index] : image_.lookup()->reassigning().sorted()) add(*topic, index);
         return response;
     }
+
     for (const auto& requested : *request.topics) {
         const TopicInfo* topic = image_.topic(requested.name);
         if (topic == nullptr) continue;

@@ -60,14 +60,17 @@ ControllerCore::alter_scram_credentials(const wire::AlterUserScramCredentialsReq
             status = base::Error(kafka::ErrorCode::resource_not_found,
                                  "Attempt to delete a user credential that does not exist");
         }
+
         RemoveUserScramCredentialRecord record;
         record.name = deletion.name;
         record.mechanism = deletion.mechanism;
         all.add(deletion.name, status, std::move(record));
     }
+
     for (const auto& upsertion : request.upsertions) {
         base::Result<> status = check_scram_user(upsertion.name, upsertion.mechanism);
         if (status) status = check_iterations(upsertion.iterations);
+
         UserScramCredentialRecord record;
         record.name = upsertion.name;
         record.mechanism = upsertion.mechanism;
@@ -80,10 +83,12 @@ ControllerCore::alter_scram_credentials(const wire::AlterUserScramCredentialsReq
         }
         all.add(upsertion.name, status, std::move(record));
     }
+
     Decision<wire::AlterUserScramCredentialsResponse> decision;
     for (ScramChanges::Change& change : all.changes) {
         auto& result = decision.response.results.emplace_back();
         result.user = change.user;
+
         if (change.status) {
             decision.records.push_back(std::move(*change.record));
             continue;
@@ -91,6 +96,7 @@ ControllerCore::alter_scram_credentials(const wire::AlterUserScramCredentialsReq
         result.error_code = static_cast<std::int16_t>(change.status.error().code);
         result.error_message = change.status.error().detail;
     }
+
     return decision;
 }
 

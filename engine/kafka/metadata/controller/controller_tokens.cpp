@@ -28,26 +28,32 @@ ControllerCore::create_token(const wire::CreateDelegationTokenRequest& request,
                              const TokenRequestContext& caller) {
     Decision<wire::CreateDelegationTokenResponse> decision;
     auto& response = decision.response;
+
     const std::size_t colon = caller.principal.find(':');
     response.token_requester_principal_type = caller.principal.substr(0, colon);
     response.token_requester_principal_name = caller.principal.substr(colon + 1);
+
     const bool for_another = request.owner_principal_name && !request.owner_principal_name->empty();
     response.principal_type = for_another ? request.owner_principal_type.value_or(std::string(user_type))
                                           : response.token_requester_principal_type;
     response.principal_name =
         for_another ? *request.owner_principal_name : response.token_requester_principal_name;
+
     const auto refuse = [&](ErrorCode code) {
         response.error_code = static_cast<std::int16_t>(code);
         return decision;
     };
+
     if (!caller.secret_of) return refuse(ErrorCode::delegation_token_auth_disabled);
     // Other principal types bypass ACLs: "IAM" is authorized by policies, and "Node" may do everything.
     if (response.principal_type != user_type) return refuse(ErrorCode::invalid_principal_type);
+
     DelegationTokenRecord token;
     for (const auto& renewer : request.renewers) {
         if (renewer.principal_type != user_type) return refuse(ErrorCode::invalid_principal_type);
         token.renewers.push_back(renewer.principal_type + ":" + renewer.principal_name);
     }
+
     token.owner = response.principal_type + ":" + response.principal_name;
     token.requester = caller.principal;
     token.issue_timestamp = caller.now;
@@ -62,6 +68,7 @@ ControllerCore::create_token(const wire::CreateDelegationTokenRequest& request,
     response.max_timestamp_ms = token.max_timestamp;
     response.token_id = token.token_id;
     response.hmac = caller.secret_of(token.token_id);
+
     remove_expired_tokens(caller.now, decision.records);
     decision.records.push_back(versioned(std::move(token)));
     return decision;
@@ -81,9 +88,11 @@ void ControllerCore::remove_expired_tokens(base::TimestampMs now, Records& recor
 base::Result<DelegationTokenRecord> ControllerCore::token_to_change(const std::vector<base::Byte>& secret,
                                                                     const TokenRequestContext& caller) const {
     if (!caller.secret_of) return base::Error(ErrorCode::delegation_token_auth_disabled);
+
     const auto found = std::ranges::find_if(
         image_.tokens(), [&](const auto& one) { return caller.secret_of(one.first) == secret; });
     if (found == image_.tokens().end()) return base::Error(ErrorCode::delegation_token_not_found);
+
     const DelegationTokenRecord& token = found->second;
     if (token.expiration_timestamp < caller.now) return base::Error(ErrorCode::delegation_token_expired);
     if (!owns_or_renews(token, caller.principal))
@@ -100,6 +109,7 @@ ControllerCore::renew_token(const wire::RenewDelegationTokenRequest& request,
         decision.response.error_code = static_cast<std::int16_t>(token.error().code);
         return decision;
     }
+
     const std::int64_t extension_ms =
         capped_token_period(token_setting("delegation.token.expiry.time.ms"), request.renew_period_ms);
     token->expiration_timestamp = std::min(token->max_timestamp, caller.now + extension_ms);
@@ -117,6 +127,7 @@ ControllerCore::expire_token(const wire::ExpireDelegationTokenRequest& request,
         decision.response.error_code = static_cast<std::int16_t>(token.error().code);
         return decision;
     }
+
     if (request.expiry_time_period_ms < 0) { // Expire the token immediately.
         RemoveDelegationTokenRecord removal;
         removal.token_id = token->token_id;
@@ -124,6 +135,7 @@ ControllerCore::expire_token(const wire::ExpireDelegationTokenRequest& request,
         decision.records.push_back(versioned(std::move(removal)));
         return decision;
     }
+
     const std::int64_t left = token->max_timestamp - caller.now;
     token->expiration_timestamp = caller.now + std::min(left, request.expiry_time_period_ms);
     decision.response.expiry_timestamp_ms = token->expiration_timestamp;

@@ -27,12 +27,14 @@ std::vector<wire::CreateTopicsResponse::CreatableTopicConfigs> describe(const Co
     std::vector<wire::CreateTopicsResponse::CreatableTopicConfigs> all;
     for (const ConfigDefinition* key : config_definitions(release_of(layers), ConfigResourceType::topic)) {
         if (key->only_when_set) continue;
+
         auto resolved = resolve_topic_config(*key, layers);
         auto& config = all.emplace_back();
         config.name = key->name;
         config.value = std::move(resolved.value);
         config.config_source = static_cast<std::int8_t>(resolved.source);
     }
+
     return all;
 }
 
@@ -62,6 +64,7 @@ ConfigLayers ControllerCore::layers(const ClusterImage::Configs* topic) const {
 Decision<wire::CreateTopicsResponse> ControllerCore::create_topics(const wire::CreateTopicsRequest& request,
                                                                    const MutationQuota& quota) {
     Decision<wire::CreateTopicsResponse> decision;
+
     const auto refuse = [&](const std::string& name, const base::Error& error) {
         CreatedTopic& result = decision.response.topics.emplace_back();
         result.name = name;
@@ -69,7 +72,9 @@ Decision<wire::CreateTopicsResponse> ControllerCore::create_topics(const wire::C
         result.error_message = error.detail;
         result.configs.emplace();
     };
+
     const std::set<std::string> duplicates = repeated_names(request.topics);
+
     const std::int64_t default_partitions = broker_integer("num.partitions", layers(nullptr));
     std::int64_t total = 0;
     for (const CreatableTopic& topic : request.topics) {
@@ -78,6 +83,7 @@ Decision<wire::CreateTopicsResponse> ControllerCore::create_topics(const wire::C
         else
             total += topic.num_partitions == -1 ? default_partitions : std::max(topic.num_partitions, 0);
     }
+
     CreationContext creation{.quota = quota};
     const bool excessive = total > max_partitions_per_request;
     for (const CreatableTopic& topic : request.topics) {
@@ -93,12 +99,14 @@ Decision<wire::CreateTopicsResponse> ControllerCore::create_topics(const wire::C
                                            "Excessively large number of partitions per request."));
             continue;
         }
+
         auto created = create_topic(topic, creation);
         if (created)
             decision.response.topics.push_back(std::move(*created));
         else
             refuse(topic.name, created.error());
     }
+
     for (const std::string& name : duplicates)
         refuse(name, base::Error(ErrorCode::invalid_request, "Duplicate topic name."));
     if (!request.validate_only) decision.records = std::move(creation.records);
@@ -111,12 +119,14 @@ base::Result<> ControllerCore::check_new_topic(const CreatableTopic& topic) cons
         return base::Error(ErrorCode::topic_already_exists,
                            fmt::format("Topic '{}' already exists.", topic.name));
     }
+
     const auto& colliding = image_.topics_colliding_with(unify_collision_characters(topic.name));
     if (!colliding.empty()) {
         return base::Error(
             ErrorCode::invalid_topic_exception,
             fmt::format("Topic '{}' collides with existing topic: {}", topic.name, *colliding.begin()));
     }
+
     std::vector<std::string_view> without_value;
     for (const auto& config : topic.configs)
         if (!config.value) without_value.push_back(config.name);
@@ -125,6 +135,7 @@ base::Result<> ControllerCore::check_new_topic(const CreatableTopic& topic) cons
             ErrorCode::invalid_config,
             fmt::format("Null value not supported for topic configs: {}", fmt::join(without_value, ",")));
     }
+
     const ClusterImage::Configs configs = configs_of(topic);
     if (const auto ok = validate_topic_configs(configs, layers(nullptr)); !ok) return ok;
     return validate_tiering_change(topic.name, nullptr, layers(&configs));
@@ -148,10 +159,12 @@ base::Result<ControllerCore::CreatedTopic> ControllerCore::create_topic(const Cr
 
     const TopicId id = TopicId::random(rng_);
     Records topic_records;
+
     TopicRecord first;
     first.name = topic.name;
     first.topic_id = id;
     topic_records.push_back(versioned(std::move(first)));
+
     const ClusterImage::Configs configs = configs_of(topic);
     for (const auto& [key, value] : configs) {
         ConfigRecord r;
@@ -161,11 +174,13 @@ base::Result<ControllerCore::CreatedTopic> ControllerCore::create_topic(const Cr
         r.value = value;
         topic_records.push_back(versioned(std::move(r)));
     }
+
     for (std::size_t i = 0; i < assignments->size(); ++i) {
         auto partition = new_partition(id, static_cast<std::int32_t>(i), (*assignments)[i]);
         if (!partition) return partition.error();
         topic_records.push_back(versioned(std::move(*partition)));
     }
+
     creation.records.insert(creation.records.end(), std::make_move_iterator(topic_records.begin()),
                             std::make_move_iterator(topic_records.end()));
     creation.names.emplace(unified, topic.name);
@@ -175,22 +190,26 @@ base::Result<ControllerCore::CreatedTopic> ControllerCore::create_topic(const Cr
     created.topic_id = id;
     created.num_partitions = static_cast<std::int32_t>(assignments->size());
     created.replication_factor = static_cast<std::int16_t>(assignments->front().size());
+
     // Each topic adds about 40 configs to the response, which costs more than creating it.
     constexpr std::size_t max_topics_with_configs = 1000;
     if (creation.names.size() > max_topics_with_configs) {
         created.configs.emplace();
         return created;
     }
+
     if (!creation.defaults) creation.defaults = describe(layers(nullptr));
     created.configs = creation.defaults;
     for (auto& config : *created.configs) {
         if (!configs.contains(config.name)) continue;
+
         const ConfigDefinition* key =
             find_config(release_of(settings_.static_config), ConfigResourceType::topic, config.name);
         auto resolved = resolve_topic_config(*key, layers(&configs));
         config.value = std::move(resolved.value);
         config.config_source = static_cast<std::int8_t>(resolved.source);
     }
+
     return created;
 }
 
@@ -204,6 +223,7 @@ base::Result<ControllerCore::Assignments> ControllerCore::assign(const Creatable
         return base::Error(ErrorCode::invalid_partitions,
                            "Number of partitions was set to an invalid non-positive value.");
     }
+
     const ConfigLayers defaults = layers(nullptr);
     const auto partitions = topic.num_partitions == -1
                                 ? static_cast<std::int32_t>(broker_integer("num.partitions", defaults))
@@ -220,6 +240,7 @@ base::Result<ControllerCore::Assignments> ControllerCore::place_partitions(std::
     std::vector<UsableBroker> usable;
     for (const auto& [id, broker] : image_.brokers())
         if (!broker.cordoned()) usable.push_back({id, broker.rack, broker.fenced});
+
     auto placed = place_replicas(usable, partitions, replication_factor, rng_);
     const auto unable = [&](const std::string& why) {
         return base::Error(
@@ -227,6 +248,7 @@ base::Result<ControllerCore::Assignments> ControllerCore::place_partitions(std::
             fmt::format("Unable to replicate the partition {} time(s): {}", replication_factor, why));
     };
     if (!placed) return unable(placed.error().detail);
+
     for (const Replicas& replicas : *placed) {
         if (std::none_of(replicas.begin(), replicas.end(), [&](BrokerId id) { return active(id); }))
             return unable("All brokers are currently fenced or in controlled shutdown.");
@@ -246,6 +268,7 @@ ControllerCore::manual_assignments(const CreatableTopic& topic) const {
             ErrorCode::invalid_request,
             "A manual partition assignment was specified, but numPartitions was not set to -1.");
     }
+
     std::map<std::int32_t, Replicas> by_index;
     std::optional<std::size_t> replication_factor;
     for (const auto& assignment : topic.assignments) {
@@ -254,12 +277,14 @@ ControllerCore::manual_assignments(const CreatableTopic& topic) const {
                                fmt::format("Found multiple manual partition assignments for partition {}",
                                            assignment.partition_index));
         }
+
         const auto ok = check_manual_assignment(
             assignment.broker_ids, static_cast<std::size_t>(assignment.partition_index), replication_factor);
         if (!ok) return ok.error();
         replication_factor = assignment.broker_ids.size();
         by_index[assignment.partition_index] = to_replicas(assignment.broker_ids);
     }
+
     Assignments assignments;
     for (auto& [index, replicas] : by_index) {
         if (static_cast<std::size_t>(index) != assignments.size()) {
@@ -276,7 +301,9 @@ base::Result<> ControllerCore::check_replicas(const std::vector<std::int32_t>& b
     const auto bad = [](std::string why) {
         return base::Error(ErrorCode::invalid_replica_assignment, std::move(why));
     };
+
     if (brokers.empty()) return bad("The manual partition assignment includes an empty replica list.");
+
     std::vector<std::int32_t> sorted = brokers;
     std::sort(sorted.begin(), sorted.end());
     for (std::size_t i = 0; i < sorted.size(); ++i) {
@@ -291,6 +318,7 @@ base::Result<> ControllerCore::check_replicas(const std::vector<std::int32_t>& b
                                    sorted[i]));
         }
     }
+
     if (replication_factor && sorted.size() != *replication_factor) {
         return bad(fmt::format(
             "The manual partition assignment includes a partition with {} replica(s), but this is "
@@ -304,6 +332,7 @@ base::Result<> ControllerCore::check_manual_assignment(const std::vector<std::in
                                                        std::size_t partition,
                                                        std::optional<std::size_t> replication_factor) const {
     if (const auto ok = check_replicas(brokers, replication_factor); !ok) return ok;
+
     if (std::none_of(brokers.begin(), brokers.end(), [&](std::int32_t id) { return active(BrokerId(id)); })) {
         return base::Error(
             ErrorCode::invalid_replica_assignment,
@@ -328,6 +357,7 @@ base::Result<PartitionRecord> ControllerCore::new_partition(TopicId id, std::int
                         "in controlled shutdown.",
                         replicas.size()));
     }
+
     partition.leader = partition.isr.front();
     partition.leader_epoch = LeaderEpoch(0);
     partition.partition_epoch = 0;
@@ -340,6 +370,7 @@ base::Result<PartitionRecord> ControllerCore::new_partition(TopicId id, std::int
 Decision<wire::CreatePartitionsResponse>
 ControllerCore::create_partitions(const wire::CreatePartitionsRequest& request, const MutationQuota& quota) {
     Decision<wire::CreatePartitionsResponse> decision;
+
     const auto add_result = [&](const std::string& name, const base::Result<>& outcome) {
         auto& result = decision.response.results.emplace_back();
         result.name = name;
@@ -347,6 +378,7 @@ ControllerCore::create_partitions(const wire::CreatePartitionsRequest& request, 
         result.error_code = static_cast<std::int16_t>(outcome.error().code);
         result.error_message = outcome.error().detail;
     };
+
     const std::set<std::string> duplicates = repeated_names(request.topics);
     for (const std::string& name : duplicates)
         add_result(name, base::Error(ErrorCode::invalid_request, "Duplicate topic name."));
@@ -354,6 +386,7 @@ ControllerCore::create_partitions(const wire::CreatePartitionsRequest& request, 
         if (!duplicates.contains(topic.name))
             add_result(topic.name, add_partitions(topic, quota, decision.records));
     }
+
     if (request.validate_only) decision.records.clear();
     return decision;
 }
@@ -363,6 +396,7 @@ base::Result<> ControllerCore::add_partitions(const AddPartitions& topic, const 
     const TopicInfo* info = image_.topic(topic.name);
     if (info == nullptr) return base::Error(ErrorCode::unknown_topic_or_partition);
     if (const auto ok = protect_remote_log_metadata(topic.name, "add partitions to"); !ok) return ok;
+
     const auto present = static_cast<std::int32_t>(info->partitions.size());
     if (topic.count == present) {
         return base::Error(ErrorCode::invalid_partitions,
@@ -374,6 +408,7 @@ base::Result<> ControllerCore::add_partitions(const AddPartitions& topic, const 
             fmt::format("The topic {} currently has {} partition(s); {} would not be an increase.",
                         topic.name, present, topic.count));
     }
+
     const std::int32_t additional = topic.count - present;
     if (topic.assignments && topic.assignments->size() != static_cast<std::size_t>(additional)) {
         return base::Error(
@@ -382,12 +417,14 @@ base::Result<> ControllerCore::add_partitions(const AddPartitions& topic, const 
                         "specified.",
                         additional, topic.assignments->size()));
     }
+
     if (quota)
         if (const auto ok = quota(static_cast<std::size_t>(additional)); !ok) return ok;
     if (records.size() + static_cast<std::size_t>(additional) > max_partitions_per_request) {
         return base::Error(ErrorCode::policy_violation,
                            "Excessively large number of partitions per request.");
     }
+
     const std::size_t replication_factor = info->partitions.empty() ? 1 : info->partitions[0].replicas.size();
     Assignments assignments;
     if (topic.assignments) {
@@ -402,12 +439,14 @@ base::Result<> ControllerCore::add_partitions(const AddPartitions& topic, const 
         if (!placed) return placed.error();
         assignments = std::move(*placed);
     }
+
     Records topic_records;
     for (std::size_t i = 0; i < assignments.size(); ++i) {
         auto partition = new_partition(info->id, present + static_cast<std::int32_t>(i), assignments[i]);
         if (!partition) return partition.error();
         topic_records.push_back(versioned(std::move(*partition)));
     }
+
     records.insert(records.end(), std::make_move_iterator(topic_records.begin()),
                    std::make_move_iterator(topic_records.end()));
     return {};

@@ -26,6 +26,7 @@ std::optional<std::string_view> partition_violation(const ClusterImage& image, c
         const BrokerRegistration* broker = image.broker(id);
         return broker != nullptr && broker->active();
     };
+
     if (p.replicas.empty()) return "it has no replicas";
     if (p.isr.empty() && !eligible_replicas) return "its ISR is empty";
     if (!is_subset(p.isr, p.replicas)) return "its ISR is not among its replicas";
@@ -36,12 +37,14 @@ std::optional<std::string_view> partition_violation(const ClusterImage& image, c
         return "its reassignment is not among its replicas";
     if (p.directories.size() != p.replicas.size() && !p.directories.empty())
         return "it has too few directories";
+
     if (p.leader == base::no_broker) {
         const Replicas& candidates = p.isr.empty() ? p.elr : p.isr;
         if (std::ranges::any_of(candidates, active))
             return "it has no leader, but an active replica could lead";
         return std::nullopt;
     }
+
     if (!contains(p.isr, p.leader)) return "its leader is not in the ISR";
     if (!active(p.leader)) return "its leader is not active";
     if (eligible_replicas && !std::ranges::all_of(p.isr, active))
@@ -70,24 +73,29 @@ void append_partition_changes(const ClusterImage& image, const BrokerChange& cha
                               const TopicRulesLookup& rules_of, std::vector<RecordToWrite>& records) {
     const PartitionLookup* lookup = image.lookup();
     RIPARIUM_ASSERT(lookup != nullptr, "a controller's image keeps a lookup");
+
     const BrokerRules brokers{[&](BrokerId id) { return may_lead_after(image, change, id); },
                               [&](BrokerId id) { return default_directory(image, id); }};
     const TopicInfo* cached_topic = nullptr; // Partitions are sorted by topic, so the rules are cached.
     TopicRules rules;
+
     const auto change_each = [&](const PartitionSet& partitions) {
         for (const auto& [topic, position] : partitions.sorted()) {
             if (std::exchange(cached_topic, topic) != topic) rules = rules_of(*topic);
+
             const PartitionInfo& p = topic->partitions[static_cast<std::size_t>(position.value)];
             PartitionTarget target(p);
             std::erase(target.isr, change.leaving);
             std::erase(target.isr, change.unclean_shutdown);
             target.unclean_shutdown = change.unclean_shutdown;
+
             // An ELR member that is only fenced stays in the ELR.
             if (change.leaving != base::no_broker && target.isr == p.isr) continue;
             if (auto record = change_partition(topic->id, position, p, std::move(target), rules, brokers))
                 records.push_back(versioned(std::move(*record)));
         }
     };
+
     for (const BrokerId gone : {change.leaving, change.unclean_shutdown})
         if (gone != base::no_broker) change_each(lookup->in_isr_or_elr(gone));
     if (change.arriving != base::no_broker) change_each(lookup->leaderless());

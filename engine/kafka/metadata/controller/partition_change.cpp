@@ -27,6 +27,7 @@ public:
         complete_reassignment();
         find_eligible();
         elect();
+
         write_leader();
         write_isr();
         write_last_known_elr();
@@ -40,11 +41,13 @@ private:
     /// full new replication factor at that moment. A removed leader is replaced in the same record.
     void complete_reassignment() {
         if (target_.adding.empty() && target_.removing.empty()) return;
+
         const Replicas isr = without(target_.isr, target_.removing);
         const Replicas replicas = without(target_.replicas, target_.removing);
         if (isr.empty() || replicas.empty()) return;
         const auto in_isr = [&](BrokerId id) { return contains(isr, id); };
         if (!std::ranges::all_of(replicas, in_isr)) return;
+
         target_.isr = isr;
         target_.replicas = replicas;
         target_.adding.clear();
@@ -58,6 +61,7 @@ private:
             elr_.clear();
             return;
         }
+
         for (const BrokerId id : current_.isr)
             if (!contains(elr_, id)) elr_.push_back(id);
         std::erase_if(elr_, [&](BrokerId id) {
@@ -134,11 +138,13 @@ private:
         if (!rules_.eligible_replicas || elected_uncleanly_ ||
             target_.isr.size() >= static_cast<std::size_t>(rules_.min_isr))
             return {};
+
         Replicas known;
         const auto add = [&](BrokerId id) {
             if (contains(target_.replicas, id) && !contains(target_.isr, id) && !contains(known, id))
                 known.push_back(id);
         };
+
         if (leader_ == base::no_broker) add(current_.leader);
         for (const BrokerId id : current_.last_known_elr)
             if (leader_ == base::no_broker || !contains(elr_, id)) add(id);
@@ -209,6 +215,7 @@ void apply_change(PartitionInfo& p, const PartitionChangeRecord& r) {
     if (r.last_known_elr) p.last_known_elr = to_replicas(*r.last_known_elr);
     if (r.directories) p.directories = *r.directories;
     if (r.leader_recovery_state >= 0) p.recovering = r.leader_recovery_state == 1;
+
     if (r.leader != PartitionChangeRecord::no_leader_change) {
         p.leader = BrokerId(r.leader);
         p.leader_epoch.value += 1;

@@ -61,11 +61,13 @@ public:
             (broker.fenced ? rack.fenced : rack.unfenced).add(broker.id);
             if (!broker.fenced) ++unfenced_;
         }
+
         for (auto& [name, rack] : by_name) {
             rack.fenced.start(rng_);
             rack.unfenced.start(rng_);
             racks_.push_back(std::move(rack));
         }
+
         offset_ = racks_.empty() ? 0 : rng_.below(racks_.size());
     }
 
@@ -83,6 +85,7 @@ public:
             epoch_ = 0;
         }
         if (offset_ == racks_.size()) offset_ = 0;
+
         std::vector<BrokerId> replicas;
         std::size_t first = offset_; // The rack of the first replica, which must be unfenced.
         for (;; first = (first + 1) % racks_.size()) {
@@ -91,12 +94,14 @@ public:
                 break;
             }
         }
+
         bool skip_first = true; // The first replica's rack was already used.
         for (std::size_t rack = offset_; replicas.size() < static_cast<std::size_t>(replication_factor);
              rack = (rack + 1) % racks_.size()) {
             if (rack == first && std::exchange(skip_first, false)) continue;
             if (const auto id = racks_[rack].next(total_placed_)) replicas.push_back(*id);
         }
+
         ++epoch_;
         ++total_placed_;
         ++offset_;
@@ -133,6 +138,7 @@ base::Result<std::vector<std::vector<BrokerId>>> place_replicas(const std::vecto
                         "are registered.",
                         replication_factor, brokers.size()));
     }
+
     std::vector<std::vector<BrokerId>> placed;
     placed.reserve(static_cast<std::size_t>(std::max(partitions, 0)));
     for (std::int32_t i = 0; i < partitions; ++i) placed.push_back(racks.place(replication_factor));

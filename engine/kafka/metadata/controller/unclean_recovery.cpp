@@ -59,9 +59,11 @@ const RecoveryCandidate* best_candidate(const PartitionInfo& partition,
             return other.log && (other.active || !active_only) && proves_rollback(*other.log, *candidate.log);
         });
     };
+
     const RecoveryCandidate* reference = most_complete(candidates, [&](const RecoveryCandidate& candidate) {
         return usable(candidate) && contains(partition.last_known_elr, candidate.id);
     });
+
     return most_complete(candidates, [&](const RecoveryCandidate& candidate) {
         return usable(candidate) && (!reference || extends_log(*candidate.log, *reference->log));
     });
@@ -88,8 +90,10 @@ BrokerId choose_recovery_leader(const PartitionInfo& partition, std::span<const 
     if (balanced && (!partition.isr.empty() || !partition.elr.empty())) return base::no_broker;
     for (const RecoveryCandidate& candidate : candidates)
         if (must_wait_for(partition, candidates, candidate, strategy)) return base::no_broker;
+
     const RecoveryCandidate* best = best_candidate(partition, candidates, !balanced);
     if (best && !RIPARIUM_PLANTED(recovery_ignores_logs)) return best->active ? best->id : base::no_broker;
+
     const auto first_active = std::ranges::find_if(candidates, &RecoveryCandidate::active);
     return first_active == candidates.end() ? base::no_broker : first_active->id;
 }

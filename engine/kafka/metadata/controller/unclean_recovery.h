@@ -23,20 +23,24 @@ template <class EpochEntries>
 ReplicaLogInfo make_log_info(TopicId topic, PartitionIndex index, LeaderEpoch current_epoch,
                              const EpochEntries& epochs, Offset log_end, Offset high_watermark) {
     constexpr std::size_t max_epochs = 8;
+
     ReplicaLogInfo info;
     info.topic_id = topic;
     info.partition_index = index.value;
     info.current_leader_epoch = current_epoch.value;
     info.log_end_offset = log_end.value;
     info.high_watermark = high_watermark.value;
+
     Offset end = log_end;
     for (auto entry = epochs.rbegin(); entry != epochs.rend() && info.epochs.size() < max_epochs; ++entry) {
         if (entry->start >= end) continue;
+
         end = entry->start;
         auto& reported = *info.epochs.emplace(info.epochs.begin());
         reported.epoch = entry->epoch.value;
         reported.start_offset = entry->start.value;
     }
+
     return info;
 }
 

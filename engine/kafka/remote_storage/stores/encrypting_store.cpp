@@ -14,9 +14,11 @@ using kafka::ErrorCode;
 Result<> EncryptingStore::put(const std::string& key, const ObjectSource& source, std::stop_token stop) {
     const auto current = keys_.current();
     const SealedBlocks blocks(*current.second, current.first, key);
+
     std::vector<base::Byte> plain;
     std::uint64_t next_page = 0;
     base::Buffer unread; // Nonces are random, so a page that spans two reads must not be encrypted twice.
+
     const auto read_encrypted = [&](std::span<base::Byte> into, std::uint64_t) -> Result<> {
         while (!into.empty()) {
             if (unread.empty()) {
@@ -27,6 +29,7 @@ Result<> EncryptingStore::put(const std::string& key, const ObjectSource& source
                 const base::Bytes part(plain);
                 unread = blocks.seal(page, {&part, 1});
             }
+
             const std::size_t count = std::min(into.size(), unread.size());
             std::copy_n(unread.data(), count, into.data());
             unread = unread.slice(count);
@@ -34,6 +37,7 @@ Result<> EncryptingStore::put(const std::string& key, const ObjectSource& source
         }
         return {};
     };
+
     return underlying_->put(key, {SealedBlocks::stored_size(source.size), read_encrypted}, stop);
 }
 
@@ -44,10 +48,12 @@ Result<std::size_t> EncryptingStore::read(const std::string& key, std::span<base
     auto buffer = base::Buffer::uninitialised((last - first + 1) * SealedBlocks::page);
     const auto got = underlying_->read(key, buffer.writable(), first * SealedBlocks::page, stop);
     if (!got || *got == 0) return got;
+
     const base::Bytes pages = buffer.bytes().first(*got);
     if (first == 0) return decrypt(key, pages, pages, into, at);
     if (const Header cached = cached_header(key); !cached.empty())
         if (auto count = decrypt(key, cached, pages, into, at)) return count;
+
     Header header(SealedBlocks::head);
     if (auto loaded = underlying_->read(key, header, 0, stop); !loaded) return loaded;
     cache_header(key, header);
@@ -60,30 +66,36 @@ Result<std::size_t> EncryptingStore::decrypt(const std::string& key, base::Bytes
         return base::Error(ErrorCode::corrupt_message,
                            fmt::format("{} {}. Restore the original object", location(key), what));
     };
+
     const auto id = SealedBlocks::key_id(header);
     if (!id) return corrupt("is not encrypted, so this cluster did not write it");
     if (!SealedBlocks::has_name(header, key)) return corrupt("was encrypted under another name");
+
     const auto secret = keys_.find(*id);
     if (!secret) {
         return base::Error(ErrorCode::kafka_storage_error,
                            fmt::format("{} cannot be read: {}", location(key), secret.error().detail));
     }
+
     const SealedBlocks blocks(**secret, header);
     std::array<base::Byte, SealedBlocks::page> plain;
     std::size_t filled = 0;
     for (std::uint64_t number = SealedBlocks::page_of(at); !pages.empty(); ++number) {
         const base::Bytes page = pages.first(std::min(pages.size(), SealedBlocks::page));
         pages = pages.subspan(page.size());
+
         const std::uint64_t start = SealedBlocks::page_start(number);
         const SealedBlocks::Opened opened = blocks.unseal(number, page, plain);
         if (opened.verdict != SealedBlocks::Verdict::good ||
             (!pages.empty() && opened.size != SealedBlocks::page_capacity(number)))
             return corrupt(fmt::format("was changed or damaged near byte {} and cannot be decrypted", start));
+
         const std::size_t skip = std::min<std::uint64_t>(at + filled - start, opened.size);
         const std::size_t count = std::min(opened.size - skip, into.size() - filled);
         std::copy_n(plain.data() + skip, count, into.data() + filled);
         filled += count;
     }
+
     return filled;
 }
 

@@ -27,6 +27,7 @@ Result<> FaultStore::apply_fault(const std::string& key, const std::stop_token& 
         changed_.wait_until(lock, stop, start + seen.delay, [&] { return fault_ != seen; });
     }
     lock.unlock();
+
     if (stop.stop_requested()) return cancellation_error(location(key));
     return check_available(key);
 }

@@ -61,15 +61,18 @@ Result<Descriptor> open_folder_of(int root, const fs::path& key, const fs::path&
                                   MissingFolder missing) {
     Descriptor folder = platform::duplicate_descriptor(root);
     if (folder.get() < 0) return io_error("open", path, errno);
+
     for (const fs::path& part : key.parent_path()) {
         if (missing == MissingFolder::create) {
             const bool created = platform::create_folder_in(folder.get(), part);
             if (created ? !sync_open_folder(folder) : errno != EEXIST) return io_error("create", path, errno);
         }
+
         Descriptor next = platform::open_folder_in(folder.get(), part);
         if (!next) return object_open_error(path, errno);
         folder = std::move(next);
     }
+
     return folder;
 }
 
@@ -79,12 +82,15 @@ Result<> write_in_chunks(platform::File& file, const ObjectSource& source, const
     std::vector<base::Byte> buffer(std::min<std::uint64_t>(source.size, write_back_bytes));
     for (std::uint64_t at = 0; at < source.size; at += buffer.size()) {
         if (stop.stop_requested()) return cancellation_error(path.string());
+
         buffer.resize(std::min<std::uint64_t>(buffer.size(), source.size - at));
         if (auto filled = source.read(buffer, at); !filled) return filled;
+
         const base::Bytes chunk(buffer);
         if (auto written = file.pwritev({&chunk, 1}, at); !written) return written;
         if (!platform::write_back(file.descriptor(), at)) return io_error("write", path, errno);
     }
+
     return file.fdatasync();
 }
 
@@ -93,11 +99,13 @@ Result<> write_in_chunks(platform::File& file, const ObjectSource& source, const
 Result<> FolderStore::put(const std::string& key, const ObjectSource& source, std::stop_token stop) {
     const auto root = begin_folder_call(root_, key, stop);
     if (!root) return root.error();
+
     static std::atomic<std::uint64_t> uploads{0};
     const std::string upload = fmt::format("{}{}-{}", upload_file_prefix, platform::process_id(), ++uploads);
     const fs::path path = root_ / key;
     Descriptor file = platform::create_file_in(root->get(), upload);
     if (file.get() < 0) return io_error("create", path, errno);
+
     auto done = write_in_chunks(*platform::adopt_file(std::move(file), path), source, path, stop);
     if (done) done = publish(root->get(), upload, key);
     if (!done) platform::remove_file_in(root->get(), upload);
@@ -112,6 +120,7 @@ Result<> FolderStore::publish(int root, const std::string& upload, const std::st
     if (!platform::rename_in(root, upload, folder->get(), path.filename()))
         return io_error("create", path, errno);
     lock.unlock();
+
     if (!sync_open_folder(*folder)) return io_error("sync", path, errno);
     return {};
 }
@@ -120,6 +129,7 @@ Result<std::size_t> FolderStore::read(const std::string& key, std::span<base::By
                                       std::stop_token stop) {
     const auto root = begin_folder_call(root_, key, stop);
     if (!root) return root.error();
+
     const fs::path path = root_ / key;
     const auto folder = open_folder_of(root->get(), key, path, MissingFolder::fail);
     if (!folder) return folder.error();
@@ -135,6 +145,7 @@ Result<std::vector<ObjectInfo>> FolderStore::list(const std::string& prefix, std
         if (stop.stop_requested()) return cancellation_error(location(prefix));
         const std::string folder = std::move(folders.back());
         folders.pop_back();
+
         const std::lock_guard lock(folders_mutex_);
         const auto entries = disk.list(root_ / folder);
         if (!entries) {
@@ -150,6 +161,7 @@ Result<std::vector<ObjectInfo>> FolderStore::list(const std::string& prefix, std
             entry.directory ? folders.push_back(key + '/') : objects.push_back({key, entry.size});
         }
     }
+
     std::ranges::sort(objects, {}, &ObjectInfo::key);
     return objects;
 }
@@ -157,6 +169,7 @@ Result<std::vector<ObjectInfo>> FolderStore::list(const std::string& prefix, std
 Result<> FolderStore::remove(const std::string& key, std::stop_token stop) {
     const auto root = begin_folder_call(root_, key, stop);
     if (!root) return root.error();
+
     const fs::path path = root_ / key;
     const auto folder = open_folder_of(root->get(), key, path, MissingFolder::fail);
     if (!folder) return folder.error().code == ErrorCode::resource_not_found ? Result<>() : folder.error();
@@ -164,6 +177,7 @@ Result<> FolderStore::remove(const std::string& key, std::stop_token stop) {
     // again.
     if (!platform::remove_file_in(folder->get(), path.filename()) && errno != ENOENT)
         return io_error("remove", path, errno);
+
     const std::lock_guard lock(folders_mutex_);
     fs::path parent = fs::path(key).parent_path();
     while (!parent.empty() && platform::remove_empty_folder_in(root->get(), parent))

@@ -33,6 +33,7 @@ bool each_record_of(const records::BatchHeader& header, Bytes payload, Visit vis
     const Byte* p = payload.data();
     const Byte* end = p + payload.size();
     records::RawRecord record;
+
     for (std::int32_t i = 0; i < header.record_count; ++i) {
         p = records::read_record(p, end, record);
         if (p == nullptr) return false;
@@ -71,6 +72,7 @@ Result<std::optional<CleanedSegment>> Compaction::step(std::uint64_t bytes) {
             if (const auto read = read_keys(); !read) return read.error();
             continue;
         }
+
         auto finished = clean();
         if (!finished) discard();
         if (!finished || *finished) return finished;
@@ -82,18 +84,22 @@ Result<std::optional<CleanedSegment>> Compaction::step(std::uint64_t bytes) {
 Result<bool> Compaction::next_batch() {
     const CompactionPlan::Source& source = plan_.sources[source_];
     const fs::path path = plan_.folder / offset_file_name(source.base, ".log");
+
     if (!scanner_) {
         auto file = disk_.open(path, OpenMode::read);
         if (!file) return file.error();
         scanner_.emplace(std::move(*file), 0, source.size, BatchScanner::Read::batches);
     }
+
     const auto step = scanner_->next();
     if (!step) return step.error();
+
     // Verify the CRC, or the rewritten batch's new CRC would hide existing corruption.
     if (*step == BatchScanner::Step::batch && records::crc_matches(scanner_->batch())) {
         stats_.bytes_read += scanner_->header().total_size();
         return true;
     }
+
     if (*step == BatchScanner::Step::end) return false;
     return Error(kafka::ErrorCode::corrupt_message, fmt::format("{} holds no valid record batch at byte {}",
                                                                 path.string(), scanner_->position()));
@@ -106,16 +112,20 @@ Result<> Compaction::read_keys() {
         finish_offset_map();
         return {};
     }
+
     const auto more = next_batch();
     if (!more) return more.error();
+
     if (!*more) {
         cleaned_to_ = plan_.sources[source_].end;
         ++source_;
         scanner_.reset();
         return {};
     }
+
     const records::BatchHeader& header = scanner_->header();
     if (header.last_offset() < plan_.first_dirty.value) return {};
+
     if (header.control()) {
         (void)transactions_.is_marker_obsolete(header);
     } else if (!transactions_.is_aborted(header)) {
@@ -126,6 +136,7 @@ Result<> Compaction::read_keys() {
             return {};
         }
     }
+
     cleaned_to_ = base::Offset(header.next_offset());
     return {};
 }
@@ -134,12 +145,14 @@ Result<> Compaction::read_keys() {
 Result<bool> Compaction::add_keys_to_map(const records::BatchHeader& header) {
     const auto payload = plain_records(header, scanner_->buffer());
     if (!payload) return payload.error();
+
     bool room = true;
     const bool whole = each_record_of(header, payload->bytes(), [&](const records::RawRecord& record) {
         const base::Offset offset(header.base_offset + record.offset_delta);
         if (record.key_length < 0 || offset < plan_.first_dirty || !room) return;
         room = map_.put(key_of(record), offset);
     });
+
     if (!whole) return malformed(header);
     return room;
 }
@@ -169,15 +182,18 @@ Result<std::optional<CleanedSegment>> Compaction::clean() {
         }
         begin_group();
     }
+
     const auto more = next_batch();
     if (!more) return more.error();
     if (*more) {
         if (auto cleaned = clean_batch(); !cleaned) return cleaned.error();
         return std::optional<CleanedSegment>();
     }
+
     scanner_.reset();
     stats_.bytes_before += sources[source_].size;
     if (++source_ < group_end_) return std::optional<CleanedSegment>();
+
     if (auto finished = output_->finish(); !finished) return finished.error();
     stats_.bytes_after += output_->size();
     return std::optional(CleanedSegment{.base = output_->base(),
@@ -234,6 +250,7 @@ Result<> Compaction::clean_batch() {
     const records::BatchHeader header = scanner_->header();
     const base::Buffer batch = scanner_->buffer();
     stats_.records_before += static_cast<std::uint64_t>(header.record_count);
+
     const bool keep_header = ends_group() || is_last_of_producer(header);
     // Like tombstones, obsolete markers are removed after the delete horizon.
     const bool obsolete =
@@ -243,6 +260,7 @@ Result<> Compaction::clean_batch() {
 
     const auto payload = plain_records(header, batch);
     if (!payload) return payload.error();
+
     std::vector<bool> kept;
     std::size_t count = 0;
     bool needs_horizon = header.control() && obsolete;
@@ -252,12 +270,15 @@ Result<> Compaction::clean_batch() {
         ++count;
         needs_horizon = needs_horizon || (!header.control() && record.value_length < 0);
     });
+
     if (!whole) return malformed(header);
     if (count == 0) return keep_header ? put(header_only_batch(header)) : Result<>();
+
     stats_.records_after += count;
     std::optional<base::TimestampMs> horizon;
     if (needs_horizon && !header.delete_horizon())
         horizon = saturating_add_ms(now_, plan_.config.delete_retention_ms);
+
     if (count == kept.size() && !horizon) return output_->add(header, batch.bytes());
     return put(filter_batch(header, *payload, kept, horizon));
 }

@@ -15,9 +15,11 @@ records::BatchOptions options_from_header(const records::BatchHeader& header) {
     options.partition_leader_epoch = header.partition_leader_epoch;
     options.transactional = header.transactional();
     options.control = header.control();
+
     options.producer_id = header.producer_id;
     options.producer_epoch = header.producer_epoch;
     options.base_sequence = header.base_sequence;
+
     if (header.log_append_time()) options.log_append_time = header.max_timestamp;
     options.last_offset_delta = header.last_offset_delta;
     return options;
@@ -45,8 +47,10 @@ Result<> CleanedFile::write_pending() {
         if (!opened) return opened.error();
         file_ = std::move(*opened);
     }
+
     const Bytes part(pending_);
     if (auto written = file_->pwritev({&part, 1}, size_); !written) return written;
+
     size_ += pending_.size();
     pending_.clear();
     return {};
@@ -82,6 +86,7 @@ base::Buffer filter_batch(const records::BatchHeader& header, base::Buffer paylo
     if (!horizon && header.delete_horizon()) horizon = header.base_timestamp;
     options.delete_horizon = horizon;
     if (!horizon) options.base_timestamp = header.base_timestamp;
+
     records::BatchBuilder builder(options);
     records::BatchReader reader(header, std::move(payload));
     records::RecordView record;

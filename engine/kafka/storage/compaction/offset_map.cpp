@@ -22,6 +22,7 @@ struct SipState {
             v1 = std::rotl(v1, 13) ^ v0;
             v3 = std::rotl(v3, 16) ^ v2;
             v0 = std::rotl(v0, 32);
+
             v2 += v1;
             v0 += v3;
             v1 = std::rotl(v1, 17) ^ v2;
@@ -43,18 +44,22 @@ KeyDigest digest_of(base::Bytes key, std::uint64_t secret, std::uint64_t secret2
     static_assert(std::endian::native == std::endian::little, "words are read as they lie in memory");
     SipState state{0x736f6d6570736575U ^ secret, 0x646f72616e646f6dU ^ secret2 ^ 0xeeU,
                    0x6c7967656e657261U ^ secret, 0x7465646279746573U ^ secret2};
+
     const std::uint64_t length = key.size();
     std::uint64_t word = 0;
     for (; key.size() >= sizeof(word); key = key.subspan(sizeof(word))) {
         std::memcpy(&word, key.data(), sizeof(word));
         state.absorb(word);
     }
+
     word = length << 56U;
     for (std::size_t i = 0; i < key.size(); ++i) word |= std::uint64_t{key[i]} << 8U * i;
     state.absorb(word);
+
     state.v2 ^= 0xeeU;
     state.rounds(4);
     KeyDigest digest{.low = state.fold(), .high = 0};
+
     state.v1 ^= 0xddU;
     state.rounds(4);
     digest.high = state.fold();
@@ -85,6 +90,7 @@ bool OffsetMap::grow() {
 bool OffsetMap::put(base::Bytes key, base::Offset offset) {
     const KeyDigest digest = digest_of(key, secret_, ~secret_);
     std::size_t at = place(slots_, digest);
+
     if (slots_[at].offset < 0) {
         if ((size_ + 1) * load_denominator > slots_.size() * load_numerator) {
             if (!grow()) return false;
@@ -92,6 +98,7 @@ bool OffsetMap::put(base::Bytes key, base::Offset offset) {
         }
         ++size_;
     }
+
     slots_[at] = {digest, offset.value};
     return true;
 }

@@ -17,6 +17,7 @@ Result<Offset> end_of_batches(Disk& disk, const fs::path& path, Offset base) {
     if (!file) return file.error();
     const auto size = (*file)->size();
     if (!size) return size.error();
+
     BatchScanner scanner(std::move(*file), 0, *size, BatchScanner::Read::headers);
     for (Offset end = base;; end = Offset(scanner.header().next_offset())) {
         const auto step = scanner.next();
@@ -44,12 +45,15 @@ Result<> rename_all(Disk& disk, const fs::path& folder, Offset base, std::string
 Result<std::vector<fs::path>> mark_replaced(Disk& disk, const fs::path& folder, Offset base, Offset end) {
     const auto entries = disk.list(folder);
     if (!entries) return entries.error();
+
     const auto old = [&](const DirectoryEntry& entry, std::string_view suffix) {
         const auto offset = parse_offset_file_name(entry.name, suffix);
         return offset && *offset >= base && *offset < end;
     };
+
     std::vector<fs::path> marked;
     if (std::ranges::none_of(*entries, [&](const auto& entry) { return old(entry, ".log"); })) return marked;
+
     for (const char* suffix : segment_files) {
         for (const DirectoryEntry& entry : *entries) {
             if (!old(entry, suffix)) continue;
@@ -58,6 +62,7 @@ Result<std::vector<fs::path>> mark_replaced(Disk& disk, const fs::path& folder, 
             marked.push_back(to);
         }
     }
+
     return marked;
 }
 
@@ -86,6 +91,7 @@ Result<> finish_swaps(Disk& disk, const fs::path& folder, std::span<const Direct
                 swaps.insert(*base);
         }
     }
+
     for (const Offset base : swaps) {
         const fs::path batches = file_of(folder, base, ".log", swap_suffix);
         if (base >= unfinished) {
@@ -96,14 +102,17 @@ Result<> finish_swaps(Disk& disk, const fs::path& folder, std::span<const Direct
             }
             continue;
         }
+
         if (disk.exists(batches)) {
             const auto end = end_of_batches(disk, batches, base);
             if (!end) return end.error();
             if (const auto replaced = mark_replaced(disk, folder, base, *end); !replaced)
                 return replaced.error();
         }
+
         if (auto named = rename_all(disk, folder, base, swap_suffix, {}); !named) return named;
     }
+
     return {};
 }
 

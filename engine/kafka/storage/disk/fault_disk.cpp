@@ -44,6 +44,7 @@ std::vector<std::string> children_of(const Map& map, const std::string& folder) 
             children.push_back((at++)->first);
             continue;
         }
+
         constexpr char after_slash = '/' + 1;
         at = map.lower_bound(at->first.substr(0, deeper) + after_slash);
     }
@@ -119,9 +120,11 @@ void FaultDisk::set(const fs::path& folder, DiskFault fault) {
     const std::lock_guard lock(mutex_);
     auto& faults = folders_[folder.native()];
     if (!faults) faults = std::make_unique<Faults>();
+
     faults->latency_ns = std::max<std::int64_t>(0, fault.latency.count());
     faults->full = fault.full;
     faults->sync_fails = fault.sync_fails;
+
     faulty_ = std::ranges::any_of(folders_, [](const auto& entry) {
         return entry.second->latency_ns > 0 || entry.second->full || entry.second->sync_fails;
     });
@@ -175,12 +178,14 @@ Result<std::shared_ptr<File>> FaultDisk::open(const fs::path& path, OpenMode mod
     const bool makes = mode == OpenMode::create || mode == OpenMode::truncate;
     const bool is_new = makes && !inner_.exists(path);
     if (is_new && full(path.native())) return no_space("create", path.native());
+
     auto file = inner_.open(path, mode);
     if (!file) return file;
     const auto size = (*file)->size();
     if (!size) return size.error();
 
     const std::lock_guard lock(mutex_);
+
     if (mode == OpenMode::read) {
         const auto unsynced = nodes_.find(path.native());
         if (unsynced == nodes_.end()) return file;
@@ -188,12 +193,14 @@ Result<std::shared_ptr<File>> FaultDisk::open(const fs::path& path, OpenMode mod
         ++unsynced->second->open;
         return std::shared_ptr<File>(std::make_shared<FaultyFile>(*this, std::move(*file), unsynced->second));
     }
+
     if (is_new) unsynced_entries_[path.native()] = {};
     auto known = nodes_.find(path.native());
     if (is_new && known != nodes_.end()) {
         nodes_.erase(known); // It belongs to a deleted file.
         known = nodes_.end();
     }
+
     std::shared_ptr<Node> node;
     if (known == nodes_.end()) {
         node = std::make_shared<Node>();
@@ -203,6 +210,7 @@ Result<std::shared_ptr<File>> FaultDisk::open(const fs::path& path, OpenMode mod
     } else {
         node = known->second;
     }
+
     node->end = *size;
     if (node->synced > *size) node->synced = *size;
     ++node->open;
@@ -219,11 +227,14 @@ void FaultDisk::on_file_closed(const std::shared_ptr<Node>& node) {
 Result<> FaultDisk::make_folder(const fs::path& folder) {
     if (inner_.exists(folder)) return {};
     if (full(folder.native())) return no_space("create the folder", folder.native());
+
     std::vector<fs::path> made;
     for (fs::path one = folder; !one.empty() && one != one.parent_path() && !inner_.exists(one);
          one = one.parent_path())
         made.push_back(one);
+
     if (auto done = inner_.make_folder(folder); !done) return done;
+
     const std::lock_guard lock(mutex_);
     for (const fs::path& one : made) unsynced_entries_[one.native()] = {{}, true};
     return {};
@@ -272,12 +283,15 @@ Result<> FaultDisk::remove(const fs::path& path) {
 
 Result<> FaultDisk::sync_folder(const fs::path& folder) {
     if (sync_fails(folder.native())) return cannot_sync(folder.native());
+
     std::vector<std::string> covered;
     {
         const std::lock_guard lock(mutex_);
         covered = children_of(unsynced_entries_, folder.native());
     }
+
     if (auto done = inner_.sync_folder(folder); !done) return done;
+
     const std::lock_guard lock(mutex_);
     for (const std::string& name : covered) unsynced_entries_.erase(name);
     return {};
@@ -285,6 +299,7 @@ Result<> FaultDisk::sync_folder(const fs::path& folder) {
 
 Result<> FaultDisk::sync_all(const fs::path& folder) {
     if (sync_fails(folder.native())) return cannot_sync(folder.native());
+
     std::vector<std::pair<std::shared_ptr<Node>, std::uint64_t>> files;
     std::vector<std::string> covered;
     {
@@ -295,7 +310,9 @@ Result<> FaultDisk::sync_all(const fs::path& folder) {
             files.emplace_back(node, node->end);
         }
     }
+
     if (auto done = inner_.sync_all(folder); !done) return done;
+
     const std::lock_guard lock(mutex_);
     for (const std::string& name : covered) unsynced_entries_.erase(name);
     for (const auto& [node, end] : files) {
@@ -318,10 +335,12 @@ Result<> FaultDisk::truncate_unsynced(const fs::path& folder) {
     for (const std::string& path : keys_in(nodes_, folder.native())) {
         const auto entry = nodes_.extract(path);
         const Node& node = *entry.mapped();
+
         auto file = inner_.open(path, OpenMode::read_write);
         if (!file) return file.error();
         const auto size = (*file)->size();
         if (!size) return size.error();
+
         if (*size <= node.synced) continue;
         if (auto done = (*file)->truncate(node.synced); !done) return done;
     }
@@ -333,12 +352,14 @@ Result<> FaultDisk::undo_unsynced_names(const fs::path& folder) {
     const std::lock_guard lock(mutex_);
     std::vector<std::string> names = keys_in(unsynced_entries_, folder.native());
     std::ranges::reverse(names);
+
     enum class Pass { files, moves, folders };
     for (const Pass pass : {Pass::files, Pass::moves, Pass::folders}) {
         for (const std::string& name : names) {
             const Unsynced& what = unsynced_entries_.at(name);
             const Pass due = !what.before.empty() ? Pass::moves : what.folder ? Pass::folders : Pass::files;
             if (pass != due || !inner_.exists(name)) continue;
+
             Result<> done;
             if (pass == Pass::files) done = inner_.remove(name);
             if (pass == Pass::moves && !inner_.exists(what.before)) done = inner_.rename(name, what.before);
@@ -346,6 +367,7 @@ Result<> FaultDisk::undo_unsynced_names(const fs::path& folder) {
             if (!done) return done;
         }
     }
+
     for (const std::string& name : names) unsynced_entries_.erase(name);
     return {};
 }

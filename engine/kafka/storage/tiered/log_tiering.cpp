@@ -45,7 +45,9 @@ Result<> LogTiering::load(std::vector<DirectoryEntry>& entries) {
     const bool exists = std::ranges::count(entries, tier_checkpoint_file, &DirectoryEntry::name) > 0;
     const auto bytes = exists ? read_file(log_.disk_, path, INT32_MAX) : std::vector<Byte>();
     if (!bytes) return bytes.error();
+
     write_tier_marker(log_.disk_, log_.folder_);
+
     auto checkpoint = TierCheckpoint::decode(*bytes);
     if (!checkpoint) {
         base::log::warn("storage", "{} is missing or corrupt; the log's other checkpoints are used",
@@ -53,10 +55,12 @@ Result<> LogTiering::load(std::vector<DirectoryEntry>& entries) {
         checkpoint = {
             log_.log_start_offset_, first_segment_in(entries).value_or(log_.log_start_offset_), {}, {}};
     }
+
     const Offset start = checkpoint->local_start;
     const auto is_offloaded = [&](const DirectoryEntry& entry) {
         return offset_in_name(entry.name).value_or(start) < start;
     };
+
     for (const DirectoryEntry& entry : entries) {
         if (!is_offloaded(entry)) continue;
         // After kill -9 the checkpoint may not be durable yet.
@@ -65,9 +69,11 @@ Result<> LogTiering::load(std::vector<DirectoryEntry>& entries) {
         }
         if (auto removed = log_.disk_.remove(log_.folder_ / entry.name); !removed) return removed;
     }
+
     std::erase_if(entries, is_offloaded);
     if (!first_segment_in(entries))
         entries.push_back({.name = offset_file_name(start, ".log"), .modified_ms = log_.clock_.wall_ms()});
+
     log_.log_start_offset_ = std::max(log_.log_start_offset_, checkpoint->log_start);
     checkpoint_ = std::make_shared<TierCheckpoint>(std::move(*checkpoint));
     return {};
@@ -113,11 +119,13 @@ void LogTiering::on_segments_changing() {
 Result<std::vector<ClosedSegment>> LogTiering::closed_segments(Offset from, std::size_t max_count) {
     std::vector<ClosedSegment> closed;
     const auto& aborted = log_.aborted_.entries();
+
     std::size_t i = log_.segment_holding(std::max(from, log_.log_start_offset_));
     for (; i + 1 < log_.segments_.size() && closed.size() < max_count; ++i) {
         Segment& segment = *log_.segments_[i];
         const auto timestamp = segment.age_timestamp(log_.config_);
         if (!timestamp) return timestamp.error();
+
         const auto marker =
             std::ranges::lower_bound(aborted, segment.base_offset(), {}, &AbortedTransaction::last_offset);
         closed.push_back({segment.base_offset(), log_.end_of(i), segment.size(), *timestamp,
@@ -152,11 +160,13 @@ Result<SegmentUploadJob> LogTiering::upload_job(Offset base_offset) {
             kafka::ErrorCode::offset_out_of_range,
             fmt::format("{} has no closed segment at offset {}", log_.partition_.text(), base_offset.value));
     }
+
     SegmentUpload upload;
     upload.transaction_index = log_.aborted_.encode(base_offset, log_.end_of(i));
     const std::string text = epochs_below(log_.end_of(i)).encode();
     const Bytes epochs = base::as_bytes(text);
     upload.leader_epochs.assign(epochs.begin(), epochs.end());
+
     return SegmentUploadJob(
         [files = files_up_to(i + 1), upload = std::move(upload)] { return files.complete(upload); });
 }
@@ -168,16 +178,20 @@ Result<LogTiering::Job> LogTiering::begin_local_retention(Offset high_watermark)
     const LogConfig& config = log_.config_;
     if (job_ || log_.compacting_ || log_.failure_ || !config.remote_storage || config.remote_copy_disabled)
         return Job();
+
     const auto expired =
         log_.expired_segments(high_watermark, config.local_retention_ms, config.local_retention_bytes);
     if (!expired) return expired.error();
     const std::size_t count = std::min(*expired, log_.segment_holding(deletable_below_));
+
     // Roll only if all closed segments are copied, so that a store outage does not pile up tiny segments.
     if (*expired == log_.segments_.size() && count + 1 == *expired) {
         if (auto rolled = log_.roll_for_retention(); !rolled) return rolled.error();
     }
+
     const Offset start = log_.segments_[count]->base_offset();
     if (start <= log_.local_log_start_offset()) return Job();
+
     restarting_ = false;
     job_ = std::make_shared<TierCheckpointJob>(
         log_.disk_, log_.folder_, TierCheckpoint{log_.log_start_offset_, start, epochs_below(start), {}},
@@ -196,14 +210,17 @@ Result<LogTiering::Job> LogTiering::begin_restart(TierCheckpoint state) {
                 "the remote segment that ends at offset {} has invalid leader epochs or producer state",
                 state.local_start.value - 1));
     }
+
     if (const auto error = std::exchange(log_.folder_error_, {})) return *error;
     on_segments_changing();
     if (log_.failure_) return *log_.failure_;
+
     // The checkpoint replaces only the files below it, so a longer log must be gone first.
     if (log_.log_end_offset_ >= state.local_start) {
         if (auto emptied = log_.truncate_fully_and_start_at(state.log_start); !emptied)
             return emptied.error();
     }
+
     restarting_ = true;
     job_ = std::make_shared<TierCheckpointJob>(log_.disk_, log_.folder_, std::move(state));
     return job_;
@@ -217,11 +234,14 @@ Result<RetentionResult> LogTiering::finish() {
         if (!written) return written.error();
         return RetentionResult();
     }
+
     checkpoint_ = std::make_shared<TierCheckpoint>(std::exchange(job_, nullptr)->checkpoint());
     write_tier_marker(log_.disk_, log_.folder_);
+
     const Offset start = checkpoint_->local_start;
     auto result = restarting_ ? finish_restart() : log_.delete_oldest(log_.segment_holding(start));
     if (!result) return log_.fail(result.error());
+
     // A replay from an earlier snapshot would miss the deleted batches.
     std::erase_if(log_.snapshots_, [&](Offset at) {
         if (at < start) (void)log_.disk_.remove(log_.folder_ / offset_file_name(at, ".snapshot"));
@@ -235,9 +255,11 @@ Result<RetentionResult> LogTiering::finish_restart() {
     auto work = log_.delete_segments(0, result.segments);
     if (!work) return work.error();
     result.work = std::move(*work);
+
     // The checkpoint is enough to recover the log, and the next write creates a missing segment file.
     if (const auto started = log_.start_empty_at(checkpoint_->local_start); !started)
         base::log::warn("storage", "{}", started.error().detail);
+
     log_.log_start_offset_ = checkpoint_->log_start;
     restore_epochs();
     restore_producers();

@@ -84,6 +84,7 @@ def is_open_in_descendant(target):
     for pid in filter(str.isdigit, os.listdir('/proc')):
         with contextlib.suppress(OSError, IndexError), open(f'/proc/{pid}/stat', 'rb') as stat:
             children[int(stat.read().rpartition(b')')[2].split()[1])].append(int(pid))
+
     descendants = children.pop(os.getpid(), [])
     for pid in descendants:
         descendants += children.pop(pid, [])
@@ -91,6 +92,7 @@ def is_open_in_descendant(target):
             with contextlib.suppress(OSError):
                 if os.readlink(link) == target:
                     return True
+
     return False
 
 
@@ -120,9 +122,11 @@ def change_made_by(service, method, path, headers, body, query):
         return 'data' if '/' in path.strip('/') or 'delete' in query else 'configuration'
     if service == 'lambda' and re.search('/(invocations|invoke-async|response-streaming-invocations)/?$', path):
         return None
+
     action = headers.get('x-amz-target', '').rpartition('.')[2] or ''.join(query.get('Action', ''))
     if not action and (match := re.search(rb'(?:^|&)Action=(\w+)', body or b'')):
         action = match[1].decode()
+
     if READ_ACTION.match(action) or (not action and method in ('GET', 'HEAD')):
         return None
     return 'data' if DATA_ACTION.match(action) else 'configuration'
@@ -164,10 +168,12 @@ class Gateway:
 
     def call(self, keys, service, region, target, **parameters):
         from botocore import auth, awsrequest, credentials
+
         body = json.dumps(parameters).encode()
         request = awsrequest.AWSRequest('POST', self.url, {'X-Amz-Target': target, 'Content-Type': 'application/x-amz-json-1.1'}, body)
         signer = credentials.Credentials(keys['AWS_ACCESS_KEY_ID'], keys['AWS_SECRET_ACCESS_KEY'], keys.get('AWS_SESSION_TOKEN'))
         auth.SigV4Auth(signer, service, region).add_auth(request)
+
         connection = http.client.HTTPConnection(urllib.parse.urlsplit(self.url).netloc, timeout=20)
         try:
             connection.request('POST', '/', body, dict(request.headers))
@@ -175,6 +181,7 @@ class Gateway:
             result = json.loads(response.read() or '{}')
         finally:
             connection.close()
+
         if response.status != 200:
             raise GatewayError(result.get('__type', ''), result.get('message') or result.get('Message'))
         return result
@@ -259,11 +266,13 @@ class FunctionLogs:
     def send_periodically(self):
         while True:
             time.sleep(1)
+
             by_function = {}
             for _ in range(len(self.invocations)):
                 config, now, lines = self.invocations.popleft()
                 _, events = by_function.setdefault((config['FunctionArn'], config.get('Version')), (config, []))
                 events += [{'timestamp': now, 'message': line.encode(errors='replace')[:8000].decode(errors='ignore')} for line in lines if line]
+
             for config, events in by_function.values():
                 try:
                     self.send(config, sorted(events, key=lambda event: event['timestamp']))
@@ -322,6 +331,7 @@ def why_function_cannot_run(name, config, has_code=True):
         cause = f'the runtime {runtime}'
     else:
         return None if has_code else f'The function {name} has no code. Give it a ZipFile, or an S3 object that exists.'
+
     return (f"Riparium's AWS emulator cannot run {cause}. Run the handler as a local command or behind a local URL: "
             f'`ripariumctl function add {name} --command COMMAND`, or `--url URL`. Kafka mappings and Firehose then use it.')
 
@@ -465,20 +475,24 @@ class StateSaver:
             module.handle_request = self.saving(self.services.pop(name), module.handle_request)
             if name == 'kinesis':
                 keep_parent_shards(module)
+
         if name == 'lambda_svc' and not self.has_functions:
             self.has_functions = True
             refuse_functions_that_cannot_run(module)
             connect_functions(module, self.gateway)
+
         return module
 
     def saving(self, service, handler):
         async def handle_request(method, path, headers, body, query_params, *more, **options):
             if service == 'sqs' and 'x-riparium-forwarded' in headers:  # Queue URLs are made from the host that the client called.
                 headers = {**headers, 'host': headers['x-riparium-forwarded']}
+
             errors = []
             token = write_errors.set(errors)
             try:
                 response = await handler(method, path, headers, body, query_params, *more, **options)
+
                 change = change_made_by(service, method, path, headers, body, query_params)
                 if change:
                     self.unsaved.update((service, 'sqs') if service == 'sns' else (service,))
@@ -486,7 +500,9 @@ class StateSaver:
                     self.save({service})
             finally:
                 write_errors.reset(token)
+
             return storage_failure(service, headers, errors[0]) if errors else response
+
         return handle_request
 
     def restore(self):
@@ -509,13 +525,16 @@ class StateSaver:
         seconds = 0
         while True:
             await asyncio.sleep(max(DATA_SAVE_SECONDS, 20 * seconds))  # Saving a large state blocks all requests.
+
             started = time.monotonic()
             services, self.unsaved = self.unsaved, set()
+
             errors = []
             write_errors.set(errors)
             self.save(services)
             if errors:  # The disk may have room again by the next time.
                 self.unsaved |= services
+
             seconds = time.monotonic() - started
 
 
@@ -554,10 +573,13 @@ def main(use_lock, socket_name):
     if not os.path.isdir(os.environ['PYTHONPATH']):
         sys.exit('The component was removed. Run: ripariumctl components install aws-emulator')
     lock(os.path.abspath('state.lock'), fcntl.LOCK_EX)
+
     remove_temporary_files()
     os.makedirs(os.environ['TMPDIR'], exist_ok=True)
+
     sys.modules['docker'] = None  # Importing it fails, even if the system has it.
     restrict_ports()
+
     asyncio.run(serve(socket_name))
 
 

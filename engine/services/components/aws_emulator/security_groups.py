@@ -154,6 +154,7 @@ class SecurityGroups:
 
     def authorize(self, direction, parameters):
         group = self.find_group(parameters)
+
         items = ''
         for wanted in self.requested_rules(group, parameters):
             existing = find_equal(group[direction], wanted)
@@ -162,6 +163,7 @@ class SecurityGroups:
                 if tags := self.ec2._sg_rule_tag_specifications(parameters):
                     self.ec2._tags[wanted['SecurityGroupRuleId']] = tags
             items += self.ec2._sg_rule_xml(group['GroupId'], existing or wanted, direction == EGRESS)
+
         return f'<securityGroupRuleSet>{items}</securityGroupRuleSet>'
 
     def revoke(self, direction, parameters):

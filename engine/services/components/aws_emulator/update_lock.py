@@ -33,15 +33,18 @@ def main(version):
     with tempfile.TemporaryDirectory() as folder:
         download(folder, PYTHONS[0], MACHINES[0], f'ministack=={version}', *EXTRAS)
         download(folder, PYTHONS[-1], MACHINES[0], '--no-deps', *wheels_by_requirement(folder))
+
         native = [name for name, wheels in wheels_by_requirement(folder).items()
                   if any(not wheel.name.endswith('-any.whl') for wheel in wheels)]
         for python in PYTHONS:
             for machine in MACHINES:
                 download(folder, python, machine, '--no-deps', *native)
+
         lines = ['# Written by update_lock.py. Each line ends with the size of the download in bytes.']
         for name, wheels in sorted(wheels_by_requirement(folder).items()):
             hashes = [f'--hash=sha256:{hashlib.sha256(wheel.read_bytes()).hexdigest()}' for wheel in wheels]
             lines.append(f'{name} {" ".join(hashes)} # {max(wheel.stat().st_size for wheel in wheels)}')
+
     pathlib.Path(__file__).with_name('requirements.txt').write_text('\n'.join(lines) + '\n')
 
 

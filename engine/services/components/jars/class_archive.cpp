@@ -20,9 +20,11 @@ ClassArchive::ClassArchive(JavaInstallation installation) : installation_(std::m
     // A JVM ignores the archive of another JVM, and that of jars with other modification times.
     std::vector<std::filesystem::path> files = installation_.class_path;
     files.push_back(installation_.java.executable);
+
     std::string key;
     for (std::error_code ignored; const auto& file : files)
         key += file.string() + std::to_string(last_write_time(file, ignored).time_since_epoch().count());
+
     archive_ =
         installation_.scratch /
         fmt::format("server-{:08x}.jsa", static_cast<std::uint32_t>(base::murmur2(base::as_bytes(key))));
@@ -35,10 +37,12 @@ std::string ClassArchive::jvm_option(const std::filesystem::path& server_folder)
 
 void ClassArchive::build_from(const std::filesystem::path& server_folder) {
     if (builder_.joinable() || base::SystemClock().now() < earliest_build_) return;
+
     std::string classes;
     std::getline(std::ifstream(server_folder / class_list_file), classes, '\0');
     classes.resize(classes.rfind('\n') + 1); // The server may be writing the last line.
     if (classes.empty()) return;
+
     builder_ = std::jthread([this, classes](const std::stop_token& stop) {
         platform::set_niceness(5);
         const platform::Descriptor lock =
@@ -56,8 +60,10 @@ void ClassArchive::dump(const std::string& classes, const std::stop_token& stop)
                                         {{"LANG", "C.UTF-8"}},
                                         installation_.scratch};
     const auto result = run_process(command, classes, std::chrono::minutes(10), 0, stop);
+
     const platform::Descriptor file = platform::open_for_reading(partial);
     if (!file) return;
+
     std::error_code error;
     // A JVM crashes on a damaged archive, so the file must be durable before it gets its name.
     if (result && result->exit_code == 0 && platform::sync_file(file)) {
@@ -66,6 +72,7 @@ void ClassArchive::dump(const std::string& classes, const std::stop_token& stop)
             if (old->path().extension() == ".jsa") platform::remove_file(old->path());
         std::filesystem::rename(partial, archive_, error);
     }
+
     platform::remove_file(partial);
 }
 

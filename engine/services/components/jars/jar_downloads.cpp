@@ -41,6 +41,7 @@ InstallProgress download_progress(const std::vector<PinnedJar>& jars, const std:
         if (std::ranges::any_of(urls, [&](const std::string& url) { return url.ends_with(jar.path); }))
             done += static_cast<double>(jar.bytes);
     }
+
     // Maven first downloads its own plugins and the POMs.
     if (done == 0) return {fmt::format("Downloading with Maven: {} files", urls.size()), 0};
     return {fmt::format("Downloading with Maven: {:.0f} of {:.0f} MB", done / 1e6, total / 1e6),

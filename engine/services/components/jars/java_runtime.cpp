@@ -26,6 +26,7 @@ JavaRuntime inspect_java(const fs::path& executable, const std::stop_token& stop
     const fs::path resolved = fs::canonical(executable, ignored);
     std::string text = file_content(resolved.parent_path().parent_path() / "release");
     JavaRuntime java{resolved, java_version_after(text, "JAVA_VERSION=\"")};
+
     if (java.version == 0) { // A version manager's shim, which needs its own name.
         java.executable = executable;
         const auto listed =
@@ -33,6 +34,7 @@ JavaRuntime inspect_java(const fs::path& executable, const std::stop_token& stop
         text = listed ? listed->output : "";
         java.version = java_version_after(text, "java.base@");
     }
+
     java.has_compiler = text.find("jdk.compiler") != text.npos;
     return java;
 }
@@ -52,17 +54,21 @@ base::Result<JavaRuntime> find_java(const std::stop_token& stop) {
     auto environment = platform::current_environment();
     auto folders = base::split(environment["PATH"], ':');
     if (!environment["JAVA_HOME"].empty()) folders.insert(folders.begin(), environment["JAVA_HOME"] + "/bin");
+
     std::string cause;
     for (const std::string& folder : folders) {
         const std::string executable = folder + "/java";
         if (!folder.starts_with('/') || !platform::can_access(executable, platform::Access::execute))
             continue;
+
         const JavaRuntime java = inspect_java(executable, stop);
         if (java.version >= min_java_version) return java;
+
         if (!cause.empty()) continue;
         cause = java.version > 0 ? fmt::format("{} is Java {}", executable, java.version)
                                  : executable + " is older or cannot be run";
     }
+
     return install_error(fmt::format("Java {} or later is needed, but {}. Install the package "
                                      "default-jre-headless, or set JAVA_HOME to such a Java.",
                                      min_java_version,

@@ -45,6 +45,7 @@ platform::CommandLine server_jvm(const std::string& java, const std::vector<std:
                                    "-Djava.awt.headless=true"},
                                   environment,
                                   {}};
+
     command.arguments.insert(command.arguments.end(), options.begin(), options.end());
     for (const char* variable : {"HEAP_OPTS", "OPTS"}) {
         if (const auto found = environment.find(prefix + variable); found != environment.end()) {

@@ -31,6 +31,7 @@ std::string pom_of(const MavenRequest& request) {
         dependencies += fmt::format("<dependency>{}<exclusions>{}</exclusions></dependency>\n",
                                     coordinates_xml(name), exclusions);
     }
+
     return fmt::format(
         "<project><modelVersion>4.0.0</modelVersion>{}<dependencies>\n{}</dependencies></project>\n",
         coordinates_xml("io.riparium:download:1"), dependencies);
@@ -54,9 +55,11 @@ std::string explain_maven_failure(const ProcessResult& result, const std::string
         const std::size_t begin = text.rfind(words) + words.size();
         return text.substr(begin, text.find_first_of(" \n", begin) - begin);
     };
+
     if (mentions("No space left on device")) return "the disk is full. Free some space and try again.";
     if (mentions("Non-parseable settings")) return "~/.m2/settings.xml is not valid. Fix it and try again.";
     if (mentions("JAVA_HOME")) return "Maven cannot use JAVA_HOME. Correct or unset it, and try again.";
+
     constexpr std::string_view not_found = "Could not find artifact ",
                                not_sent = "Could not transfer artifact ";
     if (mentions(not_found)) {
@@ -64,6 +67,7 @@ std::string explain_maven_failure(const ProcessResult& result, const std::string
             "the repository has no {}. Check the coordinates, and the mirror in ~/.m2/settings.xml.",
             word_after(not_found));
     }
+
     std::string cause = fmt::format("Maven exited with code {}", result.exit_code);
     if (result.timed_out)
         cause = "Maven did not finish in time";
@@ -75,6 +79,7 @@ std::string explain_maven_failure(const ProcessResult& result, const std::string
         cause = "the repository cannot be reached, or refused " + word_after(not_sent);
     else if (mentions("Could not transfer"))
         cause = "the repository cannot be reached";
+
     return cause + ". Check the network, and the mirror and the proxy in ~/.m2/settings.xml, then try again. "
                    "Finished downloads are kept.";
 }

@@ -31,14 +31,17 @@ std::string compiler_failure(const ProcessResult& result) {
 
 base::Result<> PackageBuilder::build(const JavaPackage& package, const Options& options) const {
     if (store_.is_built(package)) return {};
+
     const fs::path staged = store_.work / package.name / "jars";
     fs::create_directories(staged);
+
     auto result = stage_jars(package, staged, options.may_download);
     if (result && !package.sources.empty()) result = compile(package, staged, options);
     if (result && options.finish) {
         on_progress_({"Inspecting " + package.name, jar_download_share});
         result = options.finish(staged);
     }
+
     if (result) store_.publish(staged, store_.folder(package));
     return result;
 }
@@ -50,14 +53,17 @@ base::Result<> PackageBuilder::stage_jars(const JavaPackage& package, const fs::
             download_jars(package, store_, progress_range(on_progress_, 0, jar_download_share), stop_);
         if (!downloaded) return downloaded;
     }
+
     for (const PinnedJar& jar : package.jars()) {
         const fs::path stored = store_.downloads / jar.sha256;
         if (!fs::exists(stored))
             return base::Error(base::ErrorCategory::not_found, jar.file_name + " has not been downloaded.");
+
         std::error_code no_link;
         fs::create_hard_link(stored, staged / jar.file_name, no_link);
         if (no_link) fs::copy_file(stored, staged / jar.file_name);
     }
+
     return {};
 }
 
@@ -68,9 +74,11 @@ base::Result<std::vector<std::string>> PackageBuilder::compiler_arguments(bool m
         const auto built =
             PackageBuilder(store_, java_, {}, stop_).build(ecj, {.may_download = may_download});
         if (!built) return built.error();
+
         arguments = {"-cp", class_path_of({store_.folder(ecj)}),
                      "org.eclipse.jdt.internal.compiler.batch.Main"};
     }
+
     // --release would need the file ct.sym, which some JREs lack.
     const std::string level = std::to_string(min_java_version);
     arguments.insert(arguments.end(), {"-source", level, "-target", level, "-encoding", "UTF-8", "-proc:none",
@@ -81,11 +89,14 @@ base::Result<std::vector<std::string>> PackageBuilder::compiler_arguments(bool m
 base::Result<> PackageBuilder::compile(const JavaPackage& package, const fs::path& staged,
                                        const Options& options) const {
     on_progress_({"Compiling " + package.name, jar_download_share});
+
     auto arguments = compiler_arguments(options.may_download);
     if (!arguments) return arguments.error();
+
     const fs::path folder = staged.parent_path(), classes = folder / "classes";
     fs::create_directories(classes);
     arguments->insert(arguments->end(), {"-d", classes, "-cp", class_path_of({staged, options.provided})});
+
     std::map<std::string, std::string> entries;
     for (const auto& [path, content] : package.sources) {
         if (path.starts_with("resources/")) {
@@ -95,6 +106,7 @@ base::Result<> PackageBuilder::compile(const JavaPackage& package, const fs::pat
             arguments->emplace_back(path);
         }
     }
+
     const auto result = run_process(java_.tool(*arguments, folder), {}, std::chrono::minutes(15), 0, stop_);
     if (!result) return result.error();
     if (result->exit_code != 0) {
@@ -102,6 +114,7 @@ base::Result<> PackageBuilder::compile(const JavaPackage& package, const fs::pat
                                          "JAVA_HOME to another Java. The cause: {}",
                                          package.name, java_.executable.string(), compiler_failure(*result)));
     }
+
     for (const fs::directory_entry& file : fs::recursive_directory_iterator(classes))
         if (file.is_regular_file()) entries[file.path().lexically_relative(classes)] = file_content(file);
     // The name sorts first, so that its classes and resources take precedence.

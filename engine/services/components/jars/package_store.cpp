@@ -72,16 +72,19 @@ std::shared_ptr<void> PackageStore::hold(const fs::path& package_folder) const {
 void PackageStore::publish(const fs::path& staged, const fs::path& package_folder,
                            std::string_view description) const {
     append_to_file(work / "marker", description);
+
     auto written = folder_entries(staged);
     written.insert(written.end(), {staged, work / "marker"});
     for (const fs::path& path : written) {
         if (!platform::sync_file(platform::open_for_reading(path)))
             throw fs::filesystem_error("fsync", path, {errno, std::generic_category()});
     }
+
     fs::create_directories(package_folder.parent_path());
     // The folder exists if it was held when the package was uninstalled.
     if (!fs::exists(package_folder)) fs::rename(staged, package_folder);
     fs::rename(work / "marker", marker_of(package_folder));
+
     for (const fs::path& marker : markers_in(package_folder.parent_path())) {
         if (fs::last_write_time(marker) + superseded_version_lifetime < fs::file_time_type::clock::now())
             fs::remove(marker);
@@ -97,12 +100,14 @@ void PackageStore::uninstall(std::string_view name, std::string_view kept_versio
 
 void PackageStore::sweep() const {
     bool has_deleted = false;
+
     for (const fs::path& package : folder_entries(root / "packages")) {
         for (const fs::path& revision : folder_entries(package)) {
             if (!fs::is_directory(revision) || fs::exists(marker_of(revision))) continue;
             const platform::Descriptor lock =
                 platform::open_locked(revision, platform::LockMode::try_exclusive);
             if (!lock) continue;
+
             // The rename keeps an interrupted deletion from looking like a complete folder.
             const fs::path deleted = package / "deleted";
             if (revision != deleted) fs::remove_all(deleted);
@@ -111,6 +116,7 @@ void PackageStore::sweep() const {
             has_deleted = true;
         }
     }
+
     if (!has_deleted) return;
     for (const fs::path& download : folder_entries(downloads))
         if (fs::hard_link_count(download) == 1) fs::remove(download);

@@ -120,23 +120,28 @@ std::vector<std::string> texts_in_binary(std::string_view bytes, std::size_t min
             if (bytes.starts_with('\0')) bytes.remove_prefix(1);
             size = start.size() - bytes.size();
         }
+
         if (size >= min_bytes) std::erase(texts.emplace_back(start.substr(0, size)), '\0');
     }
+
     return texts;
 }
 
 std::string folded(std::string_view bytes) {
     std::string out;
     out.reserve(bytes.size());
+
     while (!bytes.empty()) {
         const char first = bytes.front();
         const std::size_t before = bytes.size();
         const char32_t c = base::take_utf8(bytes);
+
         if (before - bytes.size() > 1)
             base::append_utf8(out, lower_case_letter(c));
         else
             out += first == '+' ? ' ' : base::lower_case(first);
     }
+
     return out;
 }
 

@@ -121,12 +121,14 @@ LeakCheck::Kind kind_of_names(const JsonTree& tree, std::uint32_t node, const Fi
 std::string edited_json(const JsonTree& tree, const JsonEdits& edits) {
     std::string out;
     std::size_t at = 0;
+
     for (const JsonEdit& edit : edits) {
         const JsonTree::Node& node = tree.node(edit.node);
         const std::size_t start = edit.is_name ? node.name_at - 1 : node.raw_at; // With the quotes.
         out.append(tree.text(), at, start - at).append(edit.json);
         at = start + (edit.is_name ? node.name_size + 2 : node.raw_size);
     }
+
     return out.append(tree.text(), at);
 }
 
@@ -140,11 +142,13 @@ bool has_unnamed_data(const JsonTree& tree, const serde::Schema& schema, serde::
         if (tree.name(node) == "type_url" && !tree.value(node).empty() &&
             tree.member(tree.node(node).parent, "value"))
             return true;
+
         if (!exact_integer(tree.name(node))) continue;
         if (!renumbered) renumbered = tree.text();
         renumbered->replace(tree.node(node).name_at, tree.node(node).name_size, tree.node(node).name_size,
                             '0');
     }
+
     return renumbered && !schema.encode(*renumbered, message);
 }
 
@@ -158,11 +162,13 @@ std::string any_member_of(const JsonTree& tree, std::uint32_t node) {
 std::map<std::string, std::vector<std::string>> sample_fields(const serde::Schema& schema,
                                                               serde::MessageIndex message) {
     constexpr int samples = 32;
+
     std::map<std::string, std::vector<std::string>> fields;
     base::Rng rng(1);
     for (int i = 0; i < samples; ++i) {
         const auto sample = schema.sample(rng, message);
         const auto tree = sample ? tree_of(*sample) : std::nullopt;
+
         for (std::uint32_t node = 0; tree && node < tree->size(); ++node) {
             if (is_container(*tree, node) || tree->node(node).kind == JsonKind::null) continue;
             for (const std::string& name : {field_of(*tree, node), any_member_of(*tree, node)}) {
@@ -172,6 +178,7 @@ std::map<std::string, std::vector<std::string>> sample_fields(const serde::Schem
             }
         }
     }
+
     return fields;
 }
 
@@ -445,6 +452,7 @@ RecordMasker::Replacement RecordMasker::mask_frame(Scope scope, const serde::Fra
     scope.schema_words = &known.words;
     std::vector<Leaf> leaves;
     find_leaves(scope, tree, 0, leaves);
+
     if (schema.type() == serde::SchemaType::protobuf) {
         if (scope.treatment != Treatment::masked && has_unnamed_data(tree, schema, message))
             throw fmt::format("its {} has fields that its schema does not declare", scope.part);
@@ -460,10 +468,12 @@ RecordMasker::Replacement RecordMasker::mask_frame(Scope scope, const serde::Fra
             const std::string field = field_of(tree, leaf.node);
             const std::size_t choice = leaf.is_name ? 0 : rejections[field], own = leaf.replacements.size();
             if (scope.is_key() && (choice > 0 || !leaf.first_is_distinct)) throw indistinct_key_reason();
+
             if (choice >= own && !known.samples.contains(message))
                 known.samples[message] = sample_fields(schema, message);
             const std::vector<std::string>& choices =
                 choice < own ? leaf.replacements : samples_for(known.samples[message], tree, leaf.node);
+
             const std::size_t index = choice < own ? choice : choice - own;
             if (index >= choices.size()) {
                 throw fmt::format("its schema accepts no replacement for a masked field of its {}",
@@ -471,9 +481,11 @@ RecordMasker::Replacement RecordMasker::mask_frame(Scope scope, const serde::Fra
             }
             edits.push_back({leaf.node, choices[index], leaf.is_name});
         }
+
         const auto payload = schema.encode(edited_json(tree, edits), message);
         if (payload)
             return std::string(base::as_text(serde::write_frame(frame, schema, {*payload, message}).bytes));
+
         const std::set<std::string> fields = rejected_fields(tree, edits, payload.error());
         if (fields.empty()) throw fmt::format("its {} does not match its schema", scope.part);
 
@@ -500,6 +512,7 @@ std::string RecordMasker::mask_binary(const Scope& scope, base::Bytes bytes) {
     } else {
         current_.leaks.add_replaced(scope, number.empty() ? std::string(base::as_text(bytes)) : number);
     }
+
     return std::string(base::as_text(pseudonyms_.of_binary(bytes)));
 }
 
@@ -556,6 +569,7 @@ RecordMasker::KnownSchema& RecordMasker::schema_of(const serde::Frame& frame) {
 bool RecordMasker::mask_part(const Scope& scope, std::optional<base::Bytes>& bytes,
                              std::optional<base::Bytes> schema_header) {
     if (!bytes || bytes->empty()) return false;
+
     if (is_replaced(scope.treatment)) current_.has_masked_field = true;
 
     if (scope.is_key() && selector_.masks_integer_keys()) {
@@ -566,10 +580,12 @@ bool RecordMasker::mask_part(const Scope& scope, std::optional<base::Bytes>& byt
         bytes = base::as_bytes(current_.buffers.emplace_back(mask_binary(scope, *bytes)));
         return true;
     }
+
     const auto frame = serde::parse_frame(*bytes, schema_header);
     const auto* id = frame ? std::get_if<std::int32_t>(&frame->id) : nullptr;
     // Most numbers start like a frame, with an ID that no registry assigns.
     const bool is_number = id && (*id <= 0 || (*id >= 1 << 24 && bytes->size() <= 16));
+
     KnownSchema& known = frame && !is_number && frame->framing != serde::Framing::avro_single_object
                              ? schema_of(*frame)
                              : no_schema_;
@@ -581,6 +597,7 @@ bool RecordMasker::mask_part(const Scope& scope, std::optional<base::Bytes>& byt
         throw undecodable_reason(scope, "has an unknown schema");
 
     Replacement replacement = tree ? mask_frame(scope, *frame, known, *tree) : mask_unframed(scope, *bytes);
+
     if (replacement) bytes = base::as_bytes(current_.buffers.emplace_back(std::move(*replacement)));
     return replacement.has_value();
 }

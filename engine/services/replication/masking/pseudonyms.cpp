@@ -44,14 +44,17 @@ std::string Pseudonyms::of_text(std::string_view text) const {
 /// of the input ("cycle walking" in Black and Rogaway, Ciphers with Arbitrary Finite Domains).
 std::int64_t Pseudonyms::of_integer(std::int64_t number) const {
     if (number < 0) return ~of_integer(~number);
+
     constexpr std::uint64_t one = 1;
     constexpr int rounds = 8;
+
     auto value = static_cast<std::uint64_t>(number);
     const auto width_of = [](std::uint64_t it) {
         return it < one << 31U ? 31U : it < one << 53U ? 53U : it < one << 63U ? 63U : 64U;
     };
     const unsigned width = width_of(value), half = (width + 1) / 2;
     const std::uint64_t low_bits = (one << half) - 1;
+
     do {
         for (int round = 0; round < rounds; ++round) {
             const std::uint64_t right = value & low_bits;
@@ -60,6 +63,7 @@ std::int64_t Pseudonyms::of_integer(std::int64_t number) const {
                 right << half | (((value >> half) ^ base::load_be<std::uint64_t>(noise.data())) & low_bits);
         }
     } while (width_of(value) != width);
+
     return static_cast<std::int64_t>(value);
 }
 
@@ -73,6 +77,7 @@ std::vector<base::Byte> Pseudonyms::of_binary(base::Bytes bytes) const {
     } else {
         (out = digest('b', base::as_text(bytes))).resize(pseudonym_bytes);
     }
+
     return out;
 }
 
@@ -82,6 +87,7 @@ std::string Pseudonyms::with_same_shape(std::string_view text) const {
         return static_cast<char>(first +
                                  static_cast<int>(rng.below(static_cast<std::uint64_t>(last - first) + 1)));
     };
+
     std::string out;
     while (!text.empty()) {
         const char32_t c = base::take_utf8(text);
@@ -94,6 +100,7 @@ std::string Pseudonyms::with_same_shape(std::string_view text) const {
         else
             out += static_cast<char>(c);
     }
+
     return out;
 }
 

@@ -88,6 +88,7 @@ base::Result<> ResourceReconciler::check_readable() const {
                            "account. Name the data folder of a cluster of the window or of 'ripariumctl aws "
                            "serve', or remove these sections.");
     }
+
     for (const auto& [type, error] : current_.unavailable) {
         // An empty list matches a cluster that lacks the feature, but what is hidden cannot be pruned.
         const bool prunes_hidden =
@@ -97,10 +98,12 @@ base::Result<> ResourceReconciler::check_readable() const {
                             : type == api::ResourceType::acl ? declares(desired_.acls)
                                                              : declares(desired_.quotas);
         if (!needed) continue;
+
         const std::string message = unavailable_message(type, error) +
                                     " Remove this section, or enable the feature and permit access to it.";
         return base::Error(error, api::located_message(desired_, type, {}, {}, message));
     }
+
     if (!desired_.topics) return {};
 
     // The reassignments are listed only if a topic seems to have more replicas than it declares.
@@ -113,11 +116,13 @@ base::Result<> ResourceReconciler::check_readable() const {
     for (const api::TopicSpec& topic : *desired_.topics) {
         const auto found = current_.unreadable_configs.find(topic.name);
         if (found == current_.unreadable_configs.end() || (topic.config.empty() && !command_.prune)) continue;
+
         const std::string message = fmt::format("The configs of topic {} cannot be read: {}", topic.name,
                                                 found->second.with_name() + '.');
         return base::Error(found->second, api::located_message(desired_, api::ResourceType::topic, topic.name,
                                                                "config", message));
     }
+
     return {};
 }
 
@@ -127,21 +132,25 @@ Awaitable<base::Result<>> ResourceReconciler::inspect_existing_topics() {
     for (api::TopicSpec& topic : *desired_.topics) {
         const auto found = std::ranges::lower_bound(existing, topic.name, {}, &api::TopicSpec::name);
         if (found == existing.end() || found->name != topic.name) continue;
+
         if (command_.tolerate_drift) {
             topic.partitions = std::max(topic.partitions, found->partitions);
             topic.replication_factor = found->replication_factor;
             if (current_.offline_topics.contains(topic.name)) topic.seed.clear();
         }
         if (topic.seed.empty()) continue;
+
         const auto missing = co_await missing_seed_records(client_, topic, !command_.tolerate_drift);
         if (!missing) {
             co_return base::Error(missing.error(),
                                   api::located_message(desired_, api::ResourceType::topic, topic.name, "seed",
                                                        missing.error().detail));
         }
+
         if (missing->records.empty()) found->seed = topic.seed;
         if (missing->has_other_records) unseeded_topics_.push_back(topic.name);
     }
+
     co_return base::Result<>();
 }
 
@@ -163,6 +172,7 @@ void ResourceReconciler::reject(api::ResourceType type, const std::string& name,
                                 std::string_view why) {
     const auto found = steps_.find({type, name});
     if (found == steps_.end()) return;
+
     api::ResourceChange& step = *found->second;
     // Kafka's message names the config that it rejects.
     if (field.empty()) {
@@ -172,12 +182,14 @@ void ResourceReconciler::reject(api::ResourceType type, const std::string& name,
                 field = change.field;
         }
     }
+
     step.action = PlanAction::impossible;
     step.note = api::located_message(desired_, type, name, field, why);
 }
 
 base::Result<> ResourceReconciler::reject_topics(const base::Result<client::Rejections>& rejections) {
     if (!rejections) return rejections.error();
+
     for (const auto& [name, error] : *rejections) {
         lost_race_ |= error.code == kafka::ErrorCode::topic_already_exists;
         const char* field = error.code == kafka::ErrorCode::invalid_replication_factor ? "replication_factor"
@@ -186,6 +198,7 @@ base::Result<> ResourceReconciler::reject_topics(const base::Result<client::Reje
         reject(api::ResourceType::topic, name, field,
                fmt::format("The cluster rejects topic {}: {}", name, error.with_name() + '.'));
     }
+
     return {};
 }
 
@@ -194,16 +207,20 @@ Awaitable<base::Result<>> ResourceReconciler::send_validatable(const ResourceReq
     if (is_cancelled_()) co_return apply_cancelled();
     const auto created = co_await client::create_topics(client_, requests.new_topics, validate_only);
     if (const auto sent = reject_topics(created); !sent) co_return sent;
+
     if (is_cancelled_()) co_return apply_cancelled();
     const auto grown = co_await client::grow_topics(client_, requests.partition_counts, validate_only);
     if (const auto sent = reject_topics(grown); !sent) co_return sent;
+
     if (is_cancelled_()) co_return apply_cancelled();
     const auto altered =
         co_await client::alter_topic_configs(client_, requests.config_changes, validate_only);
     if (const auto sent = reject_topics(altered); !sent) co_return sent;
+
     if (is_cancelled_()) co_return apply_cancelled();
     const auto quotas = co_await client::alter_quotas(client_, requests.quota_changes, validate_only);
     if (!quotas) co_return quotas.error();
+
     for (const auto& [entity, error] : *quotas) {
         reject(api::ResourceType::quota, api::quota_description(entity), {},
                "The cluster rejects the quota: " + error.with_name() + '.');
@@ -215,12 +232,15 @@ Awaitable<base::Result<>> ResourceReconciler::plan() {
     auto snapshot = co_await read_resources(client_, &desired_, std::nullopt);
     if (!snapshot) co_return snapshot.error();
     current_ = std::move(*snapshot);
+
     base::Result<> done = check_readable();
     if (done && desired_.topics) done = co_await inspect_existing_topics();
     if (!done) co_return done;
+
     changes_ = api::plan_changes(current_.resources, desired_, command_.prune);
     for (const std::string& name : unseeded_topics_) changes_.push_back(unseeded_warning(name));
     for (api::ResourceChange& step : changes_) steps_.emplace(std::pair(step.type, step.name), &step);
+
     const ResourceRequests requests = requests_for(changes_, current_.resources, desired_);
     check_seeds_and_passwords(requests);
     done = co_await send_validatable(requests, true);
@@ -243,14 +263,17 @@ base::Result<> ResourceReconciler::check_applicable() const {
 /// that lags or cannot be read is no reason to fail.
 Awaitable<base::Result<>> ResourceReconciler::await_propagation() {
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(10);
+
     const auto is_pending = [](const api::ResourceChange& step) {
         const auto is_seed = [](const api::FieldChange& change) { return change.field == "seed"; };
         return step.action != PlanAction::keep &&
                (step.action != PlanAction::update || !std::ranges::all_of(step.fields, is_seed));
     };
+
     const std::vector<std::string> no_topics;
     const auto brokers = co_await client_.metadata(no_topics);
     if (!brokers) co_return brokers.error();
+
     base::Duration pause = std::chrono::milliseconds(10);
     for (const client::Node& node : brokers->nodes) {
         while (std::chrono::steady_clock::now() < deadline) {
@@ -258,10 +281,12 @@ Awaitable<base::Result<>> ResourceReconciler::await_propagation() {
             if (!seen || std::ranges::none_of(api::plan_changes(seen->resources, desired_, command_.prune),
                                               is_pending))
                 break;
+
             co_await pause_for(pause);
             pause += pause / 2;
         }
     }
+
     co_return base::Result<>();
 }
 
@@ -269,21 +294,25 @@ Awaitable<base::Result<>> ResourceReconciler::apply_security(const ResourceReque
     const auto about = [](const std::string& what, const base::Error& error) {
         return base::Error(error, fmt::format("Cannot {}: {}", what, error.with_name() + '.'));
     };
+
     for (const api::UserSpec* user : requests.new_credentials) {
         const auto mechanism = static_cast<security::ScramMechanism>(user->mechanism);
         if (is_cancelled_()) co_return apply_cancelled();
         const auto done = co_await client::set_password(client_, user->name, *user->password, mechanism);
         if (!done) co_return about("create user " + user->name, done.error());
     }
+
     for (const api::UserSpec* user : requests.deleted_credentials) {
         const auto mechanism = static_cast<security::ScramMechanism>(user->mechanism);
         if (is_cancelled_()) co_return apply_cancelled();
         const auto done = co_await client::delete_credential(client_, user->name, mechanism);
         if (!done) co_return about("delete user " + user->name, done.error());
     }
+
     if (is_cancelled_()) co_return apply_cancelled();
     const auto created = co_await client::create_many_acls(client_, requests.new_acls);
     if (!created) co_return about("create the ACLs", created.error());
+
     if (is_cancelled_()) co_return apply_cancelled();
     const auto deleted = co_await client::delete_exact_acls(client_, requests.deleted_acls);
     if (!deleted) co_return about("delete the ACLs", deleted.error());
@@ -292,24 +321,29 @@ Awaitable<base::Result<>> ResourceReconciler::apply_security(const ResourceReque
 
 Awaitable<base::Result<>> ResourceReconciler::apply() {
     if (std::ranges::all_of(changes_, is_kept)) co_return base::Result<>();
+
     const ResourceRequests requests = requests_for(changes_, current_.resources, desired_);
     base::Result<> done = co_await send_validatable(requests, false);
     if (done) done = first_impossible();
     if (!done) co_return done;
+
     for (const api::TopicSpec* topic : requests.seeded_topics) {
         done = co_await client::await_topic(client_, topic->name);
         if (is_cancelled_()) co_return apply_cancelled();
         if (done) done = co_await write_seed(client_, *topic);
         if (done) continue;
+
         lost_race_ |= done.error().code == kafka::ErrorCode::out_of_order_sequence_number;
         reject(api::ResourceType::topic, topic->name, "seed",
                fmt::format("Cannot seed topic {}: {}", topic->name, done.error().with_name() + '.'));
         co_return first_impossible();
     }
+
     if (is_cancelled_()) co_return apply_cancelled();
     const auto deleted = co_await client::delete_topics(client_, requests.deleted_topics);
     done = reject_topics(deleted);
     if (done) done = first_impossible();
+
     if (done) done = co_await apply_security(requests);
     if (done) done = co_await await_propagation();
     co_return done;
@@ -317,15 +351,18 @@ Awaitable<base::Result<>> ResourceReconciler::apply() {
 
 Awaitable<base::Result<>> ResourceReconciler::restore_passwords() {
     if (!desired_.users || !current_.resources.users) co_return base::Result<>();
+
     for (const api::UserSpec& user : *desired_.users) {
         const auto is_same = [&](const api::UserSpec& other) {
             return other.name == user.name && other.mechanism == user.mechanism;
         };
         if (user.password.value_or("").empty() || std::ranges::none_of(*current_.resources.users, is_same))
             continue;
+
         const auto mechanism = static_cast<security::ScramMechanism>(user.mechanism);
         const auto done = co_await client::set_password(client_, user.name, *user.password, mechanism);
         if (done) continue;
+
         const std::string message =
             api::located_message(desired_, api::ResourceType::user, user.name, "password_env",
                                  fmt::format("Cannot change the password of user {}: {}. Check the free disk "
@@ -333,6 +370,7 @@ Awaitable<base::Result<>> ResourceReconciler::restore_passwords() {
                                              user.name, done.error().with_name(), user.password_env));
         co_return base::Error(done.error(), message);
     }
+
     co_return base::Result<>();
 }
 
@@ -354,13 +392,16 @@ Awaitable<base::Result<api::PlanResponse>> reconcile_resources(client::ClusterCl
                                        " Other steps may have been carried out. Apply again to do the rest.");
             }
         }
+
         if (reconciler.lost_race() && pause < longest_pause) {
             co_await pause_for(pause);
             continue;
         }
+
         const bool is_start = command.tolerate_drift; // A start also reports what is not declared.
         if (done && is_start) done = co_await reconciler.restore_passwords();
         if (!done) co_return done.error();
+
         api::PlanResponse response;
         response.changes = std::move(reconciler.changes());
         if (applies && !is_start) {

@@ -32,9 +32,11 @@ Awaitable<base::Result<>> read_topic_specs(client::ClusterClient& client, const 
                                            std::optional<std::int32_t> broker, ResourceSnapshot& snapshot) {
     auto shapes = co_await client::list_topic_shapes(client, broker);
     if (!shapes) co_return shapes.error();
+
     for (auto& entry : *shapes) snapshot.brokers_with_replicas.merge(entry.second.brokers);
     std::erase_if(*shapes,
                   [](const auto& one) { return one.second.internal || api::is_internal_topic(one.first); });
+
     std::vector<std::string> names;
     if (scope) {
         for (const api::TopicSpec& topic : *scope->topics)
@@ -42,9 +44,11 @@ Awaitable<base::Result<>> read_topic_specs(client::ClusterClient& client, const 
     } else {
         for (const auto& shape : *shapes) names.push_back(shape.first);
     }
+
     auto overrides = co_await client::describe_topic_overrides(client, names, broker);
     if (!overrides) co_return overrides.error();
     snapshot.unreadable_configs = std::move(overrides->rejections);
+
     auto& topics = snapshot.resources.topics.emplace();
     for (const auto& [name, shape] : *shapes) {
         api::TopicSpec& topic = topics.emplace_back();
@@ -53,9 +57,11 @@ Awaitable<base::Result<>> read_topic_specs(client::ClusterClient& client, const 
         topic.replication_factor = shape.replication_factor;
         topic.config = std::move(overrides->by_topic[name]);
         hide_own_throttle(topic.config);
+
         if (shape.has_offline_partition) snapshot.offline_topics.insert(name);
         snapshot.may_count_added_replicas |= shape.may_count_added_replicas;
     }
+
     co_return base::Result<>();
 }
 
@@ -74,6 +80,7 @@ Awaitable<base::Result<>> read_user_specs(client::ClusterClient& client, std::op
                                           ResourceSnapshot& snapshot) {
     const auto users = co_await client::describe_users(client, broker);
     if (!users) co_return note_unavailable(snapshot, api::ResourceType::user, users.error());
+
     auto& specs = snapshot.resources.users.emplace();
     std::map<std::string, int> uses;
     for (const client::User& user : *users) {
@@ -85,6 +92,7 @@ Awaitable<base::Result<>> read_user_specs(client::ClusterClient& client, std::op
             spec.password_env = variable;
         }
     }
+
     co_return base::Result<>();
 }
 
@@ -93,6 +101,7 @@ Awaitable<base::Result<>> read_acl_specs(client::ClusterClient& client, std::opt
     const client::AclQuery all;
     const auto acls = co_await client::describe_acls(client, all, broker);
     if (!acls) co_return note_unavailable(snapshot, api::ResourceType::acl, acls.error());
+
     auto& specs = snapshot.resources.acls.emplace();
     for (const security::Acl& from : *acls) {
         const api::Acl acl = to_api_acl(from);
@@ -104,6 +113,7 @@ Awaitable<base::Result<>> read_acl_specs(client::ClusterClient& client, std::opt
             specs.push_back(acl);
         }
     }
+
     std::ranges::sort(specs);
     specs.erase(std::unique(specs.begin(), specs.end()), specs.end());
     co_return base::Result<>();
@@ -113,10 +123,12 @@ Awaitable<base::Result<>> read_quota_specs(client::ClusterClient& client, std::o
                                            ResourceSnapshot& snapshot) {
     const auto quotas = co_await client::describe_quotas(client, broker);
     if (!quotas) co_return note_unavailable(snapshot, api::ResourceType::quota, quotas.error());
+
     const auto is_standard = [](const auto& part) {
         return part.first == "user" || part.first == "client-id" || part.first == "ip";
     };
     const auto looks_like_default = [](const auto& part) { return part.second == api::default_quota_entity; };
+
     auto& specs = snapshot.resources.quotas.emplace();
     for (const client::Quota& quota : *quotas) {
         if (!std::ranges::all_of(quota.owner, is_standard)) {
@@ -130,6 +142,7 @@ Awaitable<base::Result<>> read_quota_specs(client::ClusterClient& client, std::o
             specs.push_back(api::Quota{quota.owner, quota.limits});
         }
     }
+
     std::ranges::sort(specs, {}, &api::Quota::owner);
     co_return base::Result<>();
 }
@@ -223,6 +236,7 @@ std::map<std::string, std::string> notable_broker_config(const api::ConfigRespon
     // A local cluster has Amazon MSK's defaults for these, which differ from Apache Kafka's.
     constexpr std::string_view always[] = {"auto.create.topics.enable", "default.replication.factor",
                                            "min.insync.replicas", "unclean.leader.election.enable"};
+
     std::map<std::string, std::string> settings;
     for (const api::ConfigEntry& entry : config.entries) {
         const metadata::ConfigDefinition* key = metadata::find_broker_config(entry.name);
@@ -232,6 +246,7 @@ std::map<std::string, std::string> notable_broker_config(const api::ConfigRespon
         if (metadata::validate_static_broker_configs({{entry.name, *entry.value}}))
             settings[entry.name] = *entry.value;
     }
+
     return settings;
 }
 

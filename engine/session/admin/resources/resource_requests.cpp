@@ -46,6 +46,7 @@ void add_topic_requests(const api::TopicSpec& topic, const api::ResourceChange& 
         created.replication_factor = topic.replication_factor;
         created.configs = topic.config;
     }
+
     for (const api::FieldChange& change : step.fields) {
         if (change.field == "seed") requests.seeded_topics.push_back(&topic);
         if (step.action != StepAction::update) continue;

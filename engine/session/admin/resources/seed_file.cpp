@@ -12,12 +12,15 @@ namespace admin {
 base::Result<std::vector<serde::RecordDraft>> read_seed_file(const std::string& path) {
     constexpr std::int64_t max_bytes = 64 << 20;
     constexpr std::size_t max_records = 1'000'000;
+
     const auto invalid = [&](std::string_view why) {
         return base::Error(base::ErrorCategory::invalid_argument,
                            fmt::format("{}: {}{}", path, why, why.ends_with('.') ? "" : "."));
     };
+
     std::error_code error;
     if (!std::filesystem::is_regular_file(path, error)) return invalid("it is missing or not a regular file");
+
     serde::RecordFile file(path, serde::RecordFile::Kind::json_lines);
     std::vector<serde::RecordDraft> records;
     while (file.size() <= max_bytes && records.size() <= max_records) {
@@ -32,6 +35,7 @@ base::Result<std::vector<serde::RecordDraft>> read_seed_file(const std::string& 
         }
         records.push_back(std::move(**record));
     }
+
     return invalid("a seed has at most 64 MiB and 1,000,000 records. Load more with 'ripariumctl produce'");
 }
 
@@ -40,6 +44,7 @@ std::vector<std::vector<serde::RecordDraft>> assign_seed(std::vector<serde::Reco
     const bool keeps_partitions = std::ranges::all_of(records, [&](const serde::RecordDraft& record) {
         return !record.partition || (*record.partition >= 0 && *record.partition < partitions);
     });
+
     std::vector<std::vector<serde::RecordDraft>> assigned(static_cast<std::size_t>(partitions));
     std::int32_t next = 0;
     for (serde::RecordDraft& record : records) {
@@ -49,6 +54,7 @@ std::vector<std::vector<serde::RecordDraft>> assign_seed(std::vector<serde::Reco
         }
         assigned[static_cast<std::size_t>(*record.partition)].push_back(std::move(record));
     }
+
     return assigned;
 }
 

@@ -31,9 +31,11 @@ Awaitable<base::Result<StoredRecord>> compare_record(client::ClusterClient& clie
     query.start = client::ScanQuery::Start::offset;
     query.start_value = offset;
     query.limit = 1;
+
     const auto found = co_await collect_records(client, std::move(query));
     if (!found) co_return found.error();
     if (found->empty() || found->front().offset != offset) co_return StoredRecord::deleted;
+
     const bool is_same =
         same_payload(found->front().key, expected.key) && same_payload(found->front().value, expected.value);
     co_return is_same ? StoredRecord::same : StoredRecord::different;
@@ -46,6 +48,7 @@ client::ProducerRecord seed_record(const std::string& topic, serde::RecordDraft&
     record.key = std::move(draft.key);
     record.value = std::move(draft.value);
     record.timestamp_ms = draft.timestamp_ms;
+
     for (auto& [name, value] : draft.headers) {
         client::RecordHeader& header = record.headers.emplace_back();
         header.key = std::move(name);
@@ -60,12 +63,15 @@ Awaitable<base::Result<MissingSeed>> missing_seed_records(client::ClusterClient&
                                                           const api::TopicSpec& topic, bool always_compare) {
     MissingSeed missing;
     missing.sequences.producer_id = seed_producer_id;
+
     auto records = read_seed_file(topic.seed);
     if (!records) co_return records.error();
+
     const std::vector<std::int32_t> all_partitions;
     const auto ends = co_await client.list_offsets(topic.name, all_partitions, client::latest);
     if (!ends) co_return ends.error();
     if (ends->empty()) co_return base::Error(kafka::ErrorCode::leader_not_available);
+
     auto seed = assign_seed(std::move(*records), static_cast<std::int32_t>(ends->size()));
     std::vector<std::size_t> written(seed.size());
     bool complete = true, is_longer = false;
@@ -73,15 +79,19 @@ Awaitable<base::Result<MissingSeed>> missing_seed_records(client::ClusterClient&
         const auto index = static_cast<std::size_t>(end.partition);
         if (index >= seed.size() || end.offset < 0)
             co_return base::Error(kafka::ErrorCode::leader_not_available);
+
         written[index] = std::min(static_cast<std::size_t>(end.offset), seed[index].size());
         missing.sequences.next[end.partition] = static_cast<std::int32_t>(written[index]);
         complete = complete && written[index] == seed[index].size();
         is_longer = is_longer || end.offset > std::ssize(seed[index]);
     }
+
     if (complete && !always_compare) co_return missing;
+
     missing.has_other_records = is_longer && !complete;
     for (std::size_t index = 0; index < seed.size() && !missing.has_other_records; ++index) {
         if (written[index] == 0) continue;
+
         const auto last = static_cast<std::int64_t>(written[index] - 1);
         const auto stored =
             co_await compare_record(client, topic.name, last, seed[index][written[index] - 1]);
@@ -90,7 +100,9 @@ Awaitable<base::Result<MissingSeed>> missing_seed_records(client::ClusterClient&
         missing.has_other_records =
             complete ? *stored == StoredRecord::different : *stored != StoredRecord::same;
     }
+
     if (missing.has_other_records) co_return missing;
+
     for (std::size_t index = 0; index < seed.size(); ++index) {
         for (std::size_t i = written[index]; i < seed[index].size(); ++i)
             missing.records.push_back(seed_record(topic.name, seed[index][i]));

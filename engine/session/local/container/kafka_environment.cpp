@@ -51,6 +51,7 @@ std::vector<PublishedListener> default_published_listeners(const std::string& ho
             }
         }
     }
+
     return all;
 }
 
@@ -66,6 +67,7 @@ public:
         merge_listener_settings();
         read_security();
         read_broker_config();
+
         if (!ignored_.empty()) {
             config_.warnings.push_back(
                 fmt::format("These settings have no effect in Riparium: {}.", fmt::join(ignored_, ", ")));
@@ -98,9 +100,11 @@ private:
 
     void collect_settings() {
         constexpr std::string_view prefix = "KAFKA_";
+
         const auto mounted = contexts::parse_properties(inputs_.properties);
         if (!mounted) fail("server.properties", mounted.error().detail);
         for (const auto& [key, value] : *mounted) settings_[key] = {value, key};
+
         for (const auto& [name, value] : inputs_.variables) {
             if (name.starts_with(prefix)) {
                 settings_[config_key_of(name.substr(prefix.size()))] = {std::string(base::trimmed(value)),
@@ -115,6 +119,7 @@ private:
             fail(zookeeper.source,
                  "Riparium has no ZooKeeper mode. Remove this setting and the ZooKeeper container.");
         }
+
         constexpr const char* one_container =
             "Riparium runs all brokers and controllers in one container. Keep one, and remove this setting. "
             "For three "
@@ -125,6 +130,7 @@ private:
             if (const Setting voters = take(key); lower_case_items(voters.value).size() > 1)
                 fail(voters.source, one_container);
         }
+
         for (const char* key : {"broker.id", "node.id"}) {
             const Setting setting = take(key);
             const std::int64_t id = metadata::parse_integer(setting.value).value_or(0);
@@ -133,10 +139,12 @@ private:
             else if (!setting.value.empty())
                 ignored_.insert(setting.source);
         }
+
         for (const char* key : {"log.dir", "log.dirs"}) {
             if (const std::string folders = take(key).value; !folders.empty())
                 config_.log_dir = folders.substr(0, folders.find(','));
         }
+
         const std::string id = variable("CLUSTER_ID");
         config_.cluster_id = base::Uuid::parse(id);
         if (!id.empty() && !config_.cluster_id) {
@@ -151,6 +159,7 @@ private:
             if (entry.starts_with(base::lower_case(listener) + ':'))
                 protocol = base::trimmed(entry.substr(listener.size() + 1));
         }
+
         for (const api::ListenerKind kind : api::listener_kinds)
             if (protocol == base::lower_case(listener_name(kind))) return kind;
         fail("KAFKA_LISTENER_SECURITY_PROTOCOL_MAP",
@@ -164,6 +173,7 @@ private:
         const std::string controller_names = take("controller.listener.names").value;
         const auto controllers =
             lower_case_items(controller_names.empty() ? node::controller_listener : controller_names);
+
         if (bound_setting.value.empty() && advertised_setting.value.empty()) {
             const std::string name = "RIPARIUM_ADVERTISED_HOST",
                               host = variable(name).empty() ? "localhost" : variable(name);
@@ -174,18 +184,22 @@ private:
                 return;
             }
         }
+
         if (advertised_setting.value.empty())
             advertised_setting = {bound_setting.value, "KAFKA_ADVERTISED_LISTENERS"};
         std::vector<ListenerAddress> bound = addresses_in(bound_setting);
+
         config_.plan = {.plaintext = false};
         for (ListenerAddress advertised : addresses_in(advertised_setting)) {
             if (std::ranges::count(controllers, base::lower_case(advertised.name)) > 0) continue;
+
             if (bound_setting.value.empty()) bound.emplace_back(advertised).host.clear();
             const auto listener = std::ranges::find(bound, advertised.name, &ListenerAddress::name);
             if (listener == bound.end()) {
                 fail(advertised_setting.source, fmt::format("Nothing listens for {}. Add it to {}.",
                                                             advertised.name, bound_setting.source));
             }
+
             if (advertised.host.empty()) advertised.host = inputs_.host_name;
             if (advertised.is_wildcard()) {
                 fail(advertised_setting.source, fmt::format("Clients cannot connect to {}. For {}, advertise "
@@ -193,18 +207,22 @@ private:
                                                             "name to other containers.",
                                                             advertised.host, advertised.name));
             }
+
             config_.listeners.push_back({kind_of(advertised.name, protocols), *listener, advertised});
             config_.plan->open(config_.listeners.back().kind, true);
             bound.erase(listener);
         }
+
         if (config_.listeners.empty()) {
             fail(advertised_setting.source,
                  "Add a listener for clients, such as PLAINTEXT://localhost:9092.");
         }
+
         // Generated client settings name the first listener of each kind.
         std::ranges::stable_partition(config_.listeners, [](const PublishedListener& it) {
             return it.advertised.host == "localhost" || it.advertised.host == "127.0.0.1";
         });
+
         for (const ListenerAddress& unused : bound) {
             if (std::ranges::count(controllers, base::lower_case(unused.name)) == 0) {
                 config_.warnings.push_back(
@@ -233,9 +251,11 @@ private:
         for (const auto& [key, setting] : std::map(settings_)) {
             if (!key.starts_with("listener.name.")) continue;
             settings_.erase(key);
+
             std::string name = without_listener_prefix(key).value_or("");
             if (const std::size_t at = name.find("sasl."); at != name.npos)
                 name.erase(0, at); // A mechanism's name.
+
             if (name == "sasl.jaas.config") {
                 read_users(setting.source, contexts::parse_jaas(setting.value));
             } else if (!name.starts_with("sasl.") && !name.starts_with("ssl.")) {
@@ -246,6 +266,7 @@ private:
                      fmt::format("All listeners share this setting. Give it the value of {}.", first.source));
             }
         }
+
         for (auto& [key, setting] : merged) settings_[key] = std::move(setting);
     }
 
@@ -253,9 +274,11 @@ private:
         constexpr std::string_view prefix = "user_";
         if (!module) fail(source, module.error().detail);
         if (!module->login_module.ends_with(".PlainLoginModule")) return;
+
         std::map<std::string, std::string> users;
         for (const auto& [option, password] : module->options)
             if (option.starts_with(prefix)) users[option.substr(prefix.size())] = password;
+
         if (!config_.passwords.empty() && users != config_.passwords)
             fail(source, "All listeners share their users. Give each listener the same users and passwords.");
         config_.passwords = std::move(users);
@@ -274,19 +297,23 @@ private:
 
     void read_security() {
         if (config_.passwords.empty() && !inputs_.jaas.empty()) read_jaas_file();
+
         // With an authorizer, Kafka denies what no ACL allows. Riparium's default is MSK's.
         const Setting authorizer = take("authorizer.class.name");
         if (!authorizer.value.empty())
             settings_.emplace("allow.everyone.if.no.acl.found", Setting{"false", authorizer.source});
+
         auto& plan = config_.plan;
         const bool may_encrypt = !plan || plan->tls || plan->scram || plan->iam;
         if (plan) plan->in_cluster_tls = may_encrypt || plan->sasl_plaintext || !authorizer.value.empty();
+
         const std::string mode = base::lower_case(take("ssl.client.auth").value);
         if (!mode.empty() || !inputs_.has_layout) {
             config_.certificate = mode.empty() || mode == "none" ? api::ClientCertificate::none
                                   : mode == "requested"          ? api::ClientCertificate::accepted
                                                                  : api::ClientCertificate::required;
         }
+
         for (const auto& [key, setting] : settings_) {
             if (may_encrypt && key.starts_with("ssl.keystore.")) {
                 fail(setting.source,
@@ -308,6 +335,7 @@ private:
     void read_broker_config() {
         if (!inputs_.has_layout)
             config_.broker_config["auto.create.topics.enable"] = "true"; // Kafka's default.
+
         for (const auto& [key, setting] : settings_) {
             const metadata::ConfigDefinition* definition = metadata::find_broker_config(key);
             if (!definition || definition->layout_derived ||
@@ -315,6 +343,7 @@ private:
                 ignored_.insert(setting.source);
                 continue;
             }
+
             if (const auto valid = metadata::validate_value(*definition, setting.value); !valid)
                 fail(setting.source, valid.error().detail);
             config_.broker_config[key] = setting.value;

@@ -35,19 +35,23 @@ std::string build_name(const std::string& version) {
 /// brokers share one range 127.N.0.0/16.
 std::set<net::Endpoint> attachable_endpoints(const NodeList& list) {
     constexpr std::uint16_t service_ports[] = {8081, 8083, 8088};
+
     std::set<net::Endpoint> all;
     std::set<std::int32_t> ranges;
     for (const NodeList::Node& node : list.nodes) {
         const auto place = net::address_parts_of(node.endpoint);
         if (!place || !list.layout) return {};
         ranges.insert(place->range);
+
         if (node.ref.kind != api::NodeKind::broker) continue;
         node::Config broker{.endpoint = node.endpoint};
         configure_listeners(broker, *list.layout);
         for (const node::Listener& listener : broker.listeners) all.insert(listener.endpoint);
+
         for (const std::uint16_t port : service_ports)
             all.emplace(fmt::format("127.{}.0.1", place->range), port);
     }
+
     return ranges.size() == 1 ? all : std::set<net::Endpoint>();
 }
 
@@ -57,8 +61,10 @@ net::TunnelServer::Route route_remote_request(const fs::path& data_dir, const st
         const auto socket = connect_control_socket(data_dir);
         return {.socket = socket ? *socket : -1};
     }
+
     if (request == describe_request) {
         (void)load_admin_connection(data_dir); // Issues or renews the owner's certificate.
+
         base::JsonObject description{{"build", build_name(version)}};
         for (const char* name : mirrored_files) {
             if (std::ifstream file(data_dir / name); file)
@@ -119,6 +125,7 @@ base::Result<> Attachment::refresh() {
                      : " Set RIPARIUM_TOKEN to the value that the container has."));
     }
     if (lock_ && *text == description_) return {};
+
     const base::JsonObject description = base::parse_object(*text).value_or(base::JsonObject());
     if (const std::string build = base::text_at(description, "build"); build != build_name(version_)) {
         return base::Error(
@@ -126,9 +133,11 @@ base::Result<> Attachment::refresh() {
             fmt::format("The cluster runs Riparium {:.60}, and this is {}. Use the same version for both.",
                         build, build_name(version_)));
     }
+
     base::Result<> done = lock_ ? base::Result<>() : create_folder();
     if (done && !lock_)
         return {}; // Another process serves the folder. This one takes over when that one ends.
+
     for (const char* name : mirrored_files) {
         if (const base::Json* content = description.if_contains(name);
             done && content && content->is_string())
@@ -136,6 +145,7 @@ base::Result<> Attachment::refresh() {
     }
     if (done) done = forward_addresses();
     if (!done) return base::Error(base::ErrorCategory::aborted, done.error().detail);
+
     ClusterRegistry().add(folder_);
     description_ = *text;
     return {};
@@ -144,6 +154,7 @@ base::Result<> Attachment::refresh() {
 base::Result<> Attachment::create_folder() {
     if (!folder_.is_absolute())
         return base::Error(base::ErrorCategory::io, "There is no home folder. Set HOME.");
+
     std::error_code ignored;
     fs::create_directories(folder_.parent_path(), ignored);
     for (const fs::path& folder : {folder_, folder_ / "security"})
@@ -164,8 +175,10 @@ base::Result<> Attachment::forward_addresses() {
         return base::Error(base::ErrorCategory::unavailable,
                            "The cluster has no addresses of its own. Read its log.");
     }
+
     list->document_file.clear(); // It is a path of another machine.
     if (auto saved = save_node_list(disk, folder_, *list); !saved) return saved;
+
     const std::int32_t range = net::address_parts_of(*endpoints.begin())->range;
     if (std::exchange(range_, range) != range) claim_ = net::RangeClaim(range);
     if (!claim_.is_acquired()) {
@@ -176,6 +189,7 @@ base::Result<> Attachment::forward_addresses() {
                 "one of the two with --new-addresses.",
                 range));
     }
+
     for (const net::Endpoint& endpoint : endpoints) {
         if (forwarded_.insert(endpoint).second) {
             if (const auto opened = tunnel_.forward(endpoint, endpoint.text()); !opened) {

@@ -23,6 +23,7 @@ std::optional<api::ResponseBody> respond_offline(const std::filesystem::path& fo
         (logs && logs->after < 0) || command.is<api::ReadSeries>() || command.is<api::DescribeMonitoring>();
     platform::PosixDisk disk;
     if (!reads_history || !disk.exists(folder / monitoring::store_name)) return {};
+
     const base::SystemClock clock;
     std::promise<api::ResponseBody> promise;
     const auto is_approved = [](const api::Approval& approval) { return ApprovalStore().contains(approval); };
@@ -34,6 +35,7 @@ std::optional<api::ResponseBody> respond_offline(const std::filesystem::path& fo
                                  [](const api::MonitoringRow&) {},
                                  is_approved},
                                 folder);
+
     auto response = promise.get_future();
     monitor.submit(command, [&](api::ResponseBody what) { promise.set_value(std::move(what)); });
     return response.get();
@@ -54,9 +56,11 @@ public:
     void set_wake(std::function<void()> fn) override { remote_->set_wake(std::move(fn)); }
     api::Batch drain() override {
         api::Batch batch = remote_->drain();
+
         const std::lock_guard lock(mutex_);
         for (api::Response& response : batch.responses)
             if (refused_.erase(response.request_id) > 0) response.body = api::Failed{refusal_};
+
         if (!batch.cluster) return batch;
         batch.cluster->data_dir = folder_;
         if (batch.cluster->state == api::ClusterState::stopped) {

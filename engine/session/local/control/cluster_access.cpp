@@ -85,8 +85,10 @@ base::Result<client::ClusterOptions> client_options_for(const api::ClusterRef& c
 
 base::Result<> check_write_access(const api::ClusterRef& cluster) {
     if (cluster.context.empty()) return {};
+
     const auto saved = contexts::ContextStore().list();
     if (!saved) return saved.error();
+
     const auto context = std::ranges::find(*saved, cluster.context, &api::Context::name);
     if (context == saved->end()) {
         return base::Error(

@@ -30,6 +30,7 @@ bool is_own_file(const fs::path& path, platform::FileType type) {
 /// socket that accepts nothing would block.
 std::optional<RegisteredCluster> inspect_data_dir(const fs::path& data_dir) {
     if (!is_own_file(data_dir / node_list_name, platform::FileType::regular)) return std::nullopt;
+
     RegisteredCluster cluster{data_dir.filename(), data_dir, {}, false};
     platform::PosixDisk disk;
     if (const auto list = load_node_list(disk, data_dir)) {
@@ -44,6 +45,7 @@ std::optional<RegisteredCluster> inspect_data_dir(const fs::path& data_dir) {
         platform::close_descriptor(*socket);
         cluster.running = true;
     }
+
     if (!cluster.running && !check_not_attached(data_dir)) return std::nullopt; // Its `attach` was killed.
     return cluster;
 }
@@ -57,6 +59,7 @@ ClusterRegistry::ClusterRegistry(const fs::path& state_dir)
 
 void ClusterRegistry::add(const fs::path& data_dir) const {
     if (root_.empty()) return;
+
     std::error_code error;
     const fs::path target = fs::canonical(data_dir, error);
     if (!error) fs::create_directories(root_, error);
@@ -65,6 +68,7 @@ void ClusterRegistry::add(const fs::path& data_dir) const {
         const auto digest = crypto::hash(crypto::Digest::sha256, base::as_bytes(target.native()));
         fs::create_symlink(target, root_ / fmt::format("{:02x}", fmt::join(digest, "")), error);
     }
+
     if (error && error != std::errc::file_exists) {
         base::log::warn("cluster",
                         "Cannot write to {} ({}), so ripariumctl needs --data-dir for this cluster.",
@@ -81,6 +85,7 @@ void ClusterRegistry::prune() const {
 
 std::vector<RegisteredCluster> ClusterRegistry::list() const {
     prune();
+
     std::vector<RegisteredCluster> clusters;
     for (const fs::path& entry : entries()) {
         std::error_code error;
@@ -89,6 +94,7 @@ std::vector<RegisteredCluster> ClusterRegistry::list() const {
         if (error || std::ranges::count(clusters, data_dir, &RegisteredCluster::data_dir) > 0) continue;
         if (auto cluster = inspect_data_dir(data_dir)) clusters.push_back(std::move(*cluster));
     }
+
     std::ranges::sort(clusters, {},
                       [](const RegisteredCluster& it) { return std::tie(it.name, it.data_dir); });
     return clusters;

@@ -85,6 +85,7 @@ private:
     void handle_line() {
         const auto state = state_.lock();
         if (!state) return;
+
         boost::json::error_code error;
         const boost::json::value request = boost::json::parse(line_, error);
         const boost::json::value* command = request.find_pointer("/command", error);
@@ -115,6 +116,7 @@ void ControlSocket::State::accept() {
                 self->clients.insert(client);
                 client->read();
             }
+
             self->accept();
         });
 }
@@ -132,8 +134,10 @@ Result<std::unique_ptr<ControlSocket>> ControlSocket::open(net::Loop& loop, cons
     const fs::path path = folder / control_socket_name;
     const auto state = std::make_shared<State>(loop.context(), path, std::move(attach));
     const SocketPath address(folder);
+
     std::error_code gone;
     fs::remove(path, gone);
+
     boost::system::error_code error;
     state->acceptor.open(stream_protocol(), error);
     if (!error) platform::close_on_exec(state->acceptor.native_handle());
@@ -153,6 +157,7 @@ Result<std::unique_ptr<ControlSocket>> ControlSocket::open(net::Loop& loop, cons
             fmt::format("Cannot create {} ({}), so ripariumctl will not be able to reach this cluster.",
                         path.string(), error.message()));
     }
+
     state->accept();
     return std::unique_ptr<ControlSocket>(new ControlSocket(state));
 }
@@ -169,6 +174,7 @@ Result<int> connect_control_socket(const fs::path& folder) {
                      fmt::format("{} is a symbolic link, and could lead to another program. Remove it.",
                                  (folder / control_socket_name).string()));
     }
+
     const SocketPath path(folder);
     platform::Descriptor socket = platform::open_local_socket(platform::LocalSocketType::stream);
     if (socket && platform::connect_local(socket.get(), path.text)) {
@@ -178,7 +184,9 @@ Result<int> connect_control_socket(const fs::path& folder) {
                                  "command as that user.",
                                  folder.string()));
     }
+
     const int reason = errno;
+
     const std::string name = folder.string();
     if (reason == ENOENT && !fs::exists(folder)) {
         return Error(ErrorCategory::unavailable,

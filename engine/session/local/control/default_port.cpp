@@ -65,11 +65,13 @@ base::Result<> DefaultPortFile::update(Change change) const {
         return base::Error(base::ErrorCategory::io,
                            "Cannot assign localhost:9092, because there is no state folder. Set HOME.");
     }
+
     std::error_code ignored; // Writing reports the problem.
     std::filesystem::create_directories(file_.parent_path(), ignored);
     const platform::DirectoryLock lock(file_.parent_path());
     const std::optional<DefaultPortOwner> next = change();
     if (!next) return {};
+
     const auto object = base::to_json(StoredPortOwner{next->data_dir.string(), next->temporary});
     return platform::write_private_file(file_, boost::json::serialize(object) + '\n');
 }
@@ -85,14 +87,17 @@ base::Result<> DefaultPortFile::assign(const std::filesystem::path& data_dir, bo
 base::Result<> DefaultPortFile::assign_if_unowned(const std::filesystem::path& data_dir, bool temporary,
                                                   bool first_start) const {
     if (file_.empty()) return {};
+
     return update([&]() -> std::optional<DefaultPortOwner> {
         const auto current = owner();
+
         std::error_code error;
         // A folder that cannot be examined counts as existing.
         const bool exists = current && (std::filesystem::exists(current->data_dir, error) || error);
         // Testing the port occupies it for a moment, which could defeat an owner that is starting.
         const bool in_use =
             current && current->temporary && !net::can_bind({"127.0.0.1", default_kafka_port});
+
         if (!takes_default_port(current, {first_start, exists, in_use})) return std::nullopt;
         return DefaultPortOwner{canonical_data_dir(data_dir), temporary};
     });

@@ -134,10 +134,12 @@ void add_described(json::object& object, const T& value) {
 void add_service_json(json::object& object, const api::ServiceStatus& service) {
     const auto is_zero = [](const auto& count) { return count.second == 0; };
     if (service.state == api::ServiceState::off && std::ranges::all_of(service.counts, is_zero)) return;
+
     if (!service.url.empty()) object[service.id] = service.url;
     if (service.state || !service.other_urls.empty())
         object[service.id + "_other_urls"] = json::value_from(service.other_urls);
     if (!service.problem.empty()) object[service.id + "_problem"] = service.problem;
+
     for (const auto& [key, count] : service.counts) object[key] = count;
     if (service.state) object[service.id + "_state"] = json_name(*service.state);
     if (!service.jobs.empty()) object["failing_" + service.jobs] = json::value_from(service.failing_jobs);
@@ -147,19 +149,24 @@ void add_derived(json::object& object, const api::ClusterRow& row) {
     add_if_set(object, "address_note", row.address_note);
     if (row.default_port.listening) object["default_port"] = default_kafka_address;
     add_if_set(object, "default_port_problem", row.default_port.problem);
+
     for (const api::ServiceStatus& service : row.features.statuses()) add_service_json(object, service);
     add_if_set(object, "remote_store", remote_store_location(row));
     add_if_set(object, "enforce_volume_size", row.layout->enforce_volume_size);
     add_if_set(object, "automatic_recovery", row.layout->automatic_recovery);
     if (!row.recoveries.empty()) add_member(object, "recoveries", row.recoveries);
+
     add_if_set(object, "security_groups", row.security.security_groups);
     add_if_set(object, "ingress_rules", row.security.ingress_rules);
     add_listeners_json(object, row.security);
+
     add_if_set(object, "alarms", row.watch.alarms);
     add_if_set(object, "monitoring_warnings", row.watch.warnings);
+
     std::vector<std::string> findings;
     for (const api::Finding& finding : row.findings) findings.push_back(finding_message(finding));
     add_if_set(object, "found", findings);
+
     add_member(object, "network_rules", row.security.network_rules);
     if (row.security.network_rules) object["denied_connections"] = row.security.denied_connections;
 }
@@ -196,6 +203,7 @@ void add_derived(json::object& object, const api::FaultRow& row) {
     object = {{"key", row.key.id}, {"kind", json_name(row.kind)}, {"since_ms", row.since_ms}};
     add_member(object, "node", row.node);
     add_if_set(object, "az", row.az);
+
     if (row.kind == api::FaultKind::link) {
         object["to_az"] = row.to_az;
         add_member(object, "link", row.link);
@@ -227,10 +235,12 @@ void add_derived(json::object& object, const api::Problem& problem) {
     add_if_set(object, "az", problem.az);
     add_if_set(object, "to_az", problem.to_az);
     add_if_set(object, "service", problem.service);
+
     if (problem.kind == api::ProblemKind::key_disabled) object["key"] = problem.total;
     if (problem.kind == api::ProblemKind::service_jobs_failing) object["jobs"] = problem.total;
     if (problem.kind == api::ProblemKind::machine_overloaded) object["delayed_percent"] = problem.total;
     if (problem.kind == api::ProblemKind::remote_store_slow) object["delay_ms"] = problem.total;
+
     add_if_set(object, "detail", problem.detail);
     add_if_set(object, "partitions", problem.partitions.count);
     add_if_set(object, "partition_names", partition_names(problem.partitions));
@@ -343,6 +353,7 @@ void set_unmeasured_values(json::object& status) {
 json::object external_json(const api::ExternalRow& row, std::int64_t now_ms) {
     json::object object;
     add_described(object, row);
+
     json::array& data = object["data"].emplace_array();
     for (const auto& [kind, status] : row.data) {
         json::object entry{{"kind", json_name(kind)}, {"availability", json_name(status.availability)}};
@@ -350,6 +361,7 @@ json::object external_json(const api::ExternalRow& row, std::int64_t now_ms) {
         add_if_set(entry, "detail", status.detail);
         data.push_back(std::move(entry));
     }
+
     return object;
 }
 
@@ -377,9 +389,11 @@ json::object partition_json(const api::PartitionRow& row, const api::Reach& reac
     json::object object;
     add_described(object, row.key);
     add_described(object, row);
+
     if (!row.min_insync_replicas) set_unknown(object, {"min_insync_replicas"});
     if (row.offsets_unknown) set_unknown(object, {"log_start_offset", "high_watermark", "log_end_offset"});
     if (row.size_unknown) set_unknown(object, {"size"});
+
     add_if_set(object, "lost_records", row.lost.committed);
     add_if_set(object, "truncated_records", row.lost.uncommitted);
     add_if_set(object, "damaged", row.damaged);
@@ -390,26 +404,31 @@ json::object partition_json(const api::PartitionRow& row, const api::Reach& reac
 json::object status_json(const api::RowStore& rows, bool lists_partitions, std::int64_t now_ms) {
     const std::vector<api::Problem> problems = api::problems_of(rows);
     const api::Summary summary = api::summary_of(rows, problems);
+
     json::object status;
     add_member(status, "cluster", rows.cluster);
     add_member(status, "health", summary.verdict);
     add_member(status, "problems", problems);
     status["access"] = access_json(api::access_of(rows.cluster));
+
     status["azs"] = rows_json(rows.azs);
     status["brokers"] = nodes_json(rows, api::NodeKind::broker, rows.brokers);
     status["controllers"] = nodes_json(rows, api::NodeKind::controller, rows.controllers);
     status["links"] = rows_json(rows.links);
     status["faults"] = rows_json(rows.faults);
     status["topics"] = rows_json(rows.topics);
+
     status["brokers_online"] = summary.brokers_online;
     status["controllers_alive"] = summary.controllers_alive;
     add_member(status, "partitions", summary.partitions);
     if (!api::are_topics_known(rows))
         for (auto& count : status["partitions"].as_object()) count.value() = nullptr;
+
     if (rows.cluster.external) {
         status["external"] = external_json(*rows.cluster.external, now_ms);
         set_unmeasured_values(status);
     }
+
     if (!lists_partitions) return status;
     const api::Reach reach(rows);
     json::array& details = status["partition_details"].emplace_array();

@@ -51,9 +51,11 @@ json::object refusal_json(const api::AccessRefused& event) {
     json::object object{{"event", "access_refused"}, {"cause", json_name(event.cause)},
                         {"broker", event.broker},    {"listener", json_name(event.listener)},
                         {"host", event.host},        {"times", event.times}};
+
     const auto add = [&](const char* name, const std::string& text) {
         if (!text.empty()) object[name] = text;
     };
+
     add("client_id", event.client_id);
     add("principal", event.principal);
     add("detail", event.detail);
@@ -76,11 +78,13 @@ std::vector<std::pair<std::string, std::string>> open_listeners(const api::Secur
     for (const api::ListenerRow& listener : row.listeners) {
         const std::string& addresses = is_public ? listener.public_bootstrap : listener.bootstrap;
         if (addresses.empty()) continue;
+
         const bool tls = listener.kind == api::ListenerKind::tls;
         if (!tls || row.plan.certificate != api::ClientCertificate::required)
             open.emplace_back(json_name(listener.kind), addresses);
         if (tls && row.plan.certificate != api::ClientCertificate::none) open.emplace_back("mtls", addresses);
     }
+
     return open;
 }
 

@@ -47,11 +47,13 @@ DocumentField DocumentField::at_path(std::string_view path) const {
         const auto bracket = step.find('[');
         field = field[step.substr(0, bracket)];
         if (bracket == std::string::npos) continue;
+
         const std::size_t index = std::stoul(step.substr(bracket + 1));
         const bool exists = field.node_ && index < field.node_->children.size();
         field =
             field.child(exists ? &field.node_->children[index] : nullptr, field.path_ + step.substr(bracket));
     }
+
     return field;
 }
 
@@ -153,9 +155,11 @@ std::map<std::string, std::string> DocumentField::settings() const {
         } else {
             value = member.is(FieldKind::boolean) ? base::lower_case(member.node_->text) : member.node_->text;
         }
+
         if (std::max(value.size(), member.key().size()) > INT16_MAX)
             member.fail("a setting has at most 32,767 bytes.");
     }
+
     return values;
 }
 

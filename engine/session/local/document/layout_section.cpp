@@ -33,8 +33,10 @@ std::string range_text(std::int32_t range) {
 void read_azs(const DocumentField& azs, api::ClusterLayout& layout) {
     for (const DocumentField& item : azs.items()) {
         item.expect_keys({"name", "brokers"});
+
         api::AzLayout& az = layout.azs.emplace_back();
         az.name = item["name"].text(true);
+
         for (const DocumentField& entry : item["brokers"].items()) {
             entry.expect_keys({"id", "storage_gib"});
             api::BrokerLayout& broker = az.brokers.emplace_back();
@@ -58,6 +60,7 @@ void read_range(const DocumentField& field, api::ClusterLayout& layout) {
 void read_listeners(const DocumentField& listeners, api::ClusterLayout& layout) {
     listeners.expect_keys({"plaintext", "tls", "client_certificates", "scram", "iam", "sasl_plaintext",
                            "in_cluster_tls", "reach"});
+
     api::ListenerPlan& plan = layout.listeners;
     if (const auto plaintext = listeners["plaintext"]; plaintext.is(DocumentNode::Kind::boolean))
         plan.plaintext = plaintext.boolean();
@@ -65,6 +68,7 @@ void read_listeners(const DocumentField& listeners, api::ClusterLayout& layout) 
         layout.plaintext_port = static_cast<std::uint16_t>(plaintext.integer(1, UINT16_MAX));
     for (const auto& [key, member] : listener_switches)
         if (const auto field = listeners[key]) plan.*member = field.boolean();
+
     const DocumentField::Words reaches(api::listener_reach_names.begin(), api::listener_reach_names.end());
     if (const auto field = listeners["reach"])
         plan.reach = static_cast<api::ListenerReach>(field.choice(reaches));
@@ -86,12 +90,14 @@ void read_broker_config(const DocumentField& config, api::ClusterLayout& layout)
     const auto valid =
         metadata::validate_static_broker_configs({layout.broker_config.begin(), layout.broker_config.end()});
     if (valid) return;
+
     const std::string& message = valid.error().detail;
     std::string_view named; // Kafka's message names the key.
     for (const auto& setting : layout.broker_config) {
         if (setting.first.size() > named.size() && message.find(setting.first) != std::string::npos)
             named = setting.first;
     }
+
     const DocumentField culprit = config[named];
     config.fail(message + (message.ends_with('.') ? "" : "."), &culprit);
 }
@@ -101,6 +107,7 @@ void read_storage(const DocumentField& root, api::ClusterLayout& layout) {
     if (const auto field = root["automatic_recovery"]) layout.automatic_recovery = field.boolean();
     if (const auto field = root["recovery_delay_ms"])
         layout.recovery_delay_ms = field.integer(0, api::max_recovery_delay_ms);
+
     const DocumentField tiered = root["tiered_storage"];
     if (!tiered) return api::follow_remote_storage_switch(layout);
     if (tiered.is(DocumentNode::Kind::boolean)) {
@@ -109,6 +116,7 @@ void read_storage(const DocumentField& root, api::ClusterLayout& layout) {
     }
     if (!tiered.is(DocumentNode::Kind::map))
         return tiered.fail("true, false or a map with a location is expected here.");
+
     tiered.expect_keys({"location", "s3_endpoint", "s3_region", "aws_profile"});
     api::RemoteStoreConfig& store = layout.tiered_storage.emplace();
     for (const auto& [key, member] : remote_store_fields)
@@ -117,6 +125,7 @@ void read_storage(const DocumentField& root, api::ClusterLayout& layout) {
 
 void write_storage(const api::ClusterLayout& layout, DocumentNode& root) {
     using Kind = DocumentNode::Kind;
+
     if (layout.tiered_storage == api::RemoteStoreConfig()) {
         root.add("tiered_storage", Kind::boolean, "true");
     } else if (layout.tiered_storage) {
@@ -126,6 +135,7 @@ void write_storage(const api::ClusterLayout& layout, DocumentNode& root) {
                 store.add(key, Kind::string, text);
         }
     }
+
     if (layout.enforce_volume_size) root.add("enforce_volume_size", Kind::boolean, "true");
     if (layout.automatic_recovery) root.add("automatic_recovery", Kind::boolean, "true");
     if (layout.recovery_delay_ms != api::ClusterLayout().recovery_delay_ms)
@@ -135,11 +145,13 @@ void write_storage(const api::ClusterLayout& layout, DocumentNode& root) {
 /// Writes only the settings that differ from a plaintext-only cluster.
 void write_listeners(const api::ClusterLayout& layout, DocumentNode& listeners) {
     using Kind = DocumentNode::Kind;
+
     const api::ListenerPlan& plan = layout.listeners;
     if (plan.plaintext)
         listeners.add("plaintext", Kind::number, std::to_string(layout.plaintext_port));
     else
         listeners.add("plaintext", Kind::boolean, "false");
+
     for (const auto& [key, member] : listener_switches)
         if (plan.*member) listeners.add(key, Kind::boolean, "true");
     if (plan.certificate != api::ClientCertificate::none) {
@@ -201,12 +213,14 @@ std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root)
         }
         return std::nullopt;
     }
+
     api::ClusterLayout layout;
     if (const auto preset = root["preset"]) {
         if (root["azs"]) preset.fail("a preset stands for a list of azs. Remove one of the two.");
         layout = *api::preset(api::preset_names()[preset.choice(api::preset_names())]);
     }
     layout.name = root["name"].text(true);
+
     if (const auto field = root["azs"]) read_azs(field, layout);
     if (const auto field = root["listeners"]) read_listeners(field, layout);
     if (const auto field = root["network_rules"]) read_network_rules(field, layout);
@@ -214,6 +228,7 @@ std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root)
     layout.features = read_feature_settings(root);
     read_storage(root, layout);
     if (const auto field = root["addresses"]) read_range(field, layout);
+
     if (const auto problems = api::problems_of(layout); !problems.empty())
         root.at_path(problems[0].path).fail(problems[0].message);
     return layout;
@@ -221,11 +236,14 @@ std::optional<api::ClusterLayout> read_layout_section(const DocumentField& root)
 
 void write_layout_section(const api::ClusterLayout& layout, DocumentNode& root) {
     using Kind = DocumentNode::Kind;
+
     root.add("name", Kind::string, layout.name);
+
     DocumentNode& azs = root.add("azs", Kind::list);
     for (const api::AzLayout& az : layout.azs) {
         DocumentNode& item = azs.add({}, Kind::map);
         item.add("name", Kind::string, az.name);
+
         DocumentNode& brokers = item.add("brokers", Kind::list);
         for (const api::BrokerLayout& broker : az.brokers) {
             DocumentNode& entry = brokers.add({}, Kind::map);
@@ -233,6 +251,7 @@ void write_layout_section(const api::ClusterLayout& layout, DocumentNode& root) 
             entry.add("storage_gib", Kind::number, std::to_string(broker.storage_bytes / bytes_per_gib));
         }
     }
+
     write_listeners(layout, root.add("listeners", Kind::map));
     if (layout.network_rules) {
         DocumentNode& rules = root.add("network_rules", Kind::list);
@@ -241,6 +260,7 @@ void write_layout_section(const api::ClusterLayout& layout, DocumentNode& root) 
     write_feature_settings(layout.features, root);
     write_storage(layout, root);
     if (layout.address_range > 0) root.add("addresses", Kind::string, range_text(layout.address_range));
+
     DocumentNode& config = root.add("broker_config", Kind::map);
     for (const auto& [key, value] : layout.broker_config) config.add(key, Kind::string, value);
 }

@@ -25,12 +25,14 @@ using api::ResourceType;
 api::TopicSpec read_topic(const DocumentField& item) {
     constexpr std::int64_t max_partitions = 100'000;
     item.expect_keys({"name", "partitions", "replication_factor", "config", "seed"});
+
     api::TopicSpec topic;
     topic.name = item["name"].text();
     if (const auto valid = metadata::validate_topic_name(topic.name); !valid)
         item["name"].fail(valid.error().detail);
     if (api::is_internal_topic(topic.name))
         item["name"].fail("this name is reserved for internal topics. Choose another name.");
+
     if (const auto field = item["partitions"])
         topic.partitions = static_cast<std::int32_t>(field.integer(1, max_partitions));
     if (const auto field = item["replication_factor"])
@@ -43,6 +45,7 @@ api::TopicSpec read_topic(const DocumentField& item) {
 void read_topics(const DocumentField& section, ClusterResources& resources) {
     std::map<std::string, std::string> names; // By the name with which Kafka detects collisions.
     auto& topics = resources.topics.emplace();
+
     for (const DocumentField& item : section.items()) {
         const api::TopicSpec& topic = topics.emplace_back(read_topic(item));
         const auto [other, is_new] =
@@ -54,8 +57,10 @@ void read_topics(const DocumentField& section, ClusterResources& resources) {
                     : fmt::format("{} collides with {}, because Kafka treats '.' and '_' alike.", topic.name,
                                   other->second));
         }
+
         record_locations(resources, ResourceType::topic, topic.name, item,
                          {"partitions", "replication_factor", "seed"});
+
         if (topic.config.empty()) continue;
         for (const DocumentField& setting : item["config"].members()) {
             resources.locations[api::location_key(ResourceType::topic, topic.name,
@@ -67,6 +72,7 @@ void read_topics(const DocumentField& section, ClusterResources& resources) {
 
 void write_topics(const ClusterResources& resources, DocumentNode& root) {
     if (!resources.topics) return;
+
     DocumentNode& list = root.add("topics", ValueKind::list);
     for (const api::TopicSpec& topic : *resources.topics) {
         DocumentNode& item = list.add({}, ValueKind::map);
@@ -75,6 +81,7 @@ void write_topics(const ClusterResources& resources, DocumentNode& root) {
         if (topic.replication_factor > 0)
             item.add("replication_factor", ValueKind::number, std::to_string(topic.replication_factor));
         if (!topic.seed.empty()) item.add("seed", ValueKind::string, topic.seed);
+
         if (topic.config.empty()) continue;
         DocumentNode& config = item.add("config", ValueKind::map);
         for (const auto& [key, value] : topic.config) config.add(key, ValueKind::string, value);
@@ -98,6 +105,7 @@ bool is_credential_variable(std::string_view variable) {
         "twine_",  "vault_",   "ssh_",        "pgpassword",   "mysql_pwd"};
     constexpr std::string_view suffixes[] = {"_token", "_api_key", "_access_key", "_secret_key",
                                              "_private_key"};
+
     const std::string name = base::lower_case(variable);
     // A dump appends any name to these prefixes.
     if (name.starts_with("kafka_password") || name.starts_with("connector_")) return false;
@@ -107,8 +115,10 @@ bool is_credential_variable(std::string_view variable) {
 
 void read_users(const DocumentField& section, ClusterResources& resources) {
     using api::ScramMechanism;
+
     auto& users = resources.users.emplace();
     std::set<std::pair<std::string, ScramMechanism>> credentials;
+
     for (const DocumentField& item : section.items()) {
         if (item["password"]) {
             item["password"].fail(
@@ -116,16 +126,19 @@ void read_users(const DocumentField& section, ClusterResources& resources) {
                 "with password_env instead.");
         }
         item.expect_keys({"name", "password_env", "mechanism"});
+
         api::UserSpec& user = users.emplace_back();
         user.name = item["name"].text();
         if (user.name == "*" || user.name == "ANONYMOUS" || base::trimmed(user.name) != user.name)
             item["name"].fail("a user name cannot be * or ANONYMOUS, or start or end with a space.");
+
         user.password_env = read_secret_variable(item["password_env"]);
         if (const auto field = item["mechanism"]) {
             if (field.choice({scram_mechanism_name(ScramMechanism::sha_512),
                               scram_mechanism_name(ScramMechanism::sha_256)}) == 1)
                 user.mechanism = ScramMechanism::sha_256;
         }
+
         if (!credentials.emplace(user.name, user.mechanism).second)
             item["name"].fail(fmt::format("user {} is declared twice. Remove one of them.", user.name));
         record_locations(resources, ResourceType::user, user.name, item, {"password_env"});
@@ -166,15 +179,18 @@ const DocumentField::Words acl_operation_words{"all",
 api::ResourcePattern read_acl_resource(const DocumentField& item) {
     api::ResourcePattern resource;
     int count = 0;
+
     for (std::size_t i = 0; i < acl_resource_keys.size(); ++i) {
         const DocumentField field = item[acl_resource_keys[i]];
         if (!field) continue;
         if (++count > 1) field.fail("an ACL names one resource. Write a separate ACL for this one.");
+
         resource.kind = static_cast<api::ResourceKind>(first_acl_code + i);
         const bool is_cluster = resource.kind == api::ResourceKind::cluster;
         resource.name = is_cluster ? std::string(api::cluster_resource) : field.text();
         if (is_cluster && !field.boolean()) field.fail("true is expected here.");
     }
+
     if (count == 0)
         item.fail(fmt::format("an ACL needs one of the keys {}.", fmt::join(acl_resource_keys, ", ")));
     if (const auto field = item["pattern"]; field && field.choice({"literal", "prefixed"}) == 1)
@@ -185,17 +201,21 @@ api::ResourcePattern read_acl_resource(const DocumentField& item) {
 void read_acls(const DocumentField& section, ClusterResources& resources) {
     DocumentField::Words keys{"principal", "operations", "pattern", "permission", "host"};
     keys.insert(keys.end(), acl_resource_keys.begin(), acl_resource_keys.end());
+
     auto& acls = resources.acls.emplace();
     std::set<api::Acl> declared;
     for (const DocumentField& item : section.items()) {
         item.expect_keys(keys);
+
         api::Acl acl;
         acl.principal = item["principal"].text();
         if (const auto colon = acl.principal.find(':'); colon == 0 || colon == std::string::npos)
             item["principal"].fail("a type and a name are expected here, such as User:alice.");
+
         acl.resource = read_acl_resource(item);
         if (const auto field = item["permission"]) acl.allow = field.choice({"allow", "deny"}) == 0;
         if (const auto field = item["host"]) acl.host = field.text();
+
         const auto operations = item["operations"].items();
         if (operations.empty()) item["operations"].fail("at least one operation is expected here.");
         for (const DocumentField& operation : operations) {
@@ -212,18 +232,22 @@ void read_acls(const DocumentField& section, ClusterResources& resources) {
 
 void write_acls(const ClusterResources& resources, DocumentNode& root) {
     if (!resources.acls) return;
+
     std::map<api::Acl, std::set<api::Operation>> grouped;
     for (api::Acl acl : *resources.acls) {
         const api::Operation operation = std::exchange(acl.operation, api::Operation::all);
         grouped[acl].insert(operation);
     }
+
     const auto word = [](const DocumentField::Words& words, auto code) {
         return std::string(words.at(static_cast<std::size_t>(code) - first_acl_code));
     };
+
     DocumentNode& list = root.add("acls", ValueKind::list);
     for (const auto& [acl, operations] : grouped) {
         DocumentNode& item = list.add({}, ValueKind::map);
         item.add("principal", ValueKind::string, acl.principal);
+
         if (acl.resource.kind == api::ResourceKind::cluster)
             item.add("cluster", ValueKind::boolean, "true");
         else
@@ -232,6 +256,7 @@ void write_acls(const ClusterResources& resources, DocumentNode& root) {
             item.add("pattern", ValueKind::string, "prefixed");
         if (!acl.allow) item.add("permission", ValueKind::string, "deny");
         if (acl.host != "*") item.add("host", ValueKind::string, acl.host);
+
         DocumentNode& words = item.add("operations", ValueKind::list);
         for (const api::Operation operation : operations)
             words.add({}, ValueKind::string, word(acl_operation_words, operation));
@@ -250,9 +275,11 @@ const DocumentField::Words quota_limit_keys{metadata::producer_byte_rate, metada
 void read_quotas(const DocumentField& section, ClusterResources& resources) {
     DocumentField::Words keys = quota_limit_keys;
     for (const auto& entity : quota_entity_keys) keys.push_back(entity.first);
+
     auto& quotas = resources.quotas.emplace();
     for (const DocumentField& item : section.items()) {
         item.expect_keys(keys);
+
         api::Quota& quota = quotas.emplace_back();
         for (const auto& [key, type] : quota_entity_keys) {
             if (const auto field = item[key]) {
@@ -260,9 +287,11 @@ void read_quotas(const DocumentField& section, ClusterResources& resources) {
                 quota.owner[type] = name == api::default_quota_entity ? std::nullopt : std::optional(name);
             }
         }
+
         const bool is_of_ip = quota.owner.contains("ip");
         if (quota.owner.empty() || (is_of_ip && quota.owner.size() > 1))
             item.fail("a quota needs a user, a client_id, both of them, or an ip.");
+
         for (const std::string_view key : quota_limit_keys) {
             if (const auto field = item[key]) {
                 quota.limits[std::string(key)] = field.positive_number();
@@ -273,6 +302,7 @@ void read_quotas(const DocumentField& section, ClusterResources& resources) {
             }
         }
         if (quota.limits.empty()) item.fail("a quota needs a limit, such as producer_byte_rate.");
+
         if (!record_locations(resources, ResourceType::quota, api::quota_description(quota.owner), item, {}))
             item.fail("this quota is declared twice. Put its limits into one entry.");
     }
@@ -280,6 +310,7 @@ void read_quotas(const DocumentField& section, ClusterResources& resources) {
 
 void write_quotas(const ClusterResources& resources, DocumentNode& root) {
     if (!resources.quotas) return;
+
     DocumentNode& list = root.add("quotas", ValueKind::list);
     for (const api::Quota& quota : *resources.quotas) {
         DocumentNode& item = list.add({}, ValueKind::map);
@@ -315,6 +346,7 @@ std::string read_secret_variable(const DocumentField& field) {
                                "read it. Use a variable such as APP_PASSWORD.",
                                name));
     }
+
     return name;
 }
 

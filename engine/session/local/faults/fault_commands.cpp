@@ -39,6 +39,7 @@ NodeHost::Done make_completion_barrier(std::size_t arrivals, NodeHost::Done done
         std::size_t left;
         Result<> first;
     };
+
     const auto state = std::make_shared<State>(State{arrivals, {}});
     return [state, done = std::move(done)](const Result<>& result) {
         if (!result && state->first) state->first = result;
@@ -52,12 +53,14 @@ NodeHost::Done make_completion_barrier(std::size_t arrivals, NodeHost::Done done
 
 void NodeCommands::handle(api::RequestId request_id, const api::LosePower& command) {
     if (!fleet_.az(command.az)) return reject_request(request_id, fleet_.unknown_az_message(command.az));
+
     std::vector<NodeHost*> nodes = fleet_.all();
     std::erase_if(nodes, [&](const NodeHost* node) {
         const bool elsewhere = !command.az.empty() && node->config().rack != command.az;
         return elsewhere || (node->state() == NodeHost::State::down && !node->busy());
     });
     if (nodes.empty()) return reject_request(request_id, "No node is running at that location.");
+
     lose_power(std::move(nodes),
                [this, request_id](const Result<>& result) { responder_.respond(request_id, result); });
 }
@@ -73,6 +76,7 @@ void NodeCommands::lose_power(std::vector<NodeHost*> nodes, Done done) {
             });
         }
     });
+
     for (NodeHost* node : nodes) kill(*node, FaultKind::power_lost, killed);
 }
 
@@ -88,6 +92,7 @@ void NodeCommands::cut_az(const std::string& az, bool cut) {
     } else if (const api::FaultRow* fault = faults_.find_for_az(az)) {
         faults_.clear_fault(fault->key);
     }
+
     fleet_.links().cut_az(*fleet_.az(az), cut);
     aggregator_.set_az_cut(az, cut);
     publish_links();
@@ -111,6 +116,7 @@ void NodeCommands::set_link(const std::string& from, const std::string& to, cons
     fleet_.links().set(*fleet_.az(from), *fleet_.az(to), to_net_link_state(state));
     if (const api::FaultRow* old = faults_.find_for_link(from, to)) faults_.clear_fault(old->key);
     if (state.ok()) return;
+
     api::FaultRow fault;
     fault.kind = FaultKind::link;
     fault.az = from;
@@ -131,6 +137,7 @@ void NodeCommands::handle(api::RequestId request_id, const api::SetLink& command
         return reject_request(
             request_id, "Latency and bandwidth must not be negative, and loss must be between 0 and 1.");
     }
+
     set_link(command.from_az, command.to_az, command.state);
     if (command.both_ways) set_link(command.to_az, command.from_az, command.state);
     publish_links();
@@ -141,6 +148,7 @@ void NodeCommands::publish_links() {
     for (const std::string& from : fleet_.azs()) {
         for (const std::string& to : fleet_.azs()) {
             if (from == to) continue;
+
             api::LinkRow& row = link_rows_[{from, to}];
             row.key = {from, to};
             row.state = api_link_state(fleet_.links().state(*fleet_.az(from), *fleet_.az(to)));
@@ -152,20 +160,24 @@ void NodeCommands::publish_links() {
 void NodeCommands::report_links(base::Instant now) {
     const bool first = last_link_report_at_ == base::Instant{};
     if (!first && now <= last_link_report_at_) return; // No time has passed, so there is no rate.
+
     const std::chrono::duration<double> past = now - std::exchange(last_link_report_at_, now);
     for (const net::LinkTraffic& traffic : fleet_.links().traffic()) {
         std::uint64_t& before = link_bytes_[{traffic.from, traffic.to}];
         const std::uint64_t bytes = traffic.bytes - std::exchange(before, traffic.bytes);
         if (first || traffic.from == net::outside || traffic.to == net::outside || traffic.from == traffic.to)
             continue;
+
         const auto name = [this](net::Az az) { return fleet_.azs()[static_cast<std::size_t>(az - 1)]; };
         api::LinkRow& row = link_rows_[{name(traffic.from), name(traffic.to)}];
         const double rate = static_cast<double>(bytes) / past.count();
         if (rate == row.bytes_rate) continue;
+
         row.key = {name(traffic.from), name(traffic.to)};
         row.bytes_rate = rate;
         aggregator_.publish_link(row);
     }
+
     if (first) publish_links();
 }
 
@@ -177,9 +189,11 @@ void NodeCommands::set_disk(NodeHost& node, api::DiskState state, std::int32_t d
     fault.full = state == api::DiskState::full;
     fleet_.disk().set(node.config().folder, fault);
     aggregator_.set_disk_state(node.ref(), state);
+
     for (const FaultKind kind : {FaultKind::disk_slow, FaultKind::disk_full})
         if (const api::FaultRow* old = faults_.find_for_node(kind, node.ref())) faults_.clear_fault(old->key);
     if (state == api::DiskState::ok) return;
+
     api::FaultRow row;
     row.kind = state == api::DiskState::slow ? FaultKind::disk_slow : FaultKind::disk_full;
     row.node = node.ref();
@@ -204,6 +218,7 @@ void NodeCommands::handle(api::RequestId request_id, const api::LoseVolume& comm
                                                       "again in a moment.",
                                                       command.broker));
     }
+
     // Both operations are queued now, so that nothing can start the broker between them.
     if (node->state() == NodeHost::State::down) // It keeps the fault that says why.
         faults_.add_fault({.kind = FaultKind::volume_lost, .node = node->ref()});
@@ -222,6 +237,7 @@ void NodeCommands::handle(api::RequestId request_id, const api::LiftFault& comma
         responder_.respond(request_id, api::Done{}); // It was already lifted.
         return;
     }
+
     const api::FaultRow fault = *found;
     switch (fault.kind) {
     case FaultKind::node_killed:
@@ -246,34 +262,41 @@ void NodeCommands::handle(api::RequestId request_id, const api::LiftFault& comma
         responder_.respond(request_id, api::Done{});
         return;
     }
+
     return reject_request(request_id, "This fault cannot be cleared.");
 }
 
 void NodeCommands::clear_network_and_disk_faults() {
     fleet_.links().heal();
+
     for (const api::FaultRow& fault : faults_.all()) {
         if (fault.kind == FaultKind::az_cut) cut_az(fault.az, false);
         if (fault.kind == FaultKind::link || fault.kind == FaultKind::rule) faults_.clear_fault(fault.key);
+
         NodeHost* node = fault.node ? fleet_.node(*fault.node) : nullptr;
         const bool of_disk = fault.kind == FaultKind::disk_slow || fault.kind == FaultKind::disk_full;
         if (node && of_disk) set_disk(*node, api::DiskState::ok, 0);
     }
+
     publish_links();
 }
 
 void NodeCommands::handle(api::RequestId request_id, const api::LiftAllFaults&) {
     clear_network_and_disk_faults();
+
     std::vector<NodeHost*> frozen, dead;
     for (NodeHost* node : fleet_.all()) {
         if (node->being_removed()) continue;
         if (node->frozen()) frozen.push_back(node);
         if (node->state() == NodeHost::State::down && !node->busy()) dead.push_back(node);
     }
+
     const auto all_online = [this] {
         return std::ranges::all_of(fleet_.all(), [this](const NodeHost* node) {
             return node->being_removed() || aggregator_.online(node->ref());
         });
     };
+
     auto done = make_completion_barrier(
         frozen.size() + dead.size() + 1, [this, request_id, all_online](const Result<>& result) {
             if (!result) return responder_.respond(request_id, result);
@@ -284,6 +307,7 @@ void NodeCommands::handle(api::RequestId request_id, const api::LiftAllFaults&) 
                                 "All faults are cleared, but some nodes are not back online yet.");
             });
         });
+
     for (NodeHost* node : frozen) thaw(*node, done);
     for (NodeHost* node : dead) start(*node, done);
     done({});

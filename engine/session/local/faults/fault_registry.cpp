@@ -19,10 +19,12 @@ void FaultRegistry::add_fault(FaultRow fault) {
                other.to_az == fault.to_az;
     });
     if (same && fault.kind != FaultKind::rule) clear_fault(same->key);
+
     fault.key = {next_key_++};
     fault.since_ms = clock_.wall_ms();
     faults_[fault.key] = fault;
     if (fault.kind == FaultKind::rule) aggregator_.request_capture()->arm(all());
+
     feed_.put(fault);
     aggregator_.event(api::FaultStarted{fault});
 }

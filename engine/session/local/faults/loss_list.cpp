@@ -21,6 +21,7 @@ json::object loss_state_to_json(const PartitionLossState& entry) {
                           {"end", entry.lost.end},
                           {"at", entry.lost.at_ms}};
     }
+
     return object;
 }
 
@@ -29,10 +30,12 @@ PartitionLossState loss_state_from_json(const json::value& from) {
     PartitionLossState entry;
     const auto topic = base::Uuid::parse(json::value_to<std::string>(from.at("topic")));
     if (!topic) throw std::invalid_argument("invalid topic ID");
+
     entry.topic = *topic;
     entry.partition = from.at("partition").to_number<std::int32_t>();
     entry.leader_epoch = from.at("epoch").to_number<std::int32_t>();
     entry.committed = from.at("committed").to_number<std::int64_t>();
+
     if (const json::value* lost = from.as_object().if_contains("lost")) {
         entry.lost.committed = lost->at("committed").to_number<std::int64_t>();
         entry.lost.uncommitted = lost->at("uncommitted").to_number<std::int64_t>();
@@ -60,6 +63,7 @@ base::Result<std::vector<PartitionLossState>> load_losses(platform::Disk& disk,
     if (!disk.exists(path)) return partitions;
     const auto content = platform::read_file(disk, path);
     if (!content) return content.error();
+
     try {
         const json::value root = json::parse(base::as_text(*content));
         if (const auto supported = check_format_version(path, root.as_object(), loss_list_version);

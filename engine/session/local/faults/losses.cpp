@@ -25,11 +25,13 @@ bool record_truncation(api::PartitionRow& row, const Committed& known, Truncated
     const std::int64_t counted_end = cut.leader_epoch > known.epoch ? known.end : row.lost.end;
     const std::int64_t from = std::max(cut.to, counted_end);
     if (cut.from <= from) return false;
+
     if (last.epoch != row.leader_epoch) last = {row.leader_epoch, from, from};
     const std::int64_t before = last.end - last.from;
     last = {last.epoch, std::min(last.from, from), std::max(last.end, cut.from)};
     const std::int64_t more = last.end - last.from - before;
     if (more == 0) return false;
+
     row.lost.uncommitted += more;
     row.lost.at_ms = now_ms;
     return true;
@@ -49,10 +51,12 @@ api::ReplicaTruncated without_unacknowledged(api::ReplicaTruncated cut,
 bool record_handover(api::PartitionRow& row, LossEvidence& evidence, const node::HandoverReport& handover) {
     // A handover without records in flight must not hide an earlier one whose former leader is still down.
     if (handover.log_end_offset > handover.acknowledged_end) evidence.handover = handover;
+
     TruncatedRange& last = evidence.last_cut;
     const std::int64_t end = std::max(last.from, handover.acknowledged_end);
     if (last.epoch != handover.leader_epoch || last.end > handover.log_end_offset || last.end <= end)
         return false;
+
     row.lost.uncommitted -= std::min(row.lost.uncommitted, last.end - end);
     last.end = end;
     if (row.lost.committed == 0 && row.lost.uncommitted == 0) row.lost = {.end = row.lost.end};

@@ -86,14 +86,17 @@ void NodeCommands::replace(NodeHost& node, Done done) {
 
 void NodeCommands::launch(NodeHost& node, Done done) {
     if (waits_.closed()) return done(cluster_stopped());
+
     const api::NodeRef ref = node.ref();
     const auto failed = [this, ref, done](const Result<>& result) {
         aggregator_.set_node_state(ref, NodeState::offline);
         done(result);
     };
+
     aggregator_.set_node_state(ref, NodeState::starting);
     node.open([this, ref, failed, done](const Result<>& opened) {
         if (!opened) return failed(opened);
+
         NodeHost* alive = fleet_.node(ref);
         alive->start([this, ref, failed, done](const Result<>& started) {
             if (!started) return failed(started);
@@ -105,6 +108,7 @@ void NodeCommands::launch(NodeHost& node, Done done) {
 
 void NodeCommands::await_online(api::NodeRef ref, Done done) {
     const auto online = [this, ref] { return aggregator_.online(ref); };
+
     waits_.until(online, node_start_timeout, [this, ref, done = std::move(done)](bool in_time) {
         if (in_time) return done({});
         if (waits_.closed()) return done(cluster_stopped());
@@ -131,11 +135,13 @@ void NodeCommands::handle(api::RequestId request_id, const api::StopNode& comman
         return reject_request(request_id, fmt::format("{} is starting or stopping. Try again in a moment.",
                                                       name_of(command.node)));
     }
+
     const auto gone = [this, ref = command.node] {
         // If it was killed during the shutdown, keep that fault.
         if (!faults_.find_for_node(api::FaultKind::node_killed, ref))
             record_node_down(api::FaultKind::node_stopped, ref);
     };
+
     stop(*node, gone, [this, request_id](const Result<>& result) { responder_.respond(request_id, result); });
 }
 
@@ -163,10 +169,12 @@ void NodeCommands::handle(api::RequestId request_id, const api::FreezeNode& comm
     if (!node) return;
     if (node->frozen())
         return reject_request(request_id, fmt::format("{} is already frozen.", name_of(command.node)));
+
     api::FaultRow fault;
     fault.kind = api::FaultKind::node_frozen;
     fault.node = command.node;
     faults_.add_fault(fault);
+
     node->freeze([this, request_id, ref = command.node](const Result<>& result) {
         aggregator_.set_frozen(ref, true);
         responder_.respond(request_id, result);

@@ -25,11 +25,13 @@ void restore_next_quota(ClusterContext& cluster, ReplacedQuotas rest, const std:
         (void)save_replaced_quotas(cluster.data_dir.path(), {}); // If it stays, restoring again is harmless.
         return done();
     }
+
     const auto first = rest.extract(rest.begin());
     const auto& [entity, key] = first.key();
     const std::optional<double> value = first.mapped().former;
     base::log::info("cluster", "restoring the quota {:?} to {} after an interrupted scenario", key,
                     value ? fmt::to_string(*value) : "none");
+
     const auto go_on = [&cluster, rest, done](const api::ResponseBody& body) {
         // An invalid entity was never set.
         const auto* failed = body.get_if<api::Failed>();
@@ -37,6 +39,7 @@ void restore_next_quota(ClusterContext& cluster, ReplacedQuotas rest, const std:
             return restore_next_quota(cluster, rest, done);
         postpone_restore(*failed, done);
     };
+
     cluster.commands.dispatch(cluster.responder.request_with_callback(go_on),
                               api::AlterQuota{entity, {{key, value}}});
 }
@@ -57,6 +60,7 @@ void drop_changed_quotas(ReplacedQuotas& quotas, QuotaValues current) {
         const auto is_current = [now](const std::optional<double>& value) {
             return std::abs(value.value_or(-1) - now) <= 1e-12 * std::abs(now);
         };
+
         return !is_current(entry.second.former) &&
                std::ranges::none_of(entry.second.replacements, is_current);
     });
@@ -67,6 +71,7 @@ base::Result<ReplacedQuotas> load_replaced_quotas(const std::filesystem::path& d
     if (std::error_code error; !exists(data_dir / replaced_quotas_file, error) && !error) return quotas;
     const auto text = platform::read_private_file(data_dir / replaced_quotas_file);
     if (!text) return text.error();
+
     boost::system::error_code error;
     const auto list = boost::json::try_value_to<QuotaList>(boost::json::parse(*text, error));
     if (!list) {
@@ -74,6 +79,7 @@ base::Result<ReplacedQuotas> load_replaced_quotas(const std::filesystem::path& d
                         (data_dir / replaced_quotas_file).string());
         return quotas;
     }
+
     for (const auto& [key, former, replacements] : *list) quotas[key] = {former, replacements};
     return quotas;
 }
@@ -89,16 +95,20 @@ base::Result<> save_replaced_quotas(const std::filesystem::path& data_dir, const
 void restore_replaced_quotas(ClusterContext& cluster, const QuotaValues& declared,
                              const std::function<void()>& done) {
     if (std::error_code error; !exists(cluster.data_dir.path() / replaced_quotas_file, error)) return done();
+
     const auto restore = [&cluster, declared, done](const api::ResponseBody& body) {
         const auto* current = body.get_if<api::QuotasResponse>();
         if (!current) return postpone_restore(*body.get_if<api::Failed>(), done);
+
         auto quotas = load_replaced_quotas(cluster.data_dir.path());
         if (!quotas) return postpone_restore(quotas.error(), done);
+
         drop_changed_quotas(*quotas, quota_values(current->quotas));
         for (auto& [key, quota] : *quotas)
             if (declared.contains(key)) quota.former = declared.at(key);
         restore_next_quota(cluster, std::move(*quotas), done);
     };
+
     cluster.commands.dispatch(cluster.responder.request_with_callback(restore), api::DescribeQuotas{});
 }
 

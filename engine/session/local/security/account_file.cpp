@@ -15,6 +15,7 @@ base::Result<base::JsonObject> read_json_object(const std::filesystem::path& fil
     platform::PosixDisk disk;
     const auto content = platform::read_file(disk, file, max_bytes);
     if (!content) return content.error();
+
     auto object = base::parse_object(base::as_text(*content));
     if (!object) {
         return base::Error(base::ErrorCategory::invalid_argument,
@@ -51,6 +52,7 @@ base::Result<std::string> load_account_document(const std::filesystem::path& dat
     auto document = read_account_file(data_dir);
     if (!document) return document.error();
     if (document->empty()) return std::string();
+
     const std::filesystem::path account = base::text_at(*document, "account");
     if (const auto store = read_account_store(account); store && account.is_absolute()) {
         (*document)["iam"] = base::object_at(*store, "iam");
@@ -62,6 +64,7 @@ base::Result<std::string> load_account_document(const std::filesystem::path& dat
             account.string(), (data_dir / account_file).string());
         (*document)["iam"] = base::JsonObject{{"anyCredentials", false}};
     }
+
     return base::json_text(*document);
 }
 

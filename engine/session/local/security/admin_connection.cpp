@@ -13,12 +13,14 @@ std::vector<net::Endpoint> listener_endpoints(const NodeList& list, std::string_
     std::vector<net::Endpoint> endpoints;
     for (const NodeList::Node& node : list.nodes) {
         if (node.ref.kind != api::NodeKind::broker) continue;
+
         node::Config broker;
         broker.endpoint = node.endpoint;
         configure_listeners(broker, *list.layout);
         for (const node::Listener& listener : broker.listeners)
             if (listener.name == listener_name) endpoints.push_back(listener.endpoint);
     }
+
     return endpoints;
 }
 
@@ -46,14 +48,17 @@ load_admin_connection(const std::filesystem::path& data_dir) {
     const auto list = load_node_list(disk, data_dir);
     if (!list) return list.error();
     if (!list->layout || !is_in_cluster_tls(*list->layout)) return std::nullopt;
+
     AdminConnectionConfig config;
     config.bootstrap = listener_endpoints(*list, node::nodes_listener);
+
     const base::SystemClock clock;
     Secrets secrets(data_dir, clock);
     const auto own = check_not_attached(data_dir)
                          ? secrets.node("owner", {})
                          : Secrets::Files{secrets.folder() / "owner.pem", secrets.folder() / "owner.key"};
     if (!own) return own.error();
+
     auto tls = net::TlsContext::client({own->certificates, own->key, secrets.authority(), {}});
     if (!tls) return tls.error();
     config.tls = std::move(*tls);

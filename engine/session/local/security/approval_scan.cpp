@@ -33,6 +33,7 @@ api::Approval symlink_approval(const fs::path& link) {
 
 std::vector<api::Approval> layout_approvals(const fs::path& document, const fs::path& data_dir) {
     std::vector<api::Approval> approvals;
+
     const auto add = [&](const api::ClusterLayout& layout) {
         if (layout.listeners.reach != api::ListenerReach::machine)
             approvals.push_back(reach_approval(data_dir, layout.listeners.reach));
@@ -41,6 +42,7 @@ std::vector<api::Approval> layout_approvals(const fs::path& document, const fs::
         if (layout.tiered_storage && !layout.tiered_storage->location.empty())
             approvals.push_back(remote_store_approval(data_dir, *layout.tiered_storage));
     };
+
     if (const auto layout = load_document(document)) add(*layout);
     platform::PosixDisk disk;
     if (const auto list = load_node_list(disk, data_dir)) {
@@ -54,6 +56,7 @@ std::vector<api::Approval> layout_approvals(const fs::path& document, const fs::
             std::ranges::copy(needed, std::back_inserter(approvals));
         }
     }
+
     return approvals;
 }
 
@@ -81,6 +84,7 @@ base::Result<> check_advertised_approved(const fs::path& data_dir,
                                          const ApprovalStore& store) {
     const auto approval = advertised_approval(data_dir, broker_config);
     if (!approval || store.contains(*approval)) return {};
+
     return base::Error(
         base::ErrorCategory::refused,
         fmt::format("{} is not approved, and would send clients to {}. Review it with 'ripariumctl approval "
@@ -101,6 +105,7 @@ base::Result<> check_remote_store_approved(const fs::path& data_dir, const api::
     if (config.location.empty()) return {};
     const api::ApprovalStatus status = store.status_of(remote_store_approval(data_dir, config));
     if (status.approved) return {};
+
     return base::Error(
         base::ErrorCategory::refused,
         fmt::format("The remote store {} is not approved, and would receive the cluster's records. Review it "
@@ -115,11 +120,13 @@ api::Approval declared_connector_approval(const fs::path& document, const api::C
         for (const char c : text) result.append(std::string_view(" =$\\").find(c) != text.npos, '\\') += c;
         return result;
     };
+
     std::string value = escaped(connector.name);
     for (const auto& [key, setting] : connector.config)
         value += fmt::format(" {}={}", escaped(key), escaped(setting));
     for (const auto& [key, variable] : connector.config_env)
         value += fmt::format(" {}=${}", escaped(key), variable);
+
     std::error_code error;
     return {ApprovalKind::declared_connector, fs::absolute(document, error).parent_path(), value};
 }
@@ -136,6 +143,7 @@ std::vector<api::Approval> declared_connector_approvals(const fs::path& document
 base::Result<std::vector<api::Approval>> find_symlinks(const fs::path& folder, const ApprovalStore& store) {
     std::vector<api::Approval> links;
     if (folder.empty()) return links;
+
     std::error_code ignored;
     fs::path top = fs::absolute(folder, ignored);
     if (!top.has_filename()) top = top.parent_path();
@@ -167,6 +175,7 @@ base::Result<std::vector<api::Approval>> find_symlinks(const fs::path& folder, c
                                            current.string(), error.message()));
         }
     }
+
     return links;
 }
 
@@ -178,6 +187,7 @@ base::Result<> check_safe_to_write(const fs::path& folder, const ApprovalStore& 
 base::Result<> check_symlinks(const fs::path& folder, const ApprovalStore& store) {
     const auto links = find_symlinks(folder, store);
     if (!links) return links.error();
+
     for (const api::Approval& link : *links) {
         if (!store.contains(link)) {
             return base::Error(base::ErrorCategory::refused,
@@ -194,6 +204,7 @@ base::Result<std::vector<api::ApprovalStatus>>
 scan_cluster(const fs::path& document, const fs::path& data_dir, const ApprovalStore& store) {
     const auto links = find_symlinks(data_dir, store);
     if (!links) return links.error();
+
     std::vector<api::ApprovalStatus> found;
     for (const auto& approvals : {monitoring_approvals(data_dir), layout_approvals(document, data_dir),
                                   declared_connector_approvals(document), *links}) {

@@ -62,16 +62,19 @@ bool changed_since_last_use(const fs::path& approval_file, const fs::path& appro
     const auto is_newer = [&](const platform::FileStatus& entry) {
         return entry.changed.seconds > approval->modified.seconds + margin_seconds;
     };
+
     for (const fs::path& path : paths) {
         std::error_code error;
         if (std::ranges::any_of(stat_tree(path, error), is_newer) || error == std::errc::permission_denied)
             return true;
+
         fs::path ancestor = approval_folder;
         for (const fs::path& name : path.lexically_relative(approval_folder).parent_path()) {
             ancestor /= name;
             if (const auto status = platform::file_status(ancestor); status && is_newer(*status)) return true;
         }
     }
+
     return false;
 }
 
@@ -113,11 +116,13 @@ base::Result<> ApprovalStore::set(const api::Approval& approval, bool approved) 
         if (auto made = disk.make_folder(approval.folder); !made) return made;
         platform::restrict_to_owner(approval.folder);
     }
+
     if (root_.empty()) {
         return base::Error(
             base::ErrorCategory::io,
             "Approvals cannot be stored, because there is no home folder. Set XDG_STATE_HOME.");
     }
+
     const fs::path file = file_of(approval);
     std::error_code error;
     if (approved)
@@ -130,6 +135,7 @@ base::Result<> ApprovalStore::set(const api::Approval& approval, bool approved) 
                                        "XDG_STATE_HOME.",
                                        root_.string(), error.message()));
     }
+
     if (!approved) return {};
     if (const auto hidden = platform::make_private_folder(root_); !hidden) return hidden;
     return platform::write_private_file(file, {});
@@ -165,6 +171,7 @@ std::jthread ApprovalStore::begin_use(const api::Approval& approval, std::string
         pin(approval, {});
     else
         (void)set(approval, false);
+
     return std::jthread([file](const std::stop_token& stop) {
         std::mutex mutex;
         std::unique_lock lock(mutex);

@@ -50,6 +50,7 @@ base::Result<crypto::SecretKey> AtRest::load_master_key() const {
                 "the desktop keyring can be saved to a file under Security, Encryption at rest",
                 data_dir_.string()));
     }
+
     std::error_code error;
     if (!fs::exists(master_key_.place.file, error)) {
         return Error(
@@ -60,6 +61,7 @@ base::Result<crypto::SecretKey> AtRest::load_master_key() const {
     }
     const auto text = platform::read_private_file(master_key_.place.file);
     if (!text) return text.error();
+
     auto key = crypto::SecretKey::parse(*text);
     if (!key) return Error(key.error(), fmt::format("{}: {}", master_key_.place.file, key.error().detail));
     return key;
@@ -80,6 +82,7 @@ base::Result<crypto::Keyring> AtRest::read() const {
     if (!key) return key.error();
     const auto text = platform::read_private_file(file_);
     if (!text) return text.error();
+
     auto ring = crypto::Keyring::parse(*text, *key);
     if (!ring) {
         return Error(ring.error(), fmt::format("{}: {}", master_key_.place.file + master_key_.place.entry,
@@ -93,10 +96,12 @@ base::Result<crypto::Keyring> AtRest::open() const {
     if (const auto whole = check_keyring(); !whole) return whole.error();
     if (const auto reachable = check_remote_objects_reachable(data_dir_); !reachable)
         return reachable.error();
+
     const auto key = load_or_create_master();
     if (!key) return key.error();
     if (auto made = platform::make_private_folder(file_.parent_path()); !made) return made.error();
     if (auto noted = save_key_location(); !noted) return noted.error();
+
     crypto::Keyring ring(*key, clock_.wall_ms());
     if (auto written = platform::write_private_file(file_, ring.text()); !written) return written.error();
     return ring;
@@ -110,6 +115,7 @@ base::Result<> AtRest::modify_keyring(const std::function<base::Result<>(crypto:
     const platform::DirectoryLock lock(file_.parent_path());
     auto ring = read();
     if (!ring) return ring.error();
+
     ring->delete_due(clock_.wall_ms());
     if (auto changed = with(*ring); !changed) return changed;
     return platform::write_private_file(file_, ring->text());
@@ -133,6 +139,7 @@ base::Result<> AtRest::change_key(const api::ChangeKey& command) const {
         case api::KeyAction::re_encrypt:
             break;
         }
+
         return {};
     });
 }
@@ -147,13 +154,16 @@ base::Result<> AtRest::save_key_location() const {
 
 std::optional<api::AtRestRow> AtRest::row() const {
     if (!is_encrypted()) return std::nullopt;
+
     api::AtRestRow result;
     if (const auto line = platform::read_private_file(data_dir_ / master_key_location_file)) {
         (line->starts_with('/') ? result.master.file : result.master.entry) =
             line->substr(0, line->rfind('\n'));
     }
+
     const auto ring = read();
     if (!ring) return result;
+
     for (const crypto::KeyMetadata& key : ring->keys()) {
         const auto use = key.current                               ? api::KeyUse::writes
                          : key.state == crypto::KeyState::enabled  ? api::KeyUse::reads
@@ -184,25 +194,31 @@ constexpr std::string_view rewritten_suffix = ".rewritten";
 /// Atomic: the new file replaces the old one only when it is complete.
 base::Result<> rewrite_file(platform::Disk& source, platform::Disk& target, const fs::path& path) {
     constexpr std::size_t at_once = 1U << 20U;
+
     fs::path beside = path;
     beside += rewritten_suffix;
     const auto from = source.open(path, platform::OpenMode::read);
     if (!from) return from.error();
     const auto to = target.open(beside, platform::OpenMode::truncate);
     if (!to) return to.error();
+
     std::vector<base::Byte> bytes(at_once);
     for (std::uint64_t at = 0;;) {
         const auto got = (*from)->pread(bytes, at);
         if (!got) return got.error();
         if (*got == 0) break;
+
         const base::Bytes part = base::Bytes(bytes).first(*got);
         if (auto written = (*to)->pwritev({&part, 1}, at); !written) return written;
         at += *got;
     }
+
     if (auto synced = (*to)->fdatasync(); !synced) return synced;
+
     std::error_code error;
     const auto changed = fs::last_write_time(path, error); // Retention depends on it.
     if (!error) fs::last_write_time(beside, changed, error);
+
     return target.rename(beside, path);
 }
 
@@ -210,6 +226,7 @@ base::Result<> rewrite_file(platform::Disk& source, platform::Disk& target, cons
 base::Result<> read_to_end(platform::Disk& disk, const fs::path& path) {
     const auto file = disk.open(path, platform::OpenMode::read);
     if (!file) return file.error();
+
     std::vector<base::Byte> bytes(1U << 20U);
     for (std::uint64_t at = 0;;) {
         const auto got = (*file)->pread(bytes, at);
@@ -255,6 +272,7 @@ public:
         on_progress_ = std::move(on_progress);
         const auto remote = rewrite_remote_objects(data_dir_, ring_, goal_, [this] { count_file(); });
         if (!remote) return remote.error();
+
         const auto entries = plain_.list(data_dir_);
         if (!entries) return entries.error();
         for (const platform::DirectoryEntry& entry : *entries) {
@@ -298,14 +316,17 @@ private:
             const auto opened = encrypted_.open(path, platform::OpenMode::read);
             return opened ? base::Result<>() : opened.error();
         }
+
         const auto head = read_encryption_header(plain_, path);
         if (!head) return unreadable(path.parent_path(), head.error());
         const auto key = crypto::SealedBlocks::key_id(*head);
         if (goal_ == Goal::decrypt ? !key : key == ring_.current()) return {};
+
         count_file();
         const auto rewritten = goal_ == Goal::decrypt ? rewrite_file(encrypted_, plain_, path)
                                                       : rewrite_file(encrypted_, encrypted_, path);
         if (rewritten) return {};
+
         (void)plain_.remove(fs::path(path) += rewritten_suffix); // The partial copy may fill the disk.
         if (const auto readable = read_to_end(encrypted_, path); !readable)
             return unreadable(path.parent_path(), readable.error());
@@ -341,17 +362,21 @@ base::Result<crypto::Keyring> AtRest::open_and_encrypt() const {
                                  "be encrypted. Keep the master key elsewhere",
                                  key));
     }
+
     auto ring = open();
     if (!ring) return ring;
+
     // A key file does not replace a recorded keyring entry. Write errors are ignored, so that a full disk
     // cannot prevent unlocking.
     if (const auto known = row(); known && known->master.entry.empty()) (void)save_key_location();
     if (ring->enforced()) return ring;
+
     FolderRewriter conversion(data_dir_, *ring, FolderRewriter::Goal::convert);
     if (const auto done = conversion.run(); !done) return done.error();
     // Enforcing encryption now would reject the unconverted file permanently, even after it is restored or
     // its key is enabled.
     if (conversion.incomplete()) return ring;
+
     if (const auto saved = set_enforced(*this, true); !saved) return saved.error();
     return read();
 }
@@ -359,9 +384,11 @@ base::Result<crypto::Keyring> AtRest::open_and_encrypt() const {
 std::map<std::uint32_t, std::int64_t> AtRest::files_by_key(std::string_view nodes) const {
     std::map<std::uint32_t, std::int64_t> files;
     platform::PosixDisk plain;
+
     for (std::vector<fs::path> folders{data_dir_}; !folders.empty();) {
         const fs::path folder = std::move(folders.back());
         folders.pop_back();
+
         const auto entries = plain.list(folder);
         if (!entries && plain.exists(folder)) ++files[unreadable];
         if (!entries) continue;
@@ -374,6 +401,7 @@ std::map<std::uint32_t, std::int64_t> AtRest::files_by_key(std::string_view node
                 ++files[*key];
         }
     }
+
     return files;
 }
 
@@ -384,6 +412,7 @@ base::Result<> AtRest::check_unused(std::uint32_t key) const {
                      fmt::format("Not all files in {} can be read, and they may need key {}.",
                                  data_dir_.string(), key));
     }
+
     if (files[key] == 0) return check_key_unused_remotely(data_dir_, key);
     return Error(ErrorCategory::invalid_argument,
                  fmt::format("{} files still have key {}, and would be lost with it. Re-encrypt them first.",
@@ -429,20 +458,24 @@ base::Result<std::size_t> decrypt_cluster(const fs::path& data_dir, const AtRest
     const auto lock = DataDir(plain, data_dir).lock();
     if (!lock) return lock.error();
     if (!keys.is_encrypted()) return std::size_t{0}; // Another process has already decrypted it.
+
     auto ring = keys.open();
     if (!ring) return ring.error();
     if (const auto usable = keys.check_readable(); !usable) return usable.error(); // Do not fail halfway.
     if (const auto genuine = FolderRewriter(data_dir, *ring, FolderRewriter::Goal::verify).run(); !genuine)
         return genuine;
+
     if (const auto saved = set_enforced(keys, false); !saved) return saved.error();
     const auto count =
         FolderRewriter(data_dir, *ring, FolderRewriter::Goal::decrypt).run(keys.progress_callback());
     if (!count) return count;
+
     // After an interruption, the remote log metadata is readable only now. The keys stay until every segment
     // is present and decrypted, including one that was restored during this run.
     auto complete = check_remote_objects_reachable(data_dir);
     if (complete) complete = rewrite_remote_objects(data_dir, *ring, RewriteGoal::decrypt, [] {});
     if (!complete) return complete.error();
+
     for (const char* name : {oldest_remote_key_file, keyring_file, master_key_location_file})
         if (auto removed = plain.remove(data_dir / name); !removed) return removed.error();
     return count;

@@ -39,11 +39,13 @@ base::Result<> AuditLog::roll() {
 
 base::Result<> AuditLog::append(const std::string& lines) {
     if (lines.empty()) return {};
+
     const std::lock_guard lock(mutex_);
     auto opened = disk_.open(file(0), platform::OpenMode::create);
     if (!opened) return opened.error();
     auto size = (*opened)->size();
     if (!size) return size.error();
+
     if (*size > 0 && *size + lines.size() > limits_.file_bytes) {
         opened->reset();
         if (const auto rolled = roll(); !rolled) return rolled;
@@ -51,10 +53,12 @@ base::Result<> AuditLog::append(const std::string& lines) {
         if (!opened) return opened.error();
         size = 0;
     }
+
     using std::filesystem::perms;
     std::error_code not_a_real_disk;
     if (*size == 0) // The log contains user and topic names.
         std::filesystem::permissions(file(0), perms::owner_read | perms::owner_write, not_a_real_disk);
+
     const std::array<base::Bytes, 1> parts{base::as_bytes(lines)};
     return (*opened)->pwritev(parts, *size);
 }

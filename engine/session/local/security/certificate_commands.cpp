@@ -29,13 +29,16 @@ struct CertificateHandlers {
     Body operator()(const api::DescribeCertificates&) const {
         api::CertificatesResponse response;
         if (!secrets.exists()) return response;
+
         const auto root = secrets.ca_info();
         if (!root) return api::Failed(root.error());
         response.authority = to_api_certificate(*root);
+
         const auto nodes = secrets.nodes();
         if (!nodes) return api::Failed(nodes.error());
         for (const auto& [name, info] : *nodes)
             response.brokers.emplace_back(to_api_certificate(info)).imported_for = imported_broker_id(name);
+
         const auto issued = secrets.issued();
         if (!issued) return api::Failed(issued.error());
         for (const Secrets::Issued& entry : *issued) {
@@ -44,15 +47,19 @@ struct CertificateHandlers {
             if (const auto principal = rules.principal(entry.info.subject))
                 certificate.principal = principal->text();
         }
+
         return response;
     }
     Body operator()(const api::IssueCertificate& command) const {
         if (const auto ready = secrets.prepare(); !ready) return api::Failed(ready.error());
+
         crypto::CertificateSpec wanted;
         wanted.subject = command.subject;
         wanted.period = crypto::validity_period(base::SystemClock().wall_ms(), command.days);
+
         const auto made = secrets.issue(wanted);
         if (!made) return api::Failed(made.error());
+
         return export_files(command.folder, [&](const std::string& trusted) {
             auto files = write_client_files(command.folder, *made, trusted, command.password);
             if (!files) discard(made->certificates);
@@ -62,6 +69,7 @@ struct CertificateHandlers {
     Body operator()(const api::RenewCertificate& command) const {
         const auto made = secrets.renew(command.serial, command.days);
         if (!made) return api::Failed(made.error());
+
         return export_files(command.folder, [&](const std::string& trusted) {
             auto files = renew_client_files(command.folder, *made, trusted, command.password);
             if (!files) discard(*made);

@@ -48,7 +48,9 @@ base::Result<std::vector<std::string>> write_files(const fs::path& folder, const
             !added)
             return added.error();
     }
+
     if (auto written = write_trusted_file(folder, trusted); !written) return written.error();
+
     std::vector<std::string> names;
     for (const ClientFile& file : files) {
         if (auto written = platform::write_private_file(folder / file.name, file.content); !written)
@@ -63,14 +65,17 @@ base::Result<std::vector<std::string>> write_files(const fs::path& folder, const
 
 std::string file_name_for(const std::string& subject) {
     constexpr std::string_view common_name = "CN=";
+
     const auto at = subject.find(common_name);
     std::string name = at == std::string::npos ? subject : subject.substr(at + common_name.size());
     name.resize(std::min({name.size(), name.find(','), std::size_t{100}}));
+
     for (char& c : name) {
         const bool fits = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
                           c == '-' || c == '.' || c == '_';
         if (!fits) c = '_';
     }
+
     if (name.empty() || name.front() == '.') name.insert(0, "client");
     return name == "ca" ? "client-ca" : name;
 }
@@ -81,8 +86,10 @@ base::Result<std::vector<std::string>> write_client_files(const fs::path& folder
                                                           const std::string& password) {
     const auto facts = crypto::describe(identity.certificates);
     if (!facts) return facts.error();
+
     const std::string name = file_name_for(facts->subject);
     if (auto made = make_folders(folder); !made) return made.error();
+
     std::error_code error;
     if (fs::exists(folder / (name + ".pem"), error)) {
         return base::Error(
@@ -91,6 +98,7 @@ base::Result<std::vector<std::string>> write_client_files(const fs::path& folder
                 "{} already exists, and its key would be lost. Choose another folder, or remove the file.",
                 (folder / (name + ".pem")).string()));
     }
+
     return write_files(folder, name, identity, trusted, password);
 }
 
@@ -100,6 +108,7 @@ base::Result<std::vector<std::string>> renew_client_files(const fs::path& folder
                                                           const std::string& password) {
     const auto facts = crypto::describe(certificate);
     if (!facts) return facts.error();
+
     const std::string name = file_name_for(facts->subject);
     std::error_code error;
     if (!fs::exists(folder / (name + ".pem"), error)) {
@@ -126,6 +135,7 @@ base::Result<std::vector<std::string>> renew_client_files(const fs::path& folder
         return base::Error(fits.error(),
                            fmt::format("{}: {}", (folder / (name + ".pem")).string(), fits.error().detail));
     }
+
     return write_files(folder, name, identity, trusted, password);
 }
 
@@ -137,9 +147,11 @@ base::Result<> write_trusted_file(const fs::path& folder, const std::string& tru
             return base::Error(base::ErrorCategory::invalid_argument,
                                file.string() + " is the certificate of another CA. Choose another folder.");
         }
+
         const auto kept = folder / fmt::format("former-ca-{}.pem", base::SystemClock().wall_ms());
         if (auto moved = disk.rename(file, kept); !moved) return moved;
     }
+
     return platform::write_private_file(file, trusted);
 }
 

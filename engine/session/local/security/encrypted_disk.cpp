@@ -88,6 +88,7 @@ base::Result<> EncryptedFile::pwritev(std::span<const Bytes> parts, std::uint64_
     if (*before > 0 && !blocks_) {
         if (auto known = load_file_header(); !known) return known;
     }
+
     const std::uint64_t first = SealedBlocks::page_of(std::min(at, *before));
     const std::uint64_t begin = SealedBlocks::page_start(first);
     std::vector<Byte> plain(static_cast<std::size_t>(at - begin)); // A gap is filled with zeros.
@@ -95,10 +96,12 @@ base::Result<> EncryptedFile::pwritev(std::span<const Bytes> parts, std::uint64_
             read(std::span(plain).first(std::min<std::size_t>(plain.size(), *before - begin)), begin);
         !got)
         return got.error();
+
     std::vector<Bytes> all{Bytes(plain)};
     std::uint64_t end = at;
     for (const Bytes part : parts) end += all.emplace_back(part).size();
     if (end == at) return {};
+
     std::vector<Byte> rest;
     if (end < *before) {
         const std::uint64_t last = SealedBlocks::page_start(SealedBlocks::page_of(end - 1) + 1);
@@ -106,6 +109,7 @@ base::Result<> EncryptedFile::pwritev(std::span<const Bytes> parts, std::uint64_
         if (const auto got = read(rest, end); !got) return got.error();
         all.emplace_back(rest);
     }
+
     return write(all, first);
 }
 
@@ -127,6 +131,7 @@ base::Result<std::size_t> EncryptedFile::pread(std::span<Byte> into, std::uint64
             if (got) return got;
         }
     }
+
     // Another handle may have written the file's header, or rewritten it.
     const std::unique_lock lock(mutex_);
     if (auto known = load_file_header(); !known) return known.error();
@@ -142,6 +147,7 @@ base::Result<> EncryptedFile::load_file_header() {
 base::Result<> EncryptedFile::apply_file_header(Bytes head) {
     blocks_.reset();
     if (SealedBlocks::is_unwritten(head)) return {};
+
     const auto id = SealedBlocks::key_id(head);
     if (!id || (check_name_ && !SealedBlocks::has_name(head, name_))) {
         return base::Error(
@@ -151,26 +157,31 @@ base::Result<> EncryptedFile::apply_file_header(Bytes head) {
                         "records from the other replicas",
                         path_.string(), id ? "was encrypted under another name" : "is not encrypted"));
     }
+
     const auto key = keys_->key(*id);
     if (!key) {
         return base::Error(key.error(),
                            fmt::format("{} cannot be read: {}", path_.string(), key.error().detail));
     }
+
     blocks_.emplace(**key, head);
     return {};
 }
 
 base::Result<std::size_t> EncryptedFile::read(std::span<Byte> into, std::uint64_t at) {
     if (into.empty() || !blocks_) return std::size_t{0};
+
     const std::uint64_t first = SealedBlocks::page_of(at), last = SealedBlocks::page_of(at + into.size() - 1);
     // The buffer is small enough to be decrypted from the CPU cache.
     std::array<Byte, 16 * SealedBlocks::page> stored;
     std::array<Byte, SealedBlocks::page> aside;
     Bytes unread;
     std::size_t filled = 0;
+
     for (std::uint64_t number = first; number <= last; ++number) {
         const auto skip = static_cast<std::size_t>(at + filled - SealedBlocks::page_start(number));
         const bool whole = skip == 0 && into.size() - filled >= SealedBlocks::page_capacity(number);
+
         SealedBlocks::Opened opened;
         // Retry, because another handle may be replacing the page.
         for (int tries = 0; opened.verdict == SealedBlocks::Verdict::wrong && tries < 4; ++tries) {
@@ -182,18 +193,22 @@ base::Result<std::size_t> EncryptedFile::read(std::span<Byte> into, std::uint64_
                 if (!got) return got;
                 unread = Bytes(stored).first(*got);
             }
+
             const Bytes one = unread.first(std::min(unread.size(), SealedBlocks::page));
             unread = unread.subspan(one.size());
             opened = blocks_->unseal(number, one, whole ? into.subspan(filled) : std::span<Byte>(aside));
         }
+
         if (opened.verdict == SealedBlocks::Verdict::wrong)
             return damaged_at(SealedBlocks::page_start(number));
         if (opened.size <= skip) break;
+
         const std::size_t count = std::min(opened.size - skip, into.size() - filled);
         if (!whole) std::copy_n(aside.data() + skip, count, into.data() + filled);
         filled += count;
         if (opened.size < SealedBlocks::page_capacity(number)) break; // A short page is the last page.
     }
+
     return filled;
 }
 
@@ -201,25 +216,30 @@ base::Result<std::size_t> EncryptedFile::read(std::span<Byte> into, std::uint64_
 base::Result<> EncryptedFile::truncate(std::uint64_t wanted) {
     const auto before = size();
     if (!before) return before.error();
+
     if (wanted > *before) {
         const std::vector<Byte> zeros(static_cast<std::size_t>(wanted - *before));
         const Bytes part(zeros);
         return pwritev({&part, 1}, *before);
     }
+
     const std::unique_lock lock(mutex_);
     if (wanted == 0) {
         blocks_.reset();
         return underlying_->truncate(0);
     }
+
     const std::uint64_t last = SealedBlocks::page_of(wanted - 1);
     std::vector<Byte> rest(static_cast<std::size_t>(wanted - SealedBlocks::page_start(last)));
     if (wanted < *before && rest.size() < SealedBlocks::page_capacity(last)) {
         const auto got = read(rest, SealedBlocks::page_start(last));
         if (!got) return got.error();
         if (*got != rest.size()) return damaged_at(wanted);
+
         const Bytes kept(rest);
         if (auto written = write({&kept, 1}, last); !written) return written;
     }
+
     return underlying_->truncate(SealedBlocks::stored_size(wanted));
 }
 
@@ -252,13 +272,16 @@ base::Result<std::shared_ptr<platform::File>> EncryptedDisk::open(const fs::path
                                                                   platform::OpenMode mode) {
     auto file = underlying_.open(path, mode);
     if (!file || !encrypts(path)) return file;
+
     const auto head = read_file_header(**file);
     if (!head) return head.error();
     const bool any_file = accept_ == Accept::any_file && mode == platform::OpenMode::read;
     if (any_file && !SealedBlocks::key_id(*head)) return file;
+
     // No page can be decrypted if the header was never written, so truncate the file to zero.
     if (mode != platform::OpenMode::read && !head->empty() && SealedBlocks::is_unwritten(*head))
         if (const auto emptied = (*file)->truncate(0); !emptied) return emptied.error();
+
     auto encrypted = std::make_shared<EncryptedFile>(std::move(*file), keys_, path, recorded_name(path),
                                                      !any_file && !has_shortened_name(path.parent_path()));
     if (const auto accepted = encrypted->apply_file_header(*head); !accepted) return accepted.error();
@@ -274,6 +297,7 @@ std::string EncryptedDisk::recorded_name(const fs::path& path) const {
     // The temporary files of this checkpoint are numbered.
     if (file.starts_with(storage::tier_checkpoint_file)) file = storage::tier_checkpoint_file;
     if (path.parent_path().parent_path() == data_dir_) return file;
+
     std::string folder = path.parent_path().filename().string();
     // A shortened name keeps its suffix, so that an unchecked file is never rewritten under a partition's
     // name.
@@ -286,14 +310,17 @@ base::Result<std::vector<platform::DirectoryEntry>> EncryptedDisk::list_with_siz
                                                                                    std::string_view suffix) {
     auto entries = underlying_.list_with_sizes(folder, suffix);
     if (!entries || !keys_) return entries;
+
     for (platform::DirectoryEntry& entry : *entries) {
         if (entry.directory || entry.size == 0 || !encrypts(folder / entry.name)) continue;
         const auto file = underlying_.open(folder / entry.name, platform::OpenMode::read);
         if (!file) continue; // Deleted in the meantime or unreadable; keep the raw size.
+
         const auto head = read_file_header(**file);
         if (head && SealedBlocks::key_id(*head)) entry.size = SealedBlocks::plaintext_size(entry.size);
         if (head && SealedBlocks::is_unwritten(*head)) entry.size = 0;
     }
+
     return entries;
 }
 

@@ -27,10 +27,12 @@ bool uses_tls(const node::Config& node) {
 
 std::vector<std::string> certificate_names_of(const node::Config& node) {
     std::vector<std::string> names{node.endpoint.host, "localhost"};
+
     const auto add = [&names](std::initializer_list<std::string> more) {
         for (const std::string& name : more)
             if (std::ranges::count(names, name) == 0) names.push_back(name);
     };
+
     for (const node::Listener& listener : node.listeners) {
         if (listener.is_public())
             add({listener.endpoint.host, "host.docker.internal", "host.containers.internal"});
@@ -48,6 +50,7 @@ Result<net::TlsPeer> verify_node_peer(const x509_st& certificate) {
             fmt::format("{} is a client certificate, but this listener is only for the cluster's nodes",
                         facts.subject));
     }
+
     net::TlsPeer peer;
     peer.principal.name = facts.subject;
     peer.node = true;
@@ -110,19 +113,23 @@ Result<> NodeTls::configure_tls(node::Config& node, net::ClientCertificate certi
     }
     node.in_cluster_tls = calls;
     if (!uses_tls(node)) return {};
+
     const auto setting = node.settings.find(rules_key);
     auto rules =
         security::PrincipalRules::parse(setting == node.settings.end() ? "DEFAULT" : setting->second);
     if (!rules) return rules.error();
+
     if (const auto prepared = secrets_.prepare(); !prepared) return prepared;
     const auto own = secrets_.node(node.name, names_[node.name] = certificate_names_of(node));
     if (!own) return own.error();
+
     for (node::Listener& entry : node.listeners) {
         if (!encrypts(entry.protocol)) continue;
         const bool inter_node =
             entry.name == node.in_cluster_listener || entry.name == node::controller_listener;
         // SASL listeners do not request client certificates.
         const auto client_auth = requires_sasl(entry.protocol) ? net::ClientCertificate::none : certificates;
+
         const auto files = tls_files(node.name, inter_node);
         if (!files) return files.error();
         auto context =
@@ -130,9 +137,11 @@ Result<> NodeTls::configure_tls(node::Config& node, net::ClientCertificate certi
                        : net::TlsContext::server(*files, client_auth,
                                                  rule_based_principal_mapper(*rules, secrets_, node.account));
         if (!context) return context.error();
+
         listeners_.push_back({*context, node.name, inter_node});
         entry.tls = std::move(*context);
     }
+
     return calls->reload();
 }
 
@@ -154,10 +163,12 @@ Result<> NodeTls::reload_if_changed() {
 Result<> NodeTls::reload() {
     std::erase_if(listeners_, [](const ListenerContext& entry) { return entry.context.expired(); });
     collect_certificate_issues();
+
     Result<> first;
     // The CA may have been replaced, which requires new node certificates.
     for (const auto& [name, names] : names_)
         if (const auto own = secrets_.node(name, names); !own) return own.error();
+
     for (const ListenerContext& entry : listeners_) {
         const auto context = entry.context.lock();
         if (!context) continue;
@@ -166,6 +177,7 @@ Result<> NodeTls::reload() {
         if (const auto loaded = files ? context->reload(*files) : context->reload(); !loaded && first)
             first = loaded;
     }
+
     for (const auto& [name, context] : client_contexts_) {
         if (context->is_ready())
             if (const auto loaded = context->reload(); !loaded && first) first = loaded;
@@ -178,6 +190,7 @@ void NodeTls::revoke_removed_brokers(const std::vector<node::Config>& brokers) {
         const std::string& name = known.first;
         if (!name.starts_with("broker-") || std::ranges::count(brokers, name, &node::Config::name) > 0)
             return false;
+
         if (const auto retired = secrets_.revoke_and_delete_node(name); !retired) {
             base::log::warn("cluster", "the certificate of {} is not revoked: {}", name,
                             retired.error().detail);
@@ -190,14 +203,17 @@ void NodeTls::revoke_removed_brokers(const std::vector<node::Config>& brokers) {
 
 void NodeTls::collect_certificate_issues() {
     using Kind = api::CertificateIssue::Kind;
+
     expiry_checks_.clear();
     if (const auto root = secrets_.ca_info())
         expiry_checks_.push_back({Kind::expires_soon, {}, root->period.until});
+
     const auto all = secrets_.nodes();
     if (!all) return;
     for (const auto& [name, facts] : *all) {
         const auto own = names_.find(name.substr(0, name.find('.')));
         if (!imported_broker_id(name) || own == names_.end()) continue;
+
         // Only IP addresses must match, because brokers advertise addresses and not names.
         const bool fits = std::ranges::all_of(own->second, [&names = facts.names](const std::string& entry) {
             return entry.find_first_not_of("0123456789.") != std::string::npos ||
@@ -211,9 +227,11 @@ void NodeTls::collect_certificate_issues() {
 std::vector<api::CertificateIssue> NodeTls::certificate_issues(base::TimestampMs now) const {
     using Kind = api::CertificateIssue::Kind;
     constexpr base::TimestampMs a_week = 7 * 86'400'000;
+
     std::vector<api::CertificateIssue> found;
     if (std::ranges::all_of(listeners_, [](const ListenerContext& entry) { return entry.context.expired(); }))
         return found;
+
     for (api::CertificateIssue issue : expiry_checks_) {
         if (issue.until_ms <= now) issue.kind = Kind::expired;
         if (issue.kind != Kind::expires_soon || issue.until_ms < now + a_week) found.push_back(issue);

@@ -39,6 +39,7 @@ base::Result<> validate_ca(const crypto::Identity& authority, base::TimestampMs 
         authority,
         {"CN=broker-1", {"127.10.1.1", "localhost"}, crypto::Usage::node, crypto::validity_period(now, 1)});
     if (!made) return made.error();
+
     for (const auto side : {crypto::Side::server, crypto::Side::client}) {
         if (const auto good = crypto::check_chain(made->certificates, authority.certificates, side, now);
             !good) {
@@ -92,6 +93,7 @@ base::Result<> Secrets::prepare() {
         const auto ready = signer();
         return ready ? base::Result<>() : ready.error();
     }
+
     const auto made = generate_cluster_ca(clock_.wall_ms());
     if (!made) return made.error();
     return install_ca(*made);
@@ -104,6 +106,7 @@ base::Result<> Secrets::install_ca(const crypto::Identity& made) {
     const auto list =
         crypto::revocation_list(made, before ? *before : std::vector<std::string>(), clock_.wall_ms());
     if (!list) return list.error();
+
     if (auto done = platform::make_private_folder(folder_ / "issued"); !done) return done;
     if (auto done = platform::write_private_file(folder_ / "ca.key", made.key); !done) return done;
     if (auto done = platform::write_private_file(revocations(), *list); !done) return done;
@@ -142,6 +145,7 @@ base::Result<Secrets::Files> Secrets::node(const std::string& name, const std::v
     const platform::DirectoryLock lock(folder_);
     const auto ca = signer();
     if (!ca) return ca.error();
+
     const base::TimestampMs now = clock_.wall_ms();
     if (const auto kept = read_identity(files.certificates, files.key);
         kept && crypto::check_identity(*kept, now)) {
@@ -153,11 +157,13 @@ base::Result<Secrets::Files> Secrets::node(const std::string& name, const std::v
         if (!due && same_names(info->names, names) && crypto::signed_by(kept->certificates, ca->certificates))
             return files;
     }
+
     crypto::CertificateSpec wanted;
     wanted.subject = "CN=" + name;
     wanted.names = names;
     wanted.usage = crypto::Usage::node;
     wanted.period = crypto::validity_period(now, node_certificate_validity_days);
+
     auto made = crypto::issue(*ca, wanted);
     if (!made) return made.error();
     if (const auto cross = platform::read_private_file(folder_ / cross_certificate_file))
@@ -171,8 +177,10 @@ base::Result<Secrets::Files> Secrets::server_certificate(const std::string& name
     Files imported{folder_ / (name + ".own.pem"), folder_ / (name + ".own.key")};
     std::error_code error;
     if (!fs::exists(imported.certificates, error)) return node(name, names);
+
     const auto identity = read_identity(imported.certificates, imported.key);
     if (!identity) return identity.error();
+
     // As in Kafka, a broker starts with an expired certificate. It is reported as a Problem instead.
     const auto info = crypto::describe(identity->certificates);
     if (const auto good = crypto::check_identity(*identity, info ? info->period.from : 0); !good) {
@@ -188,12 +196,14 @@ base::Result<crypto::Identity> Secrets::issue(const crypto::CertificateSpec& wan
     const platform::DirectoryLock lock(folder_);
     const auto ca = signer();
     if (!ca) return ca.error();
+
     auto made = crypto::issue(*ca, wanted);
     if (!made) return made;
     if (const auto info = crypto::describe(made->certificates); info && is_node_principal(info->subject)) {
         return base::Error(ErrorCategory::invalid_argument,
                            info->subject + " is reserved for a node of the cluster. Choose another name.");
     }
+
     if (auto kept = store_issued(made->certificates); !kept) return kept.error();
     return made;
 }
@@ -219,6 +229,7 @@ base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
     if (!gone) return gone.error();
     const auto root = platform::read_private_file(authority());
     if (!root) return root.error();
+
     std::vector<Issued> all;
     std::error_code error;
     for (fs::directory_iterator at(folder_ / "issued", error), end; !error && at != end;
@@ -230,6 +241,7 @@ base::Result<std::vector<Secrets::Issued>> Secrets::issued() const {
         if (info && crypto::signed_by(*text, *root))
             all.push_back({*info, std::ranges::find(*gone, info->serial) != gone->end()});
     }
+
     std::ranges::sort(all, [](const Issued& a, const Issued& b) {
         return std::tie(b.info.period.from, a.info.serial) < std::tie(a.info.period.from, b.info.serial);
     });
@@ -247,6 +259,7 @@ base::Result<std::map<std::string, crypto::CertificateInfo>> Secrets::nodes() co
         if (info && (info->node || at->path().stem().extension() == ".own"))
             all.emplace(at->path().stem().string(), std::move(*info));
     }
+
     return all;
 }
 
@@ -254,15 +267,18 @@ base::Result<std::size_t> Secrets::revoke(const std::string& serial_or_subject) 
     const platform::DirectoryLock lock(folder_);
     const auto all = issued();
     if (!all) return all.error();
+
     std::size_t count = 0;
     auto serials = revoked();
     if (!serials) return serials.error();
+
     for (const Issued& each : *all) {
         if (each.revoked || (each.info.serial != serial_or_subject && each.info.subject != serial_or_subject))
             continue;
         serials->push_back(each.info.serial);
         ++count;
     }
+
     if (count == 0) return count;
     if (auto done = write_revocations(*serials); !done) return done.error();
     return count;
@@ -299,6 +315,7 @@ base::Result<std::string> Secrets::renew(const std::string& serial, int days) {
     const platform::DirectoryLock lock(folder_);
     const auto ca = signer();
     if (!ca) return ca.error();
+
     const auto all = issued();
     if (!all) return all.error();
     const auto at = std::ranges::find(*all, serial, [](const Issued& each) { return each.info.serial; });
@@ -311,6 +328,7 @@ base::Result<std::string> Secrets::renew(const std::string& serial, int days) {
     if (!text) return text.error();
     auto made = crypto::renewed(*ca, *text, crypto::validity_period(clock_.wall_ms(), days));
     if (!made) return made;
+
     if (auto kept = store_issued(*made); !kept) return kept.error();
     return made;
 }
@@ -319,6 +337,7 @@ base::Result<std::string> Secrets::renew(const std::string& serial, int days) {
 
 base::Result<> Secrets::import_authority(const crypto::Identity& imported) {
     if (auto good = crypto::check_identity(imported, clock_.wall_ms()); !good) return good;
+
     const auto info = crypto::describe(imported.certificates);
     if (!info) return info.error();
     if (!info->authority || !crypto::signed_by(imported.certificates, imported.certificates)) {
@@ -326,6 +345,7 @@ base::Result<> Secrets::import_authority(const crypto::Identity& imported) {
             ErrorCategory::invalid_argument,
             fmt::format("{} is not a root CA. Import a self-signed CA certificate", info->subject));
     }
+
     // The imported file is given to every client.
     if (imported.certificates.find("PRIVATE KEY") != std::string::npos) {
         return base::Error(
@@ -339,6 +359,7 @@ base::Result<> Secrets::import_authority(const crypto::Identity& imported) {
         const std::string name = (folder_ / fmt::format("former-ca-{}", clock_.wall_ms())).string();
         if (auto kept = write_identity(name + ".pem", name + ".key", *former); !kept) return kept;
     }
+
     std::error_code error;
     for (const char* name : {client_cas_file, cross_certificate_file, account_ca_file})
         fs::remove(folder_ / name, error);
@@ -353,6 +374,7 @@ base::Result<> Secrets::join_account(const crypto::Identity& account_ca) {
     const auto own = generate_cluster_ca(clock_.wall_ms());
     const auto cross = own ? crypto::cross_certify_for_servers(account_ca, own->certificates) : own.error();
     if (!cross) return cross.error();
+
     for (const auto& [name, text] :
          {std::pair(account_ca_file, account_ca.certificates), std::pair(cross_certificate_file, *cross),
           std::pair(client_cas_file, own->certificates + account_ca.certificates)})
@@ -370,6 +392,7 @@ base::Result<> Secrets::import_server_certificate(const std::string& name, const
         return base::Error(ErrorCategory::invalid_argument,
                            "The CA file also contains a private key, which every client would receive");
     }
+
     if (const auto good =
             crypto::check_chain(identity.certificates, authorities, crypto::Side::server, clock_.wall_ms());
         !good) {
@@ -397,6 +420,7 @@ base::Result<> Secrets::reset_server_certificate(const std::string& name) {
         return base::Error(ErrorCategory::not_found,
                            error ? error.message() : fmt::format("No certificate was imported for {}", name));
     }
+
     fs::remove(folder_ / (name + ".own.key"), error);
     fs::remove(folder_ / (name + ".signers"), error);
     const auto own = platform::read_private_file(authority());

@@ -62,8 +62,10 @@ base::Result<> AccountService::apply(const std::string& document) {
         result = account_->set(document, cluster_.layout.listeners.reach != api::ListenerReach::network &&
                                              cluster_.options.published.empty());
     }
+
     net::SecurityGroups& groups = cluster_.network_rules->security_groups;
     if (!result || ingress == *groups.policy()) return result;
+
     groups.set(std::move(ingress));
     if (cluster_.fleet) cluster_.fleet->links().notify();
     return {};

@@ -37,6 +37,7 @@ base::Result<> DefaultPortService::prepare() {
 
 void DefaultPortService::start() {
     if (cluster_.options.default_port == DefaultPortPolicy::never) return;
+
     if (cluster_.options.default_port == DefaultPortPolicy::if_unowned &&
         cluster_.layout.listeners.plaintext) {
         const DataDir& folder = cluster_.data_dir;
@@ -44,6 +45,7 @@ void DefaultPortService::start() {
             !saved)
             base::log::warn("cluster", "{}", saved.error().detail);
     }
+
     started_ = true;
     attempts_left_ = std::max(attempts_left_, 1); // The user may have chosen this cluster just before.
     reconcile();
@@ -63,10 +65,12 @@ void DefaultPortService::set_default_port(api::RequestId request_id, const api::
                                        "A cluster of 'ripariumctl run' never takes localhost:9092. Use its "
                                        "KAFKA_BOOTSTRAP_SERVERS variable instead.");
     }
+
     const DataDir& folder = cluster_.data_dir;
     const auto saved =
         command.chosen ? file_.assign(folder.path(), folder.temporary()) : file_.release(folder.path());
     if (!saved) return cluster_.responder.respond(request_id, saved);
+
     waiting_.push_back(request_id);
     attempts_left_ = command.chosen ? takeover_attempts : 0;
     reconcile();
@@ -103,6 +107,7 @@ std::string DefaultPortService::listen() {
                "listener, "
                "or connect to the brokers' own addresses.";
     }
+
     // On a machine without the 127/8 addresses, a broker itself may have the port.
     const net::Endpoint own("127.0.0.1", default_kafka_port);
     if (forwarder_ || std::ranges::count(cluster_.plan.brokers, own, &node::Config::endpoint) > 0) {
@@ -110,10 +115,12 @@ std::string DefaultPortService::listen() {
         return {};
     }
     if (attempts_left_ == 0) return cluster_.row.default_port.problem;
+
     auto opened =
         net::PortForwarder::open(cluster_.control, default_kafka_port, [this] { return live_brokers(); });
     attempts_left_ = opened ? 0 : attempts_left_ - 1;
     if (opened) forwarder_ = std::move(*opened);
+
     if (opened || attempts_left_ > 0) return {};
     return opened.error().detail +
            " Clients of that address do not reach this cluster. Stop the program that "
@@ -130,6 +137,7 @@ std::vector<net::Endpoint> DefaultPortService::live_brokers() {
                 (cluster_.state.online(broker->ref()) ? live : others).push_back(listener.endpoint);
         }
     }
+
     if (!live.empty())
         std::ranges::rotate(live, live.begin() + static_cast<long>(next_broker_++ % live.size()));
     live.insert(live.end(), others.begin(), others.end());
@@ -139,6 +147,7 @@ std::vector<net::Endpoint> DefaultPortService::live_brokers() {
 void DefaultPortService::publish(const api::DefaultPortRow& row) {
     const api::DefaultPortRow before = std::exchange(cluster_.row.default_port, row);
     if (row == before) return;
+
     cluster_.publish_row();
     if (!row.problem.empty())
         base::log::warn("cluster", "{}", row.problem);

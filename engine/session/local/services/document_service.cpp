@@ -109,6 +109,7 @@ void warn_of_undeclared_credentials(const std::vector<api::UserSpec>& users,
     std::set<std::pair<std::string, security::ScramMechanism>> declared;
     for (const api::UserSpec& user : users)
         declared.emplace(user.name, static_cast<security::ScramMechanism>(user.mechanism));
+
     for (const api::UserSpec& user : users) {
         for (const auto& [mechanism, stored] : state.scram_credentials(user.name)) {
             if (!declared.contains({user.name, mechanism})) {
@@ -146,6 +147,7 @@ public:
     void poll() {
         if (cluster_.waits.closed()) return done_(cluster_stopped());
         if (lagging_.empty()) return done_({});
+
         const auto waited = interval * polls_++;
         if (waited == std::chrono::seconds(1)) {
             base::log::warn("cluster", "Clients wait until broker {} has the declared users and ACLs.",
@@ -157,6 +159,7 @@ public:
                 fmt::format("Broker {} has not loaded the declared users and ACLs in time. Check its disk.",
                             *lagging_.begin())));
         }
+
         for (NodeHost* host : cluster_.fleet->brokers()) {
             if (lagging_.contains(host->ref().id))
                 host->inspect_broker(std::bind_front(&MetadataBarrier::inspect, shared_from_this()));
@@ -204,8 +207,10 @@ void DocumentService::register_commands(router::CommandRouter& router) {
                     return !key || key->sensitive();
                 });
             }
+
             cluster_.responder.respond(request_id, std::move(body));
         };
+
         next(cluster_.responder.request_with_callback(add_layout), command);
     });
 }
@@ -214,6 +219,7 @@ base::Result<> DocumentService::prepare() {
     resources_ = cluster_.options.resources ? *cluster_.options.resources : api::ClusterResources();
     const std::filesystem::path& path = cluster_.options.document;
     if (path.empty() || !cluster_.posix_disk.exists(path)) return {};
+
     auto document = load_cluster_document(path);
     if (!document) return document.error();
     resources_ = std::move(document->resources);
@@ -230,6 +236,7 @@ base::Result<> DocumentService::prepare() {
     }
     if (const std::string ignored = api::drop_foreign_configs(resources_); !ignored.empty())
         base::log::warn("cluster", "{}", ignored);
+
     // Opening a stranger's file must not invoke the user's functions or write to their buckets.
     if (api::has_pipelines(resources_)) {
         base::log::warn("cluster",
@@ -237,10 +244,12 @@ base::Result<> DocumentService::prepare() {
                         "file. Apply the file to a cluster of the window or of 'ripariumctl aws serve'.");
     }
     for (const api::PipelineSection& section : api::pipeline_sections) (resources_.*section.list).reset();
+
     if (resources_.users) {
         for (const api::UserSpec& user : *resources_.users)
             base::log::info("cluster", "the cluster file reads a password from ${}", user.password_env);
     }
+
     // The user may have removed a broker, and the existing topics then keep their lower replication factor.
     const bool has_shrunk =
         document->layout && document->layout->broker_count() > cluster_.layout.broker_count();
@@ -249,21 +258,26 @@ base::Result<> DocumentService::prepare() {
 
 void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
     if (resources_.locations.empty()) return done({});
+
     api::ApplyResources command;
     command.resources = std::exchange(resources_, {});
     for (ClusterService* service : cluster_.services) service->take_declared(command.resources);
+
     if (auto& users = command.resources.users) {
         warn_of_undeclared_credentials(*users, cluster_.state);
         drop_unchanged_passwords(*users, cluster_.state);
         if (is_restart_) warn_of_restored_passwords(*users, cluster_.state);
     }
+
     // The user may have added partitions or replicas since the last start, which must not prevent this one.
     command.tolerate_drift = true;
+
     const auto admit_clients = [this, done = std::move(done)](const base::Result<>& result) {
         if (result) cluster_.network_rules->defers_clients = false;
         // A failure closes the admin connection, whose callback this can be.
         cluster_.control.post([done, result] { done(result); });
     };
+
     const bool controls_access = command.resources.users || command.resources.acls;
     const auto finish = [this, admit_clients, controls_access](const api::ResponseBody& body) {
         if (const auto* failed = body.get_if<api::Failed>()) return admit_clients(base::Error(*failed));
@@ -272,11 +286,13 @@ void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
         if (const auto* applied = body.get_if<api::PlanResponse>();
             applied && !cluster_.options.document.empty())
             plan = *applied;
+
         const auto log_and_admit = [this, plan, admit_clients](const api::ResponseBody& described) {
             const auto* listed = described.get_if<api::AclsResponse>();
             log_applied_plan(plan, listed ? listed->acls : std::vector<api::Acl>(), cluster_, is_restart_);
             admit_clients({});
         };
+
         if (!controls_access) return log_and_admit(api::AclsResponse());
 
         const auto list_acls = [this, admit_clients, log_and_admit](const base::Result<>& loaded) {
@@ -284,8 +300,10 @@ void DocumentService::apply(std::function<void(const base::Result<>&)> done) {
             cluster_.commands.dispatch(cluster_.responder.request_with_callback(log_and_admit),
                                        api::DescribeAcls{});
         };
+
         std::make_shared<MetadataBarrier>(cluster_, list_acls)->poll();
     };
+
     cluster_.commands.dispatch(cluster_.responder.request_with_callback(finish), std::move(command));
 }
 

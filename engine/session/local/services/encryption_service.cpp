@@ -34,11 +34,13 @@ base::Result<> EncryptionService::unlock() {
     keys_.reset();
     watched_keyring_.emplace(at_rest());
     if (const auto intact = watched_keyring_->check_keyring(); !intact) return intact;
+
     if (watched_keyring_->is_encrypted() || !cluster_.options.master_key.empty()) {
         auto keyring = watched_keyring_->open_and_encrypt();
         if (!keyring) return keyring.error();
         keys_ = std::make_shared<SharedKeyring>(std::move(*keyring));
     }
+
     cluster_.encrypted_disk.enable_encryption(keys_, cluster_.data_dir.path());
     return {};
 }
@@ -55,8 +57,10 @@ void EncryptionService::reload_keys() {
 base::Result<> EncryptionService::use_master_key(const api::UseMasterKey& key) {
     if (const auto stopped = cluster_.check_stopped(); !stopped) return stopped;
     if (const auto created = cluster_.data_dir.prepare(); !created) return created;
+
     const auto lock = cluster_.data_dir.lock();
     if (!lock) return lock.error();
+
     AtRest keys = at_rest();
     keys.set_master_key(key);
     if (const auto keyring = keys.open_and_encrypt(); !keyring) return keyring.error();

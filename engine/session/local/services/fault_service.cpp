@@ -85,6 +85,7 @@ api::ResponseBody FaultService::add_rule(const api::FaultRule& rule) {
     if (rule.broker != 0 && !cluster_.fleet->node({api::NodeKind::broker, rule.broker}))
         problem = fmt::format("There is no broker {}.", rule.broker);
     if (!problem.empty()) return api::Failed{base::ErrorCategory::invalid_argument, problem};
+
     cluster_.faults.add_fault({.kind = api::FaultKind::rule, .rule = rule});
     return api::RulesResponse{{request_capture_.rules().back()}};
 }

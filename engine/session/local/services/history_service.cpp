@@ -30,6 +30,7 @@ void HistoryService::tick() {
 
 void HistoryService::on_stopped() {
     if (!file_) return;
+
     save_new_events();
     // Lifecycle reports this state only after it has unlocked the folder.
     if (cluster_.row.state == api::ClusterState::stopping) {
@@ -37,12 +38,14 @@ void HistoryService::on_stopped() {
                                  api::ClusterStateChanged{api::ClusterState::stopped, {}}};
         file_->append(history_.add(stopped), history_);
     }
+
     if (file_->has_failed()) file_->replace(history_);
     std::exchange(file_, nullptr)->flush();
 }
 
 void HistoryService::save_new_events() {
     if (!file_) return;
+
     std::string entries;
     for (const api::Event& event : cluster_.state.events_since(next_event_)) {
         const auto* change = std::get_if<api::ClusterStateChanged>(&event.body);
@@ -50,6 +53,7 @@ void HistoryService::save_new_events() {
         entries += history_.add(event);
     }
     if (entries.empty()) return;
+
     file_->append(entries, history_);
     flush_in_background();
 }

@@ -90,9 +90,11 @@ void LocalAdminService::detect_hanging_transactions() {
             current != stable_offsets_.end() && current->second == offset)
             query.held_back.push_back({key.topic, key.partition});
     }
+
     const auto publish = [this](const api::ResponseBody& body) {
         const auto* response = body.get_if<api::TransactionsResponse>();
         if (!response) return;
+
         const auto previous = std::exchange(cluster_.row.hanging, {});
         for (const api::Transaction& transaction : response->transactions) {
             if (transaction.id.empty()) {
@@ -102,6 +104,7 @@ void LocalAdminService::detect_hanging_transactions() {
         }
         if (cluster_.row.hanging != previous) cluster_.publish_row();
     };
+
     if (query.held_back.empty()) return publish(api::TransactionsResponse());
     cluster_.commands.dispatch(cluster_.responder.request_with_callback(publish), std::move(query));
 }

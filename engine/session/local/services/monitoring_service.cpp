@@ -31,10 +31,12 @@ MonitoringService::MonitoringService(ClusterContext& cluster, const ClusterAppro
             log_new_events();
         });
     });
+
     cluster_.state.on_grant([this](const api::AccessGranted& grant) {
         cluster_.control.post(
             [this, grant] { append_to_audit_log(AuditLog::line_of(grant, cluster_.clock.wall_ms())); });
     });
+
     cluster_.state.attach_monitoring(monitor_.request_capture(),
                                      [this](metrics::Sample sample) { monitor_.take(std::move(sample)); });
     cluster_.control.post([this] { base::log::set_journal(&monitor_.journal()); });
@@ -47,10 +49,12 @@ monitoring::Monitor::Cluster MonitoringService::monitor_dependencies() {
             cluster_.publish_row();
         });
     };
+
     const auto arn_of = [](const std::filesystem::path& folder) {
         const auto document = read_account_file(folder);
         return document ? base::text_at(*document, "arn") : std::string();
     };
+
     return {cluster_.encrypted_disk,
             cluster_.clock,
             [this] { return cluster_.state.snapshot(); },
@@ -71,10 +75,12 @@ void MonitoringService::register_commands(router::CommandRouter& router) {
             });
         });
     };
+
     // SQLite may write to a database that it only opens.
     const auto when_format_supported = [this] {
         return cluster_.fleet ? base::Result<>() : check_folder_format(cluster_.data_dir.path());
     };
+
     router.add_all(MonitoringQueries(), when_format_supported, forward);
     router.add_all(api::CaptureCommands(), {}, forward);
     router.add_all(api::TrafficCommands(), {}, forward);
@@ -109,6 +115,7 @@ void MonitoringService::log_new_events() {
     const std::uint64_t first = next_event_;
     const std::vector<api::Event> events = cluster_.state.events_since(next_event_);
     append_to_audit_log(AuditLog::lines_of(events));
+
     if (const std::uint64_t dropped = next_event_ - first - events.size(); dropped > 0) {
         monitor_.journal().write({cluster_.clock.wall_ms(),
                                   base::log::Level::warn,
@@ -116,12 +123,14 @@ void MonitoringService::log_new_events() {
                                   {},
                                   fmt::format("{} further events were dropped", dropped)});
     }
+
     for (const api::Event& event : events) {
         monitor_.journal().write(to_log_line(event));
         if (const auto* rebalanced = std::get_if<api::GroupRebalanced>(&event.body))
             monitor_.take(*rebalanced);
         if (const auto* denied = std::get_if<api::AccessRefused>(&event.body)) monitor_.take(*denied);
     }
+
     on_events_();
 }
 

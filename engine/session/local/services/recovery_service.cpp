@@ -33,10 +33,12 @@ base::Result<> set_automatic_recovery(ClusterContext& cluster, const api::SetAut
         return base::Error(base::ErrorCategory::invalid_argument,
                            "The delay of the recovery must be between 0 and one hour.");
     }
+
     const auto saved = cluster.change_layout([&](api::ClusterLayout& layout) {
         layout.automatic_recovery = command.enabled;
         layout.recovery_delay_ms = command.delay_ms.value_or(layout.recovery_delay_ms);
     });
+
     cluster.publish_row();
     return saved;
 }
@@ -72,12 +74,14 @@ void RecoveryService::advance(NodeHost& node) {
     const bool new_volume = has(FaultKind::volume_lost);
     const bool has_failed = (new_volume || has(FaultKind::node_killed) || has(FaultKind::node_frozen)) &&
                             !has(FaultKind::node_stopped) && !has(FaultKind::power_lost);
+
     const api::BrokerRecovery* recovery = find(ref.id);
     const bool is_catching_up = recovery && recovery->step == RecoveryStep::catching_up;
     if (!has_failed && is_catching_up && node.state() == NodeHost::State::up) {
         if (has_caught_up(cluster_.state, ref)) enter(*recovery, RecoveryStep::recovered);
         return;
     }
+
     if (!has_failed || !cluster_.layout.automatic_recovery || node.being_removed()) return forget(ref.id);
     if (!recovery || is_catching_up || recovery->new_volume != new_volume)
         enter({.broker = ref.id, .new_volume = new_volume}, RecoveryStep::detected);
@@ -89,14 +93,18 @@ void RecoveryService::replace(NodeHost& node) {
     const std::int32_t broker = node.ref().id;
     replacing_.insert(broker);
     enter(*find(broker), RecoveryStep::replacing);
+
     const auto done = [this, broker](const base::Result<>& result) {
         replacing_.erase(broker);
         if (!find(broker)) return;
+
         api::BrokerRecovery recovery = *find(broker);
         if (result) return enter(recovery, RecoveryStep::catching_up);
+
         recovery.failure = result.error().detail;
         enter(recovery, RecoveryStep::failed);
     };
+
     // A frozen broker can still be thawed, so it is not killed for a replacement that cannot read its data.
     const auto restartable = encryption_.check_restartable();
     restartable ? faults_.nodes()->replace(node, done) : done(restartable);
@@ -104,17 +112,21 @@ void RecoveryService::replace(NodeHost& node) {
 
 void RecoveryService::enter(api::BrokerRecovery recovery, RecoveryStep step) {
     constexpr std::int64_t min_retry_delay_ms = 5000;
+
     recovery.step = step;
     recovery.delay_ms = 0;
     due_.erase(recovery.broker);
     if (step != RecoveryStep::failed) recovery.failure.clear();
+
     if (step == RecoveryStep::detected || step == RecoveryStep::failed) {
         recovery.delay_ms = std::max(cluster_.layout.recovery_delay_ms,
                                      step == RecoveryStep::failed ? min_retry_delay_ms : 0);
         due_[recovery.broker] = cluster_.control.turn_time() + std::chrono::milliseconds(recovery.delay_ms);
     }
+
     std::erase_if(cluster_.row.recoveries, [&](const auto& it) { return it.broker == recovery.broker; });
     if (step != RecoveryStep::recovered) cluster_.row.recoveries.push_back(recovery);
+
     cluster_.state.event(recovery);
     cluster_.publish_row();
 }

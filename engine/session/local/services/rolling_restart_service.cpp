@@ -12,11 +12,13 @@ void RollingRestartService::register_commands(router::CommandRouter& router) {
     const router::Precondition running = cluster_.when_running();
     router.add<api::StartMaintenance>(running,
                                       std::bind_front(&RollingRestartService::start_maintenance, this));
+
     router.add_immediate<api::StopMaintenance>(running, [this](const api::StopMaintenance&) {
         stop_requested_ = true;
         maintenance_->stop();
         return base::Result<>();
     });
+
     router.add<api::SwitchListeners>(services_.approvals.when_safe_to_write(),
                                      std::bind_front(&RollingRestartService::switch_listeners, this));
 }
@@ -76,12 +78,15 @@ base::Result<> RollingRestartService::switch_listeners_while_stopped(const api::
         return base::Error(ErrorCategory::invalid_argument,
                            "This cluster has no cluster file in which to save the change. Start it first.");
     }
+
     auto wanted =
         document.empty() ? base::Result<api::ClusterLayout>(cluster_.layout) : load_document(document);
     if (!wanted) return wanted.error();
+
     wanted->listeners = plan;
     if (const auto problems = api::problems_of(*wanted); !problems.empty())
         return base::Error(ErrorCategory::invalid_argument, problems[0].message);
+
     if (!document.empty()) {
         const auto lock = cluster_.data_dir.lock();
         if (!lock) return lock.error();
@@ -93,8 +98,10 @@ base::Result<> RollingRestartService::switch_listeners_while_stopped(const api::
                 "The listeners were set while the cluster ran. Start it, and then change them.");
         }
     }
+
     if (services_.approvals.is_new_reach(plan.reach)) services_.approvals.approve_reach(plan.reach);
     cluster_.layout.listeners = plan;
+
     cluster_.refresh_row();
     cluster_.clear_addresses();
     cluster_.publish_row();
@@ -110,6 +117,7 @@ base::Result<NodePlan> RollingRestartService::plan_for(const api::ClusterLayout&
         add_public_listeners(node, wanted.listeners, public_host);
         if (const auto done = advertise_listeners(node, wanted, cluster_.options.published); !done)
             return done.error();
+
         for (const node::Listener& listener : node.listeners) {
             if (std::ranges::count(active, listener.endpoint, &node::Listener::endpoint) == 0 &&
                 !net::can_bind(listener.endpoint)) {
@@ -119,7 +127,9 @@ base::Result<NodePlan> RollingRestartService::plan_for(const api::ClusterLayout&
             }
         }
     }
+
     for (node::Config& node : nodes.controllers) configure_listeners(node, wanted);
+
     const auto client_auth = static_cast<net::ClientCertificate>(wanted.listeners.certificate);
     for (auto* const group : {&nodes.controllers, &nodes.brokers}) {
         for (node::Config& node : *group) {
@@ -128,6 +138,7 @@ base::Result<NodePlan> RollingRestartService::plan_for(const api::ClusterLayout&
                 return issued.error();
         }
     }
+
     return nodes;
 }
 
@@ -137,6 +148,7 @@ base::Result<> RollingRestartService::check_can_apply() const {
         return base::Error(ErrorCategory::invalid_argument,
                            "Brokers are already being restarted. Wait until they are back online.");
     }
+
     for (const NodeHost* node : cluster_.fleet->all()) {
         if (node->state() != NodeHost::State::up || node->busy() || node->frozen()) {
             return base::Error(ErrorCategory::invalid_argument,
@@ -150,6 +162,7 @@ base::Result<> RollingRestartService::check_can_apply() const {
                                "AZ " + fault.az + " is cut off. Heal it first; nothing was changed.");
         }
     }
+
     return services_.encryption.check_restartable();
 }
 
@@ -160,16 +173,20 @@ void RollingRestartService::apply(api::RequestId request_id, api::ClusterLayout 
     if (const auto possible = check_can_apply(); !possible) return responder.respond(request_id, possible);
     if (const auto approved = services_.approvals.check_advertised(wanted); !approved)
         return responder.respond(request_id, approved);
+
     const api::ListenerReach reach = wanted.listeners.reach;
     const auto host = public_host(approves_reach ? reach : services_.approvals.approved_reach(reach));
     if (!host) return responder.fail(request_id, host.error());
+
     auto plan = plan_for(wanted, *host);
     if (!plan) return responder.fail(request_id, plan.error());
+
     Fleet& fleet = *cluster_.fleet;
     const bool affects_controllers = is_in_cluster_tls(wanted) != is_in_cluster_tls(cluster_.layout) ||
                                      wanted.broker_config != cluster_.layout.broker_config ||
                                      wanted.tiered_storage != cluster_.layout.tiered_storage ||
                                      std::ranges::any_of(fleet.controllers(), &NodeHost::outdated_config);
+
     std::swap(cluster_.layout, wanted);
     std::swap(cluster_.plan, *plan);
     if (const auto saved = cluster_.save_topology(); !saved) {
@@ -177,14 +194,18 @@ void RollingRestartService::apply(api::RequestId request_id, api::ClusterLayout 
         std::swap(cluster_.plan, *plan);
         return responder.respond(request_id, saved);
     }
+
     if (approves_reach) services_.approvals.approve_reach(reach);
     cluster_.public_host = *host;
     services_.account.reapply();
+
     pending_change_ = request_id;
     stop_requested_ = false;
+
     for (const node::Config& node : cluster_.plan.brokers) fleet.reconfigure(node);
     if (affects_controllers)
         for (const node::Config& node : cluster_.plan.controllers) fleet.reconfigure(node);
+
     const api::RequestId restart =
         responder.request_with_callback([this](const api::ResponseBody& outcome) { finish(outcome); });
     restart_controllers(affects_controllers ? 0 : cluster_.plan.controllers.size(),
@@ -197,15 +218,18 @@ void RollingRestartService::apply(api::RequestId request_id, api::ClusterLayout 
 void RollingRestartService::await_healthy(NodeHost::Done done) {
     constexpr auto election_time = std::chrono::seconds(2);
     const auto is_over = [this] { return stop_requested_ || cluster_.state.ready_for_restart(); };
+
     const auto report = [this, done](bool) {
         if (std::exchange(cluster_.row.maintenance, {})) cluster_.publish_row();
         if (!stop_requested_ && !cluster_.waits.closed()) return done({});
         done(base::Error(ErrorCategory::aborted, "Maintenance was stopped."));
     };
+
     // A wait longer than a leader election is shown to the user, who can then see the cause and cancel it.
     cluster_.waits.until(is_over, election_time, [this, is_over, report](bool in_time) {
         if (in_time) return report(true);
         if (cluster_.row.maintenance) return cluster_.waits.until(is_over, no_timeout, report);
+
         const std::vector<node::Config>& brokers = cluster_.plan.brokers;
         cluster_.row.maintenance =
             api::MaintenanceProgress{.broker = brokers.front().id.value,
@@ -219,19 +243,23 @@ void RollingRestartService::await_healthy(NodeHost::Done done) {
 void RollingRestartService::restart_controllers(std::size_t first, NodeHost::Done done) {
     await_healthy([this, first, done](const base::Result<>& healthy) {
         if (!healthy || first >= cluster_.plan.controllers.size()) return done(healthy);
+
         const api::NodeRef controller{api::NodeKind::controller, cluster_.plan.controllers[first].id.value};
+
         const auto on_started = [this, first, done](const base::Result<>& started) {
             if (started) return restart_controllers(first + 1, done);
             cluster_.row.maintenance.reset();
             cluster_.publish_row();
             done(started);
         };
+
         // Naming the controller marks its absence as planned, until await_healthy() has seen it return.
         cluster_.row.maintenance =
             api::MaintenanceProgress{.broker = controller.id,
                                      .total = static_cast<std::int32_t>(cluster_.plan.brokers.size()),
                                      .waiting_for_isr = true};
         cluster_.publish_row();
+
         services_.faults.nodes()->stop(*cluster_.fleet->node(controller),
                                        [this, controller, on_started](const base::Result<>&) {
                                            if (NodeCommands* nodes = services_.faults.nodes())
@@ -244,6 +272,7 @@ void RollingRestartService::finish(const api::ResponseBody& outcome) {
     const auto request_id = std::exchange(pending_change_, {});
     if (cluster_.row.state == api::ClusterState::running) update_outdated_nodes();
     if (!request_id) return;
+
     const auto* failed = outcome.get_if<api::Failed>();
     if (!failed) return cluster_.responder.respond(*request_id, outcome);
     cluster_.responder.fail(

@@ -20,9 +20,11 @@ client::Awaitable<base::Result<>> connect_to_all(boost::asio::io_context& contex
     for (const net::Endpoint& endpoint : endpoints) {
         const auto connection = co_await client::Connection::connect(context, endpoint, options);
         if (!connection) co_return connection.error();
+
         const auto negotiated = co_await (*connection)->negotiate();
         if (!negotiated) co_return negotiated;
     }
+
     co_return base::Result<>();
 }
 
@@ -32,6 +34,7 @@ void SecurityService::register_commands(router::CommandRouter& router) {
     const auto certificates = [this](api::RequestId request_id, const api::Command& command) {
         manage_certificates(request_id, command);
     };
+
     router.add_all(base::TypeList<api::DescribeCertificates>(), {}, certificates);
     router.add_all(CertificateChanges(), approvals_.when_safe_to_write(), certificates);
     router.add_immediate<api::SetNetworkRules>(
@@ -44,7 +47,9 @@ void SecurityService::register_commands(router::CommandRouter& router) {
 base::Result<> SecurityService::prepare() {
     if (const auto applied = apply_network_rules(cluster_.layout.network_rules); !applied) return applied;
     if (auto approved = approvals_.check_advertised(cluster_.layout); !approved) return approved;
+
     tls_.emplace(cluster_.data_dir.path(), cluster_.clock);
+
     // The cluster must still start on a laptop that is no longer connected to its network.
     const auto host = public_host(approvals_.approved_reach(cluster_.layout.listeners.reach));
     cluster_.public_host = host ? *host : std::string();
@@ -52,6 +57,7 @@ base::Result<> SecurityService::prepare() {
         base::log::warn("cluster", "{} is reachable from this machine only: {}", cluster_.row.name,
                         host.error().detail);
     }
+
     for (auto* const nodes : {&cluster_.plan.controllers, &cluster_.plan.brokers}) {
         for (node::Config& node : *nodes)
             if (const auto configured = configure_node(node); !configured) return configured;
@@ -116,10 +122,12 @@ base::Result<> SecurityService::set_network_rules(const RuleTexts& texts) {
         cluster_.layout.network_rules = texts;
         result = cluster_.save_topology();
     }
+
     if (!result) {
         cluster_.layout.network_rules = previous;
         (void)apply_network_rules(previous);
     }
+
     cluster_.brokers_changed();
     return result;
 }
@@ -131,14 +139,18 @@ bool SecurityService::update_network_rule_rows() {
         for (const net::NetworkRules::Count& count : cluster_.network_rules->counts())
             rules->push_back({net::text_of(count.rule), static_cast<std::int64_t>(count.admitted)});
     }
+
     const auto denied = static_cast<std::int64_t>(cluster_.network_rules->refused());
     api::SecurityRow& row = cluster_.row.security;
+
     const auto policy = cluster_.network_rules->security_groups.policy();
     std::vector<std::string> ingress;
     for (const net::IngressRule& rule : policy->rules)
         ingress.push_back(net::text_of({rule.source, rule.first_port, rule.last_port}));
+
     const bool changed = row.network_rules != rules || row.denied_connections != denied ||
                          row.security_groups != policy->groups || row.ingress_rules != ingress;
+
     row.security_groups = policy->groups;
     row.ingress_rules = std::move(ingress);
     row.network_rules = std::move(rules);
@@ -150,11 +162,13 @@ bool SecurityService::update_network_rule_rows() {
 void SecurityService::manage_certificates(api::RequestId request_id, const api::Command& command) {
     if (!cluster_.fleet && (cluster_.data_dir.temporary() || cluster_.row.security.authority_file.empty()))
         return cluster_.responder.respond(request_id, base::Result<>(router::not_running()));
+
     const auto& settings = cluster_.layout.broker_config;
     const auto rules = settings.find("ssl.principal.mapping.rules");
     Secrets secrets(cluster_.data_dir.path(), cluster_.clock);
     api::ResponseBody response =
         handle_certificate_command(secrets, rules == settings.end() ? "DEFAULT" : rules->second, command);
+
     if (cluster_.fleet) reload_certificates();
     cluster_.responder.respond(request_id, std::move(response));
 }
@@ -166,6 +180,7 @@ void SecurityService::test_connection(api::RequestId request_id, const api::TryC
         return responder.fail(request_id, ErrorCategory::invalid_argument,
                               "Choose the .pem file beside it: it has the same certificate.");
     }
+
     client::ConnectionOptions options;
     options.client_id = "riparium-trial";
     if (api::encrypts(command.listener)) {
@@ -174,6 +189,7 @@ void SecurityService::test_connection(api::RequestId request_id, const api::TryC
         if (!context) return responder.fail(request_id, context.error());
         options.tls = std::move(*context);
     }
+
     if (!command.user.empty()) {
         security::Credentials login;
         login.mechanism = command.mechanism;
@@ -181,6 +197,7 @@ void SecurityService::test_connection(api::RequestId request_id, const api::TryC
         login.password = command.password;
         options.login = std::make_shared<const security::Credentials>(std::move(login));
     }
+
     // A real client must reach every broker that leads a partition.
     std::vector<net::Endpoint> endpoints;
     std::string missing_rule; // The listeners would not block this process.
@@ -194,6 +211,7 @@ void SecurityService::test_connection(api::RequestId request_id, const api::TryC
             }
         }
     }
+
     if (!missing_rule.empty()) {
         return responder.fail(request_id, ErrorCategory::network,
                               "The security groups block local clients: " + missing_rule + '.');
@@ -204,9 +222,11 @@ void SecurityService::test_connection(api::RequestId request_id, const api::TryC
                                   ? "No broker is online."
                                   : "This listener is closed.");
     }
+
     const auto connect = [this, endpoints, options](client::ClusterClient&) {
         return connect_to_all(cluster_.control.context(), endpoints, options);
     };
+
     admin_.execute(connect, [this, request_id, denied_before = cluster_.network_rules->refused()](
                                 const base::Result<>& result) {
         if (result || !result.error().is(ErrorCategory::network) ||

@@ -20,10 +20,13 @@ bool is_read_at_start(const std::string& name) {
 void mark_static_entries_editable(api::ConfigResponse& response, api::ClusterLayout layout) {
     const auto overrides = std::exchange(layout.broker_config, {});
     const metadata::StaticConfig defaults = node_settings(layout);
+
     for (api::ConfigEntry& entry : response.entries) {
         if (!is_read_at_start(entry.name)) continue;
+
         entry.read_only = false;
         entry.restarts = true;
+
         if (!overrides.contains(entry.name)) continue;
         entry.source = api::ConfigSource::dynamic_default_broker;
         entry.default_source = api::ConfigSource::default_value;
@@ -39,6 +42,7 @@ base::Result<> validate_static_settings(const api::ClusterLayout& layout) {
     if (!valid) return valid;
     if (const auto problem = api::tiered_storage_problem(layout))
         return base::Error(base::ErrorCategory::invalid_config, problem->message);
+
     auto settings = node_settings(layout);
     if (metadata::parse_integer(settings["broker.heartbeat.interval.ms"]) <
         metadata::parse_integer(settings["broker.session.timeout.ms"]))
@@ -54,7 +58,9 @@ void report_ineffective_configs(ClusterContext& cluster, const std::map<std::str
     for (const auto& [key, value] : configs) {
         const auto warning = api::no_effect_warning(key, api::ConfigUse::at_start);
         if (!warning) continue;
+
         base::log::warn("config", "{}", *warning);
+
         const metadata::ConfigDefinition* definition = metadata::find_listener_config(key);
         const bool sensitive = !definition || definition->sensitive();
         cluster.state.event(api::BrokerConfigChanged{
@@ -83,15 +89,19 @@ void StaticConfigService::describe(api::RequestId request_id, api::DescribeConfi
 /// The dynamic settings of the command are applied first. If they fail, no node is restarted.
 void StaticConfigService::alter(api::RequestId request_id, api::AlterConfig command, const Handler& next) {
     if (command.owner.kind != api::ConfigResource::all_brokers) return next(request_id, std::move(command));
+
     api::ClusterLayout changed = cluster_.layout;
     const auto is_static = [&](const auto& change) {
         return command.at_start || is_read_at_start(change.first);
     };
+
     for (const auto& change : command.changes) {
         if (!is_static(change)) continue;
+
         const auto& [name, value] = change;
         changed.broker_config.erase(name);
         if (value) changed.broker_config[name] = *value;
+
         // With at_start, the values come from an account's folder, and the gateway's handler has approved
         // them.
         if (name == metadata::custom_listeners_key && !command.at_start && !command.validate_only) {
@@ -99,19 +109,24 @@ void StaticConfigService::alter(api::RequestId request_id, api::AlterConfig comm
                 ClusterApprovals(cluster_).approve(*approval);
         }
     }
+
     if (std::erase_if(command.changes, is_static) == 0) return next(request_id, std::move(command));
+
     base::Result<> possible = validate_static_settings(changed);
     if (possible) possible = restarts_.check_can_apply();
     if (!possible) return cluster_.responder.respond(request_id, possible);
+
     const auto restart = [this, request_id, settings = changed.broker_config,
                           validate_only = command.validate_only](const api::ResponseBody& dynamic_result) {
         if (validate_only || dynamic_result.is<api::Failed>())
             return cluster_.responder.respond(request_id, dynamic_result);
+
         api::ClusterLayout wanted = cluster_.layout;
         wanted.broker_config = settings;
         report_ineffective_configs(cluster_, settings);
         restarts_.apply(request_id, std::move(wanted));
     };
+
     if (command.changes.empty()) return restart(api::Done{});
     next(cluster_.responder.request_with_callback(restart), std::move(command));
 }

@@ -25,12 +25,14 @@ void TopologyService::register_commands(router::CommandRouter& router) {
                                   [this](api::RequestId request_id, const api::RemoveBroker& command) {
                                       membership_->remove(request_id, command);
                                   });
+
     router.add<api::GrowStorage>(running, [this](api::RequestId request_id, const api::GrowStorage& command) {
         membership_->grow_storage(request_id, command);
     });
     router.add_immediate<api::EnforceVolumeSize>(running, [this](const api::EnforceVolumeSize& command) {
         return enforce_volume_size(cluster_, command.enabled);
     });
+
     router.decorate<api::ReassignPartitions>(running, [this](api::RequestId request_id,
                                                              api::ReassignPartitions command,
                                                              const router::CommandRouter::Handler& next) {
@@ -39,6 +41,7 @@ void TopologyService::register_commands(router::CommandRouter& router) {
             return next(request_id, std::move(command));
         membership_->reassign(request_id, command);
     });
+
     router.add<api::ExportKafka>(
         approvals_.when_safe_to_write(),
         [this](api::RequestId request_id, const api::ExportKafka&) { export_to_kafka(request_id); });
@@ -67,10 +70,12 @@ void TopologyService::export_to_kafka(api::RequestId request_id) {
             request_id, base::ErrorCategory::invalid_argument,
             "The cluster is already being exported. Wait until its remote segments are downloaded.");
     }
+
     export_thread_ =
         std::jthread([this, &responder, request_id, folder = cluster_.data_dir.path()](std::stop_token stop) {
             const auto exported = write_kafka_export(folder, {std::move(stop), {}});
             exporting_ = false;
+
             cluster_.control.post([&responder, request_id, exported] {
                 if (!exported) return responder.fail(request_id, exported.error());
                 responder.respond(request_id, api::ResponseBody(*exported));

@@ -24,6 +24,7 @@ void WorkloadService::register_commands(router::CommandRouter& router) {
                                           return load_generators_.start(command, schema);
                                       });
         });
+
     router.add_immediate<api::ControlLoadGenerator>({}, [this](const api::ControlLoadGenerator& command) {
         return load_generators_.apply_control(command);
     });

@@ -22,11 +22,13 @@ Result<> replay_remote_metadata(storage::Log& log, std::int32_t partition_count,
         from = next;
         const auto fetched = log.read(from, 1U << 20U, log.log_end_offset(), true);
         if (!fetched) return fetched.error();
+
         for (const base::Buffer& buffer : fetched->data) {
             records::BatchWalker walk(buffer.bytes());
             while (const auto batch = walk.next()) {
                 next = Offset(batch->header.next_offset());
                 if (batch->header.control() || !records::crc_matches(batch->bytes)) continue;
+
                 auto reader = records::BatchReader::open(buffer.slice(batch->position, batch->bytes.size()));
                 for (records::RecordView record; reader && reader->next(record);) {
                     if (record.value)
@@ -35,6 +37,7 @@ Result<> replay_remote_metadata(storage::Log& log, std::int32_t partition_count,
             }
         }
     }
+
     return {};
 }
 
@@ -46,24 +49,29 @@ Result<OfflineLogs::Replicas> OfflineLogs::open(const metadata::TopicInfo& topic
     Replicas replicas;
     if (topic.name.find('/') != std::string::npos)
         return replicas; // The folder is untrusted (decision 0053).
+
     for (const base::BrokerId broker : topic.partitions[partition].replicas) {
         const fs::path node = data_dir_ / fmt::format("broker-{}", broker.value), folder = node / name.text();
         if (!disk_.exists(folder)) continue;
         const auto text = platform::read_file(disk_, folder / storage::partition_metadata_file);
         if (text && storage::decode_partition_metadata(base::as_text(*text)).value_or(topic.id) != topic.id)
             continue;
+
         storage::OpenOptions options;
         const auto recovery_point = checkpointed(node / storage::recovery_point_checkpoint, name);
         if (!recovery_point) return recovery_point.error();
         options.recovery_point = *recovery_point;
+
         const auto log_start_offset = checkpointed(node / storage::log_start_checkpoint, name);
         if (!log_start_offset) return log_start_offset.error();
         options.log_start_offset = *log_start_offset;
         options.clean = disk_.exists(node / ".kafka_cleanshutdown");
+
         auto log = storage::Log::open(disk_, clock_, folder, name, {}, options);
         if (!log) return log.error();
         replicas.push_back(std::move(*log));
     }
+
     return replicas;
 }
 
@@ -74,6 +82,7 @@ Result<tiering::MetadataCache> OfflineLogs::read_remote_metadata(const metadata:
         const auto replicas = open(*topic, index);
         if (!replicas) return replicas.error();
         if (replicas->empty()) continue;
+
         storage::Log& newest = **std::ranges::max_element(*replicas, {}, [](const auto& log) {
             return std::pair(log->latest_epoch(), log->log_end_offset());
         });
@@ -81,6 +90,7 @@ Result<tiering::MetadataCache> OfflineLogs::read_remote_metadata(const metadata:
         if (const auto replayed = replay_remote_metadata(newest, count, cache); !replayed)
             return replayed.error();
     }
+
     return cache;
 }
 

@@ -26,6 +26,7 @@ bool may_have_remote_segments(const std::filesystem::path& data_dir) {
             }
         }
     }
+
     return false;
 }
 
@@ -33,8 +34,10 @@ base::Result<RemoteStoreSpec> spec_of_last_run(const std::filesystem::path& data
     platform::PosixDisk disk;
     const auto list = load_node_list(disk, data_dir);
     if (!list) return list.error();
+
     const auto cluster_id = DataDir(disk, data_dir).cluster_id();
     if (!cluster_id) return cluster_id.error();
+
     if (!list->layout || !list->layout->tiered_storage || !*cluster_id) {
         return base::Error(
             base::ErrorCategory::invalid_config,
@@ -50,8 +53,10 @@ open_offline_store(const std::filesystem::path& data_dir, StoreAccess access) {
     if (!spec) return spec.error();
     if (const auto approved = check_remote_store_approved(data_dir, spec->config); !approved)
         return approved.error();
+
     auto raw = open_raw_store(*spec);
     if (!raw || access == StoreAccess::read) return raw;
+
     if (const auto claimed = claim_remote_store(*spec); !claimed) return claimed.error();
     const StoreFence fence(*spec, *raw);
     const auto owned = access == StoreAccess::take_over ? fence.take_over({}) : fence.advance({});

@@ -32,6 +32,7 @@ struct RemoteListing {
 
 Result<RemoteListing> list_remote_objects(const fs::path& data_dir, StoreAccess access) {
     if (!may_have_remote_segments(data_dir)) return RemoteListing();
+
     const auto raw = open_offline_store(data_dir, access);
     auto objects = raw ? (*raw)->list({}, {}) : raw.error();
     if (!objects) {
@@ -39,6 +40,7 @@ Result<RemoteListing> list_remote_objects(const fs::path& data_dir, StoreAccess 
                            "Encryption at rest covers the remote segments, which cannot be accessed: " +
                                objects.error().detail);
     }
+
     std::erase_if(*objects, [](const ObjectInfo& object) {
         return object.size == 0 || !remote_storage::parse_object_key(object.key);
     });
@@ -48,11 +50,14 @@ Result<RemoteListing> list_remote_objects(const fs::path& data_dir, StoreAccess 
 /// Checks the objects that reads need.
 Result<> check_segment_listed(const RemoteListing& listing, const tiering::SegmentMetadata& segment) {
     using remote_storage::SegmentPart;
+
     for (const SegmentPart part :
          {SegmentPart::log, SegmentPart::checksums, SegmentPart::transaction_index}) {
         if (part == SegmentPart::transaction_index && segment.txn_index_empty) continue;
+
         const std::string key = remote_storage::object_key(segment, part);
         if (std::ranges::binary_search(listing.objects, key, {}, &ObjectInfo::key)) continue;
+
         return base::Error(
             base::ErrorCategory::io,
             fmt::format("The remote object {} is missing, and could not be restored after this change. "
@@ -81,10 +86,12 @@ bool is_below_log_start(OfflineLogs& logs, const metadata::TopicInfo& topic,
 Result<> check_listing_complete(const RemoteListing& listing, platform::Disk& disk,
                                 const fs::path& data_dir) {
     if (!listing.raw) return {};
+
     const metadata::ClusterImage image = newest_image(disk, data_dir);
     OfflineLogs logs(disk, data_dir);
     const auto cache = logs.read_remote_metadata(image);
     if (!cache) return cache.error();
+
     for (const auto& [partition, log] : cache->logs()) {
         const metadata::TopicInfo* topic = image.topic(partition.topic_id);
         if (!topic) continue;
@@ -94,6 +101,7 @@ Result<> check_listing_complete(const RemoteListing& listing, platform::Disk& di
                 return listed;
         }
     }
+
     return {};
 }
 
@@ -126,6 +134,7 @@ Result<> rewrite_remote_objects(const fs::path& data_dir, const crypto::Keyring&
                            "The remote segments cannot be checked, because an encryption or decryption was "
                            "interrupted. Start the cluster once, and then re-encrypt it.");
     }
+
     const auto keys = std::make_shared<SharedKeyring>(ring);
     // Otherwise this continues an interrupted conversion, whose logs cannot be opened.
     if (ring.enforced() && goal != RewriteGoal::decrypt) {
@@ -134,26 +143,32 @@ Result<> rewrite_remote_objects(const fs::path& data_dir, const crypto::Keyring&
         disk.enable_encryption(keys, data_dir);
         if (auto complete = check_listing_complete(*listing, disk, data_dir); !complete) return complete;
     }
+
     const std::shared_ptr<ObjectStore> raw = listing->raw;
     if (auto* folder = dynamic_cast<remote_storage::FolderStore*>(raw.get()))
         folder->discard_interrupted_uploads(); // They may hold plaintext.
     const auto encrypted = with_encryption(raw, keys);
+
     for (const ObjectInfo& object : listing->objects) {
         const auto key = data_key_of(*raw, object);
         if (!key) return key.error();
+
         const bool is_plain = !key->has_value();
         if (goal == RewriteGoal::decrypt ? is_plain : goal == RewriteGoal::convert && !is_plain) continue;
         if (goal == RewriteGoal::encrypt && *key == ring.current()) continue;
+
         // Once encryption is enforced, an unencrypted object is refused: a rewrite would make it look
         // authentic.
         ObjectStore& source = is_plain && !ring.enforced() ? *raw : *encrypted;
         if (const auto opened = source.read(object.key, {}, 0, {}); !opened) return opened.error();
         if (goal == RewriteGoal::verify) continue;
+
         on_object();
         ObjectStore& target = goal == RewriteGoal::decrypt ? *raw : *encrypted;
         const std::uint64_t size = is_plain ? object.size : SealedBlocks::plaintext_size(object.size);
         if (auto copied = copy_remote_object(source, target, object.key, size); !copied) return copied;
     }
+
     if (goal != RewriteGoal::encrypt) return {};
     return platform::write_private_file(data_dir / oldest_remote_key_file, std::to_string(ring.current()));
 }
@@ -177,13 +192,16 @@ Result<> check_key_unused_remotely(const fs::path& data_dir, std::uint32_t key) 
 Result<std::map<std::uint32_t, std::int64_t>> remote_segments_by_key(const fs::path& data_dir) {
     const auto listing = list_remote_objects(data_dir, StoreAccess::read);
     if (!listing) return listing.error();
+
     std::map<std::uint32_t, std::int64_t> segments;
     for (const ObjectInfo& object : listing->objects) {
         if (!object.key.ends_with(".log")) continue;
+
         const auto key = data_key_of(*listing->raw, object);
         if (!key && !key.error().is(base::ErrorCategory::not_found)) return key.error();
         if (key && *key) ++segments[**key];
     }
+
     return segments;
 }
 

@@ -61,19 +61,23 @@ private:
 Result<> RemoteRestore::plan(const metadata::ClusterImage& image, const std::vector<std::string>& topics) {
     const auto cache = logs_.read_remote_metadata(image);
     if (!cache) return cache.error();
+
     for (const std::string& name : topics) {
         const metadata::TopicInfo& topic = *image.topic(name);
         for (std::size_t index = 0; index < topic.partitions.size(); ++index) {
             auto replicas = logs_.open(topic, index);
             if (!replicas) return replicas.error();
+
             const tiering::RemoteLog& remote = cache->log({topic.id, static_cast<std::int32_t>(index), name});
             PartitionPlan partition{&topic, index};
             for (auto& log : *replicas)
                 if (auto planned = plan_replica(partition, std::move(log), remote); !planned) return planned;
+
             download_count_ += partition.downloads.size();
             if (!partition.replicas.empty()) partitions_.push_back(std::move(partition));
         }
     }
+
     return check_space();
 }
 
@@ -82,13 +86,16 @@ Result<> RemoteRestore::plan_replica(PartitionPlan& partition, std::unique_ptr<s
     if (!disk_.exists(log->folder() / storage::tier_checkpoint_file) &&
         !disk_.exists(log->folder() / storage::tier_marker_file))
         return {};
+
     const Offset end = log->local_log_start_offset();
     // A replica that was offline has not learned what retention deleted meanwhile.
     const Offset start = std::clamp(remote.deleted_below(), log->log_start_offset(), end);
+
     tiering::Lineage lineage{{}, start, log->log_end_offset()};
     for (const auto& entry : log->epochs()) lineage.epochs.push_back({entry.epoch, entry.start});
     tiering::RemoteView view;
     view.refresh(remote, lineage);
+
     for (Offset next = start; next < end;) {
         const auto found = view.from(next);
         const Offset available = found == view.ranges().end() ? end : std::min(found->offsets.start, end);
@@ -99,14 +106,17 @@ Result<> RemoteRestore::plan_replica(PartitionPlan& partition, std::unique_ptr<s
                                            "records before offset {}.",
                                            next.value, log->folder().string(), available.value));
         }
+
         const tiering::OffsetRange offsets{next, std::min(found->offsets.end, end)};
         Download& download = partition.downloads[{offsets.start, offsets.end, found->segment->id}];
         download.range = {found->segment, offsets};
         download.folders.push_back(log->folder());
+
         const auto size = static_cast<std::uint64_t>(found->segment->size);
         bytes_ += size + size / 100 + (16U << 10U); // The rest is for indexes and partly filled blocks.
         next = offsets.end;
     }
+
     partition.replicas.push_back({std::move(log), start});
     return {};
 }
@@ -115,6 +125,7 @@ Result<> RemoteRestore::check_space() {
     const auto space = disk_.space(data_dir_);
     if (!space) return space.error();
     if (bytes_ <= space->free) return {};
+
     return base::Error(
         base::ErrorCategory::io,
         fmt::format(
@@ -127,15 +138,18 @@ Result<> RemoteRestore::run(const RestoreOptions& options) {
     if (partitions_.empty()) return {};
     const auto store = open_offline_store(data_dir_);
     if (!store) return store.error();
+
     std::size_t number = 0;
     for (const PartitionPlan& partition : partitions_) {
         for (const auto& [key, download] : partition.downloads) {
             if (options.on_progress) options.on_progress(++number, download_count_);
             const auto done = download_segment(*store, download.range, disk_, download.folders, options.stop);
             if (done) continue;
+
             (void)logs_.open(*partition.topic, partition.index); // Recovery removes the downloaded files.
             return done;
         }
+
         for (const Replica& replica : partition.replicas)
             if (auto committed = commit(replica); !committed) return committed;
     }
@@ -146,10 +160,12 @@ Result<> RemoteRestore::run(const RestoreOptions& options) {
 Result<> RemoteRestore::commit(const Replica& replica) {
     const storage::Log& log = *replica.log;
     const fs::path& folder = log.folder();
+
     const fs::path checkpoint = folder / storage::tier_checkpoint_file;
     const auto bytes = disk_.exists(checkpoint) ? platform::read_file(disk_, checkpoint, INT32_MAX)
                                                 : std::vector<base::Byte>();
     if (!bytes) return bytes.error();
+
     const auto tier = storage::TierCheckpoint::decode(*bytes);
     const bool is_current = tier && tier->local_start == log.local_log_start_offset();
     if (is_current) {
@@ -157,16 +173,19 @@ Result<> RemoteRestore::commit(const Replica& replica) {
         if (auto saved = platform::replace_file(disk_, snapshot, tier->producer_snapshot, true); !saved)
             return saved;
     }
+
     storage::EpochCache epochs;
     for (const auto& entry : log.epochs()) epochs.assign(entry.epoch, entry.start);
     auto done = platform::replace_file(disk_, folder / "leader-epoch-checkpoint",
                                        base::as_bytes(epochs.encode()), true);
+
     // The downloaded segments come from several leaders, so one may end in a gap.
     if (done) done = disk_.remove(folder / storage::contiguous_file);
     if (done) done = disk_.sync_all(folder);
     if (done) done = logs_.raise_checkpoint(log, storage::log_start_checkpoint, replica.start);
     if (done && is_current)
         done = logs_.raise_checkpoint(log, storage::recovery_point_checkpoint, tier->local_start);
+
     if (done) done = disk_.remove(folder / storage::tier_marker_file);
     if (done) done = disk_.remove(checkpoint);
     return done ? disk_.sync_folder(folder) : done;
@@ -177,11 +196,13 @@ std::vector<std::string> tiered_topics_in(const metadata::ClusterImage& image) {
     for (const auto& [name, topic] : image.topics()) {
         // The folder is untrusted (decision 0053), and the export's README puts the name in a shell command.
         if (!metadata::validate_topic_name(name)) continue;
+
         const auto& configs = image.configs_of(metadata::ConfigResourceType::topic, name);
         const auto enabled = configs.find("remote.storage.enable");
         if (enabled != configs.end() && base::lower_case(base::trimmed(enabled->second)) == "true")
             names.push_back(name);
     }
+
     return names;
 }
 
@@ -192,10 +213,12 @@ Result<std::vector<std::string>> restore_remote_segments(platform::Disk& disk, c
     const metadata::ClusterImage image = newest_image(disk, data_dir);
     const std::vector<std::string> topics = tiered_topics_in(image);
     if (topics.empty()) return topics;
+
     RemoteRestore restore(disk, data_dir);
     auto done = restore.plan(image, topics);
     if (done) done = restore.run(options);
     if (done) return topics;
+
     return base::Error(done.error(),
                        "Cannot bring the remote segments back for Apache Kafka. " + done.error().detail);
 }

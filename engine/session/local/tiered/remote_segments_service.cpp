@@ -41,6 +41,7 @@ private:
 api::LogFilesResponse read_remote_page(ObjectStore& store, const tiering::SegmentMetadata& segment,
                                        std::int64_t position, const std::stop_token& stop) {
     using remote_storage::SegmentPart;
+
     api::LogFilesResponse page;
     page.segment = segment.start_offset.value;
     const auto read =
@@ -48,6 +49,7 @@ api::LogFilesResponse read_remote_page(ObjectStore& store, const tiering::Segmen
                                  std::clamp<std::int64_t>(position, 0, segment.size), segment.size, page);
     if (!read) page.remote_error = read.error().detail;
     if (!read || page.batches.empty()) return page;
+
     const auto offsets = remote_storage::fetch_index(store, segment, SegmentPart::offset_index, stop);
     const auto times = offsets ? remote_storage::fetch_index(store, segment, SegmentPart::time_index, stop)
                                : offsets.error();
@@ -93,6 +95,7 @@ void RemoteSegmentsService::list_segments(Request request) {
     NodeHost* host =
         cluster_.fleet ? cluster_.fleet->node({api::NodeKind::broker, request.command.broker}) : nullptr;
     if (!topic || !topic->remote_storage || !host) return respond(std::move(request));
+
     request.store = host->config().remote_store;
     const bool requested = host->inspect_broker([this, request, id = topic->id](broker::Broker& node) {
         cluster_.control.post(
@@ -100,6 +103,7 @@ void RemoteSegmentsService::list_segments(Request request) {
                 add_segments(request, ranges);
             });
     });
+
     if (!requested) {
         respond(std::move(request),
                 "The broker is not running. Choose another replica to see the remote segments.");
@@ -111,19 +115,23 @@ void RemoteSegmentsService::add_segments(Request request, const Result<tiering::
         return respond(std::move(request),
                        "The broker is still reading __remote_log_metadata. Try again in a moment.");
     }
+
     std::vector<api::SegmentFile>& files = request.response.segments;
     std::vector<api::SegmentFile> remote_only;
     tiering::SegmentPtr selected;
     std::size_t next = 0;
+
     for (const tiering::SegmentRange& range : *ranges) {
         const tiering::SegmentMetadata& segment = *range.segment;
         const std::string location = request.store->location(remote_storage::object_key(segment));
+
         // Replicas roll at different offsets, so a local segment names the copy that holds its last record.
         for (; next + 1 < files.size() && files[next + 1].base_offset <= range.offsets.end.value; ++next) {
             if (files[next + 1].base_offset > segment.start_offset.value)
                 files[next].remote_location = location;
         }
         if (!files.empty() && segment.start_offset.value >= files.front().base_offset) continue;
+
         // A new leader's copy can cover earlier ones.
         while (!remote_only.empty() && remote_only.back().base_offset >= segment.start_offset.value)
             remote_only.pop_back();
@@ -131,6 +139,7 @@ void RemoteSegmentsService::add_segments(Request request, const Result<tiering::
             {segment.start_offset.value, segment.size, segment.max_timestamp_ms, false, location});
         if (segment.start_offset.value == request.command.segment) selected = range.segment;
     }
+
     files.insert(files.begin(), remote_only.begin(), remote_only.end());
     if (selected) return read_segment(std::move(request), selected);
     respond(std::move(request));
@@ -138,11 +147,13 @@ void RemoteSegmentsService::add_segments(Request request, const Result<tiering::
 
 void RemoteSegmentsService::read_segment(Request request, const tiering::SegmentPtr& segment) {
     constexpr int max_pending_reads = 8;
+
     const auto finish = [this, request](api::LogFilesResponse page) {
         page.folder = request.response.folder;
         page.segments = request.response.segments;
         cluster_.responder.respond(request.id, std::move(page));
     };
+
     const std::int64_t position = request.command.position;
     if (cached_.segment == segment->id && cached_.position == position &&
         cluster_.clock.now() < cached_.expires)
@@ -152,10 +163,12 @@ void RemoteSegmentsService::read_segment(Request request, const tiering::Segment
                        .remote_error =
                            "Earlier reads from the remote store are still pending. Try again in a moment."});
     }
+
     ++pending_reads_;
     const auto read = [store = request.store, segment, position](const std::stop_token& stop) {
         return read_remote_page(*store, *segment, position, stop);
     };
+
     jobs_.run(read, [this, finish, segment, position](const api::LogFilesResponse& page) {
         --pending_reads_;
         if (page.remote_error.empty())

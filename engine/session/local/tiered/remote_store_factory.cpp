@@ -53,9 +53,11 @@ Result<> create_remote_root(const RemoteStoreSpec& spec) {
 Result<> check_probe_object(ObjectStore& store, const std::string& key, const std::stop_token& stop) {
     std::vector<base::Byte> tail(key.size() - 1);
     if (const auto got = store.read(key, tail, 1, stop); !got) return got.error();
+
     const auto listed = store.list(key, stop);
     if (!listed) return listed.error();
     if (base::as_text(tail) == key.substr(1) && listed->size() == 1) return {};
+
     return base::Error(
         base::ErrorCategory::io,
         fmt::format(
@@ -86,12 +88,15 @@ Result<std::shared_ptr<remote_storage::FaultStore>> open_remote_store(const Remo
                                                                       std::shared_ptr<SharedKeyring> keys) {
     const auto raw = open_raw_store(spec);
     if (!raw) return raw.error();
+
     const StoreFence fence(spec, *raw);
     if (const auto owned = fence.with_timeout(&StoreFence::check); is_fenced(owned)) return owned.error();
+
     if (!spec.config.is_s3()) {
         if (const auto created = create_remote_root(spec); !created) return created.error();
         FolderStore(remote_root_of(spec)).discard_interrupted_uploads();
     }
+
     const auto guarded = fence.guarded_store();
     return std::make_shared<remote_storage::FaultStore>(keys ? with_encryption(guarded, keys) : guarded);
 }
@@ -99,6 +104,7 @@ Result<std::shared_ptr<remote_storage::FaultStore>> open_remote_store(const Remo
 Result<> probe_remote_store(const RemoteStoreSpec& spec, const std::stop_token& stop) {
     auto store = open_raw_store(spec);
     if (!store) return store.error();
+
     if (!spec.config.is_s3()) {
         // Only open_remote_store() may create the root, so the probe uses its parent.
         const fs::path parent = remote_root_of(spec).parent_path();
@@ -107,9 +113,11 @@ Result<> probe_remote_store(const RemoteStoreSpec& spec, const std::stop_token& 
         if (auto made = make_durable_folder(disk, parent); !made) return made;
         *store = std::make_shared<FolderStore>(parent);
     }
+
     const std::string key = fmt::format("riparium-probe-{:016x}", base::Rng::from_system().next());
     if (auto written = (*store)->put(key, remote_storage::memory_source(base::as_bytes(key)), stop); !written)
         return written;
+
     const auto checked = check_probe_object(**store, key, stop);
     const auto removed = (*store)->remove(key, stop);
     return checked ? removed : checked;

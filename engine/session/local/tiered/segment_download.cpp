@@ -28,12 +28,14 @@ public:
         while (const auto batch = walk.next()) {
             const records::BatchHeader& header = batch->header;
             if (header.base_offset >= offsets_.end.value) break;
+
             // The log start offset can be inside the first batch.
             if (size_ == 0) offsets_.start = std::min(offsets_.start, Offset(header.base_offset));
             index_.add(static_cast<std::int32_t>(header.last_offset() - offsets_.start.value), size_,
                        batch->bytes.size(), header.max_timestamp, storage::LogConfig().index_interval_bytes);
             size_ += batch->bytes.size();
         }
+
         return write(".log", batches.first(size_ - at), at);
     }
 
@@ -47,6 +49,7 @@ public:
 private:
     Result<> write(std::string_view suffix, base::Bytes bytes, std::uint64_t at) {
         if (size_ == 0) return {}; // An earlier compaction has removed every batch of the range.
+
         for (const fs::path& folder : folders_) {
             const auto file =
                 disk_.open(folder / storage::offset_file_name(offsets_.start, suffix),
@@ -54,6 +57,7 @@ private:
             if (!file) return file.error();
             if (auto written = (*file)->pwritev({&bytes, 1}, at); !written) return written;
         }
+
         return {};
     }
 
@@ -72,20 +76,24 @@ Result<> download_segment(const std::shared_ptr<remote_storage::ObjectStore>& st
     constexpr auto part = remote_storage::SegmentPart::transaction_index;
     const auto transactions = remote_storage::fetch_index(*store, *range.segment, part, stop);
     if (!transactions) return transactions.error();
+
     storage::TransactionIndex aborted;
     if (!aborted.load(*transactions)) {
         return remote_storage::corrupt_object(*store, remote_storage::object_key(*range.segment, part),
                                               "it is malformed");
     }
+
     remote_storage::SegmentReader reader(store);
     RestoredSegmentWriter writer(disk, folders, range.offsets);
     for (Offset next = range.offsets.start; next < range.offsets.end;) {
         const auto batches = reader.read(*range.segment, next, 8U << 20U, stop);
         if (!batches) return batches.error();
         if (batches->data.empty()) break;
+
         if (auto appended = writer.append(batches->data.bytes()); !appended) return appended;
         next = batches->next_offset;
     }
+
     return writer.write_indexes(aborted);
 }
 

@@ -40,12 +40,15 @@ Result<std::vector<std::string>> listed_generations(const fs::path& data_dir) {
 Result<> list_generation(const fs::path& data_dir, const std::string& current, const std::string& next) {
     static std::mutex mutex;
     const std::lock_guard lock(mutex);
+
     auto listed = listed_generations(data_dir);
     if (!listed) return listed.error();
+
     std::erase(*listed, current);
     if (listed->size() >= kept_generations) listed->erase(listed->begin());
     if (!current.empty()) listed->push_back(current);
     listed->push_back(next);
+
     const std::string text = fmt::format("{}", fmt::join(*listed, "\n"));
     platform::PosixDisk disk;
     return platform::replace_file(disk, data_dir / remote_generations_file, base::as_bytes(text), true);
@@ -92,17 +95,21 @@ StoreFence::StoreFence(const RemoteStoreSpec& spec, std::shared_ptr<ObjectStore>
 
 Result<std::string> StoreFence::own_generation(const std::stop_token& stop) const {
     if (!is_shared_) return std::string();
+
     std::array<base::Byte, 128> bytes{};
     const auto size = raw_->read(generation_key, bytes, 0, stop);
     if (!size && size.error().is(ErrorCategory::not_found)) return std::string();
     if (!size) return size.error();
     std::string stored(base::as_text(base::Bytes(bytes).first(*size)));
+
     // The list is read second, so that it includes what a concurrent advance() has stored.
     const auto listed = listed_generations(data_dir_);
     if (!listed) return listed.error();
+
     const bool is_held_elsewhere =
         stored.find('@') != std::string::npos && !stored.ends_with(holder_suffix(data_dir_));
     if (!is_held_elsewhere && std::ranges::count(*listed, stored) > 0) return stored;
+
     return base::Error(
         ErrorCategory::refused,
         fmt::format("Another copy of this cluster has used the remote store (see {0}), so {1} is an outdated "

@@ -68,14 +68,17 @@ Result<> check_store_change(const fs::path& data_dir, const api::RemoteStoreConf
                             const std::stop_token& stop) {
     const auto previous = store_of_last_run(data_dir);
     if (!previous || api::is_same_store(*previous, wanted) || !may_have_remote_segments(data_dir)) return {};
+
     const RemoteStoreSpec from = stored_cluster_spec(data_dir, *previous),
                           to{wanted, data_dir, from.cluster_id};
     const auto approved = check_remote_store_approved(data_dir, *previous);
     const auto left = approved ? list_segment_objects(from, stop) : approved.error();
     if (left && left->empty()) return {};
+
     // The old store is gone if the user has moved the segments.
     const auto found = list_segment_objects(to, stop);
     if (found && !found->empty() && (!left || std::ranges::includes(*found, *left))) return {};
+
     return base::Error(base::ErrorCategory::invalid_config,
                        fmt::format("The remote store cannot be changed, because segments would be left "
                                    "behind in {}. Keep that store, or first copy its contents to {}.{}",
@@ -89,6 +92,7 @@ Result<> reconcile_remote_store(const fs::path& data_dir, api::ClusterLayout& la
         base::log::warn("cluster", "tiered storage cannot be turned off, so {} keeps its remote store in {}",
                         layout.name, api::remote_store_text(*previous));
     }
+
     if (!layout.tiered_storage || layout.tiered_storage->location.empty()) {
         if (previous) {
             layout.tiered_storage = previous;
@@ -99,6 +103,7 @@ Result<> reconcile_remote_store(const fs::path& data_dir, api::ClusterLayout& la
                                            (data_dir / node_list_name).string()));
         }
     }
+
     if (!layout.tiered_storage) return {};
     if (auto approved = check_remote_store_approved(data_dir, *layout.tiered_storage); !approved)
         return approved;
@@ -107,11 +112,13 @@ Result<> reconcile_remote_store(const fs::path& data_dir, api::ClusterLayout& la
 
 Result<> delete_remote_segments(const RemoteStoreSpec& spec, const std::stop_token& stop) {
     if (spec.config.location.empty() || !claim_remote_store(spec)) return {};
+
     const auto store = open_raw_store(spec);
     if (may_have_remote_segments(spec.data_dir)) {
         const auto owned = store ? StoreFence(spec, *store).check(stop) : store.error();
         if (is_fenced(owned))
             return segments_remain(spec, {owned.error(), "A newer copy has used the store."});
+
         const auto objects = owned ? list_segment_objects(spec, stop) : owned.error();
         if (!objects) return segments_remain(spec, objects.error());
         for (const auto& [key, size] : *objects) {
@@ -119,6 +126,7 @@ Result<> delete_remote_segments(const RemoteStoreSpec& spec, const std::stop_tok
                 return segments_remain(spec, removed.error());
         }
     }
+
     if (store) (void)StoreFence(spec, *store).with_timeout(&StoreFence::release);
     release_remote_store(spec);
     if (!spec.config.is_s3()) platform::remove_empty_folder(store_root_text(spec)); // Only if it is empty.

@@ -21,8 +21,10 @@ fs::path owner_file_of(const RemoteStoreSpec& spec) {
     fs::path root = remote_root_of(spec);
     std::error_code error;
     if (state.empty() || !is_outside_data_dir(spec)) return {};
+
     if (!spec.config.is_s3())
         if (const fs::path resolved = fs::weakly_canonical(root, error); !error) root = resolved;
+
     const std::string name = root.lexically_normal();
     const auto digest = crypto::hash(crypto::Digest::sha256, base::as_bytes(name));
     return state / "remote-stores" / fmt::format("{:02x}", fmt::join(digest, ""));
@@ -33,6 +35,7 @@ fs::path owner_file_of(const RemoteStoreSpec& spec) {
 base::Result<> claim_remote_store(const RemoteStoreSpec& spec) {
     const fs::path file = owner_file_of(spec);
     if (file.empty()) return {};
+
     std::error_code error;
     if (const auto owner = platform::read_private_file(file)) {
         if (fs::equivalent(*owner, spec.data_dir, error)) return {};
@@ -45,6 +48,7 @@ base::Result<> claim_remote_store(const RemoteStoreSpec& spec) {
                             remote_root_of(spec).string(), *owner, spec.data_dir.string()));
         }
     }
+
     fs::create_directories(file.parent_path(), error);
     const fs::path folder = fs::weakly_canonical(fs::absolute(spec.data_dir, error), error);
     if (const auto saved = platform::write_private_file(file, folder.string()); !saved) {

@@ -29,10 +29,12 @@ api::ClusterLayout with_remote_store(api::ClusterLayout layout, const api::Remot
 
 void TieredStorageService::register_commands(router::CommandRouter& router) {
     using Handler = router::CommandRouter::Handler;
+
     router.add<api::EnableTieredStorage>(approvals_.when_safe_to_write(),
                                          std::bind_front(&TieredStorageService::enable, this));
     router.add_immediate<api::SetRemoteStore>(cluster_.when_running(),
                                               std::bind_front(&TieredStorageService::set_fault, this));
+
     router.decorate<api::LiftFault>(
         {}, [this](api::RequestId request_id, api::LiftFault command, const Handler& next) {
             if (const api::FaultRow* fault = cluster_.faults.find(command.fault);
@@ -40,6 +42,7 @@ void TieredStorageService::register_commands(router::CommandRouter& router) {
                 clear_fault();
             next(request_id, command);
         });
+
     router.decorate<api::LiftAllFaults>(
         {}, [this](api::RequestId request_id, api::LiftAllFaults command, const Handler& next) {
             clear_fault();
@@ -71,12 +74,14 @@ Result<> TieredStorageService::prepare() {
 
 void TieredStorageService::tick() {
     if (!store_ || cluster_.control.turn_time() < next_generation_) return;
+
     if (!fence_) {
         const RemoteStoreSpec spec = spec_of(*cluster_.layout.tiered_storage);
         const auto raw = open_raw_store(spec);
         if (!raw) return;
         fence_.emplace(spec, *raw);
     }
+
     next_generation_ = base::Instant::max();
     jobs_.run([fence = *fence_](const std::stop_token& stop) { return fence.hold(stop); },
               [this, starts = starts_](const Result<>& advanced) {
@@ -88,6 +93,7 @@ void TieredStorageService::tick() {
 
 void TieredStorageService::on_stopped() {
     jobs_.cancel();
+
     if (const auto advanced = fence_ ? fence_->with_timeout(&StoreFence::advance) : Result<>();
         !advanced && !is_fenced(advanced)) {
         base::log::warn("cluster",
@@ -99,6 +105,7 @@ void TieredStorageService::on_stopped() {
         if (const auto deleted = delete_remote_segments(spec_of(*cluster_.layout.tiered_storage)); !deleted)
             base::log::error("cluster", "{}", deleted.error().detail);
     }
+
     use_store(nullptr);
 }
 
@@ -108,10 +115,12 @@ Result<> TieredStorageService::check_can_enable(const api::RemoteStoreConfig& co
     if (const auto problem = api::tiered_storage_problem(with_remote_store(cluster_.layout, config)))
         return base::Error(ErrorCategory::invalid_config, problem->message);
     if (!cluster_.fleet) return {};
+
     if (cluster_.row.state != api::ClusterState::running) {
         return base::Error(ErrorCategory::aborted,
                            "The cluster is starting or stopping. Try again in a moment.");
     }
+
     // During a rolling restart, the brokers would write to two stores.
     if (store_ && !api::is_same_store(*cluster_.layout.tiered_storage, config)) {
         return base::Error(ErrorCategory::invalid_config,
@@ -129,18 +138,21 @@ void TieredStorageService::enable(api::RequestId request_id, const api::EnableTi
         return cluster_.responder.respond(request_id, api::Done{});
     if (const auto possible = check_can_enable(config); !possible)
         return cluster_.responder.respond(request_id, possible);
+
     const auto check = [spec = spec_of(config), stopped = !cluster_.fleet](const std::stop_token& stop) {
         const auto probed = probe_remote_store(spec, stop);
         return probed && stopped && !spec.data_dir.empty()
                    ? check_store_change(spec.data_dir, spec.config, stop)
                    : probed;
     };
+
     jobs_.run(check, [this, request_id, config, starts = starts_](Result<> possible) {
         if (starts != starts_)
             possible = base::Error(ErrorCategory::aborted, "The cluster was started meanwhile. Try again.");
         if (possible) possible = check_can_enable(config);
         if (possible && cluster_.fleet) possible = claim_remote_store(spec_of(config));
         if (!possible) return cluster_.responder.respond(request_id, possible);
+
         if (!config.location.empty())
             approvals_.approve(remote_store_approval(cluster_.data_dir.path(), config));
         if (cluster_.fleet) return enable_while_running(request_id, config);
@@ -153,6 +165,7 @@ Result<> TieredStorageService::enable_while_stopped(const api::RemoteStoreConfig
     if (const DataDir& folder = cluster_.data_dir; !folder.temporary()) {
         const auto lock = folder.lock();
         if (!lock) return lock.error();
+
         if (auto list = load_node_list(cluster_.posix_disk, folder.path()); list && list->layout) {
             list->layout = with_remote_store(*list->layout, config);
             if (auto saved = save_node_list(cluster_.posix_disk, folder.path(), *list); !saved) return saved;
@@ -162,6 +175,7 @@ Result<> TieredStorageService::enable_while_stopped(const api::RemoteStoreConfig
                                "tiered_storage to its cluster file.");
         }
     }
+
     const auto changed = cluster_.change_layout(
         [&](api::ClusterLayout& layout) { layout = with_remote_store(layout, config); });
     cluster_.publish_row();
@@ -174,9 +188,11 @@ void TieredStorageService::enable_while_running(api::RequestId request_id,
     if (cluster_.layout.tiered_storage != config) {
         const auto store = open_remote_store(spec_of(config), cluster_.encrypted_disk.keys());
         if (!store) return cluster_.responder.respond(request_id, Result<>(store.error()));
+
         clear_fault();
         use_store(*store);
     }
+
     restarts_.apply(request_id, with_remote_store(cluster_.layout, config));
     if (cluster_.layout.tiered_storage != config) use_store(previous); // The layout could not be saved.
 }
@@ -188,17 +204,21 @@ Result<> TieredStorageService::set_fault(const api::SetRemoteStore& command) {
         return base::Error(ErrorCategory::invalid_argument,
                            "This cluster has no remote store. Enable tiered storage first.");
     }
+
     const bool slow = command.state == api::RemoteStoreState::slow;
     if (slow && command.delay_ms < 1) {
         return base::Error(ErrorCategory::invalid_argument,
                            "The delay of a slow store must be at least 1 ms.");
     }
+
     const std::int32_t delay_ms = slow ? command.delay_ms : 0;
     store_->set_fault(
         {command.state == api::RemoteStoreState::unavailable, std::chrono::milliseconds(delay_ms)});
+
     for (const api::FaultRow& old : cluster_.faults.all())
         if (is_remote_store_fault(old)) cluster_.faults.clear_fault(old.key);
     if (command.state == api::RemoteStoreState::ok) return {};
+
     api::FaultRow fault;
     fault.kind = slow ? api::FaultKind::remote_store_slow : api::FaultKind::remote_store_unavailable;
     fault.disk_delay_ms = delay_ms;

@@ -55,11 +55,14 @@ std::int32_t AddressRegistry::reserve_range(
     const fs::path& folder,
     const std::function<std::int32_t(const std::set<std::int32_t>& others)>& choose) const {
     if (file_.empty()) return choose({});
+
     std::error_code error;
     fs::create_directories(file_.parent_path(), error);
     const platform::Descriptor lock = lock_address_registry(file_);
+
     const Entries before = read();
     const fs::path own = folder.empty() ? fs::path() : canonical_folder(folder);
+
     Entries entries;
     std::set<std::int32_t> others;
     for (const auto& [range, owner] : before) {
@@ -67,6 +70,7 @@ std::int32_t AddressRegistry::reserve_range(
         entries.emplace(range, owner);
         others.insert(range);
     }
+
     const std::int32_t range = choose(others);
     if (range > 0 && !own.empty()) entries.insert_or_assign(range, own);
     if (entries != before) write(entries);
@@ -137,6 +141,7 @@ AddressRegistry::Entries AddressRegistry::read() const {
         base::log::warn("cluster", "{} cannot be read and will be recreated", file_.string());
         return entries;
     }
+
     for (const auto& [key, folder] : parsed.as_object()) {
         std::int32_t range = 0;
         std::from_chars(key.data(), key.data() + key.size(), range);

@@ -45,6 +45,7 @@ Result<net::AddressPlan> plan_new_addresses(const std::vector<net::AddressReques
 Result<Addresses> find_addresses(const AddressRegistry& registry, const AddressQuery& request,
                                  const std::function<bool(const Endpoint&)>& can_bind) {
     static const KnownAddresses none;
+
     Addresses found;
     const KnownAddresses& known = request.force_new ? none : request.known;
     if (auto same = previous_port_plan(request.layout, request.controllers, known)) {
@@ -52,16 +53,19 @@ Result<Addresses> find_addresses(const AddressRegistry& registry, const AddressQ
         found.occupied_endpoint = net::first_endpoint_in_use(found.plan, can_bind);
         return found;
     }
+
     const auto requests = address_requests(request.layout, request.controllers, known);
     const auto own = own_ranges(request);
     const auto recent = registry.recently_used(base::SystemClock().wall_ms());
     Result<net::AddressPlan> plan = net::AddressPlan();
+
     registry.reserve_range(request.folder, [&](const std::set<std::int32_t>& others) {
         for (const std::int32_t range : own) {
             if (request.force_new || others.contains(range)) continue;
             plan = net::plan_in_range(requests, range);
             return range;
         }
+
         found.newly_chosen = true;
         plan = plan_new_addresses(requests, recent, [&](const Endpoint& endpoint) {
             const auto place = net::address_parts_of(endpoint);
@@ -71,7 +75,9 @@ Result<Addresses> find_addresses(const AddressRegistry& registry, const AddressQ
         });
         return plan ? std::max(plan->range, 0) : 0;
     });
+
     if (!plan) return plan.error();
+
     found.plan = std::move(*plan);
     if (!found.newly_chosen) found.occupied_endpoint = net::first_endpoint_in_use(found.plan, can_bind);
     if (found.newly_chosen && !request.force_new && !own.empty()) found.lost_range = own.front();

@@ -31,6 +31,7 @@ void enable_needed_features(const DocumentField& root, const api::ClusterResourc
         if (section.adapt_layout) section.adapt_layout(root, resources, layout);
     if (declares_iam(resources) && !layout.listeners.iam)
         layout.listeners.iam = layout.listeners.in_cluster_tls = true;
+
     if (layout.tiered_storage) return;
     api::follow_tiered_topics(layout, resources);
     if (const auto field = root["tiered_storage"]; field && layout.tiered_storage)
@@ -46,6 +47,7 @@ Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const
                      (file.empty() ? "" : fmt::format("{}:{}: ", file, tree.error().line)) +
                          tree.error().message);
     }
+
     DocumentErrors errors{file, std::nullopt};
     const DocumentField root(*tree, errors);
     if (const auto field = root["version"]) {
@@ -57,6 +59,7 @@ Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const
                             field.location(), version, document_version));
         }
     }
+
     // `ripariumctl scenario` and `ripariumctl lab` read the keys after the first three.
     DocumentField::Words keys{"$schema", "version", iam_section_key, "description", "application",
                               "needs",   "load",    "steps",         "checks",      "lab"};
@@ -64,12 +67,14 @@ Result<api::ClusterDocument> parse_cluster_document(std::string_view text, const
         keys.insert(keys.end(), section.begin(), section.end());
     root.expect_keys(keys);
     if (const auto field = root["$schema"]) field.text();
+
     api::ClusterDocument document;
     document.layout = read_layout_section(root);
     document.resources = read_resource_sections(root);
     if (const auto field = root[iam_section_key])
         document.resources.locations[iam_section_key] = field.location();
     if (document.layout) enable_needed_features(root, document.resources, *document.layout);
+
     if (needs_layout && !document.layout) {
         root["azs"].fail(
             "this key is missing. To start a cluster, the file needs a name, and azs or a preset "
@@ -119,11 +124,13 @@ Result<fs::path> resolve_named_file(const fs::path& document, const std::string&
     const auto invalid = [](std::string why) {
         return Error(ErrorCategory::invalid_argument, std::move(why));
     };
+
     std::error_code error;
     const fs::path folder = fs::canonical(fs::absolute(document, error).parent_path(), error);
     // weakly_canonical() would not resolve the link in "missing/../link.jsonl".
     const fs::path file = fs::canonical(folder / name, error);
     if (error) return invalid(fmt::format("{} is missing or cannot be read: {}.", name, error.message()));
+
     const fs::path relative = file.lexically_relative(folder);
     const auto is_hidden_or_above = [](const fs::path& part) { return part.native().starts_with('.'); };
     if (relative.empty() || std::ranges::any_of(relative, is_hidden_or_above)) {
@@ -138,6 +145,7 @@ Result<api::ClusterDocument> load_cluster_document(const fs::path& path) {
     const auto text = read_document_text(path);
     auto document = text ? parse_cluster_document(*text, path.string(), false) : text.error();
     if (!document) return document;
+
     api::ClusterResources& resources = document->resources;
     for (const ResourceSection& section : resource_sections()) {
         if (section.load)
@@ -145,6 +153,7 @@ Result<api::ClusterDocument> load_cluster_document(const fs::path& path) {
     }
     if (declares_iam(resources))
         if (const auto declared = load_iam_section(path); !declared) return declared.error();
+
     std::map<std::string, std::string> seeds; // Many topics may share one file.
     if (resources.topics) {
         for (api::TopicSpec& topic : *resources.topics) {
@@ -160,10 +169,12 @@ Result<api::ClusterDocument> load_cluster_document(const fs::path& path) {
             topic.seed = seeds[topic.seed];
         }
     }
+
     if (resources.users) {
         for (api::UserSpec& user : *resources.users)
             if (const char* password = std::getenv(user.password_env.c_str())) user.password = password;
     }
+
     return document;
 }
 
@@ -179,6 +190,7 @@ std::string print_cluster_document(const api::ClusterDocument& document, serde::
 Result<> save_cluster_document(const fs::path& path, const api::ClusterDocument& document) {
     std::error_code error;
     const fs::path file = fs::absolute(path, error);
+
     api::ClusterDocument saved = document;
     if (saved.resources.topics) {
         for (api::TopicSpec& topic : *saved.resources.topics) {
@@ -186,6 +198,7 @@ Result<> save_cluster_document(const fs::path& path, const api::ClusterDocument&
                 topic.seed = fs::proximate(topic.seed, file.parent_path(), error).string();
         }
     }
+
     const bool is_yaml = path.extension() == ".yaml" || path.extension() == ".yml";
     return write_document_text(
         file,
@@ -195,16 +208,19 @@ Result<> save_cluster_document(const fs::path& path, const api::ClusterDocument&
 
 Result<> check_local_resources(const api::ClusterResources& resources, const api::ClusterLayout& layout) {
     if (!resources.topics) return {};
+
     for (const api::TopicSpec& topic : *resources.topics) {
         const auto invalid = [&](const std::string& field, const std::string& why) {
             return Error(ErrorCategory::invalid_argument,
                          api::located_message(resources, api::ResourceType::topic, topic.name, field, why));
         };
+
         if (std::cmp_greater(topic.replication_factor, layout.broker_count())) {
             return invalid("replication_factor",
                            fmt::format("{} is more than the number of brokers, {}. Lower it, or add brokers.",
                                        topic.replication_factor, layout.broker_count()));
         }
+
         for (const auto& [key, value] : topic.config) {
             const metadata::ConfigDefinition* definition = metadata::find_topic_config(key);
             const auto valid = definition ? metadata::validate_value(*definition, value)
@@ -212,6 +228,7 @@ Result<> check_local_resources(const api::ClusterResources& resources, const api
             if (!valid) return invalid(std::string(api::config_field_prefix) + key, valid.error().detail);
         }
     }
+
     return {};
 }
 
@@ -245,8 +262,10 @@ bool has_secret(const api::ClusterLayout& layout) {
 bool is_hand_written(const fs::path& path) {
     std::error_code error;
     if (!fs::is_regular_file(path, error) || fs::is_empty(path, error)) return false;
+
     const auto text = read_document_text(path);
     if (!text || serde::format_of_text(*text) != serde::DocumentFormat::json) return true;
+
     const auto tree = serde::parse_tree(*text);
     return !tree || std::ranges::any_of(tree->children, [](const DocumentNode& member) {
         return member.key == "preset" ||
@@ -256,9 +275,11 @@ bool is_hand_written(const fs::path& path) {
 
 Result<> save_document(const fs::path& path, const api::ClusterLayout& layout) {
     if (!is_hand_written(path)) return save_cluster_document(path, {layout, {}});
+
     auto declared = load_document(path);
     if (declared && declared->address_range == 0) declared->address_range = layout.address_range;
     if (declared && *declared == layout) return {};
+
     return Error(
         ErrorCategory::invalid_argument,
         fmt::format("{} was not changed, because its resources or comments would be lost. Make the change "
@@ -281,6 +302,7 @@ std::filesystem::path resolve_data_dir(const std::filesystem::path& named) {
     std::error_code error;
     if (has_document_extension(named) && !std::filesystem::is_directory(named, error))
         return default_data_dir(named);
+
     std::filesystem::path only;
     if (std::filesystem::exists(named / node_list_name, error)) return named;
     for (std::filesystem::directory_iterator at(named, error), end; !error && at != end;
@@ -289,6 +311,7 @@ std::filesystem::path resolve_data_dir(const std::filesystem::path& named) {
         if (!only.empty()) return named; // Ambiguous.
         only = at->path();
     }
+
     return only.empty() ? named : only;
 }
 

@@ -27,11 +27,14 @@ Fleet::Fleet(Services services, int loops, std::vector<std::string> azs,
         loops_.push_back(std::make_unique<net::Loop>(
             "loop-" + std::to_string(i), services_.control.liveness_clock(), net::LivenessRole::participant));
     }
+
     // The extra thread serves the controllers' votes while every broker is syncing its disk.
     disk_pool_ = std::make_unique<node::DiskPool>(brokers.size() + 1);
     volumes_->set_enforced(std::ranges::any_of(brokers, &node::Config::enforce_volume_size));
+
     for (const auto& config : controllers) add(api::NodeKind::controller, config);
     for (const auto& config : brokers) add(api::NodeKind::broker, config);
+
     for (const auto& loop : loops_) loop->start();
 }
 
@@ -107,10 +110,12 @@ std::vector<NodeHost*> Fleet::all() const {
 
 void Fleet::run_on_each(const std::vector<NodeHost*>& nodes, Operation operation, Done done) {
     if (nodes.empty()) return done({});
+
     struct Gathering {
         std::size_t awaited;
         base::Result<> first;
     };
+
     auto gathering = std::make_shared<Gathering>(Gathering{nodes.size(), {}});
     for (NodeHost* node : nodes) {
         (node->*operation)([gathering, done](const base::Result<>& result) {

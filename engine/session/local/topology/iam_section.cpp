@@ -34,9 +34,11 @@ public:
 
     DeclaredIam read(const DocumentField& section) {
         section.expect_keys({"cluster_arn", "users", "roles"});
+
         DeclaredIam declared;
         declared.is_present = true;
         if (const auto field = section["cluster_arn"]) declared.cluster_arn = read_cluster_arn(field);
+
         for (const bool is_role : {false, true}) {
             const auto list = section[is_role ? "roles" : "users"];
             if (!list) continue;
@@ -46,6 +48,7 @@ public:
                     item["name"].fail("another user or role has this name. Rename one of them.");
             }
         }
+
         return declared;
     }
 
@@ -74,6 +77,7 @@ private:
         DocumentField::Words keys{"name", "policies"};
         if (is_role) keys.emplace_back("trust_policy");
         item.expect_keys(keys);
+
         DeclaredIdentity identity;
         identity.is_role = is_role;
         if (const auto field = item["trust_policy"]) {
@@ -84,6 +88,7 @@ private:
                             R"("Principal":{{"AWS":"{}"}},"Action":"sts:AssumeRole"}}]}})",
                             iam::root_arn);
         }
+
         if (!item["policies"]) return identity;
         int number = 0;
         for (const DocumentField& field : item["policies"].items()) {
@@ -97,6 +102,7 @@ private:
                     "Riparium does not include this managed policy. Save it in a file, and name that.");
             }
         }
+
         return identity;
     }
 
@@ -115,6 +121,7 @@ private:
             field.fail(policy.error().detail);
             return {};
         }
+
         // Such a resource would match nothing, so a test that expects a denial would prove nothing.
         for (const iam::Statement& statement : policy->statements) {
             for (const std::string& resource : statement.resources) {
@@ -148,12 +155,14 @@ private:
 base::Result<DeclaredIam> load_iam_section(const std::filesystem::path& document) {
     const auto text = read_document_text(document);
     if (!text) return text.error();
+
     const auto tree = serde::parse_tree(*text);
     if (!tree) {
         return base::Error(
             base::ErrorCategory::invalid_argument,
             fmt::format("{}:{}: {}", document.string(), tree.error().line, tree.error().message));
     }
+
     DocumentErrors errors{document.string(), std::nullopt};
     const auto section = DocumentField(*tree, errors)[iam_section_key];
     DeclaredIam declared = section ? IamSectionReader(document).read(section) : DeclaredIam();

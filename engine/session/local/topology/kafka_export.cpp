@@ -44,6 +44,7 @@ node::Config config_of(const NodeList& list, const NodeList::Node& node, const f
     config.rack = node.az;
     config.endpoint = node.endpoint;
     config.folder = data_dir / node.name;
+
     for (const NodeList::Node& entry : list.nodes) {
         if (entry.ref.kind == api::NodeKind::controller)
             config.controllers.push_back({base::BrokerId(entry.ref.id), entry.endpoint});
@@ -58,6 +59,7 @@ Properties settings_of(const NodeList& list) {
                                             [](const NodeList::Node& node) { return node.ref.kind; });
     const std::string replicas = std::to_string(std::min<std::ptrdiff_t>(3, brokers));
     const std::string in_sync = brokers >= 3 ? "2" : "1";
+
     Properties settings{
         {"auto.create.topics.enable", "false"},
         {"num.io.threads", "8"},
@@ -77,9 +79,11 @@ Properties settings_of(const NodeList& list) {
 void add_scram_login_configs(Properties& settings) {
     constexpr std::pair<const char*, const char*> modules[] = {{"SCRAM-SHA-512", "scram-sha-512"},
                                                                {"SCRAM-SHA-256", "scram-sha-256"}};
+
     // Kafka's other mechanisms need classes and passwords in its configuration, as the README explains.
     const std::string wanted = settings["sasl.enabled.mechanisms"];
     const bool named = wanted.find("SCRAM") != std::string::npos;
+
     std::vector<std::string> enabled;
     for (const auto& [mechanism, key] : modules) {
         if (named && wanted.find(mechanism) == std::string::npos) continue;
@@ -89,6 +93,7 @@ void add_scram_login_configs(Properties& settings) {
                 "org.apache.kafka.common.security.scram.ScramLoginModule required;";
         }
     }
+
     settings["sasl.enabled.mechanisms"] = fmt::format("{}", fmt::join(enabled, ","));
 }
 
@@ -98,23 +103,28 @@ void add_security(Properties& settings, const NodeList& list, const NodeList::No
     constexpr const char* client_auth[] = {"none", "requested", "required"};
     const api::ListenerPlan& plan = list.layout->listeners;
     const fs::path folder = fs::absolute(data_dir);
+
     settings["authorizer.class.name"] = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
     settings.try_emplace("allow.everyone.if.no.acl.found", "true");
     std::string& admins = settings["super.users"];
     for (const NodeList::Node& entry : list.nodes)
         admins += (admins.empty() ? "User:CN=" : ";User:CN=") + entry.name;
+
     settings["ssl.keystore.type"] = settings["ssl.truststore.type"] = "PEM";
     settings["ssl.keystore.location"] = folder / kafka_export_folder / (node.name + ".served.pem");
     settings["ssl.truststore.location"] = folder / "security/ca.pem";
+
     const base::SystemClock clock;
     if (const Secrets secrets(folder, clock); secrets.client_authorities() != secrets.authority())
         settings["listener.name.ssl.ssl.truststore.location"] = secrets.client_authorities();
     settings["listener.name.ssl.ssl.client.auth"] = client_auth[static_cast<std::size_t>(plan.certificate)];
+
     for (const std::string inner : {"listener.name.controller.", "listener.name.replication_secure."}) {
         settings[inner + "ssl.keystore.location"] = folder / kafka_export_folder / (node.name + ".pem");
         settings[inner + "ssl.client.auth"] = "required";
         settings[inner + "ssl.principal.mapping.rules"] = "DEFAULT";
     }
+
     if (plan.scram || plan.sasl_plaintext) add_scram_login_configs(settings);
 }
 
@@ -123,6 +133,7 @@ Result<> write_key_stores(const NodeList& list, const fs::path& data_dir) {
     const base::SystemClock clock;
     Secrets secrets(data_dir, clock);
     if (const auto ready = secrets.prepare(); !ready) return ready;
+
     for (const NodeList::Node& node : list.nodes) {
         const std::vector<std::string> names{node.endpoint.host, "localhost"};
         for (const auto& [end, files] :
@@ -138,6 +149,7 @@ Result<> write_key_stores(const NodeList& list, const fs::path& data_dir) {
                 return done;
         }
     }
+
     return {};
 }
 
@@ -156,9 +168,11 @@ std::string readme(const NodeList& list, const fs::path& folder) {
             }
         }
     }
+
     text += "\nThe folders need no formatting: kafka-storage.sh is not to be run on them. Timeouts that "
             "Riparium shortens to show\nfaults at once are left to Kafka's defaults. Take a copy of the "
             "data folder first if you may want to come back.\n";
+
     if (is_secured(list)) {
         text += "\nListeners, users, certificates and ACLs still apply. Nodes use TLS with each other and "
                 "are super users.\nApache Kafka does not check revoked certificates: deny those principals "
@@ -174,6 +188,7 @@ std::string readme(const NodeList& list, const fs::path& folder) {
 
 std::string tiered_storage_readme(const NodeList& list, const std::vector<std::string>& topics) {
     if (topics.empty() || list.nodes.empty()) return {};
+
     std::string text = "\n## Tiered topics\n\nTheir remote segments were copied back to every replica. "
                        "Apache Kafka runs without tiered storage "
                        "and ignores\nlocal retention. If you start the cluster in Riparium again, it "
@@ -187,6 +202,7 @@ std::string tiered_storage_readme(const NodeList& list, const std::vector<std::s
                         "remote.storage.enable=false,remote.log.delete.on.disable=true\n",
                         broker.host, broker.port, topic);
     }
+
     return text + "\nThat deletes no records. Delete the remote store yourself when you no longer need it.\n";
 }
 
@@ -198,6 +214,7 @@ Result<> check_exported_values(const NodeList& list, const fs::path& data_dir) {
             fmt::format("{} cannot be exported ({}). Correct the cluster's configuration and start it once.",
                         (data_dir / node_list_name).string(), why));
     };
+
     if (std::ranges::count(api::problems_of(api::ClusterLayout{.name = list.cluster}), "name",
                            &api::LayoutProblem::path) > 0)
         return invalid(fmt::format("invalid cluster name {:?}", list.cluster));
@@ -220,6 +237,7 @@ Result<> check_node_folders(platform::Disk& disk, const NodeList& list, const fs
 
 Result<> check_kafka_can_start(platform::Disk& disk, const NodeList& list, const fs::path& data_dir) {
     if (const auto complete = check_node_folders(disk, list, data_dir); !complete) return complete.error();
+
     if (disk.exists(data_dir / keyring_file)) {
         return Error(ErrorCategory::invalid_argument,
                      fmt::format("{} is encrypted, and Apache Kafka cannot read it. Pass --master-key FILE "
@@ -231,6 +249,7 @@ Result<> check_kafka_can_start(platform::Disk& disk, const NodeList& list, const
                      "Apache Kafka does not support IAM authentication. Disable that listener first, and "
                      "move its clients to SCRAM or mTLS.");
     }
+
     for (const std::string& user : scram_users(disk, data_dir)) {
         if (is_node_principal(user)) {
             return Error(ErrorCategory::invalid_argument,
@@ -247,13 +266,16 @@ Result<> check_kafka_can_start(platform::Disk& disk, const NodeList& list, const
 std::string server_properties(const NodeList& list, const NodeList::Node& node, const fs::path& data_dir) {
     std::string text =
         fmt::format("# {} of {}, written by Riparium for Apache Kafka 4.x.\n", node.name, list.cluster);
+
     const auto add = [&text](std::string_view key, const std::string& value) {
         text += fmt::format("{}={}\n", key, base::property_value(value));
     };
+
     const bool is_broker = node.ref.kind == api::NodeKind::broker;
     for (const auto& [key, value] : node::identity_settings(config_of(list, node, data_dir), is_broker))
         add(key, value);
     text += "\n";
+
     Properties settings = settings_of(list);
     if (is_secured(list)) add_security(settings, list, node, data_dir);
     for (const auto& [key, value] : settings) add(key, value);
@@ -265,6 +287,7 @@ Result<api::ExportKafkaResponse> write_kafka_export(platform::Disk& disk, const 
     auto list = load_node_list(disk, data_dir);
     if (!list) return list.error();
     if (const auto valid = check_exported_values(*list, data_dir); !valid) return valid.error();
+
     const auto lock = DataDir(disk, data_dir).lock();
     if (!lock) {
         return Error(ErrorCategory::invalid_argument,
@@ -273,10 +296,13 @@ Result<api::ExportKafkaResponse> write_kafka_export(platform::Disk& disk, const 
     }
     if (const auto supported = check_kafka_can_start(disk, *list, data_dir); !supported)
         return supported.error();
+
     const auto tiered_topics = restore_remote_segments(disk, data_dir, options);
     if (!tiered_topics) return tiered_topics.error();
+
     const fs::path folder = fs::absolute(data_dir / kafka_export_folder);
     if (const auto made = disk.make_folder(folder); !made) return made.error();
+
     if (list->layout) {
         // With an authorizer, Kafka's nodes must authenticate to each other.
         api::ListenerPlan& plan = list->layout->listeners;
@@ -286,12 +312,14 @@ Result<api::ExportKafkaResponse> write_kafka_export(platform::Disk& disk, const 
     }
     if (is_secured(*list))
         if (const auto written = write_key_stores(*list, data_dir); !written) return written.error();
+
     api::ExportKafkaResponse response;
     response.folder = folder.string();
     const auto write = [&](const std::string& name, const std::string& content) {
         response.files.push_back((folder / name).string());
         return platform::write_private_file(folder / name, content); // settings may be secret
     };
+
     for (const NodeList::Node& node : list->nodes) {
         if (const auto done = write(node.name + ".properties", server_properties(*list, node, data_dir));
             !done)

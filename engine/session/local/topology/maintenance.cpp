@@ -25,6 +25,7 @@ void Maintenance::begin(api::RequestId request_id, const api::StartMaintenance& 
         return responder_.fail(request_id, ErrorCategory::invalid_argument,
                                "A broker can be held down for at most one hour.");
     }
+
     brokers_.clear();
     for (const NodeHost* node : fleet_.brokers()) {
         if (node->state() != NodeHost::State::up || node->busy() || node->frozen()) {
@@ -36,12 +37,15 @@ void Maintenance::begin(api::RequestId request_id, const api::StartMaintenance& 
         brokers_.push_back(node->ref().id);
     }
     std::ranges::sort(brokers_);
+
     request_id_ = request_id;
     broker_downtime_ = std::chrono::milliseconds(command.hold_ms);
     stop_requested_ = false;
+
     progress_.emplace();
     progress_->total = static_cast<std::int32_t>(brokers_.size());
     progress_->broker = brokers_.front();
+
     emit_step(MaintenanceStep::started);
     await_healthy();
 }
@@ -49,6 +53,7 @@ void Maintenance::begin(api::RequestId request_id, const api::StartMaintenance& 
 void Maintenance::await_healthy() {
     progress_->waiting_for_isr = true;
     publish_(progress_);
+
     constexpr auto never = std::chrono::hours(24 * 365);
     waits_.until([this] { return stop_requested_ || aggregator_.ready_for_restart(); }, never,
                  [this](bool) {
@@ -64,6 +69,7 @@ void Maintenance::await_healthy() {
 void Maintenance::restart_next() {
     progress_->waiting_for_isr = false;
     if (progress_->done == progress_->total) return end(MaintenanceStep::finished, {});
+
     const api::NodeRef ref{api::NodeKind::broker, brokers_[static_cast<std::size_t>(progress_->done)]};
     NodeHost* node = fleet_.node(ref);
     if (!node || node->state() != NodeHost::State::up) {
@@ -71,9 +77,11 @@ void Maintenance::restart_next() {
                    Error(ErrorCategory::aborted,
                          fmt::format("Broker {} became unavailable during maintenance.", ref.id)));
     }
+
     progress_->broker = ref.id;
     publish_(progress_);
     emit_step(MaintenanceStep::restarting);
+
     nodes_.stop(*node, [this, ref](const Result<>&) {
         if (progress_) hold_down(ref);
     });
@@ -81,13 +89,16 @@ void Maintenance::restart_next() {
 
 void Maintenance::hold_down(api::NodeRef ref) {
     if (broker_downtime_ == base::Duration::zero() || stop_requested_) return start_broker(ref);
+
     progress_->down_until_ms =
         clock_.wall_ms() + std::chrono::duration_cast<std::chrono::milliseconds>(broker_downtime_).count();
     publish_(progress_);
+
     waits_.until([this] { return stop_requested_; }, broker_downtime_,
                  [this, ref](bool) {
                      progress_->down_until_ms.reset();
                      publish_(progress_);
+
                      const NodeHost* node = fleet_.node(ref);
                      const bool started = node && (node->state() != NodeHost::State::down || node->busy());
                      if (started && !cluster_stopping_)
@@ -100,6 +111,7 @@ void Maintenance::start_broker(api::NodeRef ref) {
     NodeHost* node = fleet_.node(ref);
     if (cluster_stopping_ || !node)
         return end(MaintenanceStep::stopped, Error(ErrorCategory::aborted, "Maintenance was stopped."));
+
     nodes_.start(*node, [this](const Result<>& result) {
         if (!progress_) return;
         // A broker that runs but cannot register yet joins when a controller is active again.

@@ -25,6 +25,7 @@ Result<std::vector<client::Reassignment>> drain_plan(const std::vector<api::Part
     api::RowStore rows;
     for (const api::BrokerRow& broker : brokers) rows.brokers.emplace(api::BrokerKey{broker.id}, broker);
     for (const api::PartitionRow& partition : partitions) rows.partitions.emplace(partition.key, partition);
+
     const api::ReassignPlan plan = api::plan_drain(rows, leaving);
     if (plan.partitions_lacking_brokers > 0) {
         // Report the first partition that cannot be placed.
@@ -33,11 +34,13 @@ Result<std::vector<client::Reassignment>> drain_plan(const std::vector<api::Part
             return row.replicas.size() > left &&
                    std::ranges::find(row.replicas, leaving) != row.replicas.end();
         });
+
         return Error(ErrorCode::invalid_replica_assignment,
                      fmt::format("Topic {} has {} replicas, and without broker {} only {} brokers are "
                                  "left. Add a broker first, or give the topic fewer replicas.",
                                  stuck->key.topic, stuck->replicas.size(), leaving, left));
     }
+
     std::vector<client::Reassignment> moves;
     for (const api::PlannedMove& entry : plan.moves) {
         client::Reassignment& move = moves.emplace_back();
@@ -45,6 +48,7 @@ Result<std::vector<client::Reassignment>> drain_plan(const std::vector<api::Part
         move.partition = entry.key.partition;
         move.replicas = entry.to;
     }
+
     return moves;
 }
 
@@ -128,6 +132,7 @@ Membership::Condition Membership::completion_check(Moves moves) const {
         const auto row = cluster_.aggregator.partition({entry.topic, entry.partition});
         before.push_back(row ? row->partition_epoch : -1);
     }
+
     return [this, moves = std::move(moves), before = std::move(before)] {
         for (std::size_t i = 0; i < moves.size(); ++i) {
             const auto row = cluster_.aggregator.partition({moves[i].topic, moves[i].partition});
@@ -135,6 +140,7 @@ Membership::Condition Membership::completion_check(Moves moves) const {
             if (!row->adding.empty() || !row->removing.empty()) return false;
             if (row->replicas != moves[i].replicas && row->partition_epoch <= before[i]) return false;
         }
+
         return true;
     };
 }
@@ -155,9 +161,11 @@ Result<> Membership::check_moved(const Moves& moves) const {
 
 void Membership::clear_throttle(admin::ReassignmentThrottle throttled) {
     if (cluster_.waits.closed()) return;
+
     const auto free = [throttled](client::ClusterClient& client) {
         return remove_throttles_when_idle(client, throttled);
     };
+
     cluster_.admin.execute(free, [](const Result<>& result) {
         if (!result && !result.error().is(base::ErrorCategory::aborted)) {
             base::log::warn("cluster", "a replication throttle could not be removed: {}",
@@ -180,29 +188,35 @@ Result<node::Config> Membership::new_broker_config(const std::string& az,
     node.folder = node.folder.parent_path() / node.name;
     node.rack = az;
     node.storage_bytes = wanted.storage_bytes;
+
     const auto taken = [&](const net::Endpoint& endpoint) {
         return std::ranges::any_of(cluster_.plan.brokers, [&](const node::Config& other) {
             return std::ranges::count(other.listeners, endpoint, &node::Listener::endpoint) > 0;
         });
     };
+
     const auto settles_at = [&](const net::Endpoint& endpoint) {
         move_to(node, endpoint);
         return std::ranges::none_of(node.listeners, [&](const node::Listener& entry) {
             return taken(entry.endpoint) || !net::can_bind(entry.endpoint);
         });
     };
+
     const auto equipped = [&]() -> Result<node::Config> {
         if (const auto done = cluster_.configure_tls(node); !done) return done.error();
         return node;
     };
+
     net::Endpoint there = node.endpoint;
     for (; cluster_.range < 0 && there.port < last_port; ++there.port)
         if (settles_at(there)) return equipped();
+
     const net::Az number = *cluster_.fleet.az(az);
     for (int host = 1; cluster_.range >= 0 && host <= 100; ++host) {
         there.host = fmt::format("127.{}.{}.{}", cluster_.range, number, host);
         if (settles_at(there)) return equipped();
     }
+
     return Error(base::ErrorCategory::network, fmt::format("No address is free for a broker in AZ {}.", az));
 }
 
@@ -258,6 +272,7 @@ void Membership::roll_back_add(std::int32_t broker) {
         if (alive.expired() || cluster_.waits.closed()) return;
         const NodeHost* node = cluster_.fleet.node({NodeKind::broker, broker});
         if (!node || node->state() != NodeHost::State::down || node->busy()) return;
+
         const auto folder = node->config().folder;
         if (const auto saved = remove_from_topology(broker); !saved)
             base::log::warn("cluster", "{}", saved.error().detail);
@@ -279,6 +294,7 @@ void Membership::grow_storage(api::RequestId request_id, const api::GrowStorage&
             request_id, fmt::format("Broker {} has {} GiB, and storage can only grow, as on Amazon MSK.",
                                     command.broker, config->storage_bytes >> 30));
     }
+
     api::ClusterLayout layout = cluster_.layout;
     for (api::AzLayout& az : layout.azs) {
         for (api::BrokerLayout& broker : az.brokers)
@@ -286,14 +302,17 @@ void Membership::grow_storage(api::RequestId request_id, const api::GrowStorage&
     }
     if (const auto problems = api::problems_of(layout); !problems.empty())
         return reject_request(request_id, problems[0].message);
+
     std::swap(cluster_.layout, layout);
     if (const auto kept = cluster_.save_topology(); !kept) {
         std::swap(cluster_.layout, layout);
         return cluster_.responder.respond(request_id, kept);
     }
+
     config->storage_bytes = command.storage_bytes;
     cluster_.fleet.volumes().set_size(config->id, command.storage_bytes);
     cluster_.aggregator.set_storage_size(config->id, command.storage_bytes);
+
     cluster_.on_brokers_changed();
     cluster_.responder.respond(request_id, api::Done{});
 }
@@ -420,10 +439,12 @@ Result<> Membership::remove_from_topology(std::int32_t broker) {
     const api::NodeRef ref{NodeKind::broker, broker};
     cluster_.fleet.remove(ref);
     cluster_.aggregator.remove(base::BrokerId(broker));
+
     std::erase_if(cluster_.plan.brokers, [&](const auto& entry) { return entry.id.value == broker; });
     for (api::AzLayout& az : cluster_.layout.azs)
         std::erase_if(az.brokers, [&](const api::BrokerLayout& entry) { return entry.id == broker; });
     cluster_.nodes.on_node_removed(ref);
+
     const auto kept = cluster_.save_topology();
     cluster_.on_brokers_changed();
     return kept;

@@ -45,14 +45,17 @@ private:
     bool segment(const fs::path& path) {
         auto content = platform::read_file(disk_, path, max_metadata_segment_bytes);
         if (!content) return false;
+
         const base::Buffer bytes = base::Buffer::of(std::move(*content));
         records::BatchWalker walk(bytes.bytes());
         while (const auto at = walk.next()) {
             if (at->header.control()) continue;
             if (!records::crc_matches(at->bytes)) return false;
+
             const base::Buffer batch = bytes.slice(at->position, at->bytes.size());
             if (!node::MetadataLog::replay_batch(batch, next_offset_, apply())) return false;
         }
+
         return walk.position() == bytes.size();
     }
 
@@ -82,15 +85,18 @@ Assignments assignments_of(const metadata::ClusterImage& image) {
 bool may_have_records_after(platform::Disk& disk, const fs::path& folder, Offset known) {
     const auto entries = disk.list(folder);
     if (!entries) return false;
+
     std::optional<Offset> last;
     for (const auto& entry : *entries) {
         if (!entry.name.ends_with(".log")) continue;
         const auto content = platform::read_file(disk, folder / entry.name, max_metadata_segment_bytes);
         if (!content) continue;
+
         records::BatchWalker walk(*content);
         while (const auto at = walk.next())
             if (!at->header.control()) last = Offset(at->header.last_offset());
     }
+
     return !last || *last > known;
 }
 
@@ -100,14 +106,17 @@ metadata::ClusterImage newest_image(platform::Disk& disk, const fs::path& data_d
     metadata::ClusterImage newest;
     const auto entries = disk.list(data_dir);
     if (!entries) return {};
+
     for (const auto& entry : *entries) {
         const fs::path folder = data_dir / entry.name / metadata_folder;
         if (!entry.name.starts_with("controller-") ||
             !may_have_records_after(disk, folder, newest.last_offset()))
             continue;
+
         metadata::ClusterImage image = MetadataReplayer(disk).run(folder);
         if (image.last_offset() > newest.last_offset()) newest = std::move(image);
     }
+
     return newest;
 }
 
@@ -130,14 +139,17 @@ std::set<std::int32_t> broker_folders(platform::Disk& disk, const fs::path& data
     std::set<std::int32_t> found;
     const auto entries = disk.list(data_dir);
     if (!entries) return found;
+
     for (const auto& entry : *entries) {
         if (!entry.name.starts_with(broker_prefix) || !disk.exists(data_dir / entry.name / "meta.properties"))
             continue;
+
         std::int32_t id = 0;
         const char* const end = entry.name.data() + entry.name.size();
         const auto parsed = std::from_chars(entry.name.data() + broker_prefix.size(), end, id);
         if (parsed.ptr == end && id > 0) found.insert(id);
     }
+
     return found;
 }
 

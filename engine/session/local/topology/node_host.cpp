@@ -114,22 +114,26 @@ void NodeHost::open(Done done) {
                              config_.name + (runtime_ ? " is running." : " is being removed.")));
             return run_next();
         }
+
         running_config_.reset();
         if (ref_.kind == api::NodeKind::broker)
             runtime_ = std::make_unique<RuntimeOf<broker::Broker>>(config_, services_);
         else
             runtime_ = std::make_unique<RuntimeOf<controller::Controller>>(config_, services_);
+
         auto complete = on_control_thread([this, done](const Result<>& result) {
             if (result) {
                 state_ = State::opened;
                 done(result);
                 return run_next();
             }
+
             stop_now([this, done, result] {
                 done(result);
                 run_next();
             });
         });
+
         services_.disk_pool.run([&disk = services_.disk, folder = config_.folder, runtime = runtime_.get(),
                                  complete = std::move(complete)] {
             (void)finish_deletion(disk, folder); // The node does not need it, and the next start tries again.
@@ -144,17 +148,20 @@ void NodeHost::start(Done done) {
             done(base::Error(base::ErrorCategory::aborted, config_.name + " was not opened."));
             return run_next();
         }
+
         auto complete = on_control_thread([this, done](const Result<>& result) {
             if (result) {
                 state_ = State::up;
                 done(result);
                 return run_next();
             }
+
             stop_now([this, done, result] {
                 done(result);
                 run_next();
             });
         });
+
         services_.loop.post(
             [runtime = runtime_.get(), complete = std::move(complete)] { complete(runtime->start()); });
     });
@@ -171,13 +178,16 @@ void NodeHost::stop(Done done) {
 
 void NodeHost::stop_now(std::function<void()> stopped) {
     if (!runtime_) return stopped();
+
     state_ = State::stopping;
     mark_frozen(false);
     on_stopped_ = std::move(stopped);
+
     auto complete = on_control_thread([this](const Result<>&) {
         // The node has stopped, unless it was killed in the meantime. Clean up as after a kill.
         if (on_stopped_) kill_now(std::exchange(on_stopped_, {}));
     });
+
     services_.loop.post([runtime = runtime_.get(), complete = std::move(complete)] {
         runtime->stop([complete] { complete({}); });
     });
@@ -201,12 +211,15 @@ void NodeHost::kill(Done done) {
 
 void NodeHost::kill_now(std::function<void()> killed) {
     if (!runtime_) return killed();
+
     state_ = State::stopping;
     mark_frozen(false);
+
     auto complete = on_control_thread([this, killed = std::move(killed)](const Result<>&) {
         state_ = State::down;
         killed();
     });
+
     std::shared_ptr<NodeRuntime> runtime = std::move(runtime_);
     services_.loop.post(
         [&loop = services_.loop, runtime = std::move(runtime), complete = std::move(complete)] {
@@ -251,11 +264,13 @@ void NodeHost::set_frozen(bool frozen, Done done) {
             done({});
             return run_next();
         }
+
         auto complete = on_control_thread([this, frozen, done](const Result<>&) {
             mark_frozen(frozen);
             done({});
             run_next();
         });
+
         services_.loop.post([runtime = runtime_.get(), frozen, complete = std::move(complete)] {
             if (frozen)
                 runtime->freeze();

@@ -42,6 +42,7 @@ std::optional<api::ClusterLayout> read_layout(const json::value& from, const cha
 NodeList read(const json::value& from) {
     NodeList list;
     list.cluster = json::value_to<std::string>(from.at("cluster"));
+
     for (const json::value& entry : from.at("nodes").as_array()) {
         NodeList::Node& node = list.nodes.emplace_back();
         const bool broker = entry.at("kind").as_string() == "broker";
@@ -51,6 +52,7 @@ NodeList read(const json::value& from) {
         node.az = json::value_to<std::string>(entry.at("az"));
         node.endpoint.host = json::value_to<std::string>(entry.at("host"));
         node.endpoint.port = entry.at("port").to_number<std::uint16_t>();
+
         // Validate both values, because the name becomes part of file names and the node listens on the host.
         if (node.name != fmt::format("{}-{}", broker ? "broker" : "controller", node.ref.id))
             throw std::invalid_argument("a node's name does not match its id");
@@ -58,10 +60,12 @@ NodeList read(const json::value& from) {
             node.endpoint.host.find_first_not_of("0123456789.") != std::string::npos)
             throw std::invalid_argument("a node's host is not a loopback address");
     }
+
     for (const auto& [key, value] : from.at("settings").as_object())
         list.settings[std::string(key)] = json::value_to<std::string>(value);
     if (const json::value* id = from.as_object().if_contains("cluster_id"))
         list.cluster_id = json::value_to<std::string>(*id);
+
     list.layout = read_layout(from, "layout");
     list.document = read_layout(from, "document");
     if (const json::value* file = from.as_object().if_contains("document_file"))
@@ -77,9 +81,11 @@ NodeList node_list_of(const api::ClusterLayout& layout, const NodePlan& plan) {
     NodeList list;
     list.cluster = layout.name;
     list.layout = layout;
+
     for (const auto& config : plan.brokers) list.nodes.push_back(node_of(api::NodeKind::broker, config));
     for (const auto& config : plan.controllers)
         list.nodes.push_back(node_of(api::NodeKind::controller, config));
+
     if (!plan.brokers.empty()) list.settings = plan.brokers.front().settings;
     if (!plan.brokers.empty()) list.cluster_id = plan.brokers.front().cluster_id.text();
     return list;
@@ -101,8 +107,10 @@ Result<> save_node_list(platform::Disk& disk, const std::filesystem::path& data_
                          {"host", node.endpoint.host},
                          {"port", node.endpoint.port}});
     }
+
     json::object settings;
     for (const auto& [key, value] : list.settings) settings[key] = value;
+
     json::object root{{"version", data_folder_version},
                       {"cluster", list.cluster},
                       {"nodes", std::move(nodes)},
@@ -112,6 +120,7 @@ Result<> save_node_list(platform::Disk& disk, const std::filesystem::path& data_
     if (list.document) root["document"] = json::parse(print_document(*list.document));
     if (!list.document_file.empty()) root["document_file"] = list.document_file;
     if (!list.document_keys.empty()) root["document_keys"] = json::value_from(list.document_keys);
+
     const std::string text = json::serialize(root) + "\n";
     const auto path = data_dir / node_list_name;
     // Most starts change nothing, and reading the file is faster than syncing it.
@@ -120,6 +129,7 @@ Result<> save_node_list(platform::Disk& disk, const std::filesystem::path& data_
             before && base::as_text(*before) == text)
             return {};
     }
+
     if ((list.layout && has_secret(*list.layout)) || (list.document && has_secret(*list.document)))
         return platform::write_private_file(path, text);
     return platform::replace_file(disk, path, base::as_bytes(text), true);
@@ -134,6 +144,7 @@ Result<NodeList> load_node_list(platform::Disk& disk, const std::filesystem::pat
     }
     const auto content = platform::read_file(disk, path, max_node_list_bytes);
     if (!content) return content.error();
+
     try {
         const json::value root = json::parse(base::as_text(*content));
         if (const auto supported = check_format_version(path, root.as_object(), data_folder_version);

@@ -29,6 +29,7 @@ std::vector<node::Listener> listeners_of(const api::ClusterLayout& layout) {
         {api::ListenerKind::scram, SecurityProtocol::sasl_ssl},
         {api::ListenerKind::iam, SecurityProtocol::sasl_ssl},
         {api::ListenerKind::sasl_plaintext, SecurityProtocol::sasl_plaintext}};
+
     std::vector<node::Listener> listeners;
     const auto add = [&](const char* name, SecurityProtocol protocol, std::uint16_t port) {
         node::Listener& entry = listeners.emplace_back();
@@ -36,6 +37,7 @@ std::vector<node::Listener> listeners_of(const api::ClusterLayout& layout) {
         entry.protocol = protocol;
         entry.endpoint.port = entry.security_group_port = port;
     };
+
     for (const auto& [kind, protocol] : protocols)
         if (layout.listeners.is_open(kind)) add(listener_name(kind), protocol, port_of(layout, kind));
     if (is_in_cluster_tls(layout)) add(node::nodes_listener, SecurityProtocol::ssl, in_cluster_port);
@@ -71,12 +73,14 @@ std::vector<std::int32_t> hosts_of(const api::AzLayout& az, std::int32_t number,
         const bool stays = place && place->az == number && used.insert(place->host).second;
         hosts.push_back(stays ? place->host : 0);
     }
+
     std::int32_t next = 1;
     for (std::int32_t& host : hosts) {
         if (host > 0) continue;
         while (!used.insert(next).second) ++next;
         host = next;
     }
+
     return hosts;
 }
 
@@ -85,6 +89,7 @@ base::Result<> check_distinct_addresses(const std::vector<metadata::ListenerAddr
     std::set<std::int32_t> brokers{broker};
     for (const api::AzLayout& az : layout.azs)
         for (const api::BrokerLayout& other : az.brokers) brokers.insert(other.id);
+
     std::map<net::Endpoint, std::string> users;
     for (const metadata::ListenerAddress& address : addresses) {
         for (const std::int32_t id : brokers) {
@@ -100,6 +105,7 @@ base::Result<> check_distinct_addresses(const std::vector<metadata::ListenerAddr
             }
         }
     }
+
     return {};
 }
 
@@ -107,14 +113,17 @@ void add_published_listeners(node::Config& node, const std::vector<PublishedList
     const std::int32_t id = node.id.value;
     std::map<api::ListenerKind, int> counts;
     drop_public_listeners(node);
+
     for (const PublishedListener& wanted : published) {
         const auto own =
             std::ranges::find(node.listeners, std::string(listener_name(wanted.kind)), &node::Listener::name);
         if (own == node.listeners.end()) continue;
+
         node::Listener twin = *own;
         const int number = ++counts[wanted.kind];
         twin.name = public_name(wanted.kind) + (number > 1 ? fmt::format("_{}", number) : "");
         twin.advertised.emplace(wanted.advertised.host_of(id), wanted.advertised.port_of(id));
+
         for (const std::string& address : wanted.addresses) {
             twin.endpoint = {address, wanted.bound.port_of(id)};
             node.listeners.push_back(twin);
@@ -164,6 +173,7 @@ bool is_in_cluster_tls(const api::ClusterLayout& layout) {
 
 void move_to(node::Config& node, const net::Endpoint& endpoint) {
     drop_public_listeners(node);
+
     // If all nodes share one address, each has a block of consecutive ports.
     const bool own_address = net::address_parts_of(endpoint).has_value();
     std::uint16_t port = endpoint.port;
@@ -171,12 +181,14 @@ void move_to(node::Config& node, const net::Endpoint& endpoint) {
         entry.endpoint.host = endpoint.host;
         if (!own_address) entry.endpoint.port = port++;
     }
+
     node.endpoint = endpoint;
 }
 
 void configure_listeners(node::Config& node, const api::ClusterLayout& layout) {
     const bool secure = is_in_cluster_tls(layout);
     node.in_cluster_listener = secure ? node::nodes_listener : node::plaintext_listener;
+
     if (node.id.value >= first_controller_id) {
         node::Listener only;
         only.name = node::controller_listener;
@@ -185,6 +197,7 @@ void configure_listeners(node::Config& node, const api::ClusterLayout& layout) {
         node.listeners = {only};
         return;
     }
+
     node.listeners = listeners_of(layout);
     net::Endpoint first = node.endpoint;
     if (net::address_parts_of(first)) first.port = node.listeners.front().endpoint.port;
@@ -193,9 +206,11 @@ void configure_listeners(node::Config& node, const api::ClusterLayout& layout) {
 
 base::Result<std::string> public_host(api::ListenerReach reach) {
     if (reach == api::ListenerReach::machine) return std::string();
+
     const bool containers = reach == api::ListenerReach::containers;
     std::string host = containers ? platform::container_bridge_address() : platform::local_network_address();
     if (!host.empty()) return host;
+
     return base::Error(base::ErrorCategory::invalid_argument,
                        containers
                            ? "This machine has no bridge for containers (docker0, podman0). Start Docker "
@@ -212,11 +227,13 @@ int first_public_port(const net::Endpoint& endpoint) {
 void add_public_listeners(node::Config& node, const api::ListenerPlan& plan, const std::string& host) {
     drop_public_listeners(node);
     if (host.empty()) return;
+
     const int first = first_public_port(node.endpoint) + node.id.value * 10;
     for (const api::ListenerKind kind : api::listener_kinds) {
         const auto own =
             std::ranges::find(node.listeners, std::string(listener_name(kind)), &node::Listener::name);
         if (own == node.listeners.end() || !plan.is_public(kind)) continue;
+
         node::Listener twin = *own;
         twin.name = public_name(kind);
         twin.endpoint = {host, static_cast<std::uint16_t>(first + port_of(api::ClusterLayout(), kind) % 10)};
@@ -236,16 +253,20 @@ base::Result<> advertise_listeners(node::Config& node, const api::ClusterLayout&
                                    const std::vector<PublishedListener>& published) {
     const std::int32_t id = node.id.value;
     if (id >= first_controller_id) return {};
+
     const auto custom = custom_listeners_of(layout);
     std::vector<metadata::ListenerAddress> bound, advertised = custom;
     for (const PublishedListener& listener : published) {
         bound.emplace_back(listener.bound).host = "0.0.0.0";
         advertised.push_back(listener.advertised);
     }
+
     for (const auto* addresses : {&bound, &advertised})
         if (auto distinct = check_distinct_addresses(*addresses, layout, id); !distinct) return distinct;
+
     for (node::Listener& listener : node.listeners) listener.advertised.reset();
     if (!published.empty()) add_published_listeners(node, published);
+
     for (node::Listener& listener : node.listeners) {
         for (const metadata::ListenerAddress& address : custom) {
             if (address.name == listener.name)
@@ -269,6 +290,7 @@ std::vector<net::AddressRequest> address_requests(const api::ClusterLayout& layo
         for (const std::int32_t host : hosts_of(layout.azs[a], number, known))
             requests.push_back({number, host, ports});
     }
+
     const std::size_t azs = std::max<std::size_t>(1, layout.azs.size());
     for (std::size_t i = 0; i < controllers; ++i)
         requests.push_back({static_cast<std::int32_t>(i % azs + 1), controller_id(i), {controller_port}});
@@ -278,20 +300,24 @@ std::vector<net::AddressRequest> address_requests(const api::ClusterLayout& layo
 std::optional<net::AddressPlan> previous_port_plan(const api::ClusterLayout& layout, std::size_t controllers,
                                                    const KnownAddresses& known) {
     constexpr std::uint16_t block = 10;
+
     std::uint16_t last = 0;
     for (const auto& [node, endpoint] : known) {
         if (net::address_parts_of(endpoint)) return {};
         last = std::max(last, endpoint.port);
     }
     if (known.empty()) return {};
+
     net::AddressPlan plan;
     const auto place = [&](api::NodeRef node, std::size_t listeners) {
         const auto found = known.find(node);
         if (found == known.end()) last = static_cast<std::uint16_t>(last + block);
         net::Endpoint next = found == known.end() ? net::Endpoint("127.0.0.1", last) : found->second;
+
         auto& endpoints = plan.endpoints.emplace_back();
         for (; endpoints.size() < listeners; ++next.port) endpoints.push_back(next);
     };
+
     const std::size_t listeners = ports_of(layout).size();
     for (const api::AzLayout& az : layout.azs)
         for (const api::BrokerLayout& broker : az.brokers) place(broker_ref(broker), listeners);
@@ -304,6 +330,7 @@ NodePlan assign_addresses(const api::ClusterLayout& layout, std::size_t controll
                           const base::Uuid& cluster_id) {
     NodePlan nodes;
     const auto settings = node_settings(layout);
+
     std::vector<node::ControllerEndpoint> voters;
     const std::size_t brokers = layout.broker_count();
     for (std::size_t i = 0; i < controllers; ++i)
@@ -320,6 +347,7 @@ NodePlan assign_addresses(const api::ClusterLayout& layout, std::size_t controll
         node.settings = settings;
         return node;
     };
+
     std::size_t index = 0;
     for (const api::AzLayout& az : layout.azs) {
         for (const api::BrokerLayout& entry : az.brokers) {
@@ -330,12 +358,14 @@ NodePlan assign_addresses(const api::ClusterLayout& layout, std::size_t controll
             node.enforce_volume_size = layout.enforce_volume_size;
         }
     }
+
     for (std::size_t i = 0; i < controllers; ++i) {
         const std::string rack = layout.azs.empty() ? "" : layout.azs[i % layout.azs.size()].name;
         nodes.controllers.push_back(prepared(controller_id(i), "controller", rack));
         nodes.controllers.back().endpoint = voters[i].endpoint;
         configure_listeners(nodes.controllers.back(), layout);
     }
+
     return nodes;
 }
 
@@ -349,6 +379,7 @@ std::int32_t default_replication_factor(const api::ClusterLayout& layout) {
 std::map<std::string, std::string, std::less<>> node_settings(const api::ClusterLayout& layout) {
     const std::int32_t replicas = default_replication_factor(layout);
     const std::string in_sync = replicas >= max_default_replicas ? "2" : "1";
+
     std::map<std::string, std::string, std::less<>> settings{
         {"replica.fetch.wait.max.ms", "500"},
         {"metadata.log.max.record.bytes.between.snapshots",
@@ -362,11 +393,13 @@ std::map<std::string, std::string, std::less<>> node_settings(const api::Cluster
         {"share.coordinator.state.topic.replication.factor", std::to_string(replicas)},
         {"share.coordinator.state.topic.min.isr", in_sync},
     };
+
     for (const auto& [key, value] : fast_timings()) settings.emplace(key, value);
     if (layout.tiered_storage) {
         settings[api::remote_storage_system_key] = "true";
         settings["remote.log.manager.task.interval.ms"] = "1000";
     }
+
     for (const auto& [key, value] : layout.broker_config) settings[key] = value;
     return settings;
 }
@@ -391,6 +424,7 @@ std::string bootstrap_of(const std::vector<node::Config>& brokers, std::string_v
             }
         }
     }
+
     return bootstrap_of(there);
 }
 
@@ -408,6 +442,7 @@ api::SecurityRow security_row(const api::ClusterLayout& layout, const std::vecto
     api::SecurityRow row;
     row.plan = layout.listeners;
     row.plan.in_cluster_tls = is_in_cluster_tls(layout);
+
     for (const api::ListenerKind kind : api::listener_kinds) {
         api::ListenerRow& entry = row.listeners.emplace_back();
         entry.kind = kind;
@@ -415,12 +450,14 @@ api::SecurityRow security_row(const api::ClusterLayout& layout, const std::vecto
         entry.bootstrap = bootstrap_of(brokers, listener_name(kind));
         entry.public_bootstrap = bootstrap_of(brokers, public_name(kind));
     }
+
     // A stopped cluster reports the settings of its next start.
     const metadata::StaticConfig settings =
         brokers.empty() ? node_settings(layout) : brokers.front().settings;
     const auto is_open = [](const metadata::StaticConfig& of_broker) {
         return metadata::broker_boolean("allow.everyone.if.no.acl.found", {.static_broker = &of_broker});
     };
+
     // Brokers differ during a rolling restart, and one open broker is enough for a client.
     row.open_without_acl =
         is_open(settings) || std::ranges::any_of(brokers, is_open, &node::Config::settings);

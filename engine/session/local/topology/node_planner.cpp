@@ -27,6 +27,7 @@ base::Result<> NodePlanner::load() {
     auto stored =
         cluster_.topology_store.load(folder.path(), folder.temporary() ? cluster_.layout : initial_layout_);
     if (!stored) return stored.error();
+
     if (cluster_.options.override_layout) cluster_.options.override_layout(stored->layout);
     if (!folder.temporary())
         if (auto kept = reconcile_remote_store(folder.path(), stored->layout); !kept) return kept;
@@ -34,6 +35,7 @@ base::Result<> NodePlanner::load() {
         return base::Error(base::ErrorCategory::invalid_argument,
                            problems[0].path + ": " + problems[0].message);
     }
+
     stored_ = std::move(*stored);
     cluster_.layout = stored_->layout;
     return {};
@@ -41,29 +43,35 @@ base::Result<> NodePlanner::load() {
 
 base::Result<> NodePlanner::plan() {
     const DataDir& folder = cluster_.data_dir;
+
     // The voters of the metadata quorum are static, so an existing folder keeps its number of controllers.
     const auto existing = folder.controllers();
     if (!existing) return existing.error();
     const std::size_t controllers = *existing > 0 ? *existing : default_controller_count(cluster_.layout);
+
     const bool persistent = !folder.temporary() && cluster_.fault_disk.exists(folder.path());
     const AddressQuery request{cluster_.layout, controllers, stored_->addresses,
                                persistent ? folder.path() : std::filesystem::path(), new_addresses_};
     release_addresses(); // A previous attempt may still hold a range.
     auto found = find_addresses(address_registry_, request, is_free);
     if (!found) return found.error();
+
     cluster_.addresses = std::move(*found);
     const net::AddressPlan& addresses = cluster_.addresses.plan;
     claim_ = net::RangeClaim(addresses.range);
     cluster_.row.address_note = addresses.note;
+
     cluster_.row.findings = stored_->findings;
     if (cluster_.addresses.lost_range > 0) {
         api::Finding& finding = cluster_.row.findings.emplace_back();
         finding.kind = api::FindingKind::range_taken;
         finding.range = cluster_.addresses.lost_range;
     }
+
     cluster_.plan =
         assign_addresses(cluster_.layout, controllers, addresses, folder.path(), cluster_.cluster_id);
     cluster_.refresh_row();
+
     std::vector<api::BrokerRow> broker_rows;
     std::vector<api::ControllerRow> controller_rows;
     for (const auto& config : cluster_.plan.brokers) broker_rows.push_back(broker_row(config));

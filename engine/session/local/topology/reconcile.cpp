@@ -49,8 +49,10 @@ base::Result<ReconcileResult> reconcile(const ReconcileInputs& inputs) {
         finding.az = az;
         finding.replicas = replicas_on(inputs.assigned, broker);
     };
+
     ClusterLayout& layout = verdict.layout;
     layout = inputs.document;
+
     if (const auto& previous = inputs.previous_layout) {
         const LayoutEdit edit{inputs.previous_document.value_or(*previous), inputs.document,
                               inputs.added_keys};
@@ -64,25 +66,30 @@ base::Result<ReconcileResult> reconcile(const ReconcileInputs& inputs) {
     std::set<std::int32_t> known = inputs.folders;
     for (const auto& [id, place] : before) known.insert(id);
     for (const auto& [id, assigned] : inputs.assigned) known.insert(id);
+
     const auto named = broker_placements_of(layout);
     // The log lists every broker. If it is empty, it was unreadable, so no broker is removed.
     const bool log_readable = !inputs.assigned.empty();
     for (const std::int32_t id : known) {
         if (named.contains(id)) continue;
+
         const auto was = before.find(id);
         if (replicas_on(inputs.assigned, id) == 0 && (log_readable || was == before.end())) {
             if (was != before.end()) report(FindingKind::broker_gone, id, was->second.az);
             continue;
         }
+
         const std::string az = was == before.end() ? inputs.assigned.at(id).az : was->second.az;
         if (was == before.end() && !inputs.folders.contains(id)) {
             report(FindingKind::broker_missing, id, az);
             continue;
         }
+
         restore_broker_placement(layout, was == before.end() ? BrokerPlacement{az, BrokerLayout{.id = id}}
                                                              : was->second);
         report(was == before.end() ? FindingKind::broker_found : FindingKind::broker_kept, id, az);
     }
+
     if (inputs.previous_layout) keep_az_order(layout, *inputs.previous_layout);
 
     const bool ran = inputs.previous_layout || !inputs.folders.empty();
@@ -93,11 +100,13 @@ base::Result<ReconcileResult> reconcile(const ReconcileInputs& inputs) {
         else if (!before.contains(id))
             report(FindingKind::broker_new, id, place.az);
     }
+
     return verdict;
 }
 
 std::string finding_message(const Finding& finding) {
     const std::int32_t id = finding.broker;
+
     switch (finding.kind) {
     case FindingKind::broker_kept:
         return fmt::format(

@@ -33,12 +33,14 @@ void use_timings(Timings timings, api::ClusterLayout& layout) {
         const std::string name(key);
         const std::string in_kafka =
             metadata::resolve_broker_config(*metadata::find_broker_config(key), {}).value.value_or("");
+
         const auto found = layout.broker_config.find(name);
         if (timings == Timings::kafka)
             layout.broker_config[name] = in_kafka;
         else if (found != layout.broker_config.end() && found->second == in_kafka)
             layout.broker_config.erase(found);
     };
+
     for (const TimingSetting& setting : fast_timings()) apply(setting.key);
     apply("connection.failed.authentication.delay.ms");
 }

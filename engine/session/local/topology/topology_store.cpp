@@ -17,11 +17,14 @@ using base::Result;
 TopologyStore::StoredTopology TopologyStore::load_preview(const fs::path& data_dir,
                                                           const ClusterLayout& given) {
     configured_layout_ = given;
+
     StoredTopology memory;
     memory.layout = given;
     if (data_dir.empty()) return memory; // A temporary folder that does not exist yet.
+
     const auto list = load_node_list(disk_, data_dir);
     if (!list) return memory;
+
     memory.addresses = addresses_of(*list);
     if (list->layout && list->document) {
         if (auto edited = apply_edit(*list->layout, {*list->document, given}))
@@ -93,6 +96,7 @@ Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeL
     const std::string document = absolute_name(document_);
     // A damaged layout leaves only the name to compare.
     if (same_name && (document.empty() || !left.layout)) return {};
+
     if (!document.empty()) {
         const fs::path owner = left.document_file;
         if (!owner.empty() && !same_file(document, owner) && disk_.exists(owner) &&
@@ -106,14 +110,17 @@ Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeL
         }
         if (same_file(document, left.document_file) || same_file(default_data_dir(document), data_dir))
             return {};
+
         const bool has_its_own = disk_.exists(default_data_dir(document) / node_list_name);
         if (same_name && !has_its_own &&
             (same_layout(configured_layout_, left.document) || same_layout(configured_layout_, left.layout)))
             return {};
     }
+
     const auto refuse = [](std::string message) {
         return base::Error(base::ErrorCategory::invalid_argument, std::move(message));
     };
+
     if (same_name) {
         return refuse(
             fmt::format("{} holds another cluster called {} than {} describes{}. Start each with its own "
@@ -136,6 +143,7 @@ Result<> TopologyStore::check_same_cluster(const fs::path& data_dir, const NodeL
 Result<TopologyStore::StoredTopology> TopologyStore::load(const fs::path& data_dir,
                                                           const ClusterLayout& given) {
     configured_layout_ = with_defaults(given);
+
     if (!document_.empty() && disk_.exists(document_)) {
         auto now = load_document(document_);
         if (!now) return now.error();
@@ -145,6 +153,7 @@ Result<TopologyStore::StoredTopology> TopologyStore::load(const fs::path& data_d
         if (!text) return text.error();
         configured_keys_ = named_keys(*text);
     }
+
     const auto list = load_node_list(disk_, data_dir);
     if (list) {
         if (const auto same = check_same_cluster(data_dir, *list); !same) return same.error();
@@ -154,15 +163,18 @@ Result<TopologyStore::StoredTopology> TopologyStore::load(const fs::path& data_d
             configured_keys_ = list->document_keys;
         }
     }
+
     ReconcileInputs inputs;
     inputs.document = configured_layout_;
     inputs.folders = broker_folders(disk_, data_dir);
     inputs.assigned = scan_assignments(disk_, data_dir);
+
     StoredTopology memory;
     if (list) {
         memory.addresses = addresses_of(*list);
         inputs.previous_layout = list->layout;
         inputs.previous_document = list->document;
+
         warn_of_removed_sections(list->document_keys, configured_keys_);
         for (const std::string& key : configured_keys_) {
             if (!list->document_keys.empty() && !list->document_keys.contains(key))

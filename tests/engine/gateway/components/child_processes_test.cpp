@@ -138,6 +138,7 @@ private slots:
             setsid flock lock sh daemon.sh &
             until [ -e ready ]; do sleep 0.01; done
         )");
+
         QCOMPARE(script.run(daemon.toStdString())->exit_code, 0);
         const std::string lock = script.command.folder / "lock";
         QCOMPARE(ShellScript("flock --wait 30 '" + lock + "' true").run()->exit_code, 0);
@@ -163,6 +164,7 @@ private slots:
     void nothing_outlives_a_killed_parent() {
         QFETCH(bool, supervised);
         const ShellScript script(saves_on_sigterm);
+
         {
             const DoomedParent parent([&] {
                 if (!supervised) return (void)script.run();
@@ -173,6 +175,7 @@ private slots:
             QVERIFY(script.is_alive("child"));
             QVERIFY(script.is_alive("daemon"));
         }
+
         QTRY_VERIFY_WITH_TIMEOUT(!script.is_alive("ready") && !script.has_descendants(), 30000);
         if (supervised) QCOMPARE(script.read("saved"), "yes");
     }
@@ -185,6 +188,7 @@ private slots:
             QCOMPARE(std::to_string(supervisor.status().pid), script.read("ready"));
             QCOMPARE_GT(supervisor.status().memory_bytes, 0);
         }
+
         QCOMPARE(script.read("saved"), "yes");
         QTRY_VERIFY(!script.has_descendants());
     }
@@ -211,6 +215,7 @@ private slots:
         const ShellScript script("echo first; printf 'no luck' >&2; exit 4");
         const auto started = std::chrono::steady_clock::now();
         const components::Supervisor supervisor(script.supervised());
+
         QTRY_COMPARE_GE_WITH_TIMEOUT(supervisor.status().restarts, 2, 30000);
         QCOMPARE_GE(std::chrono::steady_clock::now() - started, 750ms);
         QCOMPARE(supervisor.wait_until_ready(0s, {}).error().detail,

@@ -34,6 +34,7 @@ for name in ('one', 'two'):
         requirements_ = components::run_process({{"python3", "-"}, platform::current_environment(), index_},
                                                 script, std::chrono::minutes(1), 4096, {})
                             ->output;
+
         qputenv("PIP_NO_INDEX", "1");
         qputenv("PIP_FIND_LINKS", index_.c_str());
     }
@@ -86,27 +87,33 @@ for name in ('one', 'two'):
         options.listen = false;
         options.host = [](const gateway::HostRequest&) {};
         const auto account = gateway::Account::open(std::move(options)).value();
+
         const auto call = [&](const char* operation, const char* json = R"({"name": "aws-emulator"})") {
             const auto response = std::make_shared<std::promise<std::string>>();
             account->call("riparium", operation, json,
                           [response](bool, std::string text) { response->set_value(std::move(text)); });
             return base::parse_object(response->get_future().get()).value();
         };
+
         const auto shown = [&](const char* member) {
             return base::text_at(call("ListComponents", "{}").at("components").at(0).as_object(), member);
         };
+
         VERIFY_EMPTY(call("InstallComponent"));
         QCOMPARE(shown("state"), "INSTALLING");
+
         VERIFY_EMPTY(call("CancelComponentInstall"));
         QTRY_COMPARE_WITH_TIMEOUT(shown("state"), "NOT_INSTALLED", 30000);
         QCOMPARE(shown("error"), "");
 
         VERIFY_EMPTY(call("InstallComponent"));
         QTRY_VERIFY_WITH_TIMEOUT(shown("error").starts_with("Cannot download"), 60000);
+
         const std::filesystem::path downloads = components::default_cache_folder() / "aws-emulator";
         QVERIFY(exists(downloads));
         VERIFY_EMPTY(call("RemoveComponent"));
         QVERIFY(!exists(downloads));
+
         QCOMPARE(base::text_at(call("InstallComponent", R"({"name": "other"})"), "__type"),
                  "ResourceNotFoundException");
     }

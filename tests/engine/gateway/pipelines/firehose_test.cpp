@@ -90,6 +90,7 @@ private slots:
         const std::string members =
             "\"Prefix\": \"!{timestamp:'year='yy/DDD/MMM/EEEE/ww/h''a/SS}/\","
             "\"ErrorOutputPrefix\": \"!{firehose:error-output-type}/!{firehose:random-string}/\"";
+
         QCOMPARE(firehose_prefix(members), "year=24/186/Jul/Thursday/27/12'PM/78/");
         QCOMPARE(firehose_prefix(members, Output::errors).size(),
                  std::string("processing-failed//").size() + 11);
@@ -100,6 +101,7 @@ private slots:
     void time_zones_follow_daylight_saving_time() {
         const auto berlin = pipelines::TimeZone::load("Europe/Berlin").value(),
                    sydney = pipelines::TimeZone::load("Australia/Sydney").value();
+
         // The files list transitions up to 2037 at most, so the second time needs the footer's rule.
         for (const base::TimestampMs spring : {1'711'846'800'000, 2'216'250'000'000}) {
             QCOMPARE(berlin.offset_at(spring - 1), 3600);
@@ -107,6 +109,7 @@ private slots:
             QCOMPARE(sydney.offset_at(spring), 11 * 3600);
             QCOMPARE(sydney.offset_at(spring + 30 * 86'400'000LL), 10 * 3600);
         }
+
         QVERIFY(!pipelines::TimeZone::load("leapseconds"));
     }
     void invalid_settings_are_rejected_with_their_cause() {
@@ -138,13 +141,16 @@ private slots:
         pipelines::DeliverySettings settings = firehose_settings("").value();
         settings.buffer_bytes = 6;
         settings.delimiter = "\n";
+
         DeliveryBuffer buffer;
         buffer.add({{1, 7, 20, "a"}, {0, 3, 30, "b"}, {1, 8, 40, "c"}, {1, 9, 50, "d"}}, buffer_start);
         QCOMPARE(buffer.next_step(settings, buffer_start), BufferStep::flush);
+
         pipelines::Flush flush = buffer.take_flush();
         QCOMPARE(flush.content(Output::data).bytes, "b\na\nc\n");
         QCOMPARE(flush.offsets[1].last, 8);
         QCOMPARE(flush.oldest_arrival, 20);
+
         QCOMPARE(buffer.next_step(settings, buffer_start + std::chrono::seconds(299)), BufferStep::read);
         QCOMPARE(buffer.next_step(settings, buffer_start + std::chrono::seconds(300)), BufferStep::flush);
         QCOMPARE(buffer.take_flush().content(Output::data).bytes, "d\n");
@@ -155,9 +161,11 @@ private slots:
         DeliveryBuffer buffer;
         buffer.add({{0, 0, 0, "a"}, {1, 0, 0, "b"}}, buffer_start);
         buffer.next_step(settings, buffer_start);
+
         buffer.add({{0, 1, 0, "c"}}, buffer_start);
         buffer.drop(0);
         buffer.next_step(settings, buffer_start);
+
         QCOMPARE(buffer.bytes(), 1U);
         VERIFY_NOT_CONTAINS(buffer.take_flush().offsets, 0);
     }
@@ -165,10 +173,13 @@ private slots:
         const pipelines::DeliverySettings settings = firehose_settings(lambda_processor()).value();
         DeliveryBuffer buffer;
         buffer.add({{0, 0, 0, "a"}, {0, 1, 0, std::string(5 << 20, 'x')}, {0, 2, 0, "c"}}, buffer_start);
+
         QCOMPARE(buffer.next_step(settings, buffer_start), BufferStep::transform);
         QCOMPARE(buffer.transformation_batch(settings).size(), 1U);
+
         buffer.complete_transformation(settings, {{pipelines::ProcessedRecord::Result::ok, "A"}});
         QCOMPARE(buffer.next_step(settings, buffer_start), BufferStep::flush);
+
         pipelines::Flush flush = buffer.take_flush();
         QCOMPARE(flush.content(Output::data).bytes, "A");
         VERIFY_CONTAINS(flush.content(Output::errors).bytes, "RecordSizeLimitExceeded");
@@ -188,6 +199,7 @@ private slots:
         std::vector<FirehoseRecord> records;
         for (std::int64_t offset = 0; offset < 6; ++offset) records.push_back({0, offset, 0, "raw"});
         const auto event = base::parse_object(transformation_event({}, records)).value();
+
         const auto returned = [&](std::size_t index, const char* result, const char* data) {
             return base::JsonObject{{"recordId", event.at("records").at(index).at("recordId")},
                                     {"result", result},
@@ -200,16 +212,19 @@ private slots:
                                     returned(4, "Ok", ""),
                                     returned(4, "Ok", ""),
                                     17};
+
         const auto result =
             read_transformation_response(base::json_text(base::JsonObject{{"records", items}}), records, {});
         QCOMPARE(result->records[0].data, "new");
         QCOMPARE(result->records[1].result, pipelines::ProcessedRecord::Result::dropped);
+
         std::string errors;
         for (std::size_t i = 2; i < 6; ++i)
             errors += base::text_at(base::parse_object(result->records[i].data).value(), "errorCode") + ' ';
         QCOMPARE(errors,
                  "Lambda.ProcessingFailedStatus Lambda.JsonMappingException Lambda.DuplicatedRecordId "
                  "Lambda.MissingRecordId ");
+
         for (const char* garbage : {"", "null", "{}", "{\"records\": 1}", "\xFF"}) {
             QCOMPARE(read_transformation_response(garbage, records, {}).error().code,
                      "Lambda.JsonProcessingException");
@@ -222,6 +237,7 @@ private slots:
             QVERIFY(spool.append({"a", ""}, 1));
             QVERIFY(spool.append({"c"}, 2));
         }
+
         QVERIFY(folder.disk.power_loss(folder.root));
         {
             pipelines::Spool spool(folder.disk, folder.path);
@@ -230,6 +246,7 @@ private slots:
             spool.rewind();
             QCOMPARE(drain_spool(spool), "2=c ");
         }
+
         pipelines::Spool spool(folder.disk, folder.path);
         QCOMPARE(drain_spool(spool), "2=c ");
         QCOMPARE(spool.lag(), 1);
@@ -250,9 +267,11 @@ private slots:
             SpoolFolder folder;
             QVERIFY(pipelines::Spool(folder.disk, folder.path).append({"a", "b", "c"}, 1));
             overwrite_spool(folder.path / std::string(20, '0'), position, "\x11");
+
             pipelines::Spool spool(folder.real, folder.path);
             QCOMPARE(drain_spool(spool), expected[position / 17]);
             QCOMPARE(spool.take_losses()[folder.path / std::string(20, '0')], 1);
+
             spool.commit(position / 17 == 2 ? 2 : 3);
             QCOMPARE(spool.lag(), 0);
         }
@@ -262,10 +281,12 @@ private slots:
         pipelines::Spool first(folder.real, folder.path);
         QVERIFY(first.append({"a", "b", "c", "d"}, 1));
         first.commit(3);
+
         overwrite_spool(folder.path / std::string(20, '0'), 0, std::string(30, '\0'));
         pipelines::Spool second(folder.real, folder.path), third(folder.real, folder.path);
         QCOMPARE(drain_spool(second), "3=d ");
         VERIFY_EMPTY(second.take_losses());
+
         overwrite_spool(folder.path / "delivered", 0, "7");
         QCOMPARE(drain_spool(third), "2=c 3=d ");
     }
@@ -273,14 +294,18 @@ private slots:
         SpoolFolder folder;
         pipelines::Spool spool(folder.disk, folder.path, {.total_bytes = 60, .segment_bytes = 30});
         QVERIFY(spool.append({"a"}, 1));
+
         folder.disk.set(folder.root, {.full = true});
         QVERIFY(!spool.append({"lost"}, 1));
+
         folder.disk.set(folder.root, {.sync_fails = true});
         QVERIFY(!spool.append({"lost"}, 1));
+
         folder.disk.heal(folder.root);
         QVERIFY(spool.append({"b", "c"}, 1));
         QVERIFY(!spool.append({"d"}, 1));
         QCOMPARE(drain_spool(spool), "0=a 1=b 2=c ");
+
         spool.commit(3);
         QCOMPARE(folder.real.list(folder.path)->size(), 1U);
         QVERIFY(spool.append({"d"}, 1));

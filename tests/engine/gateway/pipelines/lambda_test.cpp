@@ -28,6 +28,7 @@ EventBatch orders_up_to(std::int64_t end) {
 QString steps_with_poison(RetryPolicy policy, std::int64_t poison, bool reports_items) {
     RetryPlan plan(policy);
     plan.start(orders_up_to(4));
+
     QStringList steps;
     while (!plan.is_done() && steps.size() < 14) {
         const RetryPlan::Step& step = plan.next(0);
@@ -38,12 +39,14 @@ QString steps_with_poison(RetryPolicy policy, std::int64_t poison, bool reports_
             failed.push_back(record.offset == poison);
         }
         steps << text;
+
         if (!reports_items && text.contains(QString::number(poison))) failed.assign(failed.size(), true);
         if (step.discard)
             plan.on_finished(failed.size());
         else
             plan.on_failed(failed, lambda_test_start);
     }
+
     return steps.join(' ');
 }
 
@@ -66,6 +69,7 @@ private slots:
         const std::vector records{
             encode_record({{"orders", 1}, 5, 99, true, "k", "", {{"h\n", "\x01\xff"}, {"empty", ""}}}),
             encode_record({{"orders", 0}, 7, 98, false, {}, {}, {}})};
+
         QCOMPARE(build_event({"arn:x", "b:1"}, records),
                  R"({"eventSource":"aws:kafka","eventSourceArn":"arn:x","bootstrapServers":"b:1",)"
                  R"("records":{"orders-0":[)"
@@ -81,11 +85,14 @@ private slots:
     void aBatchClosesWhenItIsFullOrItsWindowEnds() {
         Batcher batcher({2, 1 << 20, milliseconds(500)});
         QVERIFY(!batcher.closes_at());
+
         batcher.add(order_at(0, 0), lambda_test_start);
         QCOMPARE(batcher.closes_at(), lambda_test_start + milliseconds(500));
+
         batcher.add(order_at(1, 0), lambda_test_start + milliseconds(100));
         batcher.add(order_at(0, 1), lambda_test_start + milliseconds(200));
         QCOMPARE(batcher.closes_at(), lambda_test_start);
+
         QCOMPARE(offset_ranges(batcher.take().records), "orders-0: 0, orders-1: 0");
         QCOMPARE(batcher.closes_at(), lambda_test_start + milliseconds(700));
     }
@@ -96,6 +103,7 @@ private slots:
             Batcher batcher({100, limit, {}});
             for (std::int32_t offset = 0; offset < 12; ++offset)
                 batcher.add(order_at(offset % 3, offset, offset == 6 ? 600 : 30), lambda_test_start);
+
             while (batcher.closes_at()) {
                 const EventBatch batch = batcher.take();
                 QCOMPARE(batch.too_large, build_event({}, batch.records).size() > envelope + limit);
@@ -116,19 +124,24 @@ private slots:
     void aRecordThatIsBeingRetriedCountsAsFailedOnceUntilItIsDelivered() {
         RetryPlan plan({.bisect = true});
         MappingMonitor monitor;
+
         const auto invoke = [&](bool fails) {
             const std::size_t count = plan.next(0).records.size();
             plan.on_failed(std::vector(count, fails), lambda_test_start);
             monitor.add_records(fails ? 0 : static_cast<std::int64_t>(count), 0, plan.failing_records());
         };
+
         plan.start(orders_up_to(4));
         QCOMPARE(plan.failing_records(), 0);
+
         for (int attempt = 0; attempt < 26; ++attempt) {
             invoke(true);
             QCOMPARE(monitor.status().failed_records, 4);
         }
+
         invoke(false);
         QCOMPARE(monitor.status().failed_records, 3);
+
         while (!plan.is_done()) invoke(false);
         QCOMPARE(monitor.status().failed_records, 0);
         QCOMPARE(monitor.status().delivered_records, 4);
@@ -165,6 +178,7 @@ private slots:
         RetryPlan plan({.max_retries = 1, .bisect = true, .has_destination = true});
         std::map<std::int32_t, std::set<std::int64_t>> unfinished;
         std::map<std::int32_t, std::int64_t> ends;
+
         for (int turn = 0; turn < 3000; ++turn) {
             const auto partition = static_cast<std::int32_t>(rng.below(3));
             if (rng.chance(1, 100)) {
@@ -189,6 +203,7 @@ private slots:
                 }
                 step.discard ? plan.on_finished(failed.size()) : plan.on_failed(failed, lambda_test_start);
             }
+
             Offsets expected;
             for (const auto& [number, end] : ends)
                 expected[{"orders", number}] = unfinished[number].empty() ? end : *unfinished[number].begin();
@@ -201,12 +216,14 @@ private slots:
         const auto failures = [&](std::string_view text) {
             return parse_batch_item_failures(text, batch.records);
         };
+
         for (const char* none :
              {"", "null\n", "{}", R"({"batchItemFailures":null})", R"({"batchItemFailures":[]})"})
             QCOMPARE(failures(none).value(), std::vector({false, false}));
         QCOMPARE(failures(R"({"batchItemFailures":[{"itemIdentifier":{"partition":"orders-0","offset":1}}]})")
                      .value(),
                  std::vector({false, true}));
+
         for (const char* garbage :
              {"<html>", "[]", R"({"batchItemFailures":1})", R"({"batchItemFailures":[1]})",
               R"({"batchItemFailures":[{"itemIdentifier":{"partition":"orders-0"}}]})",
@@ -257,9 +274,11 @@ private slots:
         for (int i = 0; i < 3; ++i)
             monitor.add_batch({.offsets = "same", .error = "failed"}, {"event", {}, {}});
         QCOMPARE(monitor.status().batches.size(), 1U);
+
         for (int i = 0; i < 200; ++i) monitor.add_batch({}, {});
         QCOMPARE(monitor.status().batches.size(), MappingMonitor::max_batches);
         QCOMPARE(monitor.content(1)->event, "event");
+
         for (int i = 0; i < 7; ++i) {
             monitor.add_batch({.offsets = std::to_string(i), .error = "failed"},
                               {std::string(6 << 20, 'x'), {}, {}});

@@ -98,11 +98,13 @@ class Broker:
         for _ in retries(SETTLE_SECONDS):
             self.connection.send(api, version, self.resolved(request))
             response = self.connection.receive()
+
             if response is CLOSED:
                 self.connection.close()
                 self.connection = Connection(self.address)
             if not TRANSIENT & set(values_of(response, 'error_code')):
                 break
+
         return response
 
     def poll(self, api, version, request, condition):
@@ -181,10 +183,12 @@ class Comparison:
         """Sends each (api, version, request) without awaiting a response, calls `meanwhile`, and compares the responses."""
         with contextlib.ExitStack() as stack:
             connections = [stack.enter_context(contextlib.closing(Connection(broker.address))) for broker in self.brokers]
+
             for api, version, request in requests:
                 self.history.append(f'pipelined {api} v{version} {request}')
                 for broker, connection in zip(self.brokers, connections):
                     connection.send(api, version, broker.resolved(request))
+
             meanwhile()
             for api, version, request in requests:
                 self.compare(api, version, request, [connection.receive() for connection in connections])
@@ -209,14 +213,18 @@ class Comparison:
         """(api, request, response) of the requests from begin() that either broker has answered by now. The newest comes
         first, because it is the cause of any difference in the others."""
         done = [entry for entry in reversed(self.pending) if any(connection.readable(0.02) for connection in entry[-1])]
+
         received = []
         for entry in done:
             api, version, request, connections = entry
             responses = [our_item.receive() if our_item.readable(SETTLE_SECONDS) else {'response': 'none yet'} for our_item in connections]
+
             self.history.append(f'  {api} of {request["member_id"]!r} -> {values_of(responses[1], "error_code")}')
             self.learn(api, responses)
             received.append((api, version, request, responses))
+
             self.pending.remove(entry)
             for connection in connections:
                 connection.close()
+
         return [(api, request, self.compare(api, version, request, responses)) for api, version, request, responses in received]

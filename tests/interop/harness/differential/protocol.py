@@ -61,6 +61,7 @@ class Decoder:
         if kind == 'struct':
             nullable = field.type == 'struct' and self.version >= field.nullable_since
             return None if nullable and self.number('b') < 0 else self.struct(field.fields)
+
         length = self.varint() - 1 if self.flexible else self.number('>h' if kind == 'string' else '>i')
         if length < 0:
             return None

@@ -116,8 +116,10 @@ class ClassicGroups(Groups):
         # With three members, Kafka takes the next leader from a hash table.
         if self.is_waiting(member) or (len(self.joined) >= 2 and not member['member_id']):
             return
+
         subscription = b'\0\0\0\0\0\1' + len(self.topic).to_bytes(2, 'big') + self.topic.encode() + b'\xff' * 4
         metadata = self.usually(subscription, subscription + b'more', b'')
+
         self.both.begin('JoinGroup', self.both.version('JoinGroup'), **member, rebalance_timeout_ms=300_000,
                         session_timeout_ms=self.usually(300_000, 0, -1, 5999, 1_800_000, 1_800_001),
                         protocol_type=self.usually('consumer', '', 'connect'),
@@ -171,6 +173,7 @@ class ConsumerGroups(Groups):
         epoch = self.usually(self.epochs[member], 0, -1, -1, -2, -2, -3, self.epochs[member] - 1, self.epochs[member] + 1)
         full = epoch == 0 or self.draw.random() < 0.3
         group = self.usually(self.group, self.group, self.group, '', ' ')
+
         response = self.both.write(
             'ConsumerGroupHeartbeat', 1, group_id=group, member_id=self.usually(member, member, member, ''), member_epoch=epoch,
             instance_id=self.usually(self.instances[member], '', *[None, 'instance-a'] * (epoch != 0)), is_member=member in self.joined,
@@ -179,6 +182,7 @@ class ConsumerGroups(Groups):
             subscribed_topic_names=self.usually([self.topic], None, [], [self.topic] * 2, [self.name('missing')]) if full else None,
             server_assignor=self.usually(None, 'range', 'range', 'nonsense'),
             topic_partitions=self.usually(self.owned[member] if epoch else [], None, [], [{'topic_id': self.topic_id, 'partitions': [0, 1]}]))
+
         if response['error_code'] in (25, 110) or (response['error_code'] == 0 and epoch < 0):  # UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH
             self.epochs[member], self.owned[member] = 0, []
         elif response['error_code'] == 0:
@@ -254,10 +258,12 @@ class ShareDelivery(Scenario):
         partitions = [{'partition_index': 0, 'acknowledgement_batches': batches}]
         response = self.both.write(api, group_id=self.group, member_id=member, share_session_epoch=epoch, min_bytes=1,
                                    topics=[{'topic_id': self.topic_id, 'partitions': partitions}], **fields)
+
         if response['error_code'] == 0:
             self.epochs[member] = epoch + 1
             acquired = [(item['first_offset'], item['last_offset']) for ranges in values_of(response, 'acquired_records') for item in ranges]
             self.held[member] = [] if epoch < 0 else self.held[member] + acquired
+
         if epoch < 0:  # Kafka releases the records after it has answered.
             for broker in self.both.brokers:
                 broker.await_metadata()
@@ -329,6 +335,7 @@ class Transactions(Scenario):
         key = partition, producer['producer_id'], producer['producer_epoch']
         expected = self.sequences.get(key, 0)
         sequence = self.usually(expected, expected + 1, max(0, expected - 1)) if expected else 0
+
         # FIDELITY.md: in Kafka, a rejected batch with a future epoch makes the next valid batch fail.
         if min(key) >= 0 and key[2] <= self.epoch:
             response = self.produce(self.version('Produce', 12), partition, producer['transactional_id'], count=1, producer_id=key[1], epoch=key[2],

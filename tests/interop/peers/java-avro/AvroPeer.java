@@ -26,6 +26,7 @@ public class AvroPeer {
         random = new Random(Long.parseLong(args[0]));
         var in = new BufferedReader(new InputStreamReader(System.in, "UTF-8"));
         var out = new PrintStream(System.out, false, "UTF-8");
+
         for (String line; (line = in.readLine()) != null;) {
             try {
                 out.println(run(line.split("\t", -1)));
@@ -67,6 +68,7 @@ public class AvroPeer {
 
     static Value generate(Schema schema, int depth) {
         if (schema.getLogicalType() != null) return generateLogical(schema, schema.getLogicalType());
+
         return switch (schema.getType()) {
             case NULL -> new Value(null);
             case BOOLEAN -> new Value(random.nextBoolean());
@@ -89,6 +91,7 @@ public class AvroPeer {
             }
             case UNION -> {
                 if (depth > 6 && schema.isNullable()) yield new Value(null);
+
                 Schema branch = pick(schema.getTypes());
                 Value value = generate(branch, depth + 1);
                 yield value.datum == null ? value : new Value(value.datum, Map.of(branch.getFullName(), value.json));
@@ -108,36 +111,43 @@ public class AvroPeer {
             }
             return new Value(record, json);
         }
+
         boolean map = schema.getType() == Schema.Type.MAP;
         for (int i = random.nextInt(3); i > 0; --i) {
             Value value = generate(map ? schema.getValueType() : schema.getElementType(), depth);
             data.put("_" + i, value.datum);
             json.put("_" + i, value.json);
         }
+
         return map ? new Value(data, json) : new Value(data.values(), json.values());
     }
 
     static Value generateLogical(Schema schema, LogicalType type) {
         boolean fixed = schema.getType() == Schema.Type.FIXED;
         String name = type.getName();
+
         if (type instanceof LogicalTypes.Decimal decimal) {
             var number = new BigDecimal(new BigInteger(random.nextInt(3 * decimal.getPrecision()), random), decimal.getScale());
             if (random.nextBoolean()) number = number.negate();
             var conversion = new Conversions.DecimalConversion();
             return new Value(fixed ? conversion.toFixed(number, schema, type) : conversion.toBytes(number, schema, type), number);
         }
+
         if (name.equals("uuid")) {
             var id = new UUID(random.nextLong(), random.nextLong());
             return new Value(fixed ? new Conversions.UUIDConversion().toFixed(id, schema, type) : id.toString(), id.toString());
         }
+
         if (name.equals("date")) {
             int days = random.nextInt(-700_000, 2_000_000);
             return new Value(days, LocalDate.ofEpochDay(days).toString());
         }
+
         var unit = ChronoUnit.valueOf(name.substring(name.lastIndexOf('-') + 1).toUpperCase(Locale.ROOT));
         long perSecond = 1_000_000_000 / unit.getDuration().toNanos();
         boolean dated = name.contains("timestamp");
         long value = dated ? random.nextLong() % (9_000_000_000L * perSecond) : random.nextLong(86_400 * perSecond);
+
         String pattern = (dated ? "uuuu-MM-dd'T'" : "") + "HH:mm:ss." + "S".repeat((int) Math.log10(perSecond))
                 + (name.startsWith("timestamp") ? "X" : "");
         String text = DateTimeFormatter.ofPattern(pattern).format(Instant.EPOCH.plus(value, unit).atOffset(ZoneOffset.UTC));

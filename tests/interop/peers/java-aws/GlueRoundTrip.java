@@ -23,15 +23,18 @@ public class GlueRoundTrip {
                     .noDefault();
             return new GenericRecordBuilder(schema.endRecord()).set("total", total).build();
         }
+
         if (format.equals("JSON")) {
             String schema = "{\"type\":\"object\",\"properties\":{\"total\":{\"type\":\"%s\"}}}";
             return JsonDataWithSchema.builder(schema.formatted(List.of("integer", "number", "string").get(version)),
                     version < 2 ? "{\"total\":7}" : "{\"total\":\"7\"}").build();
         }
+
         var file = FileDescriptorProto.newBuilder().setName("order.proto").setPackage("shop").setSyntax("proto3");
         file.addMessageTypeBuilder().setName("Order").addFieldBuilder().setName("total").setNumber(1)
                 .setType(FieldDescriptorProto.Type.valueOf("TYPE_" + List.of("INT32", "UINT32", "STRING").get(version)));
         file.addMessageTypeBuilder().setName("Address"); // It sorts first, so Order's index is 1.
+
         var type = FileDescriptor.buildFrom(file.build(), new FileDescriptor[0]).findMessageTypeByName("Order");
         return DynamicMessage.newBuilder(type).setField(type.findFieldByNumber(1), version < 2 ? 7 : total).build();
     }

@@ -33,11 +33,13 @@ public class Sdk {
     public static void main(String[] arguments) throws Exception {
         ObjectMapper json = JsonMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_PROPERTIES).build();
         KafkaClient client = KafkaClient.create();
+
         for (Scanner lines = new Scanner(System.in); lines.hasNext();) {
             String name = lines.next();
             Class<?> input = Class.forName("software.amazon.awssdk.services.kafka.model." + name + "Request");
             Class<?> builder = (Class<?>) input.getMethod("serializableBuilderClass").invoke(null);
             Object request = ((SdkBuilder<?, ?>) json.readValue(URLDecoder.decode(lines.next(), UTF_8), builder)).build();
+
             Object answer = KafkaClient.class.getMethod(name.substring(0, 1).toLowerCase() + name.substring(1), input)
                     .invoke(client, request);
             System.out.println("ok " + URLEncoder.encode(json.writeValueAsString(plain(answer)), UTF_8));

@@ -19,16 +19,19 @@ public final class ReadRemoteLogMetadata {
         var serde = new RemoteLogMetadataSerde();
         var partitioner = new RemoteLogMetadataTopicPartitioner(Integer.parseInt(args[0]));
         var input = new BufferedReader(new InputStreamReader(System.in));
+
         for (String line; (line = input.readLine()) != null;) {
             String[] fields = line.split(" ");
             byte[] value = HexFormat.of().parseHex(fields[1]);
             RemoteLogMetadata record = serde.deserialize(value);
+
             if (partitioner.metadataPartition(record.topicIdPartition()) != Integer.parseInt(fields[0])) {
                 throw new AssertionError("Wrong partition: " + record);
             }
             if (!Arrays.equals(serde.serialize(record), value)) {
                 throw new AssertionError("Wrong encoding: " + record);
             }
+
             System.out.println(record.topicIdPartition().topic() + " " + describe(record));
         }
     }

@@ -58,6 +58,7 @@ public class Client implements Function<String[], String> {
     private void produce(String topic, int first, int count, String codec, String kind) throws Exception {
         KafkaProducer<String, String> producer = producers.computeIfAbsent(codec + kind, key -> producer(
                 "compression.type", codec, "enable.idempotence", String.valueOf(kind.equals("idempotent")), "linger.ms", "20"));
+
         List<Future<?>> sent = new ArrayList<>();
         for (int number = first; number < first + count; ++number) {
             String value = String.valueOf(number);
@@ -65,6 +66,7 @@ public class Client implements Function<String[], String> {
             record.headers().add("by", "contract".getBytes());
             sent.add(producer.send(record));
         }
+
         for (Future<?> one : sent) one.get();
     }
 
@@ -73,9 +75,11 @@ public class Client implements Function<String[], String> {
         members.clear();
         seen.clear();
         failure = null;
+
         for (int index = 0; index < count; ++index) {
             Properties settings = with("group.id", group, "group.protocol", protocol, "auto.offset.reset", "earliest");
             if (protocol.equals("classic")) settings.putAll(Map.of("session.timeout.ms", "6000", "heartbeat.interval.ms", "500"));
+
             Thread member = new Thread(() -> follow(topic, settings));
             member.start();
             members.add(member);
@@ -128,6 +132,7 @@ public class Client implements Function<String[], String> {
     private void transact(String topic, String id, int rounds) {
         try (KafkaProducer<String, String> producer = producer("transactional.id", id)) {
             producer.initTransactions();
+
             for (int number = 0; number < rounds; ++number) {
                 producer.beginTransaction();
                 producer.send(new ProducerRecord<>(topic, String.valueOf(number)));
@@ -149,6 +154,7 @@ public class Client implements Function<String[], String> {
                         new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             producer.initTransactions();
             consumer.subscribe(List.of(source));
+
             while (count > 0) {
                 for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(500))) {
                     producer.beginTransaction();
@@ -180,6 +186,7 @@ public class Client implements Function<String[], String> {
         try {
             String response = "";
             if (words[0].startsWith("admin_") && isOlder()) return "missing";
+
             switch (words[0]) {
                 case "produce" -> produce(words[1], Integer.parseInt(words[2]), Integer.parseInt(words[3]), words[4], words[5]);
                 case "subscribe" -> subscribe(words[1], words[2], Integer.parseInt(words[3]), words[4]);

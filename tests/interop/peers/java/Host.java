@@ -58,6 +58,7 @@ public class Host {
                 URLDecoder.decode(words.get(1), StandardCharsets.UTF_8).getBytes(StandardCharsets.UTF_8)));
         System.setOut(new PrintStream(written, true, StandardCharsets.UTF_8));
         System.setErr(new PrintStream(complained, true, StandardCharsets.UTF_8));
+
         status = null;
         try {
             main(words.get(0), words.subList(2, words.size()));
@@ -71,6 +72,7 @@ public class Host {
             HOOKS.clear();
             System.setOut(OUT);
         }
+
         return (status == null ? 0 : status) + " out:" + encoded(written) + " err:" + encoded(complained);
     }
 
@@ -81,6 +83,7 @@ public class Host {
         URL[] places = new URL[jars.length + 1];
         places[0] = Host.class.getProtectionDomain().getCodeSource().getLocation();
         for (int index = 0; index < jars.length; ++index) places[index + 1] = jars[index].toURI().toURL();
+
         ClassLoader loader = new URLClassLoader(places, ClassLoader.getPlatformClassLoader());
         Thread.currentThread().setContextClassLoader(loader);
         client = (Function<String[], String>) loader.loadClass("Client").getConstructor(String.class).newInstance(brokers);
@@ -98,6 +101,7 @@ public class Host {
         Exit.setExitProcedure(Host::exit);
         Exit.setHaltProcedure(Host::exit);
         Exit.setShutdownHookAdder((name, hook) -> HOOKS.add(hook));
+
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             String response;
@@ -108,6 +112,7 @@ public class Host {
             }
             OUT.println(response.replace('\n', ' '));
         }
+
         Runtime.getRuntime().halt(0);
     }
 }

@@ -44,6 +44,7 @@ public class ShareMember {
     private static String take(KafkaShareConsumer<byte[], byte[]> member) {
         StringBuilder response = new StringBuilder("ok");
         long end = System.nanoTime() + Duration.ofSeconds(4).toNanos();
+
         while (response.length() == 2 && System.nanoTime() < end)
             for (ConsumerRecord<byte[], byte[]> record : member.poll(Duration.ofMillis(500))) {
                 String name = record.partition() + ":" + record.offset();
@@ -55,6 +56,7 @@ public class ShareMember {
 
     private static String handle(KafkaShareConsumer<byte[], byte[]> member, List<String> words) {
         if (words.get(0).equals("take")) return take(member);
+
         if (words.get(0).equals("commit")) {
             StringBuilder response = new StringBuilder("ok");
             member.commitSync().forEach((partition, error) -> error.ifPresent(
@@ -62,6 +64,7 @@ public class ShareMember {
                             .append(what.getClass().getSimpleName())));
             return response.toString();
         }
+
         AcknowledgeType type = AcknowledgeType.valueOf(words.get(0).toUpperCase(Locale.ROOT));
         for (String name : words.subList(1, words.size())) member.acknowledge(TAKEN.get(name), type);
         return "ok";
@@ -70,14 +73,18 @@ public class ShareMember {
     public static void main(String[] arguments) throws Exception {
         Properties settings = new Properties();
         settings.put("bootstrap.servers", arguments[0]);
+
         List<String> wanted = new ArrayList<>(List.of("share.auto.offset.reset=earliest"));
         wanted.addAll(Arrays.asList(arguments).subList(3, arguments.length));
         configure(settings, arguments[1], wanted);
+
         settings.put("group.id", arguments[1]);
         settings.put("share.acknowledgement.mode", "explicit");
+
         try (KafkaShareConsumer<byte[], byte[]> member =
                 new KafkaShareConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             member.subscribe(List.of(arguments[2]));
+
             BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             for (String line = lines.readLine(); line != null && !line.equals("leave"); line = lines.readLine()) {
                 String response;
@@ -89,6 +96,7 @@ public class ShareMember {
                 System.out.println(response.replace('\n', ' '));
             }
         }
+
         System.out.println("ok");
     }
 }

@@ -42,13 +42,16 @@ public class WordCount {
                 .toStream()
                 .mapValues(String::valueOf)
                 .to(application + "-counts", Produced.with(Serdes.String(), Serdes.String()));
+
         KafkaStreams streams = new KafkaStreams(builder.build(), settings);
         streams.start();
+
         new BufferedReader(new InputStreamReader(System.in)).lines().forEach(word -> {
             if (word.equals("close")) {
                 streams.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.LEAVE_GROUP));
                 System.exit(0);
             }
+
             KeyQueryMetadata hosts = streams.queryMetadataForKey("totals", word, Serdes.String().serializer());
             System.out.println(hosts == null ? ""
                     : hosts.activeHost().port() + " " + hosts.standbyHosts().stream().map(it -> it.port()).toList());

@@ -29,12 +29,15 @@ public class StreamsBilling {
         try (Reader file = Files.newBufferedReader(Path.of(System.getenv("RIPARIUM_CLIENTS"), "scram/client.properties"))) {
             settings.load(file);
         }
+
         settings.put("application.id", "billing");
         settings.put("state.dir", arguments[0]);
         settings.put("processing.guarantee", arguments[1]);
+
         StreamsBuilder builder = new StreamsBuilder();
         builder.stream("orders", Consumed.with(Serdes.String(), Serdes.String())).flatMapValues(StreamsBilling::invoicesFor)
                 .to("invoices", Produced.with(Serdes.String(), Serdes.String()));
+
         KafkaStreams streams = new KafkaStreams(builder.build(), settings);
         streams.setStateListener((state, previous) -> System.err.println(state));
         Runtime.getRuntime().addShutdownHook(new Thread(streams::close));

@@ -63,6 +63,7 @@ class ExtensionSuite {
                 kafka.freezeBroker(3);
                 kafka.cutAz("b");
                 kafka.delayRequests("Produce", Duration.ofMillis(250));
+
                 String status = kafka.ctl("status", "-o", "json");
                 assertTrue(status.contains("\"frozen\":true") && status.contains("\"cut\":true"), status);
                 assertTrue(kafka.ctl("fault-rule", "list").contains("250"));

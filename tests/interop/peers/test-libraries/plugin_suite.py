@@ -83,9 +83,11 @@ def test_scenarios(kafka_cluster, monkeypatch):
     with tempfile.TemporaryDirectory() as folder:
         monkeypatch.chdir(folder)
         assert 'Result: passed' in run_scenario(file, yes=True, check=f'test $RIPARIUM_DATA_DIR != {kafka_cluster.data_dir}')
+
         with pytest.raises(AssertionError, match='FAILED  test') as failure:
             kafka_cluster.run_scenario(file, yes=True, check=f'test $RIPARIUM_DATA_DIR != {kafka_cluster.data_dir}')
         assert os.path.isfile(str(failure.value).split('Report: ')[1].strip())
+
         with pytest.raises(RipariumError, match='exited with code 7'):
             kafka_cluster.run_scenario('app-crash', ['sh', '-c', 'exit 7'], input_topic='orders')
         assert len(os.listdir('scenario-report')) == 3

@@ -15,6 +15,7 @@ public class RoundTrip {
         var image = DockerImageName.parse(arguments[0]).asCompatibleSubstituteFor("apache/kafka");
         try (var kafka = new KafkaContainer(image)) {
             kafka.start();
+
             String servers = kafka.getBootstrapServers();
             Map<String, Object> config =
                     Map.of("bootstrap.servers", servers, "group.id", "test", "auto.offset.reset", "earliest");

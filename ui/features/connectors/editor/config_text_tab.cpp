@@ -11,14 +11,17 @@ using namespace Qt::StringLiterals;
 
 ConfigTextTab::ConfigTextTab(ConnectorDraft& draft, QWidget* parent) : QWidget(parent), draft_(draft) {
     syntax_ = new Choice(tr("Format"), Choice::numbered({u"JSON"_s, u"Properties"_s}), this);
+
     QLabel* hint = makeNote("pasteHint", style::Tone::muted, this);
     setOptionalText(hint, tr("You can paste JSON, properties or a curl command."));
     QHBoxLayout* tools = lineOf({syntax_, hint}, {});
     tools->setStretchFactor(hint, 1);
+
     QVBoxLayout* column = beginTab(this, tools);
     column->addWidget(text_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::edit, tr("Configuration"), this), 1);
     text_->setObjectName(u"connectorText"_s);
     column->addWidget(error_ = makeNote("connectorTextError", style::Tone::bad, this));
+
     connect(syntax_, &Choice::changed, this, &ConfigTextTab::load);
     connect(text_, &QPlainTextEdit::textChanged, this, &ConfigTextTab::parse);
 }

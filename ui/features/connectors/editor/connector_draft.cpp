@@ -21,6 +21,7 @@ void ConnectorDraft::loadPlugins() {
                                  pluginsFailure_ = failed ? failureMessage(*failed) : QString();
                                  if (const auto* listed = response.get_if<api::ConnectPluginsResponse>())
                                      plugins_ = listed->plugins;
+
                                  emit changed();
                                  emit pluginsLoaded();
                              });
@@ -37,16 +38,20 @@ api::ConnectorRef ConnectorDraft::ref() const {
 void ConnectorDraft::setConfig(api::ConnectProperties config) {
     if (!isNew()) config.erase("name");
     if (config_.contains("name")) config.emplace("name", config_.at("name"));
+
     const bool isOtherClass = settingOf(config, "connector.class") != settingOf(config_, "connector.class");
     config_ = std::move(config);
+
     if (isOtherClass) {
         request_.discard();
         validating_ = false;
         validation_ = {};
         edited_ = touched_ = {};
         showsAllErrors_ = !isNew();
+
         emit classChanged();
     }
+
     emit changed();
 }
 
@@ -60,19 +65,24 @@ void ConnectorDraft::setValue(const std::string& key, const QString& value) {
 
 void ConnectorDraft::validate() {
     if (!config_.contains("connector.class")) return;
+
     validating_ = true;
     emit changed();
+
     request_.submit(cluster_, api::ValidateConnector{ref(), config_},
                     [this, edited = edited_](const api::ResponseBody& response) {
                         validating_ = false;
                         touched_ = edited;
+
                         const auto* failed = response.get_if<api::Failed>();
                         failure_ = failed ? failureMessage(*failed) : QString();
+
                         for (api::ConnectorConfigKey& key : validation_.keys) key.errors.clear();
                         if (const auto* result = response.get_if<api::ConnectorValidationResponse>())
                             validation_ = *result;
                         for (api::ConnectorConfigKey& key : validation_.keys)
                             if (key.recommended_values.empty()) addSuggestions(key);
+
                         emit changed();
                         emit validated();
                     });

@@ -90,16 +90,20 @@ ConnectorGallery::ConnectorGallery(ClusterContext& cluster, ConnectorDraft& draf
     setFocusProxy(search_);
     QPushButton* paste = makeLinkButton(tr("Paste a configuration"), "pasteConfiguration", this,
                                         [this] { emit pasteRequested(); });
+
     auto* scroll = new QScrollArea(this);
     beginTab(this, filterBar(search_, {}, {paste}))->addWidget(scroll, 1);
     QVBoxLayout* content = beginScrolling(scroll);
     content->addLayout(grid_ = new QGridLayout);
     content->addStretch();
+
     grid_->setHorizontalSpacing(16);
     grid_->setVerticalSpacing(6);
     for (const int column : {0, 1}) grid_->setColumnStretch(column, 1);
     cards_.setExclusive(false);
+
     connect(search_, &QLineEdit::textChanged, this, &ConnectorGallery::showOffers);
+
     const auto focusFirstCard = [this] {
         if (QAbstractButton* first = cards_.buttons().value(0)) first->setFocus(Qt::TabFocusReason);
     };
@@ -107,6 +111,7 @@ ConnectorGallery::ConnectorGallery(ClusterContext& cluster, ConnectorDraft& draf
         if (cards_.buttons().size() == 1) cards_.buttons().constFirst()->click();
     });
     new QShortcut(Qt::Key_Down, search_, this, focusFirstCard, Qt::WidgetShortcut);
+
     connect(&draft, &ConnectorDraft::pluginsLoaded, this, &ConnectorGallery::updateOffers);
     if (!cluster.isExternal()) loadPackages();
 }
@@ -124,6 +129,7 @@ void ConnectorGallery::updateOffers() {
     const auto add = [&offers](const Offer& offer) {
         if (std::ranges::count(offers, offer.className, &Offer::className) == 0) offers.push_back(offer);
     };
+
     for (const api::ConnectPlugin& it : draft_.plugins())
         if (it.type == Type::source || it.type == Type::sink) add({it.class_name, it.type == Type::sink, {}});
     // Only a worker knows the type of a class, so that of one that is not loaded follows from its name.
@@ -133,6 +139,7 @@ void ConnectorGallery::updateOffers() {
                  it.state == api::PluginPackage::State::installed ? std::string() : it.name});
         }
     }
+
     std::ranges::stable_sort(offers, {},
                              [](const Offer& it) { return findConnectorProduct(it.className).second; });
     if (std::exchange(offers_, offers) != offers) showOffers();
@@ -141,12 +148,15 @@ void ConnectorGallery::updateOffers() {
 void ConnectorGallery::showOffers() {
     for (QWidget* old : grid_->parentWidget()->findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) delete old;
     for (int row = 0; row < grid_->rowCount(); ++row) grid_->setRowMinimumHeight(row, 0);
+
     for (const bool sinks : {false, true}) {
         const auto addText = [&](int row, const QString& text, style::Text role, style::Tone tone) {
             grid_->addWidget(makeGalleryLabel(text, role, tone), row, sinks);
         };
+
         const QString heading = sinks ? tr("Sinks: out of Kafka") : tr("Sources: into Kafka");
         addText(0, heading, style::Text::strong, style::Tone::normal);
+
         int row = 1;
         for (const Offer& offer : offers_) {
             const ConnectorProduct product = findConnectorProduct(offer.className).first;
@@ -156,11 +166,13 @@ void ConnectorGallery::showOffers() {
                 return text.contains(word, Qt::CaseInsensitive);
             };
             if (offer.isSink != sinks || !std::ranges::all_of(search_->text().split(u' '), isFound)) continue;
+
             QAbstractButton* card = makeCard(offer);
             grid_->addWidget(card, row, sinks);
             // A button does not take its size from its layout.
             grid_->setRowMinimumHeight(row++, card->layout()->sizeHint().height());
         }
+
         if (row == 1) addText(row, tr("None found"), style::Text::body, style::Tone::muted);
     }
 }
@@ -171,24 +183,29 @@ QAbstractButton* ConnectorGallery::makeCard(const Offer& offer) {
     const bool isInstalled = offer.missingPackage.empty();
     const QString state =
         isInstalled ? tr("Installed") : tr("Download, %1").arg(format::bytes(package->download_bytes));
+
     auto* card = new QPushButton;
     card->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     card->setObjectName(qt(offer.className));
     card->setToolTip(qt(offer.className).toHtmlEscaped());
     card->setAccessibleName((offer.isSink ? tr("%1 sink") : tr("%1 source")).arg(product.name));
     card->setAccessibleDescription(product.summary + u". "_s + state);
+
     auto* icon = new QLabel;
     icon->setPixmap(style::iconPixmap(product.icon, style::colors().accent, 22, devicePixelRatioF()));
+
     auto* parts = new QGridLayout(card);
     parts->setContentsMargins(12, 7, 12, 7);
     parts->setHorizontalSpacing(12);
     parts->setVerticalSpacing(0);
     parts->setColumnStretch(1, 1);
+
     using style::Text, style::Tone;
     parts->addWidget(icon, 0, 0, 2, 1);
     parts->addWidget(makeGalleryLabel(product.name, Text::strong, Tone::normal), 0, 1);
     parts->addWidget(makeLabel(state, card, Text::caption, isInstalled ? Tone::ok : Tone::muted), 0, 2);
     parts->addWidget(makeGalleryLabel(product.summary, Text::caption, Tone::muted), 1, 1, 1, 2);
+
     cards_.addButton(card);
     connect(card, &QPushButton::clicked, this,
             [this, name = offer.className, missing = isInstalled ? api::PluginPackage() : *package] {
@@ -198,6 +215,7 @@ QAbstractButton* ConnectorGallery::makeCard(const Offer& offer) {
                     emit chosen(name);
                 });
             });
+
     return card;
 }
 

@@ -26,6 +26,7 @@ QString previewStagesText(const api::Record& record, const std::vector<api::Prev
     const auto raw = [](const std::optional<base::Buffer>& it) {
         return it ? cellText(it->bytes(), 2000) : u"null"_s;
     };
+
     QStringList lines{u"// "_s + PreviewTab::tr("In the topic"), u"key:   "_s + raw(record.key),
                       u"value: "_s + raw(record.value)};
     for (const api::PreviewStage& stage : stages) {
@@ -39,6 +40,7 @@ QString previewStagesText(const api::Record& record, const std::vector<api::Prev
                   << u"value: "_s + previewValue(stage.value);
         }
     }
+
     return lines.join(u'\n');
 }
 
@@ -57,6 +59,7 @@ PreviewTab::PreviewTab(ClusterContext& cluster, ConnectorDraft& draft, const api
     if (existing.failure) failedRecord_ = existing.failure->record;
     if (failedRecord_) topic_->choose(qt(failedRecord_->topic));
     topicChosen_ = failedRecord_.has_value();
+
     QVBoxLayout* column = beginTab(
         this, lineOf({topic_, makeButton(tr("Refresh"), "refreshPreview", this, [this] { run(); })}, {}));
     table_ = new TableCard(u"connectorPreview"_s, tr("Preview"),
@@ -66,10 +69,12 @@ PreviewTab::PreviewTab(ClusterContext& cluster, ConnectorDraft& draft, const api
                             {ConnectorPreviewColumn::result, tr("Result")}},
                            this);
     column->addWidget(table_, 1);
+
     column->addWidget(
         stages_ = new SchemaCodeEdit(SchemaCodeEdit::Mode::view, tr("Stages of the record"), this), 1);
     stages_->setObjectName(u"previewStages"_s);
     stages_->setLineWrapMode(QPlainTextEdit::WidgetWidth);
+
     connect(topic_, &QComboBox::activated, this, [this] {
         topicChosen_ = true;
         run();
@@ -81,18 +86,21 @@ PreviewTab::PreviewTab(ClusterContext& cluster, ConnectorDraft& draft, const api
 void PreviewTab::run() {
     const QString configured = settingOf(draft_.config(), "topics").section(u',', 0, 0).trimmed();
     if (!topicChosen_ && !configured.isEmpty()) topic_->choose(configured);
+
     request_.discard();
     if (topic_->text().empty()) {
         return showMessage(
             tr("Choose a topic"),
             tr("Its newest records pass through the converters and transforms. Nothing is written."));
     }
+
     showMessage(tr("Loading…"));
     api::ScanRecords scan{.topic = topic_->text(), .limit = 10};
     if (failedRecord_ && failedRecord_->topic == scan.topic) {
         scan.partitions = {failedRecord_->partition};
         scan.start = api::FromOffset{failedRecord_->offset};
     }
+
     collectRecords(cluster_, request_, std::move(scan),
                    [this](const std::vector<api::Record>& records, const QString& failure) {
                        if (!failure.isEmpty()) return showMessage(tr("Could not read the topic"), failure);

@@ -61,20 +61,24 @@ void SettingField::set(const api::ConnectorConfigKey& key, const QString& text, 
         edit_->setText(hasStoredSecret_ ? QString() : text);
         edit_->setCursorPosition(0);
     }
+
     const bool isSecret = base::is_secret(key.type == "PASSWORD" ? "password" : key.name,
                                           text.isEmpty() ? "value" : text.toStdString());
     edit_->setEchoMode(isSecret ? QLineEdit::Password : QLineEdit::Normal);
     edit_->setPlaceholderText(hasStoredSecret_ ? tr("Hidden. Type to replace it.")
                               : isSecret       ? QString()
                                                : qt(key.default_value.value_or("")));
+
     name_->setText(key.required || (text.isEmpty() && !key.errors.empty()) ? label_ + u" *"_s : label_);
     static const QRegularExpression markup(u"</?(?:code|p|br|b|i|em|ul|li|a)\\b[^<>]*>"_s);
     setOptionalText(help_, qt(key.documentation).remove(markup).simplified());
     edit_->setToolTip(help_->text());
+
     setOptionalText(error_, isInvalid ? toStringList(key.errors).join(u'\n') : QString());
     edit_->setAccessibleDescription(isInvalid ? error_->text() : help_->text());
     if (edit_->property("invalid").toBool() != isInvalid)
         style::setStyleProperty(edit_, "invalid", isInvalid);
+
     const QStringList values =
         key.type == "BOOLEAN" ? QStringList{u"true"_s, u"false"_s} : toStringList(key.recommended_values);
     if (values != suggestions_->stringList()) suggestions_->setStringList(values);

@@ -13,6 +13,7 @@ using namespace Qt::StringLiterals;
 SettingsForm::SettingsForm(ConnectorDraft& draft, QWidget* parent) : QWidget(parent), draft_(draft) {
     search_ = new FilterEdit(tr("Search settings"), this);
     search_->setObjectName(u"settingSearch"_s);
+
     addKey_ = makeLinkButton(tr("Add as a key"), "addSetting", this, [this] {
         const QString key = search_->text().trimmed();
         api::ConnectProperties config = draft_.config();
@@ -20,12 +21,15 @@ SettingsForm::SettingsForm(ConnectorDraft& draft, QWidget* parent) : QWidget(par
         draft_.setConfig(std::move(config));
         focusKey(key);
     });
+
     showAll_ = new QCheckBox(tr("Show all settings"), this);
     showAll_->setObjectName(u"showAllSettings"_s);
+
     scroll_ = new QScrollArea(this);
     fields_ = beginScrolling(scroll_);
     fields_->addStretch();
     beginTab(this, filterBar(search_, {addKey_}, {showAll_}))->addWidget(scroll_, 1);
+
     connect(search_, &QLineEdit::textChanged, this, &SettingsForm::refresh);
     connect(showAll_, &QCheckBox::toggled, this, &SettingsForm::refresh);
     connect(&draft, &ConnectorDraft::changed, this, &SettingsForm::refresh);
@@ -89,6 +93,7 @@ std::vector<api::ConnectorConfigKey> SettingsForm::rankKeys() {
         row.isPinned |= !key.errors.empty() ||
                         (draft_.config().contains(key.name) && !key.name.starts_with("transforms"));
     }
+
     std::ranges::stable_sort(keys, {},
                              [this](const api::ConnectorConfigKey& key) { return rows_.at(key.name).rank; });
     return keys;
@@ -107,24 +112,29 @@ SettingField* SettingsForm::fieldFor(const std::string& key) {
 
 void SettingsForm::refresh() {
     if (!isVisible()) return;
+
     const std::vector<api::ConnectorConfigKey> keys = rankKeys();
     std::set<SettingField*> shown;
     QWidget* previous = showAll_;
+
     fields_->setEnabled(false); // Otherwise each show() lays out all fields.
     for (const api::ConnectorConfigKey& key : keys) {
         if (!shows(key)) continue;
         SettingField* field = fieldFor(key.name);
         const int position = static_cast<int>(shown.size());
         if (!shown.insert(field).second) continue;
+
         field->set(key, settingOf(draft_.config(), key.name), draft_.showsErrorsOf(key.name));
         fields_->removeWidget(field);
         fields_->insertWidget(position, field);
         setTabOrder(std::exchange(previous, field->focusProxy()), field->focusProxy());
     }
+
     for (const auto& [name, row] : rows_)
         if (row.field) row.field->setVisible(shown.contains(row.field));
     fields_->setEnabled(true);
     fields_->invalidate();
+
     const QString text = search_->text().trimmed();
     addKey_->setVisible(text.contains(u'.') && !text.contains(u' ') &&
                         std::ranges::count(keys, text.toStdString(), &api::ConnectorConfigKey::name) == 0);

@@ -15,10 +15,12 @@ TransformsTab::TransformsTab(ConnectorDraft& draft, QWidget* parent) : QWidget(p
         new MenuButton(tr("Add transform"), "addTransform", this, [this](QMenu& menu) { fillAddMenu(menu); });
     moveUp_ = makeButton(tr("Move up"), "moveTransformUp", this, [this] { changeSelected(moveTransformUp); });
     remove_ = makeButton(tr("Remove"), "removeTransform", this, [this] { changeSelected(removeTransform); });
+
     list_ = new QListWidget(this);
     list_->setAccessibleName(tr("Transforms"));
     list_->setProperty("ground", u"none"_s);
     list_->setFixedWidth(fontMetrics().averageCharWidth() * 26);
+
     auto* row = new QHBoxLayout;
     row->addWidget(list_);
     row->addWidget(form_ = new SettingsForm(draft, this), 1);
@@ -29,6 +31,7 @@ TransformsTab::TransformsTab(ConnectorDraft& draft, QWidget* parent) : QWidget(p
             this),
         1);
     beginTab(this, lineOf({add_, moveUp_, remove_}, {}))->addLayout(row, 1);
+
     connect(list_, &QListWidget::currentRowChanged, this, &TransformsTab::refresh);
     connect(&draft, &ConnectorDraft::changed, this, &TransformsTab::refresh);
     refresh();
@@ -51,11 +54,13 @@ void TransformsTab::fillAddMenu(QMenu& menu) {
         menu.addAction(simpleClassName(plugin.class_name), this, [this, plugin] {
             api::ConnectProperties config = draft_.config();
             const QString alias = addTransform(config, plugin.class_name);
+
             draft_.setConfig(std::move(config));
             draft_.validate();
             list_->setCurrentRow(static_cast<int>(aliases_.indexOf(alias)));
         });
     }
+
     if (menu.isEmpty())
         menu.addAction(tr("The workers list no transforms. Use the Text tab."))->setEnabled(false);
 }
@@ -68,6 +73,7 @@ void TransformsTab::refresh() {
         list_->addItems(aliases_ = aliases);
         list_->setCurrentRow(std::max(row, 0));
     }
+
     form_->setPrefix("transforms." + selected().toStdString() + '.');
     for (QWidget* part : std::initializer_list<QWidget*>{list_, form_, moveUp_, remove_})
         part->setVisible(!aliases_.isEmpty());

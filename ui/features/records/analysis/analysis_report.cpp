@@ -43,16 +43,19 @@ protected:
 AnalysisReport::AnalysisReport(QWidget* parent) : QScrollArea(parent), counts_(new StatStrip(this)) {
     QVBoxLayout* column = beginScrolling(this);
     column->setContentsMargins(0, 0, 0, 0);
+
     for (const QString& caption :
          {tr("Records"), tr("Distinct keys"), tr("Null keys"), tr("Null values"), tr("Partition skew")})
         counts_->add(caption);
     column->addWidget(counts_);
+
     auto* grid = new QGridLayout;
     column->addLayout(grid, 1);
     grid->addWidget((partitions_ = makeChart(tr("By partition"))).card, 0, 0);
     grid->addWidget((nulls_ = makeChart(tr("Nulls"))).card, 0, 1);
     grid->addWidget((valueSizes_ = makeChart(tr("Value size"))).card, 1, 0);
     grid->addWidget((keySizes_ = makeChart(tr("Key size"))).card, 1, 1);
+
     hotKeys_ = new TableCard({}, tr("Hottest keys"),
                              {{HotKeyColumn::key, tr("Key")},
                               {HotKeyColumn::records, tr("Records"), true},
@@ -64,11 +67,13 @@ AnalysisReport::AnalysisReport(QWidget* parent) : QScrollArea(parent), counts_(n
     hotKeys_->table().setItemDelegateForColumn(columnIndex(HotKeyColumn::share), new ShareDelegate(this));
     hotKeys_->table().sortByColumn(columnIndex(HotKeyColumn::records), Qt::DescendingOrder);
     hotKeys_->table().horizontalHeader()->setSortIndicatorShown(false);
+
     hotKeys_->onActivated([this](const RowKey& row) {
         const auto index = static_cast<std::size_t>(row.number().value_or(0));
         const api::KeyStatistics& key = statistics_.hot_keys.at(index);
         if (std::ssize(key.prefix) == key.size) emit keyActivated(key.prefix);
     });
+
     grid->addWidget(hotKeys_, 0, 2, 2, 1);
     for (const int index : {0, 1, 2}) grid->setColumnStretch(index, index == 2 ? 5 : 4);
 }
@@ -87,12 +92,14 @@ void AnalysisReport::setStatistics(const api::TopicStatistics& statistics, const
     statistics_ = statistics;
     showCounts();
     showPartitions();
+
     nulls_.card->setSubtitle(tr("% of records"));
     const auto percent = [this](qint64 count) {
         return QString::number(100 * shareOf(count), 'g', 3).toDouble();
     };
     nulls_.view->plotBars({tr("keys"), tr("values")},
                           {percent(statistics_.keys.nulls), percent(statistics_.values.nulls)});
+
     showSizes(valueSizes_, statistics_.values);
     showSizes(keySizes_, statistics_.keys);
     showHotKeys(decoder);
@@ -102,6 +109,7 @@ void AnalysisReport::showCounts() {
     const api::TopicStatistics& all = statistics_;
     const auto normal = style::Tone::normal;
     const QString aside = u"(%1)"_s;
+
     counts_->set(recordCount, format::number(all.records),
                  aside.arg(format::bytes(all.keys.bytes + all.values.bytes)), normal,
                  tr("The size is that of the keys and values, before compression"));
@@ -112,11 +120,13 @@ void AnalysisReport::showCounts() {
                      tr("estimate"), normal,
                      tr("There are too many keys to count exactly. The estimate is usually within 1 %."));
     }
+
     counts_->set(nullKeyCount, format::number(all.keys.nulls),
                  aside.arg(format::percent(shareOf(all.keys.nulls))));
     counts_->set(nullValueCount, format::number(all.values.nulls),
                  aside.arg(format::percent(shareOf(all.values.nulls))), normal,
                  tr("In a compacted topic, a null value is a tombstone"));
+
     const auto largest = std::ranges::max_element(all.partitions, {}, &api::PartitionStatistics::records);
     const bool isSkewed = all.skew >= 1.5;
     counts_->set(skewCount, u"%1×"_s.arg(all.skew, 0, 'f', 2),
@@ -127,6 +137,7 @@ void AnalysisReport::showCounts() {
 
 void AnalysisReport::showPartitions() {
     constexpr std::size_t maxBars = 24;
+
     std::vector<api::PartitionStatistics> shown = statistics_.partitions;
     const auto [least, most] = std::ranges::minmax(shown, {}, &api::PartitionStatistics::records);
     QString subtitle =
@@ -136,12 +147,14 @@ void AnalysisReport::showPartitions() {
         std::ranges::stable_sort(shown, std::greater(), &api::PartitionStatistics::records);
         shown.resize(maxBars);
     }
+
     QStringList names;
     QList<double> values;
     for (const api::PartitionStatistics& partition : shown) {
         names << format::id(partition.partition);
         values << static_cast<double>(partition.records);
     }
+
     partitions_.card->setSubtitle(subtitle);
     partitions_.view->plotBars(names, values);
 }
@@ -149,16 +162,19 @@ void AnalysisReport::showPartitions() {
 void AnalysisReport::showSizes(const Chart& chart, const api::SizeStatistics& sizes) {
     const QMap<int, QString> shown{
         {0, tr("min")}, {500, u"p50"_s}, {900, u"p90"_s}, {990, u"p99"_s}, {1000, tr("max")}};
+
     QStringList names;
     QList<double> values;
     bool isExact = true;
     for (std::size_t index = 0; index < sizes.percentiles.size(); ++index) {
         const int quantile = api::size_quantiles.at(index);
         if (!shown.contains(quantile)) continue;
+
         names << shown[quantile];
         values << static_cast<double>(sizes.percentiles[index]);
         isExact = isExact && (quantile % 1000 == 0 || sizes.percentiles[index] < 1024);
     }
+
     chart.card->setSubtitle(values.isEmpty() ? tr("all are null")
                             : isExact        ? tr("bytes")
                                              : tr("bytes, within 0.2 %"));

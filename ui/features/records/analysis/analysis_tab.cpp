@@ -22,11 +22,13 @@ AnalysisTab::AnalysisTab(ClusterContext& cluster, QString topic, const TopicView
     progress_->setRange(0, 1000);
     progress_->setTextVisible(false);
     progress_->setFixedWidth(200);
+
     stack_->addWidget(empty_);
     QVBoxLayout* column = beginTab(this, lineOf({summary_}, {progress_, button_}));
     column->addWidget(caveat_);
     column->addWidget(stack_, 1);
     caveat_->hide();
+
     connect(&cluster_.bridge(), &SessionBridge::clusterChanged, this, &AnalysisTab::followCluster);
     connect(&cluster_.bridge(), &SessionBridge::topicsChanged, this, &AnalysisTab::followCluster);
     followCluster();
@@ -46,11 +48,13 @@ void AnalysisTab::start() {
     decoder_ = {.keys = settings_.decoder(serde::RecordPart::key)};
     startedAt_ = QTime::currentTime().toString(Qt::ISODate);
     caveat_->hide();
+
     const bool hadFocus = isAncestorOf(window()->focusWidget());
     scanId_ = cluster_.bridge().submit(api::AnalyzeTopic{topic_.toStdString(), true}, this,
                                        [this, mine = ++generation_](const api::ResponseBody& response) {
                                            if (mine == generation_) onResponse(response);
                                        });
+
     refresh();
     if (hadFocus) button_->setFocus();
 }
@@ -69,6 +73,7 @@ void AnalysisTab::followCluster() {
         last_ = {};
         caveat_->hide();
     }
+
     refresh();
 }
 
@@ -76,16 +81,20 @@ void AnalysisTab::onResponse(const api::ResponseBody& response) {
     if (const auto* progress = response.get_if<api::AnalysisResponse>()) last_ = *progress;
     if (const auto* failed = response.get_if<api::Failed>()) last_.failure = *failed;
     decoder_.addSchemas(last_.schemas);
+
     last_.finished = api::is_last(response);
     if (last_.finished) scanId_.reset();
+
     if (last_.finished && last_.statistics.records > 0) {
         if (!report_) {
             stack_->addWidget(report_ = new AnalysisReport(stack_));
             connect(report_, &AnalysisReport::keyActivated, this, &AnalysisTab::keyActivated);
         }
+
         report_->setStatistics(last_.statistics, decoder_);
         showCaveat();
     }
+
     refresh();
 }
 
@@ -102,6 +111,7 @@ void AnalysisTab::refresh() {
     const bool hasReport = last_.finished && last_.statistics.records > 0;
     const double done = static_cast<double>(last_.offsets_read) /
                         static_cast<double>(std::max<qint64>(1, last_.offsets_total));
+
     QStringList parts;
     if (hasReport) parts << tr("As of %1").arg(startedAt_);
     if (scanId_ || (hasReport && last_.offsets_read < last_.offsets_total))
@@ -113,11 +123,14 @@ void AnalysisTab::refresh() {
                      .arg(format::number(last_.pending));
     }
     summary_->setText(parts.join(u" · "_s));
+
     progress_->setVisible(scanId_.has_value());
     progress_->setValue(qRound(done * 1000));
+
     button_->setText(scanId_ ? tr("Cancel") : tr("Analyze again"));
     button_->setVisible(scanId_ || hasReport);
     enableUnless(button_, consumeDisabledReason(cluster_));
+
     stack_->setCurrentIndex(hasReport ? 1 : 0);
     if (!hasReport) showEmptyState();
 }
@@ -126,6 +139,7 @@ void AnalysisTab::showEmptyState() {
     const auto offer = [this](const QString& icon, const QString& title, const QString& message) {
         empty_->offer(icon, title, message, tr("Analyze"), [this] { start(); });
     };
+
     if (showUnavailable(*empty_, cluster_, u"search"_s, tr("No records to analyze"),
                         consumeDisabledReason(cluster_)))
         return;
@@ -139,6 +153,7 @@ void AnalysisTab::showEmptyState() {
         return offer(u"document"_s, tr("No records to analyze"),
                      tr("The topic had none at %1.").arg(startedAt_));
     }
+
     QString message =
         tr("Counts the records, keys and nulls, and finds the size percentiles, the hottest keys and the "
            "skew across partitions. It reads every record once, and commits no offsets.");

@@ -32,12 +32,14 @@ PayloadEdit::PayloadEdit(SessionBridge& bridge, serde::RecordPart part, QWidget*
     const QString title = singleLine_ ? tr("Key") : tr("Value");
     QLabel* caption = makeLabel(title, this, style::Text::caption, style::Tone::muted);
     validationLabel_ = makeLabel({}, this, style::Text::caption, style::Tone::muted);
+
     encodingBox_ = new QComboBox(this);
     encodingBox_->addItems({tr("Text"), tr("Hex"), tr("Null"), tr("Schema")});
     encodingBox_->setAccessibleName(tr("Format of %1").arg(title));
     encodingBox_->setToolTip(
         tr("Null means absent: a record with a null key goes to any partition, and a null "
            "value is a tombstone"));
+
     field_ = new QPlainTextEdit(this);
     field_->setFont(style::font(style::Text::mono));
     field_->setAccessibleName(title);
@@ -46,6 +48,7 @@ PayloadEdit::PayloadEdit(SessionBridge& bridge, serde::RecordPart part, QWidget*
     field_->setWordWrapMode(QTextOption::WrapAnywhere); // Keeps editing fast on long lines.
     field_->setLineWrapMode(singleLine_ ? QPlainTextEdit::NoWrap : QPlainTextEdit::WidgetWidth);
     caption->setBuddy(field_);
+
     const int lineHeight = QFontMetrics(field_->font()).lineSpacing();
     if (singleLine_) {
         field_->setFixedHeight(lineHeight + 20);
@@ -57,19 +60,23 @@ PayloadEdit::PayloadEdit(SessionBridge& bridge, serde::RecordPart part, QWidget*
         // Fill the available height without requesting more.
         field_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     }
+
     auto* head = new QHBoxLayout;
     head->setContentsMargins(0, 0, 0, 0);
     head->addWidget(caption);
     head->addStretch();
     head->addWidget(validationLabel_);
     head->addWidget(encodingBox_);
+
     QVBoxLayout* column = beginColumn(this, 3);
     column->addLayout(head);
     column->addWidget(field_, 1);
     buildSchemaRows(bridge, title);
+
     connect(field_, &QPlainTextEdit::textChanged, this, [this] {
         // An edited record is new input, so it follows the topic's subject again.
         if (std::exchange(isVerbatim_, false) && form() == Form::text) proposeForm(textForm());
+
         // Typing into a null field switches it to text.
         if (form() == Form::null && !field_->document()->isEmpty()) {
             textBeforeNull_.clear();
@@ -77,6 +84,7 @@ PayloadEdit::PayloadEdit(SessionBridge& bridge, serde::RecordPart part, QWidget*
         }
         refresh();
     });
+
     connect(encodingBox_, &QComboBox::currentIndexChanged, this, [this] {
         recordChosenForm();
         onFormSelected();
@@ -86,6 +94,7 @@ PayloadEdit::PayloadEdit(SessionBridge& bridge, serde::RecordPart part, QWidget*
         recordChosenForm();
         refresh();
     });
+
     refresh();
 }
 
@@ -93,9 +102,11 @@ void PayloadEdit::buildSchemaRows(SessionBridge& bridge, const QString& title) {
     picker_ = new SchemaPicker(bridge, title, this);
     schemaLabel_ = new ElidedLabel(this);
     style::styleLabel(schemaLabel_, style::Text::caption, style::Tone::bad);
+
     auto* column = static_cast<QVBoxLayout*>(layout());
     static_cast<QHBoxLayout*>(column->itemAt(0)->layout())->insertWidget(1, picker_, 1);
     column->addWidget(schemaLabel_);
+
     connect(picker_, &SchemaPicker::changed, this, &PayloadEdit::refresh);
     connect(picker_, &SchemaPicker::sampleRequested, this, &PayloadEdit::insertSample);
     connect(picker_, &SchemaPicker::chosen, this, &PayloadEdit::recordChosenForm);
@@ -133,8 +144,10 @@ void PayloadEdit::followSubject() {
 void PayloadEdit::recordChosenForm() {
     isVerbatim_ = false;
     if (form() != Form::text && form() != Form::schema) return;
+
     const auto& [subject, version, message] = picker_->choice();
     chosen_ = {situation(), form(), picker_->choice()};
+
     // A choice during an outage of the registry must not apply to the next outage.
     if (topic_.first.empty() || watch_.state() == SubjectWatch::State::unknown) return;
     QSettings().setValue(settingsKey(),
@@ -157,6 +170,7 @@ void PayloadEdit::proposeForm(Form form) {
 void PayloadEdit::encode() {
     encoded_.clear();
     field_->setExtraSelections({});
+
     schemaProblem_ = form() == Form::schema ? picker_->problem() : QString();
     if (form() == Form::text && watch_.state() == SubjectWatch::State::unknown && !isVerbatim_ && !chosen()) {
         schemaProblem_ =
@@ -164,24 +178,29 @@ void PayloadEdit::encode() {
                 ? SchemaPicker::tr("Loading the schema…")
                 : tr("Choose Text to send without a schema. The registry failed: %1").arg(watch_.failure());
     }
+
     if (form() != Form::schema || !picker_->encoder()) return;
     auto result = picker_->encoder()->encode(field_->toPlainText().toStdString());
     if (result) {
         encoded_ = std::move(*result);
         return;
     }
+
     const serde::SchemaError error = result.error();
     schemaProblem_ = field_->document()->isEmpty()
                          ? tr("Enter JSON, or click Sample.")
                          : qt(serde::describe({.message = error.message, .path = error.path}));
+
     const QTextBlock line = field_->document()->findBlockByNumber(error.line - 1);
     if (!line.isValid()) return;
+
     QTextEdit::ExtraSelection mark{QTextCursor(line), {}};
     mark.cursor.setPosition(
         line.position() +
         static_cast<int>(QString::fromUtf8(line.text().toUtf8().left(error.column - 1)).size()));
     mark.cursor.movePosition(QTextCursor::NextCharacter, QTextCursor::KeepAnchor);
     mark.cursor.movePosition(QTextCursor::EndOfWord, QTextCursor::KeepAnchor);
+
     mark.format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
     mark.format.setUnderlineColor(style::colors().bad.shape);
     field_->setExtraSelections({mark});
@@ -189,12 +208,14 @@ void PayloadEdit::encode() {
 
 void PayloadEdit::insertSample() {
     if (!picker_->encoder()) return;
+
     base::Rng rng = base::Rng::from_system();
     const auto json = picker_->encoder()->sample(rng);
     if (!json) {
         schemaLabel_->setText(qt(serde::describe(json.error())));
         return schemaLabel_->show();
     }
+
     field_->selectAll(); // Unlike setPlainText(), this can be undone.
     field_->insertPlainText(qt(*json));
     field_->moveCursor(QTextCursor::Start);
@@ -219,6 +240,7 @@ PayloadEdit::Payload PayloadEdit::payload() const {
     case Form::text:
         break;
     }
+
     const QByteArray bytes = field_->toPlainText().toUtf8();
     return std::vector<base::Byte>(bytes.begin(), bytes.end());
 }
@@ -226,10 +248,12 @@ PayloadEdit::Payload PayloadEdit::payload() const {
 void PayloadEdit::setPayload(const Payload& payload) {
     isVerbatim_ = false;
     textBeforeNull_.clear();
+
     if (!payload) {
         field_->clear();
         return setForm(Form::null);
     }
+
     const QByteArray bytes(reinterpret_cast<const char*>(payload->data()),
                            static_cast<qsizetype>(payload->size()));
     if (isText(*payload)) {
@@ -239,6 +263,7 @@ void PayloadEdit::setPayload(const Payload& payload) {
         isVerbatim_ = field_->toPlainText().toUtf8() == bytes;
         if (isVerbatim_) return refresh();
     }
+
     setForm(Form::hex);
     field_->setPlainText(QString::fromLatin1(bytes.toHex(' ')));
 }
@@ -278,6 +303,7 @@ void PayloadEdit::refresh() {
     picker_->setVisible(form() == Form::schema);
     schemaLabel_->setText(schemaProblem_);
     schemaLabel_->setVisible(!schemaProblem_.isEmpty());
+
     // Placeholder text wraps, so use the short versions in a single-line field.
     const QString null = singleLine_ ? tr("null") : tr("null: type to write something");
     const QString empty = singleLine_ ? tr("empty, not null") : tr("empty: zero bytes, not null");
@@ -286,6 +312,7 @@ void PayloadEdit::refresh() {
                                : form() == Form::schema ? QStringLiteral("JSON")
                                                         : empty);
     style::setStyleProperty(field_, "invalid", !isValid());
+
     QString verdict;
     auto tone = style::Tone::muted;
     const QString text = field_->toPlainText();
@@ -305,10 +332,12 @@ void PayloadEdit::refresh() {
         const bool meant = start == QLatin1String("{") || start == QLatin1String("[");
         const auto parsed = serde::JsonTree::parse(text.toStdString());
         const bool json = meant && std::holds_alternative<serde::JsonTree>(parsed);
+
         if (meant) verdict = json ? tr("JSON ✓") : tr("invalid JSON");
         if (meant && !json) validationLabel_->setToolTip(problemMessage(std::get<serde::Problem>(parsed)));
         tone = json ? style::Tone::ok : style::Tone::muted;
     }
+
     validationLabel_->setText(verdict);
     style::setTone(validationLabel_, tone);
     emit changed();
@@ -324,6 +353,7 @@ bool PayloadEdit::eventFilter(QObject* watched, QEvent* event) {
             return true;
         }
     }
+
     return QWidget::eventFilter(watched, event);
 }
 

@@ -49,6 +49,7 @@ base::Result<api::ConnectProperties> restore_secrets(api::ConnectProperties conf
         }
         value = current.at(key);
     }
+
     return config;
 }
 

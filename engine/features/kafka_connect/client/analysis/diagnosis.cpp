@@ -69,10 +69,12 @@ Match out_of_memory(const Evidence& it) {
 
 Match newer_java(const Evidence& it) {
     if (!it.has({"UnsupportedClassVersionError", "more recent version of the Java Runtime"})) return {};
+
     constexpr int class_file_offset = 44; // The Java Virtual Machine Specification, table 4.1-A.
     const std::string number = it.word_after({"(class file version "});
     int version = 0;
     std::from_chars(number.data(), number.data() + number.size(), version);
+
     const std::string java =
         version > class_file_offset ? fmt::format("Java {}", version - class_file_offset) : "a later Java";
     return Finding{fmt::format("The plugin was built for {}, and the worker runs an older one.", java),
@@ -104,6 +106,7 @@ std::string_view plugin_with(std::string_view class_name) {
         {"io.aiven.kafka.connect.opensearch.", "riparium-connectors"},
         {"com.splunk.kafka.", "riparium-connectors"},
         {"io.riparium.connect.", "riparium-connectors"}};
+
     for (const auto& [prefix, plugin] : packages)
         if (class_name.starts_with(prefix)) return plugin;
     return {};
@@ -116,6 +119,7 @@ Match missing_class(const Evidence& it) {
     if (name.empty() && it.has({" could not be found", " was not found"}))
         name = it.word_after({": Class ", ": the class "});
     if (name.empty()) return {};
+
     std::ranges::replace(name, '/', '.');
     Finding found{
         fmt::format("The workers do not have the class {}.", it.config.mask(name)),
@@ -124,6 +128,7 @@ Match missing_class(const Evidence& it) {
             "Check its spelling, or create a custom plugin that contains it.",
             "Check its spelling, or add it to the plugin.path of every worker and restart them."),
         {}};
+
     if (const auto plugin = plugin_with(name); !plugin.empty() && it.deployment == Deployment::local)
         found.fix = fmt::format("Install its plugin: ripariumctl plugin install {}", plugin);
     for (const auto& [key, value] : it.config.masked_config())
@@ -147,6 +152,7 @@ Match kafka_denial(const Evidence& it) {
                         actions, operations),
             {}};
     };
+
     if (it.has({"TopicAuthorizationException", "TOPIC_AUTHORIZATION_FAILED"})) {
         const std::string topic = it.word_after({"access topics: ["});
         const bool is_sink = it.has({"WorkerSinkTask"});
@@ -154,6 +160,7 @@ Match kafka_denial(const Evidence& it) {
                       is_sink ? "DescribeTopic and ReadData" : "DescribeTopic, CreateTopic and WriteData",
                       is_sink ? "Read" : "Create and Write");
     }
+
     if (it.has({"GroupAuthorizationException"})) {
         const std::string group = it.word_after({"access group: "});
         return denied(group.empty() ? "its group" : "the group " + group, "DescribeGroup and AlterGroup",
@@ -163,6 +170,7 @@ Match kafka_denial(const Evidence& it) {
         return denied("its transactional ID", "DescribeTransactionalId and AlterTransactionalId", "Write");
     if (it.has({"ClusterAuthorizationException"}))
         return denied("the cluster", "WriteDataIdempotently", "IdempotentWrite");
+
     if (!it.has({"SaslAuthenticationException"})) return {};
     return Finding{
         "Kafka refused the connector's login.",
@@ -176,6 +184,7 @@ Match aws_refusal(const Evidence& it) {
                        "Create the bucket or correct its name, then restart the connector.",
                        it.key_ending({"bucket.name", "bucket"})};
     }
+
     const std::string action = it.config.mask(it.word_after({"not authorized to perform: "}));
     if (action.empty() && !it.has({"Status Code: 403"})) return {};
     return Finding{
@@ -213,6 +222,7 @@ Match unreachable_server(const Evidence& it) {
                                 "The connection attempt failed", "refused. Check that the hostname",
                                 "MongoTimeoutException", "Unable to connect to the server"}))
         return {};
+
     const bool is_registry = it.has({".toConnectData(", ".fromConnectData("});
     const std::string key =
         is_registry ? it.converter_key() + ".schema.registry.url"
@@ -241,6 +251,7 @@ Match broker_limit(const Evidence& it) {
                        "Raise producer.override.max.request.size and the topic's max.message.bytes.",
                        "producer.override.max.request.size"};
     }
+
     if (!it.has({"InvalidReplicationFactorException"})) return {};
     const std::string key = it.has({"DeadLetterQueueReporter"})
                                 ? "errors.deadletterqueue.topic.replication.factor"
@@ -261,6 +272,7 @@ Match converter_mismatch(const Evidence& it) {
                         key),
             key + ".schemas.enable"};
     }
+
     const std::string fix = fmt::format("Set {} to the format of the topic. {}", key, skip_advice);
     if (it.has({"magic byte"})) {
         return Finding{
@@ -275,6 +287,7 @@ Match converter_mismatch(const Evidence& it) {
                        fix, key};
     }
     if (it.has({".toConnectData("})) return Finding{"The converter cannot read the record.", fix, key};
+
     if (!it.has({"Only Struct objects supported", "Only Map objects supported"})) return {};
     return Finding{"A transform needs a record with fields, but got a plain value.", fix, key};
 }
@@ -313,6 +326,7 @@ api::ConnectorFailure diagnose(std::string_view trace, const ConfigSecrets& conf
     failure.trace = config.mask(trace, 64 << 10);
     failure.root_exception = config.mask(diagnosis::root_exception(trace));
     failure.record = record;
+
     const auto found = diagnosis::first_match({trace, config, deployment})
                            .value_or(diagnosis::Finding{
                                trace.empty() ? "Kafka Connect reported no cause." : failure.root_exception,

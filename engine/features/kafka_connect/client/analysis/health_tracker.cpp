@@ -35,6 +35,7 @@ Health health_of(const InstanceReport& instance, const Observation& seen) {
     if (instance.state == "FAILED") return Health::failed;
     if (instance.state == "STOPPED" || instance.state == "DELETING") return Health::stopped;
     if (instance.state == "PAUSED" || instance.state == "PAUSING") return Health::paused;
+
     const api::WorkerStatus* worker = find_worker(seen, instance.worker);
     if (worker && worker->problem.empty() &&
         (worker->state == State::starting || worker->state == State::stopping))
@@ -54,6 +55,7 @@ api::ConnectorFailure worker_failure(const std::string& id, const Observation& s
         return failure_with(fmt::format("The worker {} is down with its AZ, {}.", id, worker->az),
                             "Restore the AZ, or run workers in other AZs too.");
     }
+
     const std::string& problem = worker && !worker->problem.empty() ? worker->problem : seen.group->problem;
     return failure_with(
         problem.empty() ? fmt::format("The worker {} is not running.", id) : problem,
@@ -94,6 +96,7 @@ struct HealthTracker::Evaluation {
     void describe() {
         status.ref = {report.name, seen.group ? seen.group->name : ""};
         status.arn = seen.group ? seen.group->connector_arn : report.arn;
+
         // Only local workers, including those of MSK Connect, have a group.
         if (seen.deployment == Deployment::local || seen.group) secrets.register_all();
         status.config = secrets.masked_config();
@@ -102,6 +105,7 @@ struct HealthTracker::Evaluation {
         status.state = report.instance.state;
         status.topics = topics_of(report);
         status.notices = report.notices;
+
         // A worker that keeps running out of memory looks healthy between its crashes.
         if (seen.group) {
             for (const api::WorkerStatus& worker : seen.group->workers) {
@@ -111,10 +115,12 @@ struct HealthTracker::Evaluation {
                 }
             }
         }
+
         if (report.type != api::ConnectorType::sink) return;
         status.consumer_group = consumer_group_of(report);
         status.lag = seen.sink.lag;
         status.dead_letter_topic = setting(status.config, "errors.deadletterqueue.topic.name");
+
         // An external session may not have read a topic yet, or may not be allowed to see it.
         if (seen.group && report.config.contains("topics")) {
             for (const std::string& topic : seen.sink.missing_topics) {
@@ -135,10 +141,12 @@ api::ConnectorStatus HealthTracker::update(const ConnectorReport& report, const 
     Evaluation it{report, seen};
     it.describe();
     it.status.health = it.check(report.instance, {});
+
     if (task_timers_.size() > report.tasks.size()) task_timers_.clear();
     for (const InstanceReport& task : report.tasks) check_task(task, it);
     check_startup(it);
     check_lag(it);
+
     if (it.records) it.status.records_rate = seen.poll_error.empty() ? rate(*it.records, seen.time) : 0.0;
     return std::move(it.status);
 }
@@ -148,23 +156,27 @@ void HealthTracker::check_task(const InstanceReport& task, Evaluation& it) {
     api::ConnectorTask& row = it.status.tasks.emplace_back();
     row = {task.id, task.state, task.worker, worker ? worker->az : "", it.check(task, task.id), {}};
     if (row.health == Health::starting && it.status.health == Health::running) it.status.health = row.health;
+
     if (!task.counters) return;
     const TaskCounters& counters = *task.counters;
     row.records = counters.records;
     it.records = it.records.value_or(0) + counters.records;
     it.active_records += counters.active_records;
     it.status.skipped_records = it.status.skipped_records.value_or(0) + counters.skipped;
+
     if (!counters.notice.empty()) {
         it.is_buffering = true;
         it.status.notices.push_back((it.report.tasks.size() > 1 ? fmt::format("Task {}: ", task.id) : "") +
                                     it.secrets.mask(counters.notice));
     }
     if (!counters.offset_reset.empty()) it.status.notices.push_back(counters.offset_reset);
+
     const bool retries = !counters.last_error.empty();
     const bool has_unwritten = it.report.type == api::ConnectorType::source && counters.active_records > 0;
     const base::Duration waited = task_timers_[task.id].update(
         row.health == Health::running && (retries || has_unwritten), counters.records, it.seen.time);
     if (waited < (retries ? retry_stall_time : write_stall_time)) return;
+
     row.health = Health::stalled;
     it.raise(row.health,
              retries
@@ -181,6 +193,7 @@ void HealthTracker::check_startup(Evaluation& it) {
     const bool lacks_tasks = it.status.health == Health::running && it.report.tasks.empty();
     const base::Duration waited =
         startup_timer_.update(lacks_tasks || it.status.health == Health::starting, lacks_tasks, it.seen.time);
+
     if (lacks_tasks && waited < task_creation_time) {
         it.status.health = Health::starting;
     } else if (lacks_tasks) {
@@ -199,6 +212,7 @@ void HealthTracker::check_lag(Evaluation& it) {
     const base::Duration waited =
         lag_timer_.update(is_behind, sink.committed + it.records.value_or(0), it.seen.time);
     if (waited < (it.records ? lag_stall_time : lag_stall_time_without_counters)) return;
+
     if (sink.backlog <= it.active_records) {
         return it.status.notices.push_back(
             fmt::format("The sink has read {} records that it has not committed yet.", it.active_records));

@@ -26,12 +26,15 @@ std::string consumer_group_of(const ConnectorReport& report) {
 SinkPosition position_of(const ConnectorReport& report, const RowLookup& rows) {
     SinkPosition position;
     if (report.type != api::ConnectorType::sink) return position;
+
     std::map<api::PartitionKey, api::GroupOffset> committed;
     if (const auto group = rows.group(consumer_group_of(report)))
         for (const api::GroupOffset& it : group->offsets) committed[{it.topic, it.partition}] = it;
+
     const bool starts_at_end = setting(report.config, "consumer.override.auto.offset.reset") == "latest";
     const std::int64_t explained =
         std::max<std::int64_t>(1, std::strtoll(setting(report.config, "flush.size").c_str(), nullptr, 10));
+
     api::LagSum total;
     for (const std::string& topic : topics_of(report)) {
         api::PartitionKey key{topic, 0};

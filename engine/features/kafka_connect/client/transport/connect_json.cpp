@@ -70,6 +70,7 @@ base::JsonObject config_json(const api::ConnectProperties& config) {
 api::ConnectProperties parse_config(const base::JsonObject& json) {
     constexpr std::string_view original = "riparium.original.";
     api::ConnectProperties config;
+
     for (const auto& member : json) {
         if (!member.value().is_string()) continue;
         const std::string key(member.key()), value(member.value().get_string());
@@ -78,6 +79,7 @@ api::ConnectProperties parse_config(const base::JsonObject& json) {
         else if (!key.starts_with("riparium.") || key == api::masked_keys_setting)
             config.emplace(key, value);
     }
+
     if (const base::Json* added = json.if_contains("riparium.added"); added && added->is_string()) {
         for (const std::string& key : base::split(added->get_string().subview(0, 16 << 10), ','))
             config.erase(key);
@@ -87,6 +89,7 @@ api::ConnectProperties parse_config(const base::JsonObject& json) {
 
 base::Result<std::vector<ConnectorReport>> parse_connectors(const base::Json& json) {
     if (!json.is_object() || json.get_object().size() > max_connectors) return unexpected_response();
+
     std::vector<ConnectorReport> reports;
     std::size_t all_tasks = 0;
     for (const auto& member : json.get_object()) {
@@ -96,6 +99,7 @@ base::Result<std::vector<ConnectorReport>> parse_connectors(const base::Json& js
         all_tasks += tasks.size();
         if (status.empty() || tasks.size() > max_tasks || all_tasks > max_list_items)
             return unexpected_response();
+
         ConnectorReport& report = reports.emplace_back();
         report.name = member.key();
         if (const std::string type = base::text_at(status, "type"); type == "sink" || type == "source")
@@ -105,6 +109,7 @@ base::Result<std::vector<ConnectorReport>> parse_connectors(const base::Json& js
         report.config = parse_config(config);
         report.notices = parse_connector_notices(config);
     }
+
     return reports;
 }
 
@@ -114,6 +119,7 @@ void add_counters(const std::string& worker, const base::Json& json, std::vector
         const base::JsonObject& task = members_of(element);
         listed[{base::text_at(task, "connector"), int32_at(task, "task")}] = &task;
     }
+
     for (ConnectorReport& report : reports) {
         for (InstanceReport& task : report.tasks) {
             if (task.worker != worker) continue;
@@ -129,6 +135,7 @@ base::Result<api::ConnectPluginsResponse> parse_plugins(const base::Json& json) 
     constexpr std::string_view types[] = {"source",           "sink",           "converter",
                                           "header_converter", "transformation", "predicate"};
     if (!bounded_list(&json)) return unexpected_response();
+
     api::ConnectPluginsResponse response;
     for (const base::Json& element : json.get_array()) {
         const base::JsonObject& plugin = members_of(element);
@@ -138,16 +145,19 @@ base::Result<api::ConnectPluginsResponse> parse_plugins(const base::Json& json) 
                                         static_cast<api::ConnectPlugin::Type>(type - types)});
         }
     }
+
     return response;
 }
 
 base::Result<api::ConnectorValidationResponse> parse_validation(const base::Json& json) {
     const base::JsonArray* configs = bounded_list(members_of(json).if_contains("configs"));
     if (!configs) return unexpected_response();
+
     api::ConnectorValidationResponse response;
     for (const base::Json& element : *configs) {
         const base::JsonObject& definition = base::object_at(members_of(element), "definition");
         const base::JsonObject& value = base::object_at(members_of(element), "value");
+
         api::ConnectorConfigKey& key = response.keys.emplace_back();
         key.name = base::text_at(definition, "name", base::text_at(value, "name"));
         key.display_name = base::text_at(definition, "display_name", key.name);
@@ -158,21 +168,25 @@ base::Result<api::ConnectorValidationResponse> parse_validation(const base::Json
         key.required = base::flag_at(definition, "required");
         if (const base::Json* text = definition.if_contains("default_value"); text && text->is_string())
             key.default_value.emplace(text->get_string());
+
         key.visible = base::flag_at(value, "visible", true);
         key.recommended_values = base::texts_at(value, "recommended_values");
         key.errors = base::texts_at(value, "errors");
     }
+
     return response;
 }
 
 base::Result<api::ConnectorOffsetsResponse> parse_offsets(const base::Json& json) {
     const base::JsonArray* offsets = bounded_list(members_of(json).if_contains("offsets"));
     if (!offsets) return unexpected_response();
+
     api::ConnectorOffsetsResponse response;
     for (const base::Json& element : *offsets) {
         base::JsonObject entry = members_of(element);
         response.offsets.push_back({base::json_text(entry["partition"]), base::json_text(entry["offset"])});
     }
+
     std::ranges::sort(response.offsets, {}, &api::ConnectorOffset::partition);
     return response;
 }
@@ -182,6 +196,7 @@ base::Result<base::JsonObject> offsets_json(const std::vector<api::ConnectorOffs
         base::ErrorCategory::invalid_argument,
         "Give at least one partition as a JSON object, and its offset as a JSON object or null.");
     if (offsets.empty()) return invalid;
+
     base::JsonArray list;
     for (const api::ConnectorOffset& it : offsets) {
         const auto partition = base::parse_object(it.partition), offset = base::parse_object(it.offset);
@@ -189,6 +204,7 @@ base::Result<base::JsonObject> offsets_json(const std::vector<api::ConnectorOffs
         list.push_back(base::JsonObject{{"partition", *partition},
                                         {"offset", offset ? base::Json(*offset) : base::Json()}});
     }
+
     return base::JsonObject{{"offsets", std::move(list)}};
 }
 
@@ -196,6 +212,7 @@ base::JsonArray records_json(const std::vector<api::Record>& records) {
     const auto encoded = [](const std::optional<base::Buffer>& it) {
         return it ? base::Json(base::to_base64(it->bytes())) : base::Json();
     };
+
     base::JsonArray list;
     for (const api::Record& record : records) {
         base::JsonArray headers;
@@ -204,6 +221,7 @@ base::JsonArray records_json(const std::vector<api::Record>& records) {
                 {"key", base::as_utf8(it.key)},
                 {"value", it.value ? base::Json(base::to_base64(*it.value)) : base::Json()}});
         }
+
         list.push_back(base::JsonObject{{"partition", record.partition},
                                         {"offset", record.offset},
                                         {"timestamp", record.timestamp_ms},
@@ -216,6 +234,7 @@ base::JsonArray records_json(const std::vector<api::Record>& records) {
 
 base::Result<api::ConnectorPreviewResponse> parse_preview(const base::Json& json) {
     if (!bounded_list(&json)) return unexpected_response();
+
     api::ConnectorPreviewResponse response;
     for (const base::Json& record : json.get_array()) {
         std::vector<api::PreviewStage>& stages = response.records.emplace_back();
@@ -226,6 +245,7 @@ base::Result<api::ConnectorPreviewResponse> parse_preview(const base::Json& json
                               base::text_at(it, "error")});
         }
     }
+
     return response;
 }
 

@@ -27,11 +27,13 @@ std::set<std::string> cluster_domains_of(const std::string& bootstrap_servers) {
     for (const std::string& server : base::split(bootstrap_servers, ',')) {
         std::string host = base::lower_case(base::trimmed(server.substr(0, server.rfind(':'))));
         host.erase(0, host.rfind('/') + 1);
+
         const bool is_serverless =
             host.find(".kafka-serverless.") != host.npos; // Only its first label is unique.
         if (!aws_sdk::region_of_broker(host).empty() && !is_serverless) host.erase(0, host.find('.'));
         if (!host.empty()) domains.insert(host);
     }
+
     return domains;
 }
 
@@ -57,6 +59,7 @@ base::Result<base::JsonObject> MskConnectClient::call(const aws_sdk::ServiceRequ
                                                       const ConfigSecrets& secrets) {
     const auto signer = credentials_.get(stop);
     if (!signer) return signer.error();
+
     auto signed_request =
         aws_sdk::make_http_request(endpoint_, request, &*signer, base::SystemClock().wall_ms());
     signed_request.keep_connection = true;
@@ -65,10 +68,12 @@ base::Result<base::JsonObject> MskConnectClient::call(const aws_sdk::ServiceRequ
         return base::Error(response.error(),
                            fmt::format("Cannot reach MSK Connect: {}.", response.error().detail));
     }
+
     if (response->status / 100 == 2) {
         if (auto output = base::parse_object(response->body)) return std::move(*output);
         return unexpected_response();
     }
+
     base::Error error = aws_sdk::error_of_response(endpoint_, request.action, *response);
     if (error.is(base::ErrorCategory::unauthenticated)) credentials_.invalidate();
     if (response->status == 404) error = {base::ErrorCategory::not_found, error.detail};
@@ -81,9 +86,11 @@ base::Result<std::vector<MskConnectClient::Summary>> MskConnectClient::summaries
     std::vector<Summary> found;
     aws_sdk::ServiceRequest request{
         "kafkaconnect:ListConnectors", "/v1/connectors", {{"maxResults", "100"}}, {}};
+
     for (std::size_t pages = 0, bytes = 0; pages < max_connectors / 100; ++pages) {
         const auto page = call(request, stop);
         if (!page) return page.error();
+
         for (const base::Json& element : base::array_at(*page, "connectors")) {
             const base::JsonObject& it = members_of(element);
             if (std::ranges::any_of(
@@ -93,8 +100,10 @@ base::Result<std::vector<MskConnectClient::Summary>> MskConnectClient::summaries
                                  base::text_at(it, "currentVersion"), base::text_at(it, "connectorState")});
             }
         }
+
         bytes += base::json_text(*page).size();
         if (bytes > max_response_bytes || found.size() > max_connectors) break;
+
         request.query = {request.query.front(), {"nextToken", base::text_at(*page, "nextToken")}};
         if (request.query.back().second.empty()) return found;
     }
@@ -112,18 +121,21 @@ base::Result<MskConnectClient::Summary> MskConnectClient::find(const std::string
 base::Result<ConnectorReport> MskConnectClient::describe(const Summary& summary, Stop stop) {
     const auto output = call(msk_connector_request("Describe", "GET", summary.arn), stop);
     if (!output) return output.error();
+
     ConnectorReport report;
     report.name = summary.name;
     report.arn = summary.arn;
     report.instance.state = summary.state;
     report.instance.trace = base::text_at(*output, "stateDescription.message");
     report.config = parse_config(base::object_at(*output, "connectorConfiguration"));
+
     // The API does not report the type. Every sink names its topics, but so do MirrorMaker's sources.
     const std::string class_name = setting(report.config, "connector.class");
     const bool is_sink = (report.config.contains("topics") || report.config.contains("topics.regex")) &&
                          class_name.find("Source") == class_name.npos &&
                          class_name.find("Mirror") == class_name.npos;
     report.type = is_sink ? api::ConnectorType::sink : api::ConnectorType::source;
+
     report.notices = {
         "MSK Connect's API reports no tasks. A failed task shows only in the connector's logs and metrics."};
     return report;
@@ -132,8 +144,10 @@ base::Result<ConnectorReport> MskConnectClient::describe(const Summary& summary,
 base::Result<std::vector<ConnectorReport>> MskConnectClient::list(Stop stop) {
     const auto all = summaries(stop);
     if (!all) return all.error();
+
     const std::set<Summary> current(all->begin(), all->end());
     std::erase_if(described_, [&](const auto& it) { return !current.contains(it.first); });
+
     std::vector<ConnectorReport> reports;
     for (const Summary& summary : current) {
         const auto report = described_.contains(summary) ? described_.at(summary) : describe(summary, stop);
@@ -150,12 +164,15 @@ base::Result<api::ConnectorSavedResponse> MskConnectClient::put(const api::PutCo
         return msk_connect_cannot("create a connector without a plugin, a role, subnets and a capacity",
                                   "Use 'aws kafkaconnect create-connector' or Terraform.");
     }
+
     const auto current = summary ? describe(*summary, stop) : summary.error();
     const auto config = current ? restore_secrets(command.config, current->config) : current.error();
     if (!config) return config.error();
+
     aws_sdk::ServiceRequest request = msk_connector_request("Update", "PUT", summary->arn);
     request.query = {{"currentVersion", summary->version}};
     request.json = base::json_text(base::JsonObject{{"connectorConfiguration", config_json(*config)}});
+
     if (const auto updated = call(request, stop, ConfigSecrets(*config)); !updated) return updated.error();
     return api::ConnectorSavedResponse{
         {"MSK Connect applies the change in the background, which can take minutes."}};
@@ -165,8 +182,10 @@ base::Result<> MskConnectClient::control(const api::ControlConnector& command, S
     using Action = api::ControlConnector::Action;
     if (command.action == Action::stop) return msk_connect_cannot("stop a connector", "Pause it instead.");
     if (command.task) return msk_connect_cannot("restart a single task", "Restart the failed tasks instead.");
+
     const auto summary = find(command.ref.name, stop);
     if (!summary) return summary.error();
+
     aws_sdk::ServiceRequest request = msk_connector_request("Restart", "POST", summary->arn, "/restart");
     if (command.action == Action::restart_failed) request.query = {{"onlyFailedTasks", "true"}};
     if (command.action == Action::pause)
@@ -174,6 +193,7 @@ base::Result<> MskConnectClient::control(const api::ControlConnector& command, S
     if (command.action == Action::resume)
         request = msk_connector_request("Resume", "PUT", summary->arn, "/resume");
     if (command.action == Action::remove) request = msk_connector_request("Delete", "DELETE", summary->arn);
+
     const auto done = call(request, stop);
     return done ? base::Result<>() : done.error();
 }

@@ -63,13 +63,16 @@ base::Result<RestClient::Keys> RestClient::password_keys_of_class(const std::str
     if (const Definition& cached = definitions_[class_name]; now < cached.expires)
         return cached.password_keys;
     lock.unlock();
+
     const auto response = endpoint_.call(
         {"GET", "/connector-plugins/" + iam::percent_encoded(class_name) + "/config", {}, {}, is_poll}, stop);
     if (is_unreachable(response)) return response.error();
+
     lock.lock();
     // Connect before 3.2 has no definitions, and a missing plugin may be installed at any time.
     Definition& definition = definitions_[class_name];
     definition.expires = now + std::chrono::seconds(response ? 600 : is_poll ? 10 : 0);
+
     if (response) {
         for (const base::Json& key : elements_of(response->json)) {
             if (base::text_at(members_of(key), "type") == "PASSWORD" &&
@@ -85,16 +88,19 @@ base::Result<RestClient::Keys> RestClient::password_keys(const api::ConnectPrope
     Keys found;
     for (const std::string& key : base::split(setting(config, api::masked_keys_setting), ','))
         if (config.contains(key)) found.insert(key);
+
     for (const auto& [key, value] : config) {
         const auto prefix = plugin_key_prefix(key, value);
         // Apache Kafka's own converters and transforms have no passwords.
         if (!prefix || value.empty() || (!prefix->empty() && value.starts_with("org.apache.kafka.")))
             continue;
+
         const auto keys = password_keys_of_class(value, is_poll, stop);
         if (!keys) return keys;
         for (const std::string& name : *keys)
             if (config.contains(*prefix + name)) found.insert(*prefix + name);
     }
+
     return found;
 }
 
@@ -104,12 +110,14 @@ void RestClient::add_active_topics(std::vector<ConnectorReport>& reports, Stop s
     for (std::size_t i = 0; i < std::min(reports.size(), max_requests); ++i) {
         const ConnectorReport& report = reports[next_topics_index_++ % reports.size()];
         if (report.type == api::ConnectorType::sink && !setting(report.config, "topics").empty()) continue;
+
         const auto response =
             call_connector(report.name, {.method = "GET", .target = "/topics", .is_poll = true}, stop);
         if (!response) break;
         if (const base::Json* entry = members_of(response->json).if_contains(report.name))
             active_topics_[report.name] = base::texts_at(members_of(*entry), "topics");
     }
+
     auto known = std::exchange(active_topics_, {});
     for (ConnectorReport& report : reports)
         report.active_topics = active_topics_[report.name] = std::move(known[report.name]);
@@ -120,12 +128,14 @@ base::Result<std::vector<ConnectorReport>> RestClient::list(Stop stop) {
     if (!listing) return listing.error();
     auto reports = parse_connectors(listing->json);
     if (!reports || reports->empty()) return reports;
+
     for (ConnectorReport& report : *reports) {
         auto keys = password_keys(report.config, true, stop);
         if (!keys) return keys.error();
         report.password_keys = std::move(*keys);
     }
     add_active_topics(*reports, stop);
+
     if (deployment() == Deployment::external) return reports;
     for (const RestEndpoint::Worker& worker : endpoint_.running_workers()) {
         if (const auto tasks = endpoint_.call_worker(
@@ -147,11 +157,13 @@ base::Result<RestRequest> RestClient::config_request(const std::string& name, ap
     if (has_masked_secret(config)) {
         const auto current = call_connector(name, {"GET", "/config"}, stop);
         if (!current && !failed_with(current, ErrorCategory::not_found)) return current.error();
+
         auto restored = restore_secrets(std::move(config), current ? parse_config(members_of(current->json))
                                                                    : api::ConnectProperties());
         if (!restored) return restored.error();
         config = std::move(*restored);
     }
+
     if (!name.empty()) config["name"] = name;
     const auto keys = password_keys(config, false, stop);
     if (!keys) return keys.error();
@@ -165,10 +177,12 @@ base::Result<api::ConnectorValidationResponse> RestClient::validate(const api::V
         return base::Error(ErrorCategory::invalid_config,
                            "The configuration has no connector.class. Add it.");
     }
+
     auto request = config_request(command.ref.name, command.config, stop);
     if (!request) return request.error();
     request->target = "/connector-plugins/" + iam::percent_encoded(class_name) + "/config/validate";
     auto response = endpoint_.call(*request, stop);
+
     // Older workers fail the whole validation of a sink that has no topics yet.
     const bool lacks_topics =
         !response && response.error().detail.starts_with("Must configure one of topics");
@@ -176,8 +190,10 @@ base::Result<api::ConnectorValidationResponse> RestClient::validate(const api::V
         request->body["topics"] = "placeholder";
         response = endpoint_.call(*request, stop);
     }
+
     auto validation = response ? parse_validation(response->json) : response.error();
     if (!validation) return validation;
+
     validation->notices = response->notices;
     for (api::ConnectorConfigKey& key : validation->keys) {
         for (std::string& error : key.errors) error = explain_refusal(error, request->secrets, deployment());
@@ -195,9 +211,11 @@ base::Result<api::ConnectorSavedResponse> RestClient::put(const api::PutConnecto
         return base::Error(ErrorCategory::invalid_argument,
                            "A connector name cannot contain /, % or \\, or start or end with a space.");
     }
+
     const auto request = config_request(name, command.config, stop);
     if (!request) return request.error();
     if (deployment() != Deployment::external) request->secrets.register_all();
+
     const auto response =
         command.replace
             ? call_connector(name, {"PUT", "/config", request->body, request->secrets}, stop)
@@ -205,6 +223,7 @@ base::Result<api::ConnectorSavedResponse> RestClient::put(const api::PutConnecto
                   {"POST", "/connectors", {{"name", name}, {"config", request->body}}, request->secrets},
                   stop);
     if (!response) return response.error();
+
     // Listings omit a new connector until it has a status.
     await_status(name, stop, [](const base::JsonObject&) { return true; });
     return api::ConnectorSavedResponse{response->notices};
@@ -217,12 +236,15 @@ base::Result<api::ConnectorPreviewResponse> RestClient::preview(const api::Previ
                            "A preview needs Riparium's own workers. Clone the topic into a local cluster, "
                            "and preview it there.");
     }
+
     const auto request = config_request(command.ref.name, command.config, stop);
     if (!request) return request.error();
+
     const base::JsonObject body{
         {"config", request->body}, {"topic", command.topic}, {"records", records_json(command.records)}};
     const auto response = endpoint_.call({"POST", "/riparium/preview", body, request->secrets}, stop);
     auto result = response ? parse_preview(response->json) : response.error();
+
     if (result) {
         for (auto& stages : result->records) {
             for (api::PreviewStage& stage : stages)
@@ -258,10 +280,12 @@ base::Result<> RestClient::restart(const api::ControlConnector& command, Stop st
         return outcome_of(call_connector(name, {"POST", fmt::format("/tasks/{}/restart", task)}, stop));
     };
     if (command.task) return restart_task(*command.task);
+
     const bool only_failed = command.action == api::ControlConnector::Action::restart_failed;
     const auto response = call_connector(
         name, {"POST", fmt::format("/restart?includeTasks=true&onlyFailed={}", only_failed)}, stop);
     if (!response || !response->json.is_null()) return outcome_of(response);
+
     // Connect before 3.0 ignores the query, restarts no task and responds without a body.
     const auto status = call_connector(name, {"GET", "/status"}, stop);
     if (!status) return status.error();
@@ -282,13 +306,16 @@ base::Result<> RestClient::alter_offsets(const api::AlterConnectorOffsets& comma
     const std::string& name = command.ref.name;
     const auto body = command.reset ? base::JsonObject() : offsets_json(command.offsets);
     if (!body) return body.error();
+
     const auto before = call_connector(name, {"GET", "/status"}, stop);
     if (!before) return before.error();
+
     if (const auto stopped = call_connector(name, {"PUT", "/stop"}, stop); !stopped) return stopped.error();
     await_status(name, stop, [](const base::JsonObject& status) {
         return base::text_at(status, "connector.state") != "RUNNING" &&
                base::array_at(status, "tasks").empty();
     });
+
     // A task that was still starting has no status, but may have joined the consumer group.
     base::Result<RestResponse> altered = base::Error(ErrorCategory::aborted, "Stopped.");
     endpoint_.repeat(state_change_timeout, stop, [&] {
@@ -300,6 +327,7 @@ base::Result<> RestClient::alter_offsets(const api::AlterConnectorOffsets& comma
         if (!detail.ends_with('.')) detail += '.';
         altered = base::Error(altered.error(), detail + " Check that each topic and partition exists.");
     }
+
     const std::string state = base::text_at(members_of(before->json), "connector.state");
     if (state == "STOPPED") return outcome_of(altered);
     const auto restored = call_connector(name, {"PUT", state == "PAUSED" ? "/pause" : "/resume"}, stop);
@@ -309,6 +337,7 @@ base::Result<> RestClient::alter_offsets(const api::AlterConnectorOffsets& comma
                                        altered ? "The offsets were changed." : altered.error().detail,
                                        restored.error().detail));
     }
+
     // Otherwise a second change would take STOPPED for the state to restore.
     await_status(name, stop, [](const base::JsonObject& status) {
         return base::text_at(status, "connector.state") != "STOPPED";

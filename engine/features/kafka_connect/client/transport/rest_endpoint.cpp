@@ -63,6 +63,7 @@ base::Result<RestResponse> RestEndpoint::call_any(const RestRequest& request, St
     base::Error error(network,
                       "No Kafka Connect worker is running. " +
                           (now.problem.empty() ? "Check the workers' log and their AZs." : now.problem));
+
     for (std::size_t i = 0; i < now.running.size() && !stop.stop_requested(); ++i) {
         const std::size_t index = (now.preferred + i) % now.running.size();
         auto result = call_worker(now.running[index], request, stop);
@@ -71,10 +72,12 @@ base::Result<RestResponse> RestEndpoint::call_any(const RestRequest& request, St
             if (error.code != kafka::ErrorCode::rebalance_in_progress) error = result.error();
             continue;
         }
+
         const std::lock_guard lock(mutex_);
         state_.preferred = index + failed_with(result, timed_out);
         return result;
     }
+
     return error;
 }
 
@@ -87,16 +90,19 @@ base::Result<RestResponse> RestEndpoint::call_worker(const Worker& worker, const
     sent.timeout = std::chrono::seconds(request.is_poll ? 10 : request.method == "GET" ? 30 : 100);
     sent.keep_connection = request.is_poll;
     if (!request.body.empty()) sent.body = base::json_text(request.body);
+
     const auto response = options_.transport(sent, stop);
     if (!response) {
         return base::Error(response.error(),
                            fmt::format("Cannot reach Kafka Connect: {}.", response.error().detail));
     }
     if (response->status / 100 != 2) return error_of(*response, request.secrets);
+
     RestResponse parsed;
     boost::json::error_code malformed;
     if (!response->body.empty()) parsed.json = boost::json::parse(response->body, malformed);
     if (malformed) return unexpected_response();
+
     const base::Json notices =
         boost::json::parse(http::header_value(response->headers, "riparium-notices"), malformed);
     for (const base::Json& notice : elements_of(notices))
@@ -111,6 +117,7 @@ base::Error RestEndpoint::error_of(const http::ClientResponse& response, const C
     const std::string message = base::text_at(
         body, "message", fmt::format("Kafka Connect responded with the HTTP status {}.", status));
     const auto says = [&](std::string_view text) { return message.find(text) != message.npos; };
+
     if (status == 401) {
         return {unauthenticated,
                 "Kafka Connect requires valid credentials. Check the user name and the password."};
@@ -131,6 +138,7 @@ base::Error RestEndpoint::error_of(const http::ClientResponse& response, const C
         return {kafka::ErrorCode::rebalance_in_progress,
                 "The workers are rebalancing. Try again later. " + secrets.mask(message)};
     }
+
     base::ErrorCategory category = status / 100 == 4 ? invalid_argument : other;
     if (status == 403) category = permission_denied;
     if (status == 404) category = not_found;

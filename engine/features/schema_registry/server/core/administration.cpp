@@ -56,9 +56,11 @@ Deletion plan_subject_deletion(const State& state, const std::string& subject, b
         throw RegistryError{permanent ? ErrorCode::subject_not_soft_deleted : ErrorCode::subject_soft_deleted,
                             wrong_step_message(scope_name(subject), permanent)};
     }
+
     Deletion deletion;
     for (const Version& version : permanent ? all : live) deletion.versions.push_back(version.number);
     require_unreferenced(state, subject, deletion.versions, permanent);
+
     deletion.records = permanent ? tombstones(state, subject, deletion.versions)
                                  : LogRecords{DeleteSubjectRecord{subject, all.back().number}};
     return deletion;
@@ -67,15 +69,18 @@ Deletion plan_subject_deletion(const State& state, const std::string& subject, b
 Deletion plan_version_deletion(const State& state, const VersionKey& key, bool permanent) {
     const bool latest_live = key.version == serde::latest_version && !permanent;
     const Version version = state.require_version(key, latest_live ? Deleted::hidden : Deleted::included);
+
     require_writable(state, key.subject);
     if (permanent != version.deleted) {
         throw RegistryError{
             permanent ? ErrorCode::version_not_soft_deleted : ErrorCode::version_soft_deleted,
             wrong_step_message(fmt::format("Version {} of '{}'", version.number, key.subject), permanent)};
     }
+
     const std::vector<std::int32_t> versions{version.number};
     require_unreferenced(state, key.subject, versions, permanent);
     if (permanent) return {versions, tombstones(state, key.subject, versions)};
+
     const StoredSchema& schema = state.schema_of(version);
     return {versions,
             {SchemaRecord{key.subject, version.number, schema.id, schema.guid, schema.definition, true}}};

@@ -113,6 +113,7 @@ LogRecord decode_schema(const JsonObject& key, const std::optional<JsonObject>& 
     std::string subject = required_text(key, "subject");
     const std::int32_t version = required_positive(key, "version");
     if (!value) return SchemaTombstone{std::move(subject), version};
+
     SchemaRecord record{std::move(subject),
                         version,
                         required_positive(*value, "id"),
@@ -135,14 +136,17 @@ SubjectConfig decode_config(const JsonObject& value) {
 LogRecord decode_or_throw(const EncodedRecord& record) {
     const auto key = base::parse_object(record.key);
     if (!key) throw_malformed("The key is not a JSON object.");
+
     const auto value = record.value ? base::parse_object(*record.value) : std::nullopt;
     if (record.value && !value) throw_malformed("The value is not a JSON object.");
+
     const std::string type = required_text(*key, "keytype"), subject = base::text_at(*key, "subject");
     if (type == "SCHEMA") return decode_schema(*key, value);
     if (type == "CONFIG")
         return ConfigRecord{subject, value ? std::optional(decode_config(*value)) : std::nullopt};
     if (type == "MODE")
         return ModeRecord{subject, value ? optional_enum<serde::RegistryMode>(*value, "mode") : std::nullopt};
+
     if (!value) return NoopRecord{};
     if (type == "DELETE_SUBJECT") return DeleteSubjectRecord{subject, required_positive(*value, "version")};
     if (type == "CLEAR_SUBJECT") return ClearSubjectRecord{subject};
@@ -179,19 +183,23 @@ serde::SchemaDefinition read_definition(const JsonObject& object) {
     definition.type =
         optional_enum<serde::SchemaType>(object, "schemaType").value_or(serde::SchemaType::avro);
     definition.text = required_text(object, "schema");
+
     const base::Json* references = non_null_member(object, "references");
     if (!references) return definition;
     if (!references->is_array() || references->get_array().size() > serde::max_dependencies) {
         throw_malformed(fmt::format("The member 'references' must be an array of at most {} objects.",
                                     serde::max_dependencies));
     }
+
     for (const base::Json& item : references->get_array()) {
         const JsonObject* reference = item.if_object();
         const auto version = reference ? read_int32(*reference, "version") : std::nullopt;
         if (!version) throw_malformed("A reference must be an object with a name, a subject and a version.");
+
         definition.references.push_back(
             {required_text(*reference, "name"), required_text(*reference, "subject"), *version});
     }
+
     return definition;
 }
 
@@ -220,6 +228,7 @@ base::Uuid guid_of(const serde::SchemaDefinition& definition) {
         base::store_be(version.data(), reference.version);
         input.append(reference.name).append(reference.subject).append(base::as_text(version));
     }
+
     base::Uuid guid;
     std::ranges::copy(crypto::md5(base::as_bytes(input)), guid.bytes.begin());
     return guid;

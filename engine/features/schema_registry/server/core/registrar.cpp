@@ -36,23 +36,28 @@ serde::SchemaResult<serde::SchemaSource> resolve_references(const State& state,
          pending.pop_front()) {
         for (const serde::SchemaReference& reference : pending.front()->references) {
             if (source.dependencies.contains(reference.name)) continue;
+
             const auto version =
                 state.find_version({reference.subject, reference.version}, Deleted::included);
             if (!version) return serde::SchemaError{missing_reference_message(reference)};
+
             const serde::SchemaDefinition& target = state.schema_of(*version).definition;
             if (target.type != definition.type) {
                 return serde::SchemaError{fmt::format("the reference '{}' is {}, not {}.", reference.name,
                                                       serde::name_of(target.type),
                                                       serde::name_of(definition.type))};
             }
+
             source.dependencies.emplace(reference.name, target.text);
             pending.push_back(&target);
+
             bytes += reference.name.size() + target.text.size();
             // parse_schema() reports the exceeded limit.
             if (bytes > serde::max_dependency_bytes || source.dependencies.size() > serde::max_dependencies)
                 return source;
         }
     }
+
     return source;
 }
 
@@ -79,6 +84,7 @@ std::string first_difference(const serde::SchemaDefinition& stored,
     if (stored.type != requested.type)
         return fmt::format("has the schemaType {}", serde::name_of(stored.type));
     if (stored.text == requested.text) return "has the same text, but other references";
+
     constexpr std::size_t context = 30;
     const auto common = static_cast<std::size_t>(std::ranges::mismatch(stored.text, requested.text).in1 -
                                                  stored.text.begin());
@@ -108,6 +114,7 @@ std::vector<std::string> Registrar::check(const SchemaRequest& request, std::opt
     }
     if (version && !earlier.empty())
         earlier = {state_.require_version({request.subject, *version}, Deleted::hidden)};
+
     const Candidate candidate = prepare(request, Deleted::hidden);
     validate(candidate);
     return incompatibilities(candidate, earlier);
@@ -117,13 +124,16 @@ Registration Registrar::plan(const SchemaRequest& request) {
     const std::string& subject = request.subject;
     const bool importing = state_.effective_mode(subject) == serde::RegistryMode::import;
     if (importing && request.id) return plan_import(request);
+
     Candidate candidate = prepare(request, Deleted::hidden);
+
     // Serializers register at every start, so a known schema succeeds in every mode.
     const bool may_add = state_.effective_mode(subject) == serde::RegistryMode::read_write;
     if (const auto found =
             may_add ? find_equal(candidate, Deleted::hidden) : find_equivalent(candidate, Deleted::hidden);
         found && request.id.value_or(found->id) == found->id)
         return existing(subject, *found);
+
     validate(candidate);
     require_writable(state_, subject);
     if (importing) {
@@ -133,6 +143,7 @@ Registration Registrar::plan(const SchemaRequest& request) {
                 "Subject '{}' is in IMPORT mode. Give the schema an ID, or set the mode to READWRITE.",
                 subject)};
     }
+
     const std::int32_t version = next_version(subject);
     if (version == 1 && subject.starts_with(":.")) {
         throw RegistryError{ErrorCode::invalid_subject,
@@ -144,6 +155,7 @@ Registration Registrar::plan(const SchemaRequest& request) {
             fmt::format("Subject '{}' is not in IMPORT mode, so the ID and the version cannot be chosen.",
                         subject)};
     }
+
     if (const auto messages = incompatibilities(candidate, state_.versions(subject, Deleted::hidden));
         !messages.empty()) {
         throw RegistryError{ErrorCode::incompatible,
@@ -153,6 +165,7 @@ Registration Registrar::plan(const SchemaRequest& request) {
                                         serde::name_of(*state_.effective_config(subject).compatibility),
                                         fmt::join(messages, " "))};
     }
+
     const StoredSchema* known = state_.find(candidate.definition);
     const std::int32_t id = known ? known->id : successor(state_.max_id(), "ID");
     return {{subject, version, id, guid_of(candidate.definition), std::move(candidate.definition)}, true};
@@ -165,16 +178,20 @@ Registration Registrar::plan_import(const SchemaRequest& request) {
         throw RegistryError{ErrorCode::not_permitted,
                             fmt::format("ID {} already belongs to another schema.", *request.id)};
     }
+
     const auto occupant = request.version
                               ? state_.find_version({request.subject, *request.version}, Deleted::included)
                               : find_equal(candidate, Deleted::hidden);
     if (occupant && occupant->id == request.id && !occupant->deleted)
         return existing(request.subject, *occupant);
+
     const bool replaces = occupant && occupant->id != request.id && request.version;
     const auto displaced = replaces ? displace(request.subject, *occupant) : std::nullopt;
+
     const std::int32_t version = request.version ? *request.version : next_version(request.subject);
     if (known)
         return {{request.subject, version, known->id, known->guid, known->definition}, true, displaced};
+
     // Other registries format .proto text differently. Keeping their text keeps the GUID that records refer
     // to.
     const bool is_proto_text = request.definition.type == serde::SchemaType::protobuf &&
@@ -194,8 +211,10 @@ std::optional<SchemaRecord> Registrar::displace(const std::string& subject, cons
                                         version.number, subject, version.id,
                                         version.deleted ? ", which another schema references" : "")};
     }
+
     const StoredSchema& schema = state_.schema_of(version);
     if (schema.versions.size() > 1) return std::nullopt;
+
     const std::string keeper = "_replaced." + subject;
     return SchemaRecord{keeper, next_version(keeper), schema.id, schema.guid, schema.definition, true};
 }
@@ -242,6 +261,7 @@ Registrar::Candidate Registrar::prepare(const SchemaRequest& request, Deleted re
                         request.normalize ||
                             state_.effective_config(request.subject).normalize.value_or(false)};
     serde::SchemaDefinition& definition = candidate.definition;
+
     for (serde::SchemaReference& reference : definition.references) {
         const auto target =
             state_.find_version({reference.subject, reference.version},
@@ -250,12 +270,15 @@ Registrar::Candidate Registrar::prepare(const SchemaRequest& request, Deleted re
         reference.version = target->number;
     }
     if (candidate.normalized) definition.references = sorted_references(std::move(definition.references));
+
     candidate.parsed = parse(definition);
     candidate.sent_text = definition.text;
     definition.text = candidate.parsed->canonical_text(candidate.normalized);
+
     // A text that the log or the parser would reject later must never get an ID.
     if (base::as_utf8(definition.text) != definition.text) throw_invalid_schema("it contains invalid UTF-8.");
     if (definition.text != request.definition.text && !state_.find(definition)) parse(definition);
+
     return candidate;
 }
 
@@ -264,6 +287,7 @@ std::optional<Version> Registrar::find_equal(const Candidate& candidate, Deleted
     auto found = std::find_if(versions.rbegin(), versions.rend(), [&](const Version& version) {
         return state_.schema_of(version).definition == candidate.definition;
     });
+
     if (found == versions.rend()) {
         found = std::find_if(versions.rbegin(), versions.rend(), [&](const Version& version) {
             return is_equal(state_.schema_of(version), candidate);
@@ -293,13 +317,16 @@ bool Registrar::is_equal(const StoredSchema& stored, const Candidate& candidate)
     if (stored.definition.type != wanted.type ||
         (!inlined && sorted_references(stored.definition.references) != sorted_references(wanted.references)))
         return false;
+
     const std::hash<std::string> hash;
     const std::pair key(stored.guid, candidate.normalized);
     if (const auto cached = text_hashes_.find(key);
         !inlined && cached != text_hashes_.end() && cached->second != hash(wanted.text))
         return false;
+
     const auto parsed = try_parse(stored.definition);
     if (!parsed) return false;
+
     const std::string text =
         inlined ? static_cast<const serde::AvroSchema&>(**parsed).resolved_text(candidate.normalized)
                 : (*parsed)->canonical_text(candidate.normalized);
@@ -312,6 +339,7 @@ std::vector<std::string> Registrar::incompatibilities(const Candidate& candidate
                                                       const std::vector<Version>& earlier) const {
     const serde::CompatibilityLevel level = *state_.effective_config(candidate.subject).compatibility;
     if (level == serde::CompatibilityLevel::none) return {};
+
     for (auto version = earlier.rbegin(); version != earlier.rend(); ++version) {
         const auto parsed = try_parse(state_.schema_of(*version).definition);
         if (!parsed) {
@@ -319,9 +347,11 @@ std::vector<std::string> Registrar::incompatibilities(const Candidate& candidate
                 fmt::format("Version {} is invalid ({}). Delete it, or set the compatibility level to NONE.",
                             version->number, serde::describe(parsed.error()))};
         }
+
         auto messages = serde::check_compatibility(level, *candidate.parsed, **parsed, version->number);
         if (!messages.empty() || !serde::is_transitive(level)) return messages;
     }
+
     return {};
 }
 

@@ -27,6 +27,7 @@ base::Result<> State::apply(LogRecord record) {
 void State::replay(SchemaRecord record) {
     replay(SchemaTombstone{record.subject, record.version});
     max_id_ = std::max(max_id_, record.id);
+
     const auto [entry, is_new] = schemas_.try_emplace(record.id);
     if (is_new) {
         ids_by_guid_.emplace(record.guid, record.id);
@@ -34,6 +35,7 @@ void State::replay(SchemaRecord record) {
             referring_ids_.emplace(VersionKey{reference.subject, reference.version}, record.id);
         entry->second = {record.id, record.guid, std::move(record.definition), {}};
     }
+
     entry->second.versions.insert({record.subject, record.version});
     subjects_[record.subject][record.version] = {record.version, record.id, record.deleted};
 }
@@ -41,13 +43,16 @@ void State::replay(SchemaRecord record) {
 void State::replay(const SchemaTombstone& record) {
     const auto subject = subjects_.find(record.subject);
     if (subject == subjects_.end()) return;
+
     const auto removed = subject->second.extract(record.version);
     if (!removed) return;
     if (subject->second.empty()) subjects_.erase(subject);
+
     const std::int32_t id = removed.mapped().id;
     StoredSchema& schema = schemas_.at(id);
     schema.versions.erase({record.subject, record.version});
     if (!schema.versions.empty()) return;
+
     ids_by_guid_.erase({schema.guid, id});
     for (const serde::SchemaReference& reference : schema.definition.references)
         referring_ids_.erase({{reference.subject, reference.version}, id});
@@ -118,11 +123,13 @@ std::vector<Version> State::versions(const std::string& subject, Deleted deleted
 std::optional<Version> State::find_version(const VersionKey& key, Deleted deleted) const {
     const auto subject = subjects_.find(key.subject);
     if (subject == subjects_.end()) return std::nullopt;
+
     const auto& all = subject->second;
     if (key.version == serde::latest_version) {
         for (auto at = all.rbegin(); at != all.rend(); ++at)
             if (is_visible(at->second, deleted)) return at->second;
     }
+
     const auto found = all.find(key.version);
     if (found == all.end() || !is_visible(found->second, deleted)) return std::nullopt;
     return found->second;

@@ -35,11 +35,13 @@ void DelayedRemoteListOffsets::reply() {
         const auto found =
             error == kafka::ErrorCode::none ? search.operation->found : storage::TimestampOffset();
         if (!found) continue;
+
         search.row->error_code = node::to_wire(error);
         search.row->timestamp = found->timestamp;
         search.row->offset = found->offset.value;
         search.row->leader_epoch = found->leader_epoch.value;
     }
+
     timer_.cancel();
     // The reply may close the connection or start its next request, which destroys this object.
     const auto response = std::move(response_);

@@ -26,33 +26,39 @@ constexpr auto remote_block_protection = std::chrono::seconds(5),
 base::Result<RemoteFetched> RemoteFetchBuffer::read(const Partition& partition, const RemoteFetch& fetch) {
     const base::Instant now = loop_.turn_time();
     if (!timer_.armed()) timer_.set_after(remote_sweep_interval, [this] { sweep(); });
+
     Client& client = clients_[fetch.connection];
     if (fetch.may_repeat) {
         drop_if(client, [&](const Block& old) {
             return old.key == partition.key() && old.loaded() && old.load->next_offset <= fetch.from;
         });
     }
+
     RemoteFetched result{.records = {{}, fetch.from}, .aborted = {}, .pending = true};
     Block* block = find(client, partition, fetch.read_committed, fetch.from);
     if (!block) {
         const std::size_t size = block_size(fetch.max_bytes);
         client.out_of_memory = client.out_of_memory || !make_room(client, size);
         if (client.out_of_memory) return result;
+
         block = &load(partition, fetch, fetch.from, size);
         block->use = Block::Use::awaited;
         block->linger_until = now + remote_fetch_linger;
     }
+
     block->used_at = now;
     if (!block->status->done) {
         block->use = Block::Use::awaited;
         result.just_started = now < block->linger_until;
         return result;
     }
+
     if (!block->loaded()) {
         if (block->use == Block::Use::idle) return result; // sweep() allows the next attempt.
         block->use = Block::Use::returned;
         return base::Error(block->status->error);
     }
+
     result.pending = false;
     while (block && block->loaded()) {
         const bool exhausted = take(*block, fetch, result);
@@ -62,6 +68,7 @@ base::Result<RemoteFetched> RemoteFetchBuffer::read(const Partition& partition, 
         block =
             exhausted ? find(client, partition, fetch.read_committed, result.records.next_offset) : nullptr;
     }
+
     return result;
 }
 
@@ -76,6 +83,7 @@ RemoteFetchBuffer::Block* RemoteFetchBuffer::find(Client& client, const Partitio
             (block.loaded() && offset > block.from && offset < block.load->next_offset))
             return &block;
     }
+
     return nullptr;
 }
 
@@ -83,6 +91,7 @@ bool RemoteFetchBuffer::take(const Block& block, const RemoteFetch& fetch, Remot
     const base::Buffer& batches = block.load->batches;
     const Offset from = into.records.next_offset;
     const std::size_t taken = into.records.bytes();
+
     std::size_t begin = block.load->position_before(from), size = 0;
     records::BatchWalker walker(batches.bytes().subspan(begin));
     while (const auto at = walker.next()) {
@@ -90,17 +99,21 @@ bool RemoteFetchBuffer::take(const Block& block, const RemoteFetch& fetch, Remot
             begin += at->bytes.size();
             continue;
         }
+
         const bool forced = fetch.at_least_one_batch && taken + size == 0;
         if (at->header.next_offset() > fetch.limit.value ||
             (!forced && taken + size + at->bytes.size() > fetch.max_bytes))
             break;
+
         size += at->bytes.size();
         into.records.next_offset = Offset(at->header.next_offset());
     }
     if (size == 0) return false;
+
     // A small response that the client does not read must not keep a large block in memory.
     const base::Buffer slice = batches.slice(begin, size);
     into.records.data.push_back(size < batches.size() / 8 ? base::Buffer::copy_of(slice.bytes()) : slice);
+
     constexpr auto marker = &storage::AbortedTransaction::last_offset;
     const auto& aborted = block.load->aborted;
     for (auto at = std::ranges::lower_bound(aborted, from, {}, marker); at != aborted.end(); ++at) {
@@ -111,6 +124,7 @@ bool RemoteFetchBuffer::take(const Block& block, const RemoteFetch& fetch, Remot
         }
         if (at->last_stable_offset >= into.records.next_offset) break;
     }
+
     return begin + size == batches.size();
 }
 
@@ -125,6 +139,7 @@ RemoteFetchBuffer::Block& RemoteFetchBuffer::load(const Partition& partition, co
     block.read_committed = fetch.read_committed;
     block.from = from;
     block.used_at = loop_.turn_time();
+
     block.load = std::make_shared<RemoteBatchLoad>(from, fetch.limit, size, fetch.read_committed);
     block.status =
         scheduler_.start(fetch.connection, partition, block.load,
@@ -136,12 +151,14 @@ RemoteFetchBuffer::Block& RemoteFetchBuffer::load(const Partition& partition, co
 void RemoteFetchBuffer::read_ahead(Block& after, const Partition& partition, const RemoteFetch& fetch) {
     Client& client = clients_.at(fetch.connection);
     const Offset from = after.load->next_offset;
+
     // Blocks grow while a consumer keeps reading, which hides the latency of the store.
     const std::size_t size = block_size(std::max(fetch.max_bytes, 2 * after.bytes));
     const bool has_room =
         client.bytes + size <= max_connection_bytes / 2 && bytes_ + size <= max_total_bytes / 2;
     if (after.has_read_ahead || !has_room || from >= std::min(fetch.limit, partition.local_log_start()))
         return;
+
     after.has_read_ahead = true;
     if (!find(client, partition, fetch.read_committed, from)) load(partition, fetch, from, size);
 }
@@ -152,6 +169,7 @@ void RemoteFetchBuffer::on_loaded(std::uint64_t connection, Block& block) {
         block.load->batches.size() + block.load->aborted.size() * sizeof(storage::AbortedTransaction);
     resize(client, block, std::max(size, min_remote_block_bytes));
     block.used_at = loop_.turn_time();
+
     if (std::exchange(client.out_of_memory, false) || block.use == Block::Use::awaited) wake_(connection);
     // The error of a read-ahead may be outdated when the consumer gets there.
     if (!block.loaded() && block.use == Block::Use::idle)
@@ -170,8 +188,10 @@ bool RemoteFetchBuffer::make_room(Client& client, std::size_t size) {
     const auto rank = [](const Block& block) {
         return std::pair(block.use != Block::Use::idle, block.used_at);
     };
+
     while (client.bytes + size > max_connection_bytes || bytes_ + size > max_total_bytes) {
         const bool own_limit = client.bytes + size > max_connection_bytes;
+
         Client* owner = nullptr;
         const Block* victim = nullptr;
         for (auto& [connection, other] : clients_) {
@@ -185,10 +205,12 @@ bool RemoteFetchBuffer::make_room(Client& client, std::size_t size) {
                 victim = &block;
             }
         }
+
         if (!victim) return false;
         if (owner != &client && victim->use == Block::Use::awaited) owner->out_of_memory = true;
         drop_if(*owner, [&](const Block& block) { return &block == victim; });
     }
+
     return true;
 }
 
@@ -224,10 +246,12 @@ void RemoteFetchBuffer::sweep() {
         return block.status->done &&
                (block.used_at < expired || (!block.loaded() && block.use == Block::Use::idle));
     };
+
     for (auto& [connection, client] : clients_) {
         const bool dropped = drop_if(client, is_obsolete) > 0;
         if (std::exchange(client.out_of_memory, false) || dropped) wake_(connection);
     }
+
     std::erase_if(clients_, [](const auto& client) { return client.second.blocks.empty(); });
     if (!clients_.empty()) timer_.set_after(remote_sweep_interval, [this] { sweep(); });
 }

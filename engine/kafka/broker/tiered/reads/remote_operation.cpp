@@ -24,11 +24,14 @@ base::Result<const tiering::SegmentRange*> RemoteBatchLoad::plan(Partition& part
                                                                  const tiering::RemoteView& view) {
     // The log start offset has passed these records, which the next fetch reports.
     if (markers_from_ < partition.log_start()) return base::Error(kafka::ErrorCode::offset_not_available);
+
     if (batches.empty()) {
         if (const tiering::SegmentRange* range = view.find(next_offset)) return range;
         return no_remote_segment(partition, next_offset);
     }
+
     if (!needs_aborts_) return nullptr;
+
     // Local retention may have moved markers to the remote tier since the previous step.
     for (auto range = view.from(markers_from_); markers_from_ < partition.local_log_start(); ++range) {
         if (range == view.ranges().end() || range->offsets.start > markers_from_)
@@ -36,6 +39,7 @@ base::Result<const tiering::SegmentRange*> RemoteBatchLoad::plan(Partition& part
         if (!range->segment->txn_index_empty) return &*range;
         markers_from_ = range->offsets.end;
     }
+
     const auto local = partition.log()->aborted().overlapping(markers_from_, next_offset);
     aborted.insert(aborted.end(), local.begin(), local.end());
     return nullptr;
@@ -48,12 +52,15 @@ base::Result<std::size_t> RemoteBatchLoad::execute(remote_storage::SegmentReader
         const auto complete = reader.collect_aborted(*range.segment, markers_from_, next_offset,
                                                      range.offsets.end, aborted, stop);
         if (!complete) return complete.error();
+
         needs_aborts_ = !*complete;
         markers_from_ = range.offsets.end;
         return std::size_t{0};
     }
+
     const auto read = reader.read(*range.segment, next_offset, max_bytes_, stop);
     if (!read) return read.error();
+
     const Offset upto = std::min(limit_, range.offsets.end);
     records::BatchWalker walker(read->data.bytes());
     std::size_t size = 0;
@@ -65,6 +72,7 @@ base::Result<std::size_t> RemoteBatchLoad::execute(remote_storage::SegmentReader
         next_offset = Offset(at->header.next_offset());
         needs_aborts_ = needs_aborts_ || (read_committed_ && at->header.transactional());
     }
+
     if (size > 0) {
         batches =
             size == read->data.size() ? read->data : base::Buffer::copy_of(read->data.bytes().first(size));
@@ -91,8 +99,10 @@ base::Result<const tiering::SegmentRange*> RemoteOffsetSearch::plan(Partition& p
             found = storage::TimestampOffset{base::no_timestamp, offset, partition.log()->epoch_of(offset)};
         return nullptr;
     }
+
     if (found && found->offset >= from_) return nullptr;
     found.reset();
+
     for (auto range = view.from(from_); from_ < limit_; from_ = (range++)->offsets.end) {
         if (range == view.ranges().end() || range->offsets.start > from_)
             return no_remote_segment(partition, from_);

@@ -59,6 +59,7 @@ void RemoteReadScheduler::plan(const JobPtr& job) {
         log_failure({ErrorCode::kafka_storage_error, "Tiered storage is not enabled on this broker"});
         return finish(*job, ErrorCode::kafka_storage_error);
     }
+
     const auto view = tier->view(*partition);
     const auto range = view ? job->operation->plan(*partition, **view) : view.error();
     if (!range) {
@@ -66,11 +67,13 @@ void RemoteReadScheduler::plan(const JobPtr& job) {
         if (remote_storage::is_damage(range.error())) log_failure(range.error());
         return finish(*job, range.error().code);
     }
+
     if (!*range) {
         // Recording each step would clear the error of a segment whose transaction index is damaged.
         for (const auto& [segment, bytes] : job->bytes_read) tier->record_read(job->key, segment, bytes);
         return finish(*job, ErrorCode::none);
     }
+
     job->range = **range;
     Client& client = clients_[job->connection];
     if (client.turn == 0) client.turn = job->id;
@@ -91,6 +94,7 @@ void RemoteReadScheduler::await_metadata(const JobPtr& job, const Partition& par
 
 void RemoteReadScheduler::dispatch() {
     constexpr auto retry_interval = std::chrono::milliseconds(20);
+
     RemoteTier* tier = broker_.remote_tier();
     while (tier && running_ < tier->reader_threads()) {
         const std::size_t share = std::max<std::size_t>(1, tier->reader_threads() / 2);
@@ -100,9 +104,11 @@ void RemoteReadScheduler::dispatch() {
                 next = &client;
         }
         if (!next) return;
+
         // Polling lets a raised quota take effect at once.
         if (tier->next_read_at() > broker_.loop().turn_time() || !run(next->queued.begin()->second.lock()))
             return timer_.set_after(retry_interval, [this] { dispatch(); });
+
         next->queued.erase(next->queued.begin());
         next->turn = ++sequence_;
         ++next->running;
@@ -112,6 +118,7 @@ void RemoteReadScheduler::dispatch() {
 
 bool RemoteReadScheduler::run(const JobPtr& job) {
     if (!reader_) reader_ = std::make_shared<remote_storage::SegmentReader>(broker_.config().remote_store);
+
     const auto result =
         std::make_shared<base::Result<std::size_t>>(base::Error(ErrorCode::kafka_storage_error));
     auto work = [result, reader = reader_, operation = job->operation, range = job->range,
@@ -119,30 +126,36 @@ bool RemoteReadScheduler::run(const JobPtr& job) {
         const std::stop_callback forward(broker_stop, [&] { cancellation.request_stop(); });
         *result = operation->execute(*reader, range, cancellation.get_token());
     };
+
     auto done = [this, result, alive = std::weak_ptr(alive_), weak = std::weak_ptr(job),
                  connection = job->connection] {
         if (alive.expired()) return;
+
         --running_;
         --clients_.at(connection).running;
         if (const JobPtr executed = weak.lock()) on_executed(executed, *result);
         forget_if_idle(connection);
         dispatch();
     };
+
     return broker_.remote_tier()->run_reader(std::move(work), std::move(done));
 }
 
 void RemoteReadScheduler::on_executed(const JobPtr& job, const base::Result<std::size_t>& result) {
     const base::Uuid segment = job->range.segment->id;
     if (result) job->bytes_read[segment] += *result;
+
     const Partition* partition = partition_of(*job);
     RemoteTier* tier = broker_.remote_tier();
     if (result || !partition || !tier) return plan(job);
+
     // A segment that was deleted during the read is not damaged.
     const tiering::SegmentPtr current = tier->remote_log(*partition).segment(segment);
     if (!current || current->state != tiering::SegmentState::copy_finished ||
         job->range.offsets.end <= partition->log_start() ||
         result.error().code == ErrorCode::offset_not_available)
         return finish(*job, ErrorCode::offset_not_available);
+
     tier->record_read(job->key, segment, result);
     log_failure(result.error());
     finish(*job, result.error().code);

@@ -42,9 +42,11 @@ final class ClusterProcess {
         builder.environment().keySet().removeAll(List.of("RIPARIUM_CONTEXT", "KAFKA_BOOTSTRAP_SERVERS", "SCHEMA_REGISTRY_URL",
                 "KAFKA_CONNECT_URL", "KSQL_URL"));
         builder.environment().put("RIPARIUM_DATA_DIR", value("data_dir").orElseThrow());
+
         Process command = start(builder.redirectInput(ProcessBuilder.Redirect.DISCARD.file()));
         CompletableFuture<String> errors = readInBackground(command.getErrorStream());
         String output = read(command.getInputStream());
+
         if (command.onExit().join().exitValue() != 0) {
             throw new IllegalStateException(output + errors.join());
         }
@@ -58,8 +60,10 @@ final class ClusterProcess {
             builder.command().add("--report=scenario-report/" + UUID.randomUUID());
         }
         builder.command().addAll(List.of(arguments));
+
         Process runner = start(builder.redirectInput(ProcessBuilder.Redirect.DISCARD.file()).redirectErrorStream(true));
         String summary = read(runner.getInputStream());
+
         return switch (runner.onExit().join().exitValue()) {
             case 0 -> summary;
             case 1 -> throw new AssertionError(summary);

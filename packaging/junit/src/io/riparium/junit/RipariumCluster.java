@@ -96,12 +96,14 @@ public final class RipariumCluster implements BeforeAllCallback, BeforeEachCallb
             properties.setProperty("bootstrap.servers", bootstrapServers());
             return properties;
         }
+
         require(listener.optionValue(), "The listener " + listener + " is not open. Add it to withListeners().");
         try (Reader file = Files.newBufferedReader(clients.resolve(listener.optionValue()).resolve("client.properties"))) {
             properties.load(file);
         } catch (IOException error) {
             throw new UncheckedIOException(error);
         }
+
         if (listener == Listener.IAM && hasAwsEndpoint()) {
             // Without a profile, aws-msk-iam-auth prefers the user's real keys in the environment to the system properties.
             properties.setProperty("sasl.jaas.config",
@@ -208,6 +210,7 @@ public final class RipariumCluster implements BeforeAllCallback, BeforeEachCallb
         if (process != null) {
             return;
         }
+
         process = new ClusterProcess(arguments);
         ownerId = context.getUniqueId();
         if (hasAwsEndpoint()) {

@@ -60,6 +60,7 @@ class OptionsTest {
     @Test
     void aKeyTableAgreesWithTheKeysAndDefaultsOfItsConnector() throws IOException {
         JsonNode rules = new ObjectMapper().readTree(TABLES.resolveSibling("translations.json").toFile());
+
         List<String> wrong = new ArrayList<>();
         for (Connector connector : connectors()) {
             for (var replacement : rules.get("classes").properties()) {
@@ -71,6 +72,7 @@ class OptionsTest {
                 }
             }
         }
+
         assertEquals(List.of(), wrong);
     }
 

@@ -41,6 +41,7 @@ class SourceDelaysTest {
             exchange.close();
         });
         server.start();
+
         BaseSourceTask task = start(name, key + "=777 " + urlKey + "=http://127.0.0.1:" + server.getAddress().getPort());
         try {
             assertEquals(777, task.open("s").read().delayMs());

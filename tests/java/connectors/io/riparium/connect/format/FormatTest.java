@@ -54,9 +54,11 @@ class FormatTest {
                 .put("created", new java.util.Date(123)).put("blob", new byte[]{1, -1})
                 .put("tags", Arrays.asList("a", null)).put("sizes", Map.of("x", 1.5));
         Struct envelope = new Struct(ENVELOPE).put("after", row).put("source", new Struct(SOURCE).put("db", "shop"));
+
         List<Format> formats = new ArrayList<>();
         Stream.of("null", "deflate", "snappy", "bzip2", "zstandard").map(AvroFormat::new).forEach(formats::add);
         Stream.of("none", "snappy", "gzip", "zstd").map(ParquetFormat::new).forEach(formats::add);
+
         Json json = new Json("NUMERIC");
         for (Format format : formats) {
             SchemaAndValue read = roundTrip(format, ENVELOPE, envelope);
@@ -80,6 +82,7 @@ class FormatTest {
         Schema price = SchemaBuilder.struct().field("price", Decimal.schema(2)).build();
         SchemaBuilder recursive = SchemaBuilder.struct().optional();
         recursive.field("next", recursive);
+
         assertThrows(DataException.class, () -> format.encode(null, Map.of()));
         assertThrows(DataException.class, () -> format.encode(Schema.STRING_SCHEMA, "text"));
         assertThrows(DataException.class, () -> format.encode(empty, new Struct(empty)));

@@ -42,11 +42,13 @@ class HttpSinksTest {
         server.createContext("/", exchange -> {
             requests.add(exchange.getRequestMethod() + " " + exchange.getRequestURI() + " "
                     + new String(exchange.getRequestBody().readAllBytes(), UTF_8).replace('"', '\''));
+
             String response = responses.remove(0).replace('\'', '"');
             exchange.sendResponseHeaders(Integer.parseInt(response.substring(0, 3)), 0);
             exchange.getResponseBody().write(response.substring(3).getBytes(UTF_8));
             exchange.close();
         });
+
         server.start();
     }
 
@@ -112,6 +114,7 @@ class HttpSinksTest {
                 + "{'index':{'status':400,'error':{}}},{'index':{'status':429,'error':{}}}]}",
                 "200 {'items':[{'index':{'status':201}}]}");
         List<SinkRecord> records = records("{}", "{}", "{\n}", "{}\n{\"delete\":{}}");
+
         assertThrows(RetriableException.class, () -> task.put(records));
         task.put(records);
         assertEquals("POST /_bulk {'index':{'_index':'t','_id':'k/2'}}\n{ }\n",
@@ -153,6 +156,7 @@ class HttpSinksTest {
             start(urlKey.startsWith("http") ? new HttpSinkTask() : new OpenSearchSinkTask(),
                     "%s=https://127.0.0.1:%d %s=50 http.request.timeout.ms=4000 read.timeout.ms=4000"
                             .formatted(urlKey, silent.getLocalPort(), timeoutKey));
+
             String error = assertThrows(RetriableException.class, () -> task.put(records("{}"))).getMessage();
             assertTrue(error.contains("HttpConnectTimeoutException"), error);
         }

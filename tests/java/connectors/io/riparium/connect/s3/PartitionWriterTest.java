@@ -58,12 +58,14 @@ class PartitionWriterTest implements ObjectStore {
     private List<String> write(String config, String start, Object... values) throws IOException {
         objects.clear();
         metadata.clear();
+
         try (PartitionWriter writer = writer(config)) {
             for (int i = 0; i < values.length; i++) {
                 writer.append(Fixtures.sinkRecord(i, Instant.parse(start).toEpochMilli() + 1000L * i, values[i]), 0);
             }
             writer.uploadIfDue(0);
         }
+
         return List.copyOf(objects.keySet());
     }
 
@@ -73,7 +75,9 @@ class PartitionWriterTest implements ObjectStore {
             objects.clear();
             metadata.clear();
             faults = new Random(seed);
+
             for (long committed = 0; committed < 100;) committed = runUntilCrash(committed, 100);
+
             assertEquals(IntStream.range(0, 100).filter(n -> n % 7 != 0).boxed().toList(), objects.values().stream()
                     .flatMap(List::stream).map(line -> Integer.valueOf(line.replaceAll("\\D", ""))).sorted().toList(),
                     "seed " + seed);
@@ -96,9 +100,11 @@ class PartitionWriterTest implements ObjectStore {
                 } catch (RetriableException e) {
                     nowMs += 5;
                 }
+
                 if (faults.nextInt(4) == 0) committed = Math.max(committed, writer.checkpoint(consumed));
             }
         }
+
         return committed;
     }
 
@@ -128,9 +134,11 @@ class PartitionWriterTest implements ObjectStore {
         try (PartitionWriter evicted = writer("flush.size=9"); PartitionWriter next = writer("flush.size=1")) {
             evicted.setTopicId("old");
             evicted.append(Fixtures.sinkRecord(0, 1000L, 1), 0);
+
             next.setTopicId("new");
             next.append(Fixtures.sinkRecord(0, 1000L, 2), 0);
             next.uploadIfDue(0);
+
             assertThrows(ConnectException.class, evicted::flush);
         }
         assertEquals("[[2]]", objects.values().toString());

@@ -76,6 +76,7 @@ class S3ObjectStoreTest {
                         .metadata(Map.of(PartitionWriter.LAST_OFFSET, "0")).build();
             }
         };
+
         try (TempFile content = TempFile.create()) {
             var upload = new ObjectStore.Upload("t+0+0.json", content, Map.of(), 0, 0, 1);
             for (String change : new String[]{"created", "replaced"}) {
@@ -84,6 +85,7 @@ class S3ObjectStoreTest {
                     return false;
                 }), change);
             }
+
             store(bucket).put(upload, stored -> false);
             assertEquals(3, bucket.writes);
         }

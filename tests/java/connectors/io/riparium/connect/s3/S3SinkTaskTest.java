@@ -52,6 +52,7 @@ class S3SinkTaskTest implements ObjectStore {
             isTopicDeleted |= hasUnnoticedDeletion;
             return true;
         });
+
         task.start(Fixtures.config("name=sink s3.bucket.name=b flush.size=9 retry.backoff.ms=1"));
         task.put(PARTITIONS.stream().map(each -> new SinkRecord("t", each.partition(), null, null, null, "value", 7))
                 .collect(Collectors.toList()));

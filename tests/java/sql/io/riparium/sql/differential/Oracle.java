@@ -51,6 +51,7 @@ final class Oracle implements AutoCloseable {
                 rows.add(new Row(values));
             }
         }
+
         return rows;
     }
 

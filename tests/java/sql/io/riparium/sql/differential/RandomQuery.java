@@ -13,9 +13,11 @@ record RandomQuery(Sql text, int keyColumns) {
         List<String> two = List.of("x", "y");
         List<String> three = List.of("x", "y", "z");
         Sql key = Sql.of("x.k");
+
         List<From> all = new ArrayList<>();
         all.add(new From(Sql.of("s1 x"), List.of("x"), null));
         all.add(new From(Sql.of("t1 x"), List.of("x"), key));
+
         for (String join : List.of("JOIN", "LEFT JOIN")) {
             for (String column : List.of("x.k", "x.s")) {
                 all.add(new From(Sql.of("s1 x " + join + " %s", lookup("t1", "y", column)), two, null));
@@ -24,12 +26,15 @@ record RandomQuery(Sql text, int keyColumns) {
             all.add(new From(Sql.of("s1 x LEFT JOIN %s " + join + " %s", lookup("t1", "y", "x.k"), lookup("t2", "z", "y.s")),
                     three, null));
         }
+
         all.add(new From(Sql.of("t1 x RIGHT JOIN t2 y ON x.k = y.k"), two, Sql.of("y.k")));
         all.add(new From(Sql.of("t1 x FULL JOIN t2 y ON y.k = x.k"), two, new Sql("ROWKEY", "COALESCE(x.k, y.k)")));
+
         Sql within = new Sql("s1 x JOIN s2 y WITHIN 9 MILLISECONDS ON %s", "s1 x JOIN s2 y ON ABS(x.time - y.time) <= 9 AND %s");
         for (String condition : List.of("x.k = y.k", "x.i + 1 = ABS(y.i)")) {
             all.add(new From(within.fill(Sql.of(condition)), two, null));
         }
+
         return all;
     }
 
@@ -45,18 +50,22 @@ record RandomQuery(Sql text, int keyColumns) {
     static RandomQuery aggregation(From from, Random random) {
         RandomExpressions generate = new RandomExpressions(random, from.aliases());
         boolean ofTable = from.key() != null;
+
         Sql string = generate.column(generate.pick("k", "s"));
         Sql number = Sql.of(generate.pick("%s", "%s %% 2", "COALESCE(%s, 0)"), generate.column("i"));
         List<Sql> keys = List.of(List.of(string), List.of(number), List.of(number, string)).get(random.nextInt(3));
         Sql groupBy = keys.stream().reduce((a, b) -> Sql.of("%s, %s", a, b)).orElseThrow();
+
         Sql where = random.nextBoolean() ? Sql.of("TRUE") : generate.condition(1);
         for (Sql key : keys) {
             // Streaming SQL drops a row with a NULL grouping expression.
             where = new Sql(where.ours(), where.sqlite() + " AND " + key.sqlite() + " IS NOT NULL");
         }
+
         Sql having = random.nextBoolean() ? Sql.of("TRUE") : generate.comparison(generate.aggregate(ofTable), Sql.of("2"));
         Sql aggregates = Sql.of("%s AS c1, %s + %s AS c2",
                 generate.aggregate(ofTable), generate.aggregate(ofTable), generate.aggregate(ofTable));
+
         // A group remains after all its rows were retracted, so COUNT(*) > 0 removes it.
         return new RandomQuery(Sql.of("SELECT %s, %s FROM %s WHERE %s GROUP BY %s HAVING COUNT(*) > 0 AND %s",
                 groupBy, aggregates, from.text(), where, groupBy, having), keys.size());

@@ -34,6 +34,7 @@ class SqliteComparisonTest {
         int first = Integer.parseInt(System.getenv().getOrDefault("SQL_SEED", "0"));
         int count = Integer.parseInt(System.getenv().getOrDefault("SQL_QUERIES", "160"));
         List<RandomQuery.From> clauses = RandomQuery.fromClauses();
+
         return IntStream.range(first, first + count).mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> {
             // The first outputs of Random are alike for neighbouring seeds.
             Random random = new Random(new Random(seed).nextLong());
@@ -62,13 +63,16 @@ class SqliteComparisonTest {
                 driver.execute((head + ", %s) WITH (KAFKA_TOPIC = '%1$s', FORMAT = 'JSON', PARTITIONS = 1);")
                         .formatted(source, Oracle.VALUE_COLUMNS));
             }
+
             List<ResultRow> changes = driver.push(query.text().ours() + " EMIT CHANGES;");
             for (int time = 1; time <= RECORDS; time++) {
                 String source = sources.get(random.nextInt(sources.size()));
                 String key = STRINGS[random.nextInt(STRINGS.length)];
                 String value = random.nextInt(5) == 0 ? null : randomValue(random);
+
                 driver.pipe(source, json(key), value, time);
                 oracle.pipe(source, key, value, time);
+
                 if (time % RECORDS_PER_CHECK == 0) {
                     assertEquals(sorted(oracle.query(query.text().sqlite())), sorted(currentRows(changes, query.keyColumns())),
                             "After record " + time + " of " + query.text().ours());
@@ -92,6 +96,7 @@ class SqliteComparisonTest {
         if (keyColumns == 0) {
             return changes.stream().filter(change -> !change.tombstone()).map(ResultRow::values).toList();
         }
+
         Map<Row, Row> table = new HashMap<>();
         for (ResultRow change : changes) {
             Row key = new Row(Arrays.copyOf(change.values().values(), keyColumns));

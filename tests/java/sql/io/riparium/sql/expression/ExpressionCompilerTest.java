@@ -235,6 +235,7 @@ class ExpressionCompilerTest {
                 """, cells -> {
             Expression value = Parser.expression(cells.get(0));
             SqlType type = Parser.type(cells.get(1));
+
             if (cells.get(2).equals("rejected")) {
                 assertThrows(SqlException.class, () -> ExpressionCompiler.compileAs(value, Scope.EMPTY, type));
             } else {

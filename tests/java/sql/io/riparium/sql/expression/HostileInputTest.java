@@ -91,6 +91,7 @@ class HostileInputTest {
                 "CREATE TABLE t ( i DECIMAL ( 2 , 1 ) PRIMARY KEY , p STRUCT < `x` INT > ) WITH ( a = TRUE )",
                 "INSERT INTO s ( i ) VALUES ( 1 )", "PRINT a FROM BEGINNING", "DESCRIBE s EXTENDED");
         String[] words = (String.join(" ", seeds) + " ' \" /* ${x} + IN IS ARRAY ORDER").split(" ");
+
         Random random = new Random(1);
         int compiled = 0;
         for (int i = 0; i < 10_000; i++) {
@@ -98,8 +99,10 @@ class HostileInputTest {
             for (int edits = random.nextInt(1, 3); edits > 0; edits--) {
                 tokens[random.nextInt(tokens.length)] = random.nextInt(4) == 0 ? "" : words[random.nextInt(words.length)];
             }
+
             compiled += compileItems(String.join(" ", tokens));
         }
+
         assertTrue(compiled > 50, "Only " + compiled + " expressions were valid.");
     }
 
@@ -117,6 +120,7 @@ class HostileInputTest {
         } catch (RuntimeException error) {
             throw new AssertionError(text, error);
         }
+
         return compiled;
     }
 }

@@ -55,6 +55,7 @@ class DetectionTest {
     void aStreamIsInferred(String key, String values, String columns, String property, String warning) {
         StreamInference.Result result = infer(key, values == null ? Stream.empty() : Stream.of(values.split("&")));
         String statement = result.statement().replaceAll("\\s+", " ");
+
         assertEquals("CREATE STREAM MY_TOPIC_2 ( " + columns + " )", statement.split(" WITH ")[0]);
         assertTrue(statement.contains(property), statement);
         assertTrue(result.warnings().toString().contains(warning == null ? "[]" : warning), result.warnings().toString());

@@ -42,13 +42,16 @@ class RegistryFormatsTest {
         Serde<Row> serde = serdes.serde(spec(format), Samples.ALL_TYPES, false);
         assertEquals(0, registry.requests.get());
         assertEquals(List.of(), serdes.registeredColumns("t", false, spec(format)));
+
         serdes.register("t", false, spec(format), Samples.ALL_TYPES, true);
         // A Protobuf map has no place for a decimal's scale.
         int exact = format.startsWith("PROTOBUF") ? 11 : Samples.ALL_TYPES.size();
         assertEquals(Samples.ALL_TYPES.subList(0, exact), serdes.registeredColumns("t", false, spec(format)).subList(0, exact));
+
         byte[] record = serde.serializer().serialize("t", Samples.ALL_VALUES);
         assertEquals(Samples.ALL_VALUES, serde.deserializer().deserialize("t", record));
         assertEquals(1, registry.schemas.stream().map(schema -> schema.get("schema")).distinct().count());
+
         Samples.readDamaged(serde, record, 5);
     }
 
@@ -69,6 +72,7 @@ class RegistryFormatsTest {
     void singleColumnsAreBareOrWrapped(String format, String columns, String row, String payload, String inferred) {
         boolean key = format.contains("key");
         serdes.register("t", key, spec(format), columns(columns), false);
+
         assertStored(format, columns, row, FakeRegistry.frame(1, bytes(payload)));
         assertEquals(columns(inferred), serdes.registeredColumns("t", key, spec(format)));
     }
@@ -92,6 +96,7 @@ class RegistryFormatsTest {
     void aHandWrittenSchemaIsKept(String format, String fieldSchema, String type, String value, String payload) {
         int id = addSchema(format, fieldSchema);
         assertEquals(columns("myfield " + type), serdes.registeredColumns("t", false, spec(format)));
+
         serdes.register("t", false, spec(format), columns("myfield " + type), false);
         assertStored(format, "myfield " + type, "[" + value + "]", FakeRegistry.frame(id, bytes(payload)));
         assertEquals(1, registry.schemas.size());
@@ -129,11 +134,13 @@ class RegistryFormatsTest {
     void anOutageIsNotAnUnreadableRecord(int status) {
         byte[] record = FakeRegistry.frame(addSchema("AVRO", "'int'"), bytes("0x02"));
         Serde<Row> serde = serde("AVRO", "myfield INT");
+
         registry.outageStatus = status;
         registry.outages.set(3);
         assertThrows(RegistryUnavailableException.class, () -> serde.deserializer().deserialize("t", record));
         assertThrows(RegistryUnavailableException.class, () -> serde.serializer().serialize("t", new Row(1)));
         assertEquals("0x000000000102", new RecordPrinter(serdes, "t", false).print(record).text());
+
         assertArrayEquals(record, serde.serializer().serialize("t", serde.deserializer().deserialize("t", record)));
     }
 
@@ -163,6 +170,7 @@ class RegistryFormatsTest {
     void theFormatIsDetected(String format) {
         byte[] record = serde(format, "a INT").serializer().serialize("t", new Row(7));
         assertEquals(new RecordPrinter.Text(format, "{\"A\":7}"), new RecordPrinter(serdes, "t", false).print(record));
+
         for (byte[] value : new byte[][]{record, null}) {
             assertEquals("CREATE STREAM T (\n  A INTEGER\n) WITH (KAFKA_TOPIC = 't', VALUE_FORMAT = '" + format + "');",
                     StreamInference.infer("t", List.of(new ConsumerRecord<>("t", 0, 0, null, value)), Set.of(), serdes)
@@ -199,6 +207,7 @@ class RegistryFormatsTest {
             sql.execute("CREATE STREAM copy AS SELECT * FROM s;");
             sql.execute("CREATE STREAM converted WITH (VALUE_FORMAT='JSON') AS SELECT * FROM copy;");
             sql.execute("INSERT INTO s (b) VALUES (0);");
+
             assertEquals(List.of(new Row(null, 0)), sql.pull("SELECT * FROM converted;"));
         }
     }
@@ -216,12 +225,15 @@ class RegistryFormatsTest {
                 + "{'name':'title','type':'string','default':'x'}]}");
         FormatSpec spec = new FormatSpec(Format.AVRO, null, null, null, id, null);
         assertEquals(columns("`ts` INT, `title` STRING"), serdes.registeredColumns("t", false, spec));
+
         serdes.register("t", false, spec, columns("ts INT"), true);
         assertEquals(columns("ts INT, title STRING"), serdes.registeredColumns("t", false, spec("AVRO")));
+
         addSchema("AVRO", "'long'");
         Serde<Row> serde = serdes.serde(spec, columns("ts INT"), false);
         assertArrayEquals(FakeRegistry.frame(id, bytes("0x020278")), serde.serializer().serialize("t", new Row(1)));
         assertRefused("NULL", () -> serde.serializer().serialize("t", new Row((Object) null)));
+
         assertRefused("has the type AVRO", () -> serdes.registeredColumns("t", false, spec.withFormat(Format.JSON_SR)));
         assertRefused("not found",
                 () -> serdes.registeredColumns("t", false, new FormatSpec(Format.AVRO, null, null, null, 99, null)));

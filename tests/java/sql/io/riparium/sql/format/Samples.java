@@ -72,6 +72,7 @@ final class Samples {
         for (int i = 0; i < 1_000; i++) {
             byte[] damaged = Arrays.copyOf(record, record.length - i % 3);
             damaged[random.nextInt(intactPrefix, damaged.length)] = (byte) random.nextInt();
+
             try {
                 serde.deserializer().deserialize("t", damaged);
             } catch (FormatException e) {

@@ -52,6 +52,7 @@ class AggregateTest {
             if (!function.canRetract()) {
                 return added();
             }
+
             int half = rows.size() / 2;
             Object state = add(function.init(), 0, Math.min(half + 3, rows.size()));
             for (Object[] row : rows.subList(half, Math.min(half + 3, rows.size()))) {
@@ -93,11 +94,13 @@ class AggregateTest {
                 if (!(expression instanceof Expression.Call call) || !FunctionRegistry.isAggregate(call.name())) {
                     return null;
                 }
+
                 Group group = group(call, FunctionCases.compile(parts[1], Scope.EMPTY));
                 assertEquals(RETRACTABLE.contains(call.name()), group.function().canRetract());
                 Object state = finalState.apply(group);
                 return new Compiled(group.function().type(), row -> group.function().result(state));
             };
+
             FunctionCases.check(parts[0], scope, test.expected());
         });
     }
@@ -106,10 +109,12 @@ class AggregateTest {
         Compiled column = Compiled.column(((ArrayOf) array.type()).element(), 0);
         Scope scope = expression -> expression instanceof Expression.ColumnRef ? column : null;
         List<Compiled> arguments = call.arguments().stream().map(part -> ExpressionCompiler.compile(part, scope)).toList();
+
         List<Object[]> rows = new ArrayList<>();
         for (Object x : (List<?>) FunctionCases.evaluate(array)) {
             rows.add(arguments.stream().map(argument -> FunctionCases.evaluate(argument, x)).toArray());
         }
+
         return new Group(FunctionRegistry.aggregate(call.name(), FunctionCases.arguments(call, scope), FunctionConfig.DEFAULT),
                 rows);
     }

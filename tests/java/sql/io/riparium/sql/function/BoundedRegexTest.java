@@ -73,6 +73,7 @@ class BoundedRegexTest {
                 assertThrows(IllegalArgumentException.class, () -> new BoundedRegex(regex));
             }
         }
+
         assertTrue(valid > 2_000, "Only " + valid + " patterns were valid.");
     }
 }

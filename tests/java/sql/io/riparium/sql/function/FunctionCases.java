@@ -71,12 +71,14 @@ final class FunctionCases {
             assertTrue(error.getMessage().contains(message), error::toString);
             return;
         }
+
         Compiled compiled = compile(sql, scope);
         if (expected.startsWith("fails: ")) {
             Exception error = assertThrows(RuntimeException.class, () -> evaluate(compiled));
             assertTrue(error.getMessage().contains(message), error::toString);
             return;
         }
+
         Compiled wanted = compile(expected.replaceFirst("^([A-Z]+|DECIMAL\\(.*\\)) ('.*')$", "CAST($2 AS $1)"), Scope.EMPTY);
         Object actual = evaluate(compiled);
         if (actual instanceof Double number) {
@@ -84,6 +86,7 @@ final class FunctionCases {
         } else {
             assertEquals(evaluate(wanted), actual);
         }
+
         if (actual instanceof BigDecimal number) {
             assertEquals(Decimals.fit(number, (Decimal) compiled.type()), number);
         } else if (actual != null && !actual.equals(List.of())) {

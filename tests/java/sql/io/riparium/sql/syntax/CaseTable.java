@@ -26,6 +26,7 @@ public final class CaseTable {
             assertTrue(error.getMessage().startsWith("line 1:" + (cells.get(0).indexOf('^') + 1) + ": "), error.getMessage());
             assertTrue(error.reason().contains(cells.get(1)), error.reason());
             assertEquals(cells.size() > 2 ? cells.get(2).replace("\\n", "\n") : null, error.correctedStatement());
+
             if (error.correctedStatement() != null) {
                 action.accept(error.correctedStatement());
             }

@@ -154,6 +154,7 @@ class ParserTest {
         Function<String, ParsedStatement> parse = text -> Parser.parse(new StatementText(text, 3, 5), variables, TYPES);
         assertEquals("SELECT a,\nb, 'it''s ${v} ${w}' /* ${v} */ FROM s",
                 parse.apply("SELECT ${LIST}, '${v} ${w}' /* ${v} */ FROM s").text());
+
         SqlException error = assertThrows(SqlException.class, () -> parse.apply("SELECT ${list} FORM s"));
         assertEquals("line 3:20", error.position().toString());
         assertEquals("SELECT a,\nb FROM s", error.correctedStatement());

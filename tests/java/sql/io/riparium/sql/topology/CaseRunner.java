@@ -62,6 +62,7 @@ final class CaseRunner {
             expectError(parts[1].split(": ", 2));
             return;
         }
+
         assertNull(unexpected);
         switch (parts[0]) {
             case ">" -> {
@@ -113,6 +114,7 @@ final class CaseRunner {
     private String describe(String what, String name) {
         Source source = sql.catalog.sources().get(name);
         QueryDriver query = sql.latest;
+
         return switch (what) {
             case "columns" -> name + ": " + source.schema();
             case "topic" -> name + ": " + words(Stream.of(source.topic().name(), source.topic().partitions(),

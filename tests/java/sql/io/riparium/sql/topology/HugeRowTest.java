@@ -55,6 +55,7 @@ class HugeRowTest {
                     sql.latest.process(new ProducerRecord<>("s", 0, 0L, null, Utils.utf8(RECORD)));
                     String drops = sql.latest.diagnostics.drops().toString();
                     assertTrue(drops.contains(entry.getValue()), drops);
+
                     rows.clear();
                     sql.latest.process(new ProducerRecord<>("s", 0, 0L, null, Utils.utf8("{\"s\":\"a\",\"a\":[{}]}")));
                     assertEquals(drops, sql.latest.diagnostics.drops().toString());

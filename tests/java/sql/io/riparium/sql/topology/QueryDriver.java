@@ -41,6 +41,7 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+
         Properties properties = new Properties();
         properties.putAll(Map.of("application.id", "test", "bootstrap.servers", "unused:1", "state.dir", directory.toString()));
         if (!overrides.containsKey("default.dsl.store")) {
@@ -48,6 +49,7 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
         }
         properties.putAll(overrides);
         properties.putAll(diagnostics.streamsConfig());
+
         StreamsConfig config = new StreamsConfig(properties);
         topology = output == null ? QueryTopology.persistent(plan, SqlDriver.SERDES, diagnostics, config, sinkConfig)
                 : QueryTopology.push(plan, SqlDriver.SERDES, diagnostics, config, output);
@@ -60,6 +62,7 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
             driver.createInputTopic(record.topic(), new ByteArraySerializer(), new ByteArraySerializer())
                     .pipeInput(new TestRecord<>(record.key(), record.value(), record.headers(), record.timestamp()));
         }
+
         if (plan.sink() == null) {
             return List.of();
         }
@@ -82,6 +85,7 @@ final class QueryDriver implements AutoCloseable, TableReader.StoreProvider {
         if (!(plan.root() instanceof Step.Aggregate aggregate)) {
             return (T) driver.getTimestampedKeyValueStore(QueryTopology.RESULT_STORE);
         }
+
         String name = AggregateBuilder.STORE;
         if (aggregate.window() == null) {
             return (T) driver.getTimestampedKeyValueStore(name);

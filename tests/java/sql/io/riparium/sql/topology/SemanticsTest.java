@@ -24,6 +24,7 @@ class SemanticsTest {
                 }
             }
         }
+
         return tests;
     }
 
@@ -37,6 +38,7 @@ class SemanticsTest {
                     throw new AssertionError("At '" + line + "': " + e.getMessage());
                 }
             }
+
             runner.requireNothingPending();
             if (sql.latest != null) {
                 // A generated name contains a number that depends on the other steps.

@@ -88,6 +88,7 @@ public final class SqlDriver implements AutoCloseable, ClusterFacts {
         PullPlan plan = planner(sql).pull((Query) parse(sql).statement());
         QueryDiagnostics diagnostics = new QueryDiagnostics("pull");
         List<Row> rows = new ArrayList<>();
+
         if (plan.queryId() == null) {
             StreamReader reader = new StreamReader(plan, SERDES, diagnostics);
             log.stream().filter(record -> record.topic().equals(plan.source().topic().name())).forEach(record -> reader.read(
@@ -96,6 +97,7 @@ public final class SqlDriver implements AutoCloseable, ClusterFacts {
                     rows::add));
             return rows;
         }
+
         QueryDriver writer = queries.get(plan.queryId());
         for (Row key : plan.keys() == null ? Collections.<Row>singletonList(null) : plan.keys()) {
             new TableReader(plan, writer.plan, SERDES, diagnostics).read(writer, key, rows::add);
@@ -146,6 +148,7 @@ public final class SqlDriver implements AutoCloseable, ClusterFacts {
         if (change.deleteTopic()) {
             topics.remove(change.dropped().topic().name());
         }
+
         if (change.stopQueryId() != null) {
             queries.remove(change.stopQueryId()).close();
         }

@@ -39,14 +39,17 @@ class BoundedConsumerTest {
     void recordsWithOnlyHeadersEndThePollAndNoneIsLost() throws Exception {
         var partition = new TopicPartition("t", 0);
         var large = new SimpleRecord(0, (byte[]) null, null, new RecordHeaders().add("h", new byte[5 << 20]).toArray());
+
         try (var consumer = new BoundedConsumer(Map.of("bootstrap.servers", "127.0.0.1:1"))) {
             consumer.assign(List.of(partition));
             consumer.seek(partition, 0);
             receive(consumer, partition,
                     MemoryRecords.withRecords(Compression.gzip().build(), large, large, large, large, large));
+
             for (List<Long> offsets : List.of(List.of(0L, 1L), List.of(2L, 3L), List.of(4L))) {
                 consumer.pause(List.of(partition));
                 assertEquals(0, consumer.poll(Duration.ZERO).count());
+
                 consumer.resume(List.of(partition));
                 assertEquals(offsets, consumer.poll(Duration.ZERO).records(partition).stream().map(it -> it.offset()).toList());
             }
@@ -66,6 +69,7 @@ class BoundedConsumerTest {
         var fetch = CompletedFetch.class.getDeclaredConstructors()[0];
         var add = FetchBuffer.class.getDeclaredMethod("add", CompletedFetch.class);
         List.of(metrics, fetch, add).forEach(member -> member.setAccessible(true));
+
         add.invoke(read(fetcher, "fetchBuffer"), fetch.newInstance(read(fetcher, "log"), read(fetcher, "subscriptions"),
                 BufferSupplier.NO_CACHING, partition, new FetchResponseData.PartitionData().setRecords(records),
                 metrics.newInstance(read(fetcher, "metricsManager"), Set.of(partition)), 0L));

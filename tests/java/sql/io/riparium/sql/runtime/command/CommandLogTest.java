@@ -111,10 +111,12 @@ class CommandLogTest {
         String id = append(validate(COPY)).queryId();
         append(validate("PAUSE " + id + ";"));
         append(validate("CREATE OR REPLACE STREAM copy AS SELECT * FROM s WHERE v > 0;"));
+
         assertEquals(Map.of(new TopicPartition("s", 0), new OffsetAndMetadata(100, Optional.of(3), "")),
                 log.state().queries().get(id).startOffsets());
         assertEquals(Set.of(id), log.state().paused());
         assertEquals(Set.of(), log.terminatedQueries());
+
         append(validate("DROP STREAM copy;"));
         assertEquals(Set.of(id), log.terminatedQueries());
     }

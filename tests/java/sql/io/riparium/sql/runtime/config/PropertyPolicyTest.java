@@ -43,6 +43,7 @@ class PropertyPolicyTest {
         Exception error = assertThrows(ServerException.class, () -> server.requireOverridable(name, refused));
         assertTrue(error.getMessage().contains(name));
         assertTrue(assertThrows(ConfigException.class, () -> server(Map.of(name, refused))).getMessage().contains(name));
+
         if (accepted != null) {
             server.requireOverridable(name, accepted);
             server(Map.of(name, accepted));

@@ -13,10 +13,12 @@ class DiagnosticsReportTest {
         ObjectNode total = parse("""
                 {"state": "RUNNING", "error": "", "rowsIn": 3, "rowsOut": 1, "drops": [{"reason": "LATE", "count": 2}],
                  "tasks": [{"partition": 10, "streamTimeMs": 5}]}""");
+
         DiagnosticsReport.merge(total, parse("""
                 {"state": "ERROR", "error": "x", "rowsIn": 4, "rowsOut": 2,
                  "drops": [{"reason": "LATE", "count": 1}, {"reason": "FILTERED", "count": 1}],
                  "tasks": [{"partition": 10, "streamTimeMs": 9}, {"partition": 2, "streamTimeMs": 1}]}"""));
+
         assertEquals(parse("""
                 {"state": "ERROR", "error": "x", "rowsIn": 7, "rowsOut": 3,
                  "drops": [{"reason": "FILTERED", "count": 1}, {"reason": "LATE", "count": 3}],

@@ -22,6 +22,7 @@ public record BrowserPolicy(String advertisedHost, List<String> allowedOrigins) 
                 return Optional.of("The Host header does not name this server. Use localhost or an IP address in the URL.");
             }
         }
+
         boolean allowed = origin == null
                 ? fetchSite == null || fetchSite.equals("none") || fetchSite.equals("same-origin")
                 : origin.equals("http://" + host) || allowedOrigins.contains(origin);

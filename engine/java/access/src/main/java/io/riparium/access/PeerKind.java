@@ -29,6 +29,7 @@ public enum PeerKind {
         if (socket.isEmpty() || socket.get().uid() != TcpSocket.ownUid()) {
             return OTHER;
         }
+
         Path target = Path.of("socket:[" + socket.get().inode() + "]");
         for (long pid : Stream.concat(Stream.of(previousClient), newestFirst("/proc").stream()).toList()) {
             for (long descriptor : newestFirst("/proc/" + pid + "/fd")) {
@@ -39,6 +40,7 @@ public enum PeerKind {
                 }
             }
         }
+
         return OTHER;
     }
 
@@ -49,6 +51,7 @@ public enum PeerKind {
             if (!Files.readSymbolicLink(link).equals(target)) {
                 return Optional.empty();
             }
+
             boolean isProxy = Files.getPosixFilePermissions(link).isEmpty();
             PeerKind kind = isProxy ? OTHER : ofProcess(pid);
             // Another process may have taken the ID in the meantime.

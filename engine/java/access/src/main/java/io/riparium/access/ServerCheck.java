@@ -22,6 +22,7 @@ public final class ServerCheck {
         if (!server.getAddress().isLoopbackAddress() && NetworkInterface.getByInetAddress(server.getAddress()) == null) {
             throw new ConnectException("The server at " + server + " is not on this machine.");
         }
+
         int ownUid = TcpSocket.ownUid();
         for (int attempt = 0; attempt < TcpSocket.ATTEMPTS; attempt++) {
             // Accepted sockets count too: an impostor can keep a connection and give the address back.
@@ -34,6 +35,7 @@ public final class ServerCheck {
                 return;
             }
         }
+
         throw new ConnectException("The server at " + server + " has stopped.");
     }
 

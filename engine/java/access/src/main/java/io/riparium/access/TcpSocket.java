@@ -40,6 +40,7 @@ record TcpSocket(InetSocketAddress local, InetSocketAddress remote, int uid, lon
 
     static List<TcpSocket> onPort(int localPort) throws IOException {
         String port = String.format(":%04X", localPort);
+
         List<TcpSocket> sockets = new ArrayList<>();
         for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
             List<String> rows = Files.exists(table) ? Files.readAllLines(table) : List.of();
@@ -64,6 +65,7 @@ record TcpSocket(InetSocketAddress local, InetSocketAddress remote, int uid, lon
         for (int start = 0; start < colon; start += 8) {
             bytes.putInt(HexFormat.fromHexDigits(text, start, start + 8));
         }
+
         try {
             return new InetSocketAddress(InetAddress.getByAddress(bytes.array()),
                     HexFormat.fromHexDigits(text.substring(colon + 1)));

@@ -68,6 +68,7 @@ public final class TopicIdTracker {
     public boolean refresh(Duration timeout) {
         Timer timer = Time.SYSTEM.timer(timeout);
         int version = metadata.requestUpdate(true);
+
         boolean isWoken = false;
         for (; metadata.updateVersion() == version && timer.notExpired(); timer.sleep(REFRESH_BACKOFF_MS)) {
             try {
@@ -78,6 +79,7 @@ public final class TopicIdTracker {
                 break;
             }
         }
+
         if (isWoken) {
             consumer.wakeup();
         }

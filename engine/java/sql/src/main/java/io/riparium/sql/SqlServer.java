@@ -48,8 +48,10 @@ public final class SqlServer {
             CompletableFuture<RestServer> binding = CompletableFuture.supplyAsync(() -> new RestServer(config));
             SqlEngine engine = new SqlEngine(config, directory, () -> binding.join().address());
             Runtime.getRuntime().addShutdownHook(new Thread(engine::stop, "sql-shutdown"));
+
             engine.start();
             binding.join().serve(engine);
+
             HostInfo address = binding.join().address();
             System.out.println("SQL server is ready at http://" + Utils.formatAddress(address.host(), address.port()));
             Thread.currentThread().join();

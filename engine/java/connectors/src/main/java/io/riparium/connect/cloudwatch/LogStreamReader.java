@@ -39,6 +39,7 @@ final class LogStreamReader implements SourceReader {
         topic = Topics.legalName(
                 settings.getString("kafka.topic.format").replace("${log-group}", group).replace("${log-stream}", stream));
         idleMs = settings.getLong("aws.poll.interval.ms");
+
         partition = Map.of("stream", group + ":" + stream);
         Map<String, Object> offset = offsets.offset(partition);
         timestamp = Offsets.number(offset, "timestamp", 0);
@@ -65,14 +66,17 @@ final class LogStreamReader implements SourceReader {
         List<SourceRecord> records = new ArrayList<>();
         for (var event : page.events()) {
             if (event.timestamp() == queryStartMs && toSkip-- > 0) continue;
+
             if (event.timestamp() > timestamp) {
                 timestamp = event.timestamp();
                 count = 0;
             }
             if (event.timestamp() == timestamp) count++;
+
             records.add(new SourceRecord(partition, Map.of("timestamp", timestamp, "count", count), topic, null,
                     Schema.STRING_SCHEMA, stream, Schema.STRING_SCHEMA, event.message(), event.timestamp()));
         }
+
         token = page.nextForwardToken();
         return new Page(records, page.events().isEmpty() ? idleMs : 0);
     }

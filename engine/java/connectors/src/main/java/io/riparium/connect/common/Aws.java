@@ -71,12 +71,14 @@ public record Aws(String regionKey, String endpointKey, String secretKey) {
     public ConnectException explain(String action, SdkException error) {
         String failed = "Cannot " + action + ": ";
         if (error instanceof AwsServiceException response) return explainResponse(failed, response);
+
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             if (cause instanceof IOException || cause instanceof RetryableException) {
                 return new RetriableException(failed + cause + ". Check that the endpoint is running, and "
                         + endpointKey + " or AWS_ENDPOINT_URL.");
             }
         }
+
         if (String.valueOf(error.getMessage()).contains("Unable to load credentials")) {
             return new ConnectException(failed + "the worker has no AWS credentials. Enable the AWS endpoint, or set "
                     + ACCESS_KEY + " and " + secretKey + ".");
@@ -95,6 +97,7 @@ public record Aws(String regionKey, String endpointKey, String secretKey) {
         String code = Objects.toString(error.awsErrorDetails().errorCode(), "HTTP " + status);
         String message = failed + code + " (" + Objects.toString(error.awsErrorDetails().errorMessage(), "no details")
                 + "). ";
+
         if ((status >= 500 && status != 501) || error.isThrottlingException() || code.startsWith("Expired")) {
             return new RetriableException(message + "If this continues, check the service and its quotas.");
         }

@@ -80,14 +80,17 @@ public abstract class BaseSinkTask extends SinkTask {
                 throw new ConnectException(e.getMessage() + " Then restart the task: its " + retries
                         + " retries are used up.");
             }
+
             double backoffMs = Math.min(policy.backoffMs * Math.pow(2, retries++), MAX_BACKOFF_MS);
             long delayMs = Math.max(policy.backoffMs, (long) backoffMs);
             context.timeout(delayMs);
             retryDueMs = Time.SYSTEM.hiResClockMs() + delayMs;
+
             lastError = e;
             notice.set("Retry " + retries + ": " + e.getMessage());
             throw e;
         }
+
         completed.clear();
         retries = 0;
         notice.set(status());
@@ -139,6 +142,7 @@ public abstract class BaseSinkTask extends SinkTask {
             throw new DataException(message
                     + " To skip such records, set errors.tolerance=all and errors.deadletterqueue.topic.name.");
         }
+
         reporter.report(record, new DataException(message));
         complete(record);
     }

@@ -72,11 +72,13 @@ public abstract class BaseSourceTask extends SourceTask {
     @Override
     public final List<SourceRecord> poll() throws InterruptedException {
         if (!sleepUntil(retryDueMs)) return null;
+
         try {
             if (nowMs() >= discoveryDueMs) refreshInputs();
             var next = inputs.entrySet().stream().min(Comparator.comparingLong(each -> each.getValue().dueMs));
             boolean isDue = sleepUntil(next.map(each -> each.getValue().dueMs).orElse(discoveryDueMs));
             var records = isDue && next.isPresent() ? read(next.get().getKey(), next.get().getValue()) : null;
+
             notice.set(status());
             return records;
         } catch (RuntimeException e) {

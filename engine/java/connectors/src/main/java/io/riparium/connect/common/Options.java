@@ -112,12 +112,14 @@ public final class Options {
     public Config validate(Map<String, String> given) {
         Map<String, String> config = withoutNulls(given);
         Map<String, ConfigValue> values = new LinkedHashMap<>(definition.validateAll(config));
+
         if (values.values().stream().allMatch(value -> value.errorMessages().isEmpty())) {
             Settings settings = new Settings(definition, config);
             for (Rule rule : rules) {
                 if (rule.isViolated.test(settings)) values.get(rule.key).addErrorMessage(rule.message);
             }
         }
+
         return new Config(new ArrayList<>(values.values()));
     }
 

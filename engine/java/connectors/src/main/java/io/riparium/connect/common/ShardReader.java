@@ -61,8 +61,10 @@ public final class ShardReader implements SourceReader {
     public Page read() {
         if (round.isEmpty()) startRound();
         if (round.isEmpty()) return new Page(List.of(), idleMs);
+
         String shard = round.remove();
         ShardPosition position = positions.get(shard);
+
         Batch batch;
         try {
             if (position.iterator == null) position.iterator = api.iterator(shard, position.sequence);
@@ -72,9 +74,11 @@ public final class ShardReader implements SourceReader {
             if (api.shards().stream().anyMatch(each -> each.id.equals(shard))) throw e;
             batch = new Batch(List.of(), null, false); // The shard has expired since the round began.
         }
+
         for (SourceRecord record : batch.records) position.sequence = (String) record.sourceOffset().get(SEQUENCE);
         position.iterator = batch.nextIterator;
         position.hasEnded = batch.nextIterator == null;
+
         isIdle &= batch.records.isEmpty() && !batch.isBehind && !position.hasEnded;
         long roundDelayMs = isIdle ? idleMs : MIN_ROUND_MS;
         return new Page(batch.records, round.isEmpty() ? roundDelayMs : 0);

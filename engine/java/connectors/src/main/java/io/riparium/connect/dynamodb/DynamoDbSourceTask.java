@@ -41,18 +41,22 @@ public final class DynamoDbSourceTask extends BaseSourceTask {
         var table = tables.describeTable(request -> request.tableName(name)).table();
         var events = new ChangeEvents(name, Topics.legalName(settings.getString("topic.prefix") + name),
                 table.keySchema().stream().map(key -> key.attributeName()).toList());
+
         OffsetStorageReader offsets = context.offsetStorageReader();
         var snapshot = new SnapshotReader(tables, events, limit("dynamodb.snapshot.max.poll.records"), offsets);
         if (settings.is(MODE, "SNAPSHOT")) return snapshot;
+
         if (table.streamSpecification() == null || !table.streamSpecification().streamEnabled()) {
             throw new ConnectException("The table " + name + " has no stream. Enable DynamoDB Streams with "
                     + "NEW_AND_OLD_IMAGES and restart the task, or set " + MODE + "=SNAPSHOT.");
         }
+
         boolean hasSnapshot = !settings.is(MODE, "CDC");
         var shards = new StreamShards(streams, table.latestStreamArn(), events, limit("dynamodb.cdc.max.poll.records"),
                 () -> hasSnapshot ? snapshot.coveredUntilMs() : 0);
         var partitions = shards.shards().stream().map(shard -> shards.partition(shard.id())).toList();
         if (offsets.offsets(partitions).values().stream().anyMatch(Objects::nonNull)) snapshot.onStreamResumed();
+
         var changes = new ShardReader(shards, offsets, settings.getLong("poll.linger.ms"));
         return () -> hasSnapshot && !snapshot.isDone() ? snapshot.read() : changes.read();
     }

@@ -33,12 +33,14 @@ final class SnapshotReader implements SourceReader {
         this.client = client;
         this.events = events;
         this.limit = limit;
+
         partition = Map.of("table", events.table());
         Map<String, Object> offset = offsets.offset(partition);
         startMs = Offsets.number(offset, "start_ms", System.currentTimeMillis());
         hasOffset = offset != null;
         isDone = hasOffset && Boolean.TRUE.equals(offset.get("done"));
         keepsChanges = hasOffset && Boolean.TRUE.equals(offset.get("keeps_changes"));
+
         if (hasOffset && !isDone) {
             lastKey = new HashMap<>();
             events.keyNames().forEach(name -> lastKey.put(name, parseKey(String.valueOf(offset.get("key." + name)))));
@@ -65,20 +67,24 @@ final class SnapshotReader implements SourceReader {
     @Override
     public Page read() {
         if (isDone) return new Page(List.of(), Integer.MAX_VALUE);
+
         var page = client.scan(
                 request -> request.tableName(events.table()).consistentRead(true).limit(limit).exclusiveStartKey(lastKey));
         lastKey = page.lastEvaluatedKey();
         isDone = lastKey.isEmpty();
+
         List<SourceRecord> records = new ArrayList<>();
         for (Map<String, AttributeValue> item : page.items()) {
             boolean isLast = isDone && records.size() + 1 == page.items().size();
             Map<String, Object> offset = new HashMap<>(Map.of("start_ms", startMs, "done", isLast));
             if (keepsChanges) offset.put("keeps_changes", true);
             events.keyNames().forEach(name -> offset.put("key." + name, formatKey(item.get(name))));
+
             var change = new ChangeEvents.Change("r", item, Map.of(), item, startMs);
             records.add(events.toRecord(partition, offset, change));
             hasOffset = true;
         }
+
         return new Page(records, 0);
     }
 

@@ -33,10 +33,12 @@ record StreamShards(DynamoDbStreamsClient client, String arn, ChangeEvents event
                 throw new ConnectException("The stream of the table " + events.table() + " was disabled. Enable it, "
                         + "and reset the connector's offsets to take a new snapshot.");
             }
+
             page.shards().forEach(shard -> shards
                     .add(new ShardReader.Shard(shard.shardId(), Collections.singletonList(shard.parentShardId()))));
             last = page.lastEvaluatedShardId();
         } while (last != null);
+
         return shards;
     }
 
@@ -76,6 +78,7 @@ record StreamShards(DynamoDbStreamsClient client, String arn, ChangeEvents event
             case REMOVE -> "d";
             default -> "u";
         };
+
         return events.toRecord(partition(shard), Map.of(ShardReader.SEQUENCE, change.sequenceNumber()),
                 new ChangeEvents.Change(op, change.keys(), change.oldImage(), change.newImage(),
                         change.approximateCreationDateTime().toEpochMilli()));

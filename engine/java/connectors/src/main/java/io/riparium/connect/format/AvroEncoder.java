@@ -37,6 +37,7 @@ final class AvroEncoder {
             throw new DataException("Avro and Parquet need a schema. Use a converter with schemas, such as Avro or "
                     + "JSON with schemas.enable=true, or use JsonFormat.");
         }
+
         try {
             ToAvro mapping = mapping(schema);
             var out = new ByteArrayOutputStream();

@@ -78,6 +78,7 @@ public final class DelimitedFormat implements Format {
     @Override
     public Cursor<SchemaAndValue> read(TempFile file) throws IOException {
         InputStream in = new BufferedInputStream(gzipLevel == null ? file.input() : new GZIPInputStream(file.input()));
+
         return () -> {
             for (byte[] record; (record = readRecord(in)) != null;) {
                 SchemaAndValue data = decoder.apply(record);
@@ -94,11 +95,13 @@ public final class DelimitedFormat implements Format {
             if (size == MAX_RECORD_BYTES) throw new DataException("A record is larger than 16 MiB");
             if (size == buffer.length) buffer = Arrays.copyOf(buffer, 2 * size);
             buffer[size++] = (byte) next;
+
             int end = size - separator.length;
             if (separator.length > 0 && end >= 0 && Arrays.equals(buffer, end, size, separator, 0, separator.length)) {
                 return Arrays.copyOf(buffer, end);
             }
         }
+
         return size == 0 ? null : Arrays.copyOf(buffer, size);
     }
 

@@ -43,6 +43,7 @@ final class FromAvro {
         if (depth > 2 * ToAvro.MAX_DEPTH || ++types > MAX_TYPES) {
             throw new DataException("The schema is recursive or too large");
         }
+
         var logical = avro.getLogicalType();
         if (logical instanceof LogicalTypes.Decimal decimal) {
             return Decimal.builder(decimal.getScale()).parameter(ToAvro.PRECISION, "" + decimal.getPrecision());
@@ -50,6 +51,7 @@ final class FromAvro {
         if (logical instanceof LogicalTypes.Date) return Date.builder();
         if (logical instanceof LogicalTypes.TimeMillis) return Time.builder();
         if (logical instanceof LogicalTypes.TimestampMillis) return Timestamp.builder();
+
         String name = avro.getProp("connect.name");
         return switch (avro.getType()) {
             case NULL -> SchemaBuilder.string().optional();

@@ -50,6 +50,7 @@ final class ParquetCodecs implements CompressionCodecFactory {
         @Override
         public BytesInput decompress(BytesInput page, int size) throws IOException {
             if (size > MAX_PAGE_BYTES) throw new IOException("A Parquet page is larger than 64 MiB");
+
             byte[] compressed = bytes(page);
             return BytesInput.from(switch (name) {
                 case UNCOMPRESSED -> compressed;

@@ -47,6 +47,7 @@ public final class ParquetFormat implements Format {
     public void write(Schema schema, Cursor<byte[]> records, OutputStream out) throws IOException {
         var avro = encoder.mapping(schema).schema();
         var decoder = new GenericDatumReader<>(avro);
+
         try (out;
                 var writer = AvroParquetWriter.builder(new ParquetFiles.Output(out)).withConf(configuration())
                         .withSchema(avro).withDataModel(GenericData.get()).withRowGroupSize(ROW_GROUP_BYTES)

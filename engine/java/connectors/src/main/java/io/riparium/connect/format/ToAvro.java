@@ -53,6 +53,7 @@ final class ToAvro {
         if (parentDepth == MAX_DEPTH) {
             throw new DataException("The schema is recursive or nested too deeply. Use JsonFormat.");
         }
+
         Mapping inner = required(schema, parentDepth + 1);
         if (!schema.isOptional()) {
             return new Mapping(inner.schema, value -> {
@@ -61,6 +62,7 @@ final class ToAvro {
                 return inner.convert.apply(actual);
             });
         }
+
         return new Mapping(org.apache.avro.Schema.createUnion(primitive(Type.NULL), inner.schema),
                 value -> value == null ? null : inner.convert.apply(value));
     }
@@ -103,6 +105,7 @@ final class ToAvro {
         int scale = Math.max(0, Integer.parseInt(schema.parameters().get(Decimal.SCALE_FIELD)));
         String declared = schema.parameters().get(PRECISION);
         int precision = Math.max(scale, declared == null ? DEFAULT_PRECISION : Integer.parseInt(declared));
+
         return new Mapping(LogicalTypes.decimal(precision, scale).addToSchema(primitive(Type.BYTES)), value -> {
             BigDecimal number = ((BigDecimal) value).stripTrailingZeros();
             long integerDigits = number.signum() == 0 ? 0 : (long) number.precision() - number.scale();
@@ -110,6 +113,7 @@ final class ToAvro {
                 throw new DataException("A number does not fit decimal(" + precision + ", " + scale
                         + "). Correct the scale or " + PRECISION + " in its schema.");
             }
+
             return ByteBuffer.wrap(number.setScale(scale).unscaledValue().toByteArray());
         });
     }
@@ -128,6 +132,7 @@ final class ToAvro {
             return new Mapping(entries.schema, value -> entries.convert.apply(((Map<?, ?>) value).entrySet().stream()
                     .map(each -> new Struct(entry).put("key", each.getKey()).put("value", each.getValue())).toList()));
         }
+
         Mapping item = nested(schema.valueSchema(), depth);
         return new Mapping(org.apache.avro.Schema.createMap(item.schema), value -> {
             Map<Object, Object> result = new LinkedHashMap<>();
@@ -139,6 +144,7 @@ final class ToAvro {
     private Mapping struct(Schema schema, int depth) {
         List<Mapping> members = schema.fields().stream().map(field -> nested(field.schema(), depth)).toList();
         var avro = recordSchema(schema, members);
+
         return new Mapping(avro, value -> {
             GenericRecord result = new GenericData.Record(avro);
             for (Field field : schema.fields()) {
@@ -159,6 +165,7 @@ final class ToAvro {
                     field.schema().isOptional() ? org.apache.avro.Schema.Field.NULL_DEFAULT_VALUE : null)).toList();
             String unique = number == 1 ? name : name + number;
             var avro = org.apache.avro.Schema.createRecord(unique, schema.doc(), null, false, fields);
+
             var defined = records.computeIfAbsent(unique, key -> avro);
             if (defined.equals(avro)) return defined;
         }

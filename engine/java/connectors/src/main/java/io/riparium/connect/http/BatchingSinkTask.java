@@ -65,14 +65,17 @@ public abstract class BatchingSinkTask extends BaseSinkTask {
         for (SinkRecord record : records) {
             Item item = encodeOrReject(record);
             if (item == null) continue;
+
             if (!batch.isEmpty() && (batch.size() == settings.getInt(batchSizeKey) || bytes >= MAX_BATCH_BYTES
                     || !item.target.equals(batch.get(0).target) || !item.batchKey.equals(batch.get(0).batchKey))) {
                 drain(batch);
                 bytes = 0;
             }
+
             batch.add(item);
             bytes += item.payload.length;
         }
+
         if (!batch.isEmpty()) drain(batch);
     }
 

@@ -98,10 +98,12 @@ public final class HttpSender {
         var request = HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
         moreHeaders.forEach(header -> request.header(header.getKey(), header.getValue()));
         headers.forEach(request::setHeader);
+
         var received = new ByteArrayOutputStream();
         var response = client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArrayConsumer(chunk -> {
             if (received.size() < MAX_RESPONSE_BYTES) chunk.ifPresent(received::writeBytes);
         }));
+
         try {
             int status = response.get(timeoutMs, TimeUnit.MILLISECONDS).statusCode();
             return new Response(uri.getAuthority(), status, received.toString(UTF_8));

@@ -55,11 +55,13 @@ public final class HttpSinkTask extends BatchingSinkTask {
             if (range.isBlank()) continue;
             Matcher parts = Pattern.compile("(\\d{3})(-(\\d{3})?)?").matcher(range.trim());
             if (!parts.matches()) throw new IllegalArgumentException("Write codes and ranges such as 429,502-504,520-");
+
             int first = Integer.parseInt(parts.group(1));
             int last = parts.group(2) == null ? first : MAX_STATUS;
             if (parts.group(3) != null) last = Integer.parseInt(parts.group(3));
             codes.set(Math.min(first, last), Math.max(first, last) + 1);
         }
+
         return codes;
     }
 
@@ -67,9 +69,11 @@ public final class HttpSinkTask extends BatchingSinkTask {
     protected void configure() {
         json = new Json(settings.getString("json.decimal.format"));
         templates = new RecordTemplates(settings, json);
+
         sender = newSender(new HttpSender.Keys("http.api.url", "auth.type, connection.password and headers",
                 HttpSinkConnector.TLS.pathKey()));
         if (settings.is("auth.type", "OAUTH2")) oauth = new OAuth2(settings, newSender(OAuth2.KEYS));
+
         isJson = settings.is("request.body.format", "json");
         sender.header("Content-Type", isJson ? "application/json" : "text/plain; charset=UTF-8");
         Parsers.pairs(settings.secret("headers"), settings.getString("header.separator"), ':')
@@ -77,6 +81,7 @@ public final class HttpSinkTask extends BatchingSinkTask {
         if (settings.is("auth.type", "BASIC")) {
             sender.basicAuth(settings.getString("connection.user"), settings.secret("connection.password"));
         }
+
         retriedCodes = parseStatusCodes(settings.getString("retry.on.status.codes"));
         reporter = new Reporter(settings);
     }
@@ -99,10 +104,12 @@ public final class HttpSinkTask extends BatchingSinkTask {
             String method = settings.getString("request.method").toUpperCase(Locale.ROOT);
             return item(record, method, url, payload(record));
         }
+
         if (settings.is(NULL_VALUES, "delete")) {
             if (!url.contains("${key}")) url = url.replaceFirst("/?(?=\\?|$)", Matcher.quoteReplacement("/${key}"));
             return item(record, "DELETE", url, new byte[0]);
         }
+
         if (!settings.is(NULL_VALUES, "fail")) {
             applyBehavior(NULL_VALUES, record, "It is a tombstone.");
         } else if (settings.isCompatible()) {
@@ -116,6 +123,7 @@ public final class HttpSinkTask extends BatchingSinkTask {
     @Override
     protected void send(List<Item> batch) {
         if (oauth != null && !hasToken) renewToken();
+
         HttpSender.Response response;
         try {
             response = request(batch);
@@ -124,23 +132,28 @@ public final class HttpSinkTask extends BatchingSinkTask {
             giveUp(batch, null, e.getMessage());
             return;
         }
+
         int status = response.status();
         if (response.isSuccess() || (isDelete(batch) && status == 404)) {
             reporter.report(Reporter.RESULT, batch.stream().map(Item::record).toList(), response.body(), Map.of());
             return;
         }
+
         if (retriedCodes.get(status) && !(settings.isCompatible() && isLastAttempt())) {
             throw new RetriableException(response.describe() + " Check the server.");
         }
+
         // These would reject every record, so skipping would lose the whole topic.
         boolean isWrongUrl = status == 404 && !settings.getString("http.api.url").contains("${");
         if (!settings.isCompatible() && (status < 400 || isWrongUrl || Set.of(401, 403, 405).contains(status))) {
             throw sender.explain(response);
         }
+
         if (batch.size() == 1 || settings.isCompatible()) {
             giveUp(batch, response, response.describe());
             return;
         }
+
         for (Item item : batch) { // Find the records that caused the error.
             send(List.of(item));
             complete(item.record());
@@ -167,6 +180,7 @@ public final class HttpSinkTask extends BatchingSinkTask {
         List<Map.Entry<String, String>> headers = new ArrayList<>();
         for (Header header : record.headers()) {
             if (!settings.isCompatible() || header.value() == null || RESERVED_HEADER.matcher(header.key()).matches()) continue;
+
             String value = Values.convertToString(header.schema(), header.value());
             try {
                 HttpRequest.newBuilder().header(header.key(), value);
@@ -175,6 +189,7 @@ public final class HttpSinkTask extends BatchingSinkTask {
             }
             headers.add(Map.entry(header.key(), value));
         }
+
         return headers;
     }
 
@@ -208,9 +223,11 @@ public final class HttpSinkTask extends BatchingSinkTask {
             details.put("status_code", response == null ? null : response.status());
             details.put("payload", new String(item.payload(), UTF_8));
             details.put("url", item.target().split(" ", 2)[1]);
+
             reporter.report(Reporter.ERROR, List.of(item.record()),
                     settings.is("report.errors.as", "http_response") ? content : reason, details);
         }
+
         if (settings.isCompatible() && settings.is("behavior.on.error", "fail")) {
             throw new ConnectException(reason + " Then restart the task, or change behavior.on.error.");
         }

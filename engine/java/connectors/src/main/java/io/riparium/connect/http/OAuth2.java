@@ -34,9 +34,11 @@ final class OAuth2 {
     OAuth2(Settings settings, HttpSender sender) {
         this.settings = settings;
         this.sender = sender;
+
         Parsers.pairs(settings.secret("oauth2.client.headers"), settings.getString("oauth2.client.header.separator"), ':')
                 .forEach(header -> sender.header(header.getKey(), header.getValue()));
         sender.header("Content-Type", "application/x-www-form-urlencoded");
+
         addToForm("scope", settings.getString("oauth2.client.scope"));
         if (settings.is("oauth2.client.auth.mode", "header")) {
             sender.basicAuth(settings.getString(ID), settings.secret(SECRET));

@@ -43,6 +43,7 @@ final class Reporter implements AutoCloseable {
         options.group("Reports").advanced()
                 .text(SERVERS, "", "Bootstrap servers", "Enables reports. reporter.producer.* and reporter.admin.* also apply.")
                 .choice("report.errors.as", "Error report", "A description, or the response.", "error_string", "http_response");
+
         for (String kind : List.of(RESULT, ERROR)) {
             String label = kind.equals(RESULT) ? "Result" : "Error";
             options.text(kind + "name", kind.equals(RESULT) ? "${connector}-success" : "${connector}-error", label + " topic",
@@ -57,10 +58,12 @@ final class Reporter implements AutoCloseable {
     Reporter(Settings settings) {
         this.settings = settings;
         if (!settings.has(SERVERS)) return;
+
         try (Admin admin = Admin.create(clientConfig("reporter.admin.", Map.of("default.api.timeout.ms", ADMIN_TIMEOUT_MS)))) {
             for (String kind : List.of(RESULT, ERROR)) {
                 if (settings.has(kind + "name")) createTopic(admin, kind);
             }
+
             producer = new KafkaProducer<>(clientConfig("reporter.producer.", Map.of("linger.ms", 0)), new ByteArraySerializer(),
                     new ByteArraySerializer());
         } catch (KafkaException | ExecutionException | InterruptedException e) {
@@ -71,11 +74,13 @@ final class Reporter implements AutoCloseable {
     /** Returns when the brokers have the reports, so that no offset is committed before them. {@code kind} is RESULT or ERROR. */
     void report(String kind, List<SinkRecord> records, String text, Map<String, Object> details) {
         if (producer == null || !settings.has(kind + "name")) return;
+
         byte[] value = (settings.is(kind + "value.format", "json") ? new TextNode(text).toString() : text).getBytes(UTF_8);
         List<Future<?>> writes = new ArrayList<>();
         try {
             for (SinkRecord record : records) {
                 var report = new ProducerRecord<>(topic(kind), key(kind, record), value);
+
                 Map<String, Object> headers = new LinkedHashMap<>();
                 headers.put("input_record_offset", record.originalKafkaOffset());
                 headers.put("input_record_timestamp", record.timestamp());
@@ -84,8 +89,10 @@ final class Reporter implements AutoCloseable {
                 headers.putAll(details);
                 headers.forEach(
                         (name, each) -> report.headers().add(name, each == null ? null : each.toString().getBytes(UTF_8)));
+
                 writes.add(producer.send(report));
             }
+
             for (Future<?> write : writes) write.get();
         } catch (KafkaException | ExecutionException | InterruptedException e) {
             throw failure(e);

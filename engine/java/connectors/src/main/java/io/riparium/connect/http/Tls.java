@@ -30,6 +30,7 @@ public record Tls(String prefix, String pathKey, String passwordKey) {
         options.group("TLS").advanced()
                 .text(pathKey, "", "Trust store", "A JKS or PKCS #12 file. If empty, Java's CA certificates apply.")
                 .password(passwordKey, null, "Trust store password", "The password of the file.");
+
         if (prefix.isEmpty()) return;
         options.text(prefix + "truststore.type", "JKS", "Trust store type", "JKS, PKCS12 or PEM.")
                 .text(prefix + "truststore.certificates", "", "CA certificates", "PEM text, instead of a file.")
@@ -58,9 +59,11 @@ public record Tls(String prefix, String pathKey, String passwordKey) {
         config.put("ssl.truststore.location", settings.getString(pathKey));
         config.put("ssl.truststore.password", settings.has(pathKey) ? settings.secret(passwordKey) : "");
         config.values().removeIf(""::equals);
+
         try (DefaultSslEngineFactory factory = new DefaultSslEngineFactory()) {
             factory.configure(new ConfigDef().withClientSslSupport().parse(config));
             if (validate) return factory.sslContext();
+
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[]{new TrustAll()}, null);
             return context;

@@ -14,6 +14,7 @@ record ColumnMapping(String key, String plainKey) {
 
     boolean isInvalid(Settings settings) {
         if (!settings.has(key)) return false;
+
         try {
             for (String entry : settings.getList(key)) {
                 if (!entry.matches(".+:[^:]+")) return true;
@@ -28,12 +29,14 @@ record ColumnMapping(String key, String plainKey) {
     /** Without any setting, the result is one empty name. */
     List<String> columns(Settings settings, Relation relation) {
         if (!settings.has(key)) return List.of(settings.raw(plainKey, "").trim().split("\\s*,\\s*"));
+
         List<String> entries = settings.getList(key).stream()
                 .filter(entry -> pattern(entry).matcher(relation.partition().get("table")).matches()).toList();
         if (entries.size() != 1) {
             throw new ConnectException("Cannot read " + relation.label() + ": " + entries.size() + " entries of " + key
                     + " match it. Make exactly one match.");
         }
+
         String names = entries.get(0).substring(entries.get(0).lastIndexOf(':') + 1);
         return List.of(names.replaceAll("^\\s*\\[|]$", "").trim().split("\\s*\\|\\s*"));
     }

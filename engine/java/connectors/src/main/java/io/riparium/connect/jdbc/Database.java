@@ -50,14 +50,17 @@ final class Database {
         Properties properties = new Properties();
         properties.setProperty("connectTimeout", Integer.toString(CONNECT_TIMEOUT_S * unit));
         properties.setProperty("socketTimeout", Integer.toString(READ_TIMEOUT_S * unit));
+
         settings.originalsWithPrefix("connection.").forEach((key, value) -> {
             if (!value.equals("")) properties.put(key, value);
         });
+
         Driver driver = isMySql(settings) ? new com.mysql.cj.jdbc.Driver() : new org.postgresql.Driver();
         attempts++;
         Connection connection = driver.connect(settings.getString("connection.url"), properties);
         if (connection == null) throw new SQLException("The URL is malformed");
         hasConnected = true;
+
         try (Statement statement = connection.createStatement()) {
             connection.setAutoCommit(false);
             String level = settings.choice("transaction.isolation.mode").replace('_', ' ');
@@ -97,12 +100,15 @@ final class Database {
                 String schema = rows.getString(isMySql(settings) ? "TABLE_CAT" : "TABLE_SCHEM");
                 String table = rows.getString("TABLE_NAME");
                 String name = schema + "." + table;
+
                 Predicate<String> isIn = key -> !Collections.disjoint(settings.getList(key), List.of(table, name));
                 if (settings.has("table.whitelist") && !isIn.test("table.whitelist")) continue;
                 if (isIn.test("table.blacklist")) continue;
+
                 Predicate<String> matches = key -> settings.getList(key).stream().anyMatch(name::matches);
                 if (settings.has("table.include.list") && !matches.test("table.include.list")) continue;
                 if (matches.test("table.exclude.list")) continue;
+
                 tables.put(name, new Relation(table, quote(schema) + "." + quote(table), Map.of("table", name)));
             }
             return tables;
@@ -117,6 +123,7 @@ final class Database {
         String detail = String.valueOf(error.getMessage()).replace(settings.getString("connection.url"), "(hidden)");
         String message = "Cannot " + action + ": " + detail.lines().findFirst().orElse("") + " (SQLSTATE " + state
                 + "). ";
+
         if (state.startsWith("28") || state.equals("08004")) {
             return new ConnectException(message + "Check connection.user and connection.password.");
         }
@@ -125,6 +132,7 @@ final class Database {
             boolean retries = hasConnected || attempts < settings.getInt("connection.attempts");
             return retries ? new RetriableException(message) : new ConnectException(message);
         }
+
         return new ConnectException(message + (hasConnected
                 ? "Check the names of tables and columns, and that the user may SELECT them." : "Check connection.url."));
     }

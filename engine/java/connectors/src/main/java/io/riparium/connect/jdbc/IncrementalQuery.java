@@ -36,12 +36,14 @@ final class IncrementalQuery {
         this.relation = relation;
         this.connection = connection;
         calendar = database.calendar();
+
         List<Column> columns = columns();
         if (settings.choice("mode").contains("incrementing")) {
             idColumn = find(columns, "incrementing.column.name", ColumnMapping.INCREMENTING.columns(settings, relation).get(0),
                     Set.of(Types.TINYINT, Types.SMALLINT, Types.INTEGER, Types.BIGINT, Types.NUMERIC, Types.DECIMAL));
             requireNotNull(List.of(idColumn));
         }
+
         if (settings.choice("mode").contains("timestamp")) {
             for (String name : ColumnMapping.TIMESTAMP.columns(settings, relation)) {
                 timeColumns.add(find(columns, "timestamp.column.name", name, Set.of(Types.TIMESTAMP)));
@@ -61,6 +63,7 @@ final class IncrementalQuery {
         PreparedStatement statement = connection.prepareStatement(
                 "SELECT * FROM " + relation.sql() + clauses(after) + " " + settings.getString("query.suffix"));
         statement.setFetchSize(database.fetchSize());
+
         if (!timeColumns.isEmpty()) {
             // A column without fractions can get more rows with the current second, so that second must wait.
             Instant end = databaseTime().minusMillis(settings.getLong("timestamp.delay.interval.ms"))
@@ -69,6 +72,7 @@ final class IncrementalQuery {
             statement.setTimestamp(2, Timestamp.from(after.time()), calendar);
             if (idColumn != null) statement.setTimestamp(3, Timestamp.from(after.time()), calendar);
         }
+
         return statement.executeQuery();
     }
 

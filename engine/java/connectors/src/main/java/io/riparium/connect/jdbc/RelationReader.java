@@ -43,11 +43,13 @@ final class RelationReader implements SourceReader {
             if (connection == null) startQuery();
             List<SourceRecord> records = readRows();
             if (hasRow) return new Page(records, Page.CONTINUE);
+
             close();
             return new Page(records, settings.getLong("poll.interval.ms"));
         } catch (SQLException e) {
             close();
             ConnectException error = database.explain("read " + relation.label(), e);
+
             // The next discovery removes a dropped table.
             boolean isDropped = relation.table() != null && Objects.toString(e.getSQLState()).matches("42P01|42S02");
             throw isDropped ? new RetriableException(error.getMessage()) : error;
@@ -77,14 +79,17 @@ final class RelationReader implements SourceReader {
     private List<SourceRecord> readRows() throws SQLException {
         List<SourceRecord> records = new ArrayList<>();
         Position reached = position;
+
         while (hasRow && records.size() < settings.getInt("batch.max.rows")) {
             Struct value = mapper.read(rows);
             Position current = query.position(rows);
             hasRow = rows.next();
+
             // Rows can share a timestamp. Only the last of them advances the offset, so a restart loses none.
             if (!hasRow || !query.position(rows).equals(current)) reached = current;
             records.add(new SourceRecord(relation.partition(), reached.toOffset(), topic, value.schema(), value));
         }
+
         position = reached;
         return records;
     }

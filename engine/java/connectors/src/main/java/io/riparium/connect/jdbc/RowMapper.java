@@ -39,18 +39,21 @@ final class RowMapper {
             throws SQLException {
         this.numericMapping = numericMapping;
         this.calendar = calendar;
+
         SchemaBuilder struct = SchemaBuilder.struct().name(relation.table());
         for (int i = 1; i <= columns.getColumnCount(); i++) {
             String name = columns.getColumnLabel(i);
             if (struct.field(name) != null) {
                 throw new ConnectException("The query has two columns named " + name + ". Rename one with AS.");
             }
+
             Mapping mapping = mapping(columns, i);
             // An outer join gives nulls even for columns that the driver reports as NOT NULL.
             boolean isRequired = relation.table() != null && columns.isNullable(i) == ResultSetMetaData.columnNoNulls;
             struct.field(name, (isRequired ? mapping.schema : mapping.schema.optional()).build());
             getters.add(mapping.getter);
         }
+
         schema = struct.build();
     }
 
@@ -66,6 +69,7 @@ final class RowMapper {
     private Mapping mapping(ResultSetMetaData columns, int column) throws SQLException {
         boolean isSigned = columns.isSigned(column);
         int precision = columns.getPrecision(column);
+
         return switch (columns.getColumnType(column)) {
             case Types.BOOLEAN, Types.BIT ->
                 precision > 1 ? text() : new Mapping(SchemaBuilder.bool(), ResultSet::getBoolean);

@@ -30,6 +30,7 @@ final class KinesisShards implements ShardReader.Api {
         this.client = client;
         this.settings = settings;
         stream = settings.getString("kinesis.stream");
+
         long configuredMs = switch (settings.choice("kinesis.position")) {
             case "latest" -> System.currentTimeMillis();
             case "at_timestamp" -> settings.getLong("kinesis.shard.timestamp.ms");
@@ -48,6 +49,7 @@ final class KinesisShards implements ShardReader.Api {
             page.shards().stream().filter(shard -> shard.shardId().matches(settings.getString("kinesis.shard.id")))
                     .forEach(shard -> shards.add(new ShardReader.Shard(
                             shard.shardId(), Arrays.asList(shard.parentShardId(), shard.adjacentParentShardId()))));
+
             String token = page.nextToken();
             if (token == null) return shards;
             page = client.listShards(request -> request.nextToken(token));

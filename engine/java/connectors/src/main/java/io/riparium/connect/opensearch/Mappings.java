@@ -22,6 +22,7 @@ final class Mappings {
         if (Timestamp.LOGICAL_NAME.equals(schema.name()) || Time.LOGICAL_NAME.equals(schema.name())) {
             return mapping.put("type", "date");
         }
+
         return switch (schema.type()) {
             case BOOLEAN -> mapping.put("type", "boolean");
             case INT8 -> mapping.put("type", "byte");

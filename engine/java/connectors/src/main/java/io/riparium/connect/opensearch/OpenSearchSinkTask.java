@@ -50,10 +50,12 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
                 ? tls.context(settings, !settings.getBoolean("connection.trust.all.certificates")) : Tls.defaultContext();
         sender = new HttpSender(keys, context, settings.getLong("connection.timeout.ms"),
                 settings.getLong("read.timeout.ms"));
+
         sender.header("Content-Type", "application/x-ndjson");
         if (settings.has("connection.username")) {
             sender.basicAuth(settings.getString("connection.username"), settings.secret("connection.password"));
         }
+
         Parsers.pairs(settings.getString("topic.index.map"), ",", ':')
                 .forEach(each -> indexes.put(each.getKey(), each.getValue()));
         urls.addAll(Parsers.urls(settings.getString("connection.url")));
@@ -70,6 +72,7 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
         if (record.value() == null && settings.is(NULL_VALUES, "fail")) {
             throw new DataException("It is a tombstone. Set behavior.on.null.values to ignore or delete.");
         }
+
         try {
             return new Item(record, "/_bulk", operation(record).getBytes(UTF_8));
         } catch (DataException e) {
@@ -82,9 +85,11 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
     protected void send(List<Item> batch) {
         Collections.rotate(urls, 1);
         batch.forEach(item -> createMapping(item.record()));
+
         var response = sender.send("POST", urls.get(0) + batch.get(0).target(), join(batch, "", "\n", "\n"));
         JsonNode results = response.json().path("items");
         if (!response.isSuccess() || results.size() != batch.size()) throw sender.explain(response);
+
         // A retry repeats everything from the first failed item, which keeps the order of updates.
         for (int i = 0; i < batch.size(); i++) {
             JsonNode error = results.path(i).findPath("error");
@@ -104,8 +109,10 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
                 || settings.getList("topic.schema.ignore").contains(record.topic()) || mappedIndexes.contains(index(record))) {
             return;
         }
+
         String url = urls.get(0) + "/" + URLEncoder.encode(index(record), UTF_8);
         String mapping = Mappings.of(record.valueSchema()).toString();
+
         var response = sender.send("GET", url + "/_mapping", new byte[0]);
         if (response.status() == 404) {
             response = sender.send("PUT", url, ("{\"mappings\":" + mapping + "}").getBytes(UTF_8));
@@ -113,6 +120,7 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
             response = sender.send("PUT", url + "/_mapping", mapping.getBytes(UTF_8));
         }
         if (!response.isSuccess() && !response.body().contains("resource_already_exists")) throw sender.explain(response);
+
         mappedIndexes.add(index(record));
     }
 
@@ -125,6 +133,7 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
             throw new RetriableException(error.describe() + " Check for other writers to the index.");
         }
         if (error.status() == 404 && record.value() == null) return;
+
         if (error.status() == 404 || error.body().matches("(?s)(invalid_index_name|index_closed|validation)_.*")) {
             throw new ConnectException(error.describe() + " Create or open the index, or rename it with RegexRouter.");
         }
@@ -136,10 +145,12 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
         ObjectNode metadata = JsonNodeFactory.instance.objectNode()
                 .put("_index", index(record)).put("_id", id(record));
         if (record.value() == null) return "{\"delete\":" + metadata + "}";
+
         String document = json.embeddable(record.valueSchema(), record.value());
         if (!document.startsWith("{")) {
             throw new DataException("Its value is not an object. Check value.converter, or use HoistField.");
         }
+
         if (settings.is("write.method", "insert")) return "{\"index\":" + metadata + "}\n" + document;
         return "{\"update\":" + metadata + "}\n{\"doc_as_upsert\":true,\"doc\":" + document + "}";
     }
@@ -151,6 +162,7 @@ public final class OpenSearchSinkTask extends BatchingSinkTask {
             return !strategy.equalsIgnoreCase("unique") ? position
                     : position + "+" + record.timestamp() + (topicId(record).isEmpty() ? "" : "+" + topicId(record));
         }
+
         String id = record.key() instanceof String || record.key() instanceof Number ? record.key().toString() : "";
         if (id.isEmpty() || id.getBytes(UTF_8).length > MAX_ID_BYTES) {
             throw new DataException("Its key must be a number or a string of 1 to 512 bytes. Set key.ignore=true, or "

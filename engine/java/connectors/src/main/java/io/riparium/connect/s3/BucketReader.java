@@ -68,6 +68,7 @@ final class BucketReader implements SourceReader {
             finished.put(object.key(), object.etag());
             IOUtils.closeQuietly(object);
         }
+
         return new Page(records, queue.isEmpty() && listToken == null ? settings.getLong("s3.poll.interval.ms") : 0);
     }
 
@@ -83,6 +84,7 @@ final class BucketReader implements SourceReader {
         } catch (NoSuchKeyException deleted) {
             return false;
         }
+
         try {
             return object.read(settings, records);
         } catch (IOException | RuntimeException e) {
@@ -99,10 +101,12 @@ final class BucketReader implements SourceReader {
     private void listPage() {
         var page = client.listObjectsV2(
                 request -> request.bucket(bucket).prefix(S3Options.prefix(settings)).continuationToken(listToken));
+
         long startMs = settings.getLong("file.discovery.starting.timestamp");
         List<S3Object> objects = page.contents().stream().filter(object -> object.size() > 0
                 && object.lastModified().toEpochMilli() >= startMs && topic(object.key()) != null).toList();
         var stored = offsets.offsets(objects.stream().map(this::partition).toList());
+
         for (S3Object object : objects) {
             Map<String, String> partition = partition(object);
             var reader = new ObjectReader(partition, object, topic(object.key()), stored.get(partition));
@@ -112,6 +116,7 @@ final class BucketReader implements SourceReader {
                 queue.add(reader);
             }
         }
+
         listToken = page.nextContinuationToken();
     }
 

@@ -69,6 +69,7 @@ final class ObjectReader implements Closeable {
                 Long expected = in.response().contentLength();
                 if (in.transferTo(out) < Objects.requireNonNullElse(expected, 0L)) throw new EOFException();
             }
+
             etag = in.response().eTag();
             file = copy;
         } catch (IOException e) {
@@ -86,6 +87,7 @@ final class ObjectReader implements Closeable {
             long committed = etag.equals(stored.get("etag")) ? Offsets.number(stored, "records", 0) : 0;
             for (next = cursor.next(); next != null && count < committed; count++) next = cursor.next();
         }
+
         int limit = settings.getInt("record.batch.max.size");
         long end = file.channel().position() + MAX_PAGE_BYTES;
         while (next != null && records.size() < limit && file.channel().position() < end) {
@@ -97,6 +99,7 @@ final class ObjectReader implements Closeable {
                 records.add(new SourceRecord(partition, offset, topic, data.schema(), data.value()));
             }
         }
+
         return next != null;
     }
 

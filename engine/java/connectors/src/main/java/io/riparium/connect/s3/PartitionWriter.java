@@ -73,17 +73,21 @@ final class PartitionWriter implements Closeable {
         if (batch != null && offset <= batch.lastOffset) flush();
         position = offset;
         uploadIfDue(nowMs);
+
         RecordEncoder.Encoded encoded = encoder.encode(record, nowMs, spool::schema);
         if (encoded == null) return;
         if (batch != null && startsNewBatch(encoded)) {
             upload();
             encoded = encoder.encode(record, nowMs, spool::schema); // A replay cannot see the previous batch's schema.
         }
+
         for (RecordEncoder.Entry entry : encoded.entries()) {
             if (spool.startsObject(entry)) checkReplaceable(entry.objectKey(), String.valueOf(record.timestamp()));
         }
+
         if (batch == null) batch = startBatch(record, encoded, nowMs);
         for (RecordEncoder.Entry entry : encoded.entries()) spool.append(entry, offset, record.timestamp());
+
         batch.records++;
         batch.lastOffset = offset;
         position = offset + 1;
@@ -156,6 +160,7 @@ final class PartitionWriter implements Closeable {
         next.timeMs = encoded.timeMs();
         next.timeFolder = encoded.timeFolder();
         next.deadlineMs = rotation.deadline(nowMs);
+
         Map<String, String> earlier = store.metadata(encoded.entries().get(0).objectKey());
         if (next.firstTimestamp.equals(earlier.get(FIRST_TIMESTAMP)) && lastOffset(earlier) >= 0) {
             next.replayEnd = lastOffset(earlier);

@@ -59,6 +59,7 @@ final class Partitioner {
         kind = settings.choice(CLASS);
         delimiter = settings.getString("directory.delim");
         zone = zone(settings);
+
         String daily = "'year='YYYY'" + delimiter + "month='MM'" + delimiter + "day='dd";
         String pattern = switch (kind) {
             case "dailypartitioner" -> daily;
@@ -67,6 +68,7 @@ final class Partitioner {
             default -> null;
         };
         durationMs = kind.equals("timebasedpartitioner") ? settings.getLong("partition.duration.ms") : HOUR_MS;
+
         Locale locale = Locale.forLanguageTag(settings.getString("locale").replace('_', '-'));
         pathFormat = pattern == null ? null : DateTimeFormat.forPattern(pattern).withZone(zone).withLocale(locale);
     }
@@ -84,6 +86,7 @@ final class Partitioner {
                 throw new DataException("Its time is out of range. Check timestamp.extractor and timestamp.field.");
             }
         }
+
         if (kind.equals("defaultpartitioner")) return "partition=" + record.originalKafkaPartition();
         return settings.getList("partition.field.name").stream().map(name -> name + "=" + fieldText(record, name))
                 .collect(Collectors.joining(delimiter));
@@ -96,9 +99,11 @@ final class Partitioner {
             if (record.timestamp() != null) return record.timestamp();
             throw new DataException("It has no timestamp. Choose another timestamp.extractor.");
         }
+
         Object value = Fields.get(record.value(), settings.getString("timestamp.field"), "timestamp.field");
         if (value instanceof Number number) return number.longValue();
         if (value instanceof java.util.Date date) return date.getTime();
+
         try {
             return ISODateTimeFormat.dateTimeParser().withZone(zone).parseMillis(String.valueOf(value));
         } catch (IllegalArgumentException e) {
@@ -112,6 +117,7 @@ final class Partitioner {
         if (value != null && !(value instanceof String || value instanceof Number || value instanceof Boolean)) {
             throw new DataException(name + " is not a string, number or boolean. Change partition.field.name.");
         }
+
         StringBuilder text = new StringBuilder();
         for (char c : String.valueOf(value).toCharArray()) {
             text.append(c < ' ' || c == '/' || c == '%' ? "%%%02X".formatted((int) c) : c);

@@ -78,6 +78,7 @@ final class RecordEncoder {
     RecordEncoder(Settings settings) {
         this.settings = settings;
         partitioner = new Partitioner(settings);
+
         parts.add(new Part("", format("format.class"), r -> new SchemaAndValue(r.valueSchema(), r.value())));
         if (settings.getBoolean("store.kafka.keys")) {
             parts.add(new Part(".keys", format("keys.format.class"), RecordEncoder::key));
@@ -94,22 +95,27 @@ final class RecordEncoder {
         if (isTombstone && settings.is(NULL_VALUES, "fail")) {
             throw new DataException("It is a tombstone. Set behavior.on.null.values to ignore or write.");
         }
+
         boolean needsTime = partitioner.usesTime() || settings.getLong("rotate.interval.ms") > 0;
         long timeMs = needsTime ? partitioner.time(record, nowMs) : nowMs;
+
         String folder = isTombstone ? settings.getString("tombstone.encoded.partition")
                 : partitioner.folder(record, timeMs);
         String delimiter = settings.getString("directory.delim");
         String path = S3Options.prefix(settings) + record.topic() + delimiter + folder + delimiter;
+
         List<Entry> entries = new ArrayList<>();
         for (Part part : parts.subList(isTombstone ? 1 : 0, parts.size())) {
             String key = path + fileName(record) + part.infix + part.format.extension();
             if (key.getBytes(UTF_8).length > MAX_KEY_BYTES) {
                 throw new DataException("Its object key exceeds 1,024 bytes. Partition by shorter fields.");
             }
+
             SchemaAndValue data = project(part.data.apply(record), openSchema.apply(path + part.infix));
             byte[] bytes = part.format.encode(data.schema(), data.value());
             entries.add(new Entry(path + part.infix, key, part.format, data.schema(), bytes));
         }
+
         return new Encoded(timeMs, partitioner.usesTime() && !isTombstone ? folder : null, entries);
     }
 
@@ -124,11 +130,13 @@ final class RecordEncoder {
     private SchemaAndValue project(SchemaAndValue data, Schema target) {
         Schema source = data.schema();
         if (source == null || target == null || source.version() == null || target.version() == null) return data;
+
         boolean projects = switch (settings.choice("schema.compatibility")) {
             case "backward", "full" -> source.version() < target.version();
             case "forward" -> source.version() > target.version();
             default -> false;
         };
+
         try {
             return projects ? new SchemaAndValue(target, SchemaProjector.project(source, data.value(), target)) : data;
         } catch (DataException incompatible) {

@@ -57,9 +57,11 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
         } catch (SdkException e) {
             ConnectException error = S3Options.AWS.explain("find the bucket " + store.bucket(), e);
             if (hasStatus(e, 403) || error instanceof RetriableException) return store; // Uploads need no s3:ListBucket.
+
             store.close();
             throw error;
         }
+
         return store;
     }
 
@@ -95,6 +97,7 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
         long size = upload.content().channel().size();
         Stored stored = head(upload.key());
         if (keepsStored.test(stored.metadata())) return;
+
         try {
             if (size > settings.getInt("s3.part.size")) {
                 putInParts(upload, size, stored);
@@ -109,6 +112,7 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
                 throw new RetriableException("The object " + upload.key() + " exists, and could have other records. Allow "
                         + "s3:GetObject, so that the connector can check that, or move the object.");
             }
+
             // Source: "Conditional write behavior" in the Amazon S3 User Guide.
             if (hasStatus(e, 412) || hasStatus(e, 409) || (hasStatus(e, 404) && stored.eTag() != null)) {
                 throw new RetriableException("The object " + upload.key() + " changed during its upload. If this continues, "
@@ -116,6 +120,7 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
             }
             throw S3Options.AWS.explain("write to the bucket " + bucket(), e);
         }
+
         LOG.info("Uploaded {} records to s3://{}/{}", upload.records(), bucket(), upload.key());
     }
 
@@ -124,6 +129,7 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
         String id = client.createMultipartUpload(request -> request.bucket(bucket()).key(key)
                 .metadata(upload.metadata()).acl(optional("s3.acl.canned")).serverSideEncryption(optional("s3.ssea.name"))
                 .ssekmsKeyId(optional("s3.sse.kms.key.id")).tagging(tags(upload))).uploadId();
+
         try {
             List<CompletedPart> parts = new ArrayList<>();
             long partSize = settings.getInt("s3.part.size");
@@ -133,6 +139,7 @@ record S3ObjectStore(S3Client client, Settings settings) implements ObjectStore 
                         body(upload, start, Math.min(partSize, size - start))).eTag();
                 parts.add(CompletedPart.builder().partNumber(number).eTag(tag).build());
             }
+
             client.completeMultipartUpload(request -> request.bucket(bucket()).key(key).uploadId(id)
                     .ifMatch(stored.eTag()).ifNoneMatch(stored.ifNoneMatch()).multipartUpload(all -> all.parts(parts)));
         } catch (SdkException e) {

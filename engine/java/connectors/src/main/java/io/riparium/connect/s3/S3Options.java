@@ -50,6 +50,7 @@ final class S3Options {
                         .roleSessionName(settings.getString(ROLE + "session.name"))
                         .externalId(settings.has(ROLE + "external.id") ? settings.getString(ROLE + "external.id") : null).build(),
                         settings);
+
         // Many S3-compatible stores reject the trailing checksums that the SDK sends by default.
         return AWS.client(S3Client.builder().forcePathStyle(settings.getBoolean("s3.path.style.access.enabled"))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)

@@ -63,6 +63,7 @@ public final class S3SinkTask extends BaseSinkTask {
         try {
             uploadOrphans();
             for (SinkRecord record : records) append(record, nowMs);
+
             for (var entry : writers.entrySet()) {
                 PartitionWriter writer = entry.getValue();
                 // Stale metadata looks like a deletion, and a replay that ends early repeats records.
@@ -73,6 +74,7 @@ public final class S3SinkTask extends BaseSinkTask {
             throw new ConnectException("Cannot buffer records: " + e + ". Free space in "
                     + System.getProperty("java.io.tmpdir") + " or lower flush.size, and restart the task.");
         }
+
         // The timeout makes Connect call put() at the deadline even if no record arrives.
         if (buffered() > 0) context.timeout(Math.max(1, rotation.deadline(nowMs) - System.currentTimeMillis()));
     }
@@ -101,11 +103,13 @@ public final class S3SinkTask extends BaseSinkTask {
                             + "was deleted.",
                     buffered, partitions);
         }
+
         for (TopicPartition partition : partitions) {
             PartitionWriter writer = writers.remove(partition);
             if (writer != null && hasOnlyCopy(partition, writer)) orphans.add(new Orphan(partition, writer));
             else IOUtils.closeQuietly(writer);
         }
+
         try {
             uploadOrphans();
         } catch (IOException | RuntimeException e) {
@@ -122,6 +126,7 @@ public final class S3SinkTask extends BaseSinkTask {
                     orphan.writer().buffered(), orphan.partition());
             IOUtils.closeQuietly(orphan.writer());
         }
+
         if (store != null) store.close();
         super.stop();
     }
@@ -143,6 +148,7 @@ public final class S3SinkTask extends BaseSinkTask {
                 refusal = e;
             }
         }
+
         if (refusal != null) throw refusal;
     }
 
@@ -151,6 +157,7 @@ public final class S3SinkTask extends BaseSinkTask {
             PartitionWriter writer = writer(new TopicPartition(record.originalTopic(), record.originalKafkaPartition()));
             writer.setTopicId(topicId(record));
             writer.append(record, nowMs);
+
             if (record.value() == null && reportsTombstones()) reject(record, "It is a tombstone.");
             complete(record);
         } catch (DataException e) {

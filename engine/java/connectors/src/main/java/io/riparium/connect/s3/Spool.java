@@ -60,6 +60,7 @@ final class Spool implements Closeable {
 
     void append(RecordEncoder.Entry entry, long offset, Long timestamp) throws IOException {
         if (file == null) file = TempFile.create();
+
         OpenObject object = objects.computeIfAbsent(entry.series(), series -> new OpenObject());
         if (object.records++ == 0) {
             object.key = entry.objectKey();
@@ -71,8 +72,10 @@ final class Spool implements Closeable {
         } else {
             write(ByteBuffer.allocate(Long.BYTES).putLong(size), object.tail);
         }
+
         object.tail = size;
         object.lastOffset = offset;
+
         byte[] bytes = entry.bytes();
         write(ByteBuffer.allocate(HEADER_BYTES + bytes.length).putLong(-1).putInt(bytes.length).put(bytes), size);
         size += HEADER_BYTES + bytes.length;
@@ -85,6 +88,7 @@ final class Spool implements Closeable {
             OpenObject object = remaining.next();
             Map<String, String> metadata = new HashMap<>(batchMetadata);
             metadata.put(OBJECT_TIMESTAMP, String.valueOf(object.firstTimestamp));
+
             try (TempFile content = TempFile.create()) {
                 object.format.write(object.schema, entries(object), content.output());
                 store.put(new ObjectStore.Upload(
@@ -92,6 +96,7 @@ final class Spool implements Closeable {
                         stored -> keepsStored.test(object.key, stored));
             }
         }
+
         close();
     }
 

@@ -63,6 +63,7 @@ public final class SplunkSinkTask extends BatchingSinkTask {
         if (!settings.getBoolean("splunk.hec.raw")) {
             return new Item(record, "event", event(record, json.embeddable(null, text)).getBytes(UTF_8));
         }
+
         String query = metadata(record).entrySet().stream()
                 .map(each -> each.getKey() + "=" + URLEncoder.encode(each.getValue(), UTF_8))
                 .collect(Collectors.joining("&"));
@@ -75,6 +76,7 @@ public final class SplunkSinkTask extends BatchingSinkTask {
     protected void send(List<Item> batch) {
         Collections.rotate(urls, 1);
         boolean needsAck = settings.getBoolean("splunk.hec.ack.enabled");
+
         for (List<Item> rest = new ArrayList<>(batch); !rest.isEmpty();) {
             HttpSender.Response response = post(rest.get(0).target(), join(rest, "", "", ""));
             JsonNode result = response.json();
@@ -83,13 +85,16 @@ public final class SplunkSinkTask extends BatchingSinkTask {
                 if (needsAck) awaitAck(result.path("ackId"));
                 return;
             }
+
             if (code == INCORRECT_INDEX) {
                 throw new ConnectException(response.describe() + " Set splunk.indexes to indexes of the token.");
             }
+
             int bad = result.path("invalid-event-number").asInt(-1);
             if (!BAD_EVENT_CODES.contains(code) || bad < 0 || bad >= rest.size()) throw sender.explain(response);
             reject(rest.remove(bad).record(), response.describe());
             if (needsAck) continue; // HEC took the events before the bad one, but will not acknowledge them.
+
             rest.subList(0, bad).forEach(item -> complete(item.record()));
             rest.subList(0, bad).clear();
         }
@@ -100,11 +105,13 @@ public final class SplunkSinkTask extends BatchingSinkTask {
             if (value.startsWith("{")) return value;
             throw new DataException("It is not a HEC event. Set splunk.hec.json.event.formatted=false.");
         }
+
         ObjectNode event = JsonNodeFactory.instance.objectNode().putRawValue("event", new RawValue(value));
         metadata(record).forEach(event::put);
         if (settings.getBoolean("splunk.hec.use.record.timestamp") && record.timestamp() != null) {
             event.put("time", BigDecimal.valueOf(record.timestamp(), 3));
         }
+
         Parsers.pairs(settings.getString("splunk.hec.json.event.enrichment"), ",", '=')
                 .forEach(field -> event.withObjectProperty("fields").put(field.getKey(), field.getValue()));
         if (settings.getBoolean("splunk.hec.track.data")) {
@@ -131,19 +138,23 @@ public final class SplunkSinkTask extends BatchingSinkTask {
             throw new ConnectException("Splunk returned no ackId. Enable indexer acknowledgment for the token, or set "
                     + "splunk.hec.ack.enabled=false.");
         }
+
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(settings.getInt("splunk.hec.event.timeout"));
         long maxDelayMs = 1000L * settings.getInt("splunk.hec.ack.poll.interval");
+
         try {
             for (long delayMs = FIRST_DELAY_MS; System.nanoTime() - deadline < 0;) {
                 HttpSender.Response response = post("ack", ("{\"acks\":[" + id + "]}").getBytes(UTF_8));
                 if (!response.isSuccess()) throw sender.explain(response);
                 if (response.json().path("acks").path(id.asText()).asBoolean()) return;
+
                 Thread.sleep(delayMs);
                 delayMs = Math.min(2 * delayMs, maxDelayMs);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+
         throw new RetriableException("Splunk did not acknowledge a batch in time. Check its indexers, or raise "
                 + "splunk.hec.event.timeout.");
     }

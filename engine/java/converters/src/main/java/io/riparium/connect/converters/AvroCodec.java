@@ -33,7 +33,9 @@ final class AvroCodec implements Codec {
         Schema.Parser parser = new Schema.Parser(NameValidator.NO_VALIDATION).setValidateDefaults(false);
         source.references().values().forEach(parser::parse);
         schema = parser.parse(source.text());
+
         this.mapping = mapping;
+
         reader = new GenericDatumReader<>(schema, schema, new GenericData().setFastReaderEnabled(false)) {
             @Override
             protected Object readWithoutConversion(Object old, Schema expected, ResolvingDecoder in) throws IOException {
@@ -44,6 +46,7 @@ final class AvroCodec implements Codec {
                 return super.readWithoutConversion(old, expected, in);
             }
         };
+
         writer = new GenericDatumWriter<>(schema);
     }
 
@@ -63,6 +66,7 @@ final class AvroCodec implements Codec {
         GenericContainer container = (GenericContainer) mapping.fromConnectData(connectSchema, value);
         Object datum = container instanceof NonRecordContainer<?> wrapper ? wrapper.getValue() : container;
         datum = AvroProjection.project(datum, container.getSchema(), schema);
+
         if (schema.getType() == Schema.Type.BYTES) {
             out.write(Utils.toArray((ByteBuffer) datum));
         } else {

@@ -31,12 +31,14 @@ final class AvroProjection {
         if (from.equals(to)) {
             return value;
         }
+
         Schema source = from.isUnion() ? from.getTypes().get(GenericData.get().resolveUnion(from, value)) : from;
         Schema target = (to.isUnion() ? to.getTypes().stream() : Stream.of(to))
                 .filter(branch -> fits(source, branch))
                 .min(Comparator.comparing(branch -> !branch.getFullName().equals(source.getFullName())))
                 .orElseThrow(
                         () -> new DataException("A value of type " + source + " does not fit the registered type " + to + "."));
+
         return switch (target.getType()) {
             case RECORD -> record((GenericRecord) value, target);
             case ARRAY -> ((Collection<?>) value).stream()
@@ -61,6 +63,7 @@ final class AvroProjection {
                 && !unit(source).equals(unit(target))) {
             return false;
         }
+
         Schema.Type from = source.getType(), to = target.getType();
         return from == to || switch (from) {
             case INT, LONG, FLOAT -> NUMBERS.indexOf(from) < NUMBERS.indexOf(to);

@@ -79,6 +79,7 @@ final class JsonCodec implements Codec {
         if (validator != null) {
             validate(json);
         }
+
         Schema schema = schemaByVersion.computeIfAbsent(version, this::connectSchema);
         return JsonSchemaReader.JSON_TEXT.equals(schema.name())
                 ? new SchemaAndValue(null, SCHEMALESS.readValue(text, Object.class))

@@ -41,6 +41,7 @@ final class JsonSchemaReader {
         if (!ancestors.add(json)) {
             return jsonText();
         }
+
         SchemaBuilder schema = json.has("$ref") ? reference(json.get("$ref").asText(), document) : combination(json, document);
         ancestors.remove(json);
         return schema;
@@ -59,10 +60,12 @@ final class JsonSchemaReader {
         if (branches.isEmpty()) {
             return annotated(json, document);
         }
+
         List<JsonNode> nonNull = branches.stream().filter(branch -> !branch.path("type").asText().equals("null")).toList();
         if (nonNull.size() != 1 || json.has("properties")) {
             return jsonText();
         }
+
         SchemaBuilder schema = read(nonNull.get(0), document);
         return branches.size() > 1 ? schema.optional() : schema;
     }
@@ -72,6 +75,7 @@ final class JsonSchemaReader {
         boolean nullable = names.remove("null");
         SchemaBuilder schema =
                 names.size() == 1 ? typed(json.path("connect.type").asText(names.iterator().next()), json, document) : jsonText();
+
         if (schema.name() == null) {
             schema.name(json.path("title").textValue());
         }
@@ -80,6 +84,7 @@ final class JsonSchemaReader {
             schema.version(json.get("connect.version").asInt());
         }
         json.path("connect.parameters").forEachEntry((key, value) -> schema.parameter(key, value.asText()));
+
         if (json.hasNonNull("default") && schema.type().isPrimitive()) {
             try {
                 schema.defaultValue(JsonValueReader.read(schema, json.get("default")));
@@ -87,6 +92,7 @@ final class JsonSchemaReader {
                 // JSON Schema does not require a default to be valid.
             }
         }
+
         return nullable ? schema.optional() : schema;
     }
 
@@ -101,6 +107,7 @@ final class JsonSchemaReader {
             names = (json.has("const") ? Stream.of(json.get("const")) : json.path("enum").valueStream())
                     .map(value -> value.isIntegralNumber() ? "integer" : value.getNodeType().name().toLowerCase(Locale.ROOT));
         }
+
         return names.collect(Collectors.toCollection(HashSet::new));
     }
 
@@ -129,6 +136,7 @@ final class JsonSchemaReader {
     private SchemaBuilder struct(JsonNode json, JsonNode document) {
         SchemaBuilder struct = SchemaBuilder.struct();
         Set<String> required = json.path("required").valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+
         json.get("properties").propertyStream()
                 .sorted(Comparator.comparingInt(property -> property.getValue().path("connect.index").asInt(Integer.MAX_VALUE)))
                 .forEach(property -> {
@@ -137,6 +145,7 @@ final class JsonSchemaReader {
                     boolean alwaysPresent = required.contains(property.getKey()) || property.getValue().has("connect.index");
                     struct.field(property.getKey(), (alwaysPresent ? field : field.optional()).build());
                 });
+
         return struct;
     }
 

@@ -24,12 +24,14 @@ record JsonWriter(boolean numericDecimals, boolean openObjects) {
         if (schema == null) {
             return json;
         }
+
         Optional.ofNullable(schema.name()).ifPresent(name -> json.put("title", name));
         Optional.ofNullable(schema.doc()).ifPresent(doc -> json.put("description", doc));
         Optional.ofNullable(schema.version()).ifPresent(version -> json.put("connect.version", version));
         Optional.ofNullable(schema.parameters())
                 .ifPresent(parameters -> json.putPOJO("connect.parameters", new TreeMap<>(parameters)));
         Optional.ofNullable(schema.defaultValue()).ifPresent(value -> json.set("default", value(schema, value)));
+
         String type = schema.type().getName();
         return switch (schema.type()) {
             case BOOLEAN, STRING -> json.put("type", type);
@@ -87,6 +89,7 @@ record JsonWriter(boolean numericDecimals, boolean openObjects) {
         } else if (value instanceof BigDecimal decimal && schema != null && !numericDecimals) {
             return NODES.binaryNode(Decimal.fromLogical(schema, decimal));
         }
+
         return NODES.pojoNode(value);
     }
 
@@ -96,6 +99,7 @@ record JsonWriter(boolean numericDecimals, boolean openObjects) {
             map.forEach((key, item) -> object.set(key.toString(), value(schema == null ? null : schema.valueSchema(), item)));
             return object;
         }
+
         ArrayNode entries = NODES.arrayNode();
         map.forEach((key, item) -> entries.addObject().<ObjectNode>set("key", value(schema.keySchema(), key))
                 .set("value", value(schema.valueSchema(), item)));

@@ -54,10 +54,12 @@ final class ProtobufCodec implements Codec {
         if (length < 0) {
             throw new DataException("The record's message indexes are malformed.");
         }
+
         Descriptor type = at(file.getMessageTypes(), length == 0 ? 0 : ByteUtils.readVarint(payload));
         for (int depth = 1; depth < length; depth++) {
             type = nested(type, ByteUtils.readVarint(payload));
         }
+
         return readers.computeIfAbsent(new ReaderKey(type, version), key -> new ProtobufReader(key.type(), version))
                 .read(DynamicMessage.parseFrom(type, Utils.toArray(payload)));
     }

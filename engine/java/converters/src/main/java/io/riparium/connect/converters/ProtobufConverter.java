@@ -33,6 +33,7 @@ public final class ProtobufConverter extends RegistryConverter {
             throw new DataException(
                     "Protobuf needs records with a schema. Use JsonConverter, or register a schema and set use.latest.version.");
         }
+
         if (settings.getBoolean(WRAPPER_FOR_NULLABLES)) {
             return derive(schema, Nullable.WRAPPER);
         }

@@ -71,6 +71,7 @@ final class ProtobufFiles {
         Map<String, String> parameters = new TreeMap<>();
         ByteString bytes =
                 ByteString.copyFrom(field.getOptions().getUnknownFields().getField(FIELD_META).getLengthDelimitedList());
+
         try {
             Message meta = DynamicMessage.parseFrom(META.findMessageTypeByName("Meta"), bytes);
             for (Message entry : ProtobufFiles.<List<Message>>get(meta, "params")) {
@@ -79,6 +80,7 @@ final class ProtobufFiles {
         } catch (InvalidProtocolBufferException e) {
             // Another option uses the same number.
         }
+
         return parameters;
     }
 
@@ -91,6 +93,7 @@ final class ProtobufFiles {
         if (base64.contains("{")) {
             throw new DataException("The schema registry returned .proto text. Use a registry that supports ?format=serialized.");
         }
+
         FileDescriptorProto file =
                 FileDescriptorProto.parseFrom(Base64.getDecoder().decode(base64)).toBuilder().setName(name).build();
         try {
@@ -121,6 +124,7 @@ final class ProtobufFiles {
         if (!parts.matches()) {
             return Optional.empty();
         }
+
         try {
             Class<?> type = Class.forName("com.google." + parts.group(1) + "." + camelCase(parts.group(2)) + "Proto");
             return Optional.of((FileDescriptor) type.getMethod("getDescriptor").invoke(null));

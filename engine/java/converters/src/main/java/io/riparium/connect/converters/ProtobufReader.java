@@ -104,15 +104,18 @@ final class ProtobufReader {
         SchemaBuilder schema = builder(field, parameters);
         StructKey key =
                 schema.type() == Schema.Type.STRUCT ? new StructKey(field.getMessageType(), Map.copyOf(parameters)) : null;
+
         if (schema.name() == null) {
             schema.name(
                     parameters.getOrDefault(ProtobufSchemaWriter.NAME_PARAMETER, key == null ? null : key.type().getFullName()));
         }
         parameters.keySet().removeAll(Set.of(ProtobufSchemaWriter.NAME_PARAMETER, ProtobufSchemaWriter.TYPE_PARAMETER));
         schema.parameters(parameters);
+
         if (key == null) {
             return (optional ? schema.optional() : schema).build();
         }
+
         // Until the struct is complete, its builder stands in for it.
         if (structs.putIfAbsent(key, schema.optional()) == null) {
             structs.put(key, withFields(schema, key.type()));
@@ -150,6 +153,7 @@ final class ProtobufReader {
         if (value instanceof Message message) {
             return schema.type() == Schema.Type.STRUCT ? struct(schema, message) : unwrap(schema, message);
         }
+
         return switch (schema.type()) {
             case INT8 -> BigInteger.valueOf((int) value).byteValueExact();
             case INT16 -> BigInteger.valueOf((int) value).shortValueExact();
@@ -197,6 +201,7 @@ final class ProtobufReader {
         if (schema.type() == Schema.Type.STRING) {
             return decimal.toString();
         }
+
         int declaredScale = Integer.parseInt(schema.parameters().get(Decimal.SCALE_FIELD));
         if (Math.abs((long) declaredScale - scale) > MAX_SCALE) {
             throw new DataException("A decimal has the scale " + scale + ", but its field declares " + declaredScale + ".");

@@ -56,6 +56,7 @@ final class ProtobufSchemaWriter {
                 schema.type() == Schema.Type.STRUCT ? schema : SchemaBuilder.struct().name(WRAPPER).field("value", schema);
         List<String> path = Stream.of(Objects.requireNonNullElse(struct.name(), "ConnectDefault1").split("\\.", -1))
                 .map(ProtobufSchemaWriter::identifier).toList();
+
         FileDescriptorProto.Builder file = FileDescriptorProto.newBuilder().setName("default").setSyntax("proto3");
         if (path.size() > 1) {
             file.setPackage(String.join(".", path.subList(0, path.size() - 1)));
@@ -68,6 +69,7 @@ final class ProtobufSchemaWriter {
         DescriptorProto.Builder message = DescriptorProto.newBuilder().setName(simpleName(fullName));
         struct.fields()
                 .forEach(field -> message.addFieldBuilder().setName(identifier(field.name())).setNumber(field.index() + 1));
+
         for (Field source : struct.fields()) {
             FieldDescriptorProto.Builder field = message.getFieldBuilder(source.index());
             Schema schema = source.schema();
@@ -81,6 +83,7 @@ final class ProtobufSchemaWriter {
                 setType(entry.addFieldBuilder().setName("value").setNumber(2), schema.valueSchema(), message, fullName);
                 // map<K, V> has no place for labels and options.
                 entry.getFieldBuilderList().forEach(part -> part.setLabel(Label.LABEL_OPTIONAL).clearOptions());
+
                 field.setLabel(Label.LABEL_REPEATED).setType(Type.TYPE_MESSAGE).setTypeName(fullName + "." + entry.getName());
             } else {
                 setType(field.setLabel(Label.LABEL_OPTIONAL), schema, message, fullName);
@@ -89,6 +92,7 @@ final class ProtobufSchemaWriter {
                 }
             }
         }
+
         return message.build();
     }
 
@@ -115,6 +119,7 @@ final class ProtobufSchemaWriter {
             field.setType(protobufType(schema, field.getName()));
             Optional.ofNullable(schema.name()).ifPresent(name -> parameters.put(NAME_PARAMETER, name));
         }
+
         if (schema.type() == Schema.Type.STRUCT) {
             if (!messageNames.containsKey(schema)) {
                 String name = schema.name() == null ? ProtobufFiles.camelCase(field.getName()) : simpleName(schema.name());
@@ -124,6 +129,7 @@ final class ProtobufSchemaWriter {
         } else if (schema.type() == Schema.Type.INT8 || schema.type() == Schema.Type.INT16) {
             parameters.put(TYPE_PARAMETER, schema.type().getName());
         }
+
         if (!parameters.isEmpty()) {
             imports.add(ProtobufFiles.META.getName());
             field.setOptions(ProtobufFiles.options(parameters));

@@ -31,6 +31,7 @@ final class ProtobufValueWriter {
         members(type, value).forEach((name, member) -> {
             FieldDescriptor field = Optional.ofNullable(type.findFieldByName(name.toString()))
                     .orElseGet(() -> type.findFieldByName(ProtobufSchemaWriter.identifier(name.toString())));
+
             try {
                 if (field != null && member != null) {
                     message.setField(field,
@@ -41,6 +42,7 @@ final class ProtobufValueWriter {
                         "A value of type " + member.getClass().getSimpleName() + " does not fit the field " + field + ".");
             }
         });
+
         return message.build();
     }
 
@@ -59,6 +61,7 @@ final class ProtobufValueWriter {
         } else if (value instanceof Map.Entry<?, ?> entry) {
             return Map.of("key", nonNull(entry.getKey(), type), "value", nonNull(entry.getValue(), type));
         }
+
         return logicalMembers(type, value);
     }
 
@@ -68,6 +71,7 @@ final class ProtobufValueWriter {
             return Map.of("value", decimal.unscaledValue().toByteArray(), "precision", decimal.precision(), "scale",
                     decimal.scale());
         }
+
         if (value instanceof java.util.Date date) {
             OffsetDateTime time = Instant.ofEpochMilli(date.getTime()).atOffset(ZoneOffset.UTC);
             switch (type.getFullName()) {
@@ -81,6 +85,7 @@ final class ProtobufValueWriter {
                 default :
             }
         }
+
         throw new DataException(
                 "A value of type " + value.getClass().getSimpleName() + " does not fit the message " + type.getFullName() + ".");
     }

@@ -57,6 +57,7 @@ final class RegistryClient {
             throw new DataException(
                     "Schema %d has the type %s, not %s. Use the converter for %2$s.".formatted(id, actualType, type));
         }
+
         Map<String, String> references = new LinkedHashMap<>();
         addReferences(schema, references, new HashSet<>());
         return new RegistrySchema(schema.required("schema").asText(), references);
@@ -83,6 +84,7 @@ final class RegistryClient {
             if (visited.size() > MAX_REFERENCES) {
                 throw new DataException("The schema has more than " + MAX_REFERENCES + " references.");
             }
+
             String path = subjectPath(reference.path("subject").asText()) + "/versions/" + reference.path("version").asInt();
             JsonNode target = http.request(path + (readQuery.isEmpty() ? "?" : readQuery + "&") + "deleted=true", null);
             addReferences(target, texts, visited);

@@ -46,6 +46,7 @@ final class RegistryConfig extends AbstractConfig {
     static ConfigDef definition() {
         ConfigDef.Validator strategy = (key, name) -> SubjectStrategy.parse(key, (String) name);
         String strategies = "TopicNameStrategy, RecordNameStrategy or TopicRecordNameStrategy, with or without a package.";
+
         return new ConfigDef()
                 .define(URL, Type.LIST, "", Importance.HIGH,
                         "URLs of the schema registry. The default is the cluster's own registry.")
@@ -76,11 +77,13 @@ final class RegistryConfig extends AbstractConfig {
     private static Map<String, Object> withDefaults(Map<String, ?> settings, Map<String, String> environment) {
         Map<String, Object> all = new HashMap<>(settings);
         all.putAll(Utils.entriesWithPrefix(settings, CLIENT_PREFIX));
+
         String ownUrl = environment.getOrDefault("SCHEMA_REGISTRY_URL", "");
         String url = Objects.toString(all.get(URL), "").trim();
         if (url.isEmpty() || url.equals(ownUrl) || url.equals(ownUrl + "/")) {
             all.put(URL, ownUrl);
             all.putIfAbsent(USER_INFO, environment.getOrDefault("SCHEMA_REGISTRY_USER_INFO", ""));
+
             for (String store : List.of("truststore", "keystore")) {
                 String file = environment.get("KAFKA_SSL_" + store.toUpperCase(Locale.ROOT) + "_LOCATION");
                 if (file != null && new File(file).length() > 0 && Utils.entriesWithPrefix(all, "ssl." + store).isEmpty()) {
@@ -89,6 +92,7 @@ final class RegistryConfig extends AbstractConfig {
                 }
             }
         }
+
         return all;
     }
 
@@ -101,6 +105,7 @@ final class RegistryConfig extends AbstractConfig {
         } catch (IllegalArgumentException e) {
             // Its message would show a password in the URL.
         }
+
         throw new ConfigException(URL + " is invalid. Use a URL such as http://localhost:8081.");
     }
 

@@ -73,6 +73,7 @@ public abstract class RegistryConverter implements Converter, Versioned {
         if (value == null) {
             return null;
         }
+
         return attempt("serialize", topic, () -> {
             WriterKey key = new WriterKey(topic, schema);
             Writer writer = writers.get(key);
@@ -80,6 +81,7 @@ public abstract class RegistryConverter implements Converter, Versioned {
                 writer = createWriter(topic, schema);
                 writers.put(key, writer);
             }
+
             return frame(writer.id(), writer.codec(), schema, value);
         });
     }
@@ -94,12 +96,14 @@ public abstract class RegistryConverter implements Converter, Versioned {
         if (bytes == null) {
             return SchemaAndValue.NULL;
         }
+
         return attempt("deserialize", topic, () -> {
             ByteBuffer buffer = ByteBuffer.wrap(bytes);
             if (bytes.length < HEADER_BYTES || buffer.get() != MAGIC) {
                 throw new DataException("Unknown magic byte: the data was not written with a schema registry. Set "
                         + part() + ".converter to a converter that matches it, such as JsonConverter or StringConverter.");
             }
+
             Reader reader = reader(buffer.getInt());
             String subject = strategy.subject(topic, isKey, Objects.requireNonNullElse(reader.codec().recordName(), ""));
             return reader.codec().read(buffer, reader.versions().get(subject));
@@ -157,6 +161,7 @@ public abstract class RegistryConverter implements Converter, Versioned {
     private Writer createWriter(String topic, Schema schema) throws IOException {
         boolean registers = config.getBoolean(RegistryConfig.AUTO_REGISTER);
         int fixedId = config.getInt(RegistryConfig.USE_ID);
+
         if (!registers && fixedId >= 0) {
             return new Writer(fixedId, reader(fixedId).codec(), Long.MAX_VALUE);
         }
@@ -165,6 +170,7 @@ public abstract class RegistryConverter implements Converter, Versioned {
             long ttlMs = config.getInt(RegistryConfig.LATEST_TTL) * 1_000L;
             return new Writer(id, reader(id).codec(), ttlMs < 0 ? Long.MAX_VALUE : System.currentTimeMillis() + ttlMs);
         }
+
         String text = derive(schema, config);
         Codec codec = compile(new RegistrySchema(text, Map.of()), config);
         String subject = strategy.subject(topic, isKey, codec.recordName());

@@ -52,9 +52,11 @@ final class RegistryHttp {
                             e);
                 }
             }
+
             if (retries == 0 || Thread.currentThread().isInterrupted()) {
                 throw failure;
             }
+
             Utils.sleep(waitMs);
             waitMs = Math.min(2 * waitMs, MAX_RETRY_WAIT_MS);
         }
@@ -69,16 +71,19 @@ final class RegistryHttp {
                 connection.setRequestProperty("Content-Type", "application/vnd.schemaregistry.v1+json");
                 JSON.writeValue(connection.getOutputStream(), body);
             }
+
             // Only Riparium's own JVMs have ServerCheck. The request is buffered until its response is read.
             if (System.getenv(ServerCheck.CLUSTER_VARIABLE) != null && url.getPort() > 0) {
                 connection.connect();
                 ServerCheck.requireOwnIfInCluster(new InetSocketAddress(url.getHost(), url.getPort()));
             }
+
             int status = connection.getResponseCode();
             if (status == HttpURLConnection.HTTP_OK) {
                 // Unlike readTree, readValue fails if the connection ended before the body.
                 return JSON.readValue(connection.getInputStream().readNBytes(MAX_RESPONSE_BYTES), JsonNode.class);
             }
+
             String error = method + " " + path + " with HTTP " + status + errorMessage(connection.getErrorStream());
             if (status >= 500 || status == 408 || status == 429) {
                 throw new IOException("The schema registry failed " + error);
@@ -94,8 +99,10 @@ final class RegistryHttp {
         connection.setConnectTimeout(config.getInt(RegistryConfig.CONNECT_TIMEOUT));
         connection.setReadTimeout(config.getInt(RegistryConfig.READ_TIMEOUT));
         connection.setInstanceFollowRedirects(false);
+
         connection.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json, application/json");
         config.authorization(url).ifPresent(value -> connection.setRequestProperty("Authorization", value));
+
         if (connection instanceof HttpsURLConnection https) {
             https.setSSLSocketFactory(tls);
             if ("".equals(config.getString("ssl.endpoint.identification.algorithm"))) {

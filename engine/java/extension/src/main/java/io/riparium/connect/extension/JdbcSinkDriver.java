@@ -40,6 +40,7 @@ public final class JdbcSinkDriver implements Driver {
         properties.put("user", config.get("connection.username"));
         String url = config.get("connection.url"), password = config.get("connection.password");
         if (password != null && !password.isEmpty()) properties.put("password", password);
+
         try {
             new JdbcSinkDriver().connect(url, properties).close();
         } catch (SQLException e) {
@@ -55,11 +56,13 @@ public final class JdbcSinkDriver implements Driver {
         Properties properties = new Properties();
         properties.putAll(given);
         properties.remove("user", NO_USER);
+
         boolean creates = Boolean.parseBoolean((String) properties.remove("auto.create"));
         boolean alters = Boolean.parseBoolean((String) properties.remove("auto.evolve"));
         int attempts = Integer.parseInt((String) properties.remove("connection.attempts"));
         long backoffMs = Long.parseLong((String) properties.remove("connection.backoff.ms"));
         String types = (String) properties.remove("table.types");
+
         Driver driver = driverFor(url);
         for (int attempt = 1;; attempt++) {
             try {
@@ -88,6 +91,7 @@ public final class JdbcSinkDriver implements Driver {
             if (!alters && sql.startsWith("ALTER TABLE")) {
                 throw new ConnectException("The table lacks a column. Set auto.evolve=true, or run: " + sql);
             }
+
             return method.getName().equals("getMetaData") ? checkedMetadata(connection, types) : call(connection, method, args);
         });
     }
@@ -96,6 +100,7 @@ public final class JdbcSinkDriver implements Driver {
         DatabaseMetaData metadata = connection.getMetaData();
         return proxy(DatabaseMetaData.class, (proxy, method, args) -> {
             if (!method.getName().equals("getTables")) return call(metadata, method, args);
+
             // Debezium looks a table up in the database that its name gives, but would write to that of the connection.
             if (args[0] instanceof String database && !database.equalsIgnoreCase(connection.getCatalog())) {
                 throw new SQLException("The table's name starts with the database " + database
@@ -113,6 +118,7 @@ public final class JdbcSinkDriver implements Driver {
                 }
                 args[3] = allowed;
             }
+
             return call(metadata, method, args);
         });
     }

@@ -58,12 +58,14 @@ final class JdbcSinkTaskWrapper extends SinkTask {
         List<SinkRecord> batch = new ArrayList<>();
         for (SinkRecord record : records) {
             if (completed.contains(record)) continue;
+
             if (!batch.isEmpty() && (batch.size() >= number("batch.size") || !sharesStatement(batch.get(0), record))) {
                 writeBatch(batch);
                 batch = new ArrayList<>();
             }
             batch.add(record);
         }
+
         if (!batch.isEmpty()) writeBatch(batch);
         completed.clear();
     }
@@ -86,15 +88,18 @@ final class JdbcSinkTaskWrapper extends SinkTask {
                 context.timeout(1); // Connect would otherwise wait for its next offset commit too.
                 throw new RetriableException(rejection);
             }
+
             if (context.errantRecordReporter() == null) {
                 throw new ConnectException("The database rejected a row of the topic " + batch.get(0).topic() + ". To skip such "
                         + "rows, set errors.tolerance=all and errors.deadletterqueue.topic.name.", rejection);
             }
+
             for (SinkRecord record : batch) {
                 SQLException error = write(List.of(record));
                 if (error != null) context.errantRecordReporter().report(record, error);
             }
         }
+
         completed.addAll(batch);
         retries = 0;
     }
@@ -104,6 +109,7 @@ final class JdbcSinkTaskWrapper extends SinkTask {
         debezium.put(records);
         Throwable error = WorkerInternals.takeDebeziumError(debezium);
         if (error == null) return null;
+
         for (Throwable cause = error; cause != null; cause = cause.getCause()) {
             // These SQLSTATE classes are about the connection, the login, resources, an intervention and the system.
             if (cause instanceof SQLException sql && sql.getSQLState() != null
@@ -111,6 +117,7 @@ final class JdbcSinkTaskWrapper extends SinkTask {
                 return sql;
             }
         }
+
         throw new ConnectException("Cannot write the records of the topic " + records.get(0).topic() + ".", error);
     }
 

@@ -43,6 +43,7 @@ public final class JdbcSinkTransform<R extends ConnectRecord<R>> implements Tran
             throw new DataException("The record is a tombstone. Set delete.enabled=true and pk.mode=record_key, "
                     + "or drop tombstones with the transform Filter.");
         }
+
         Struct key = hasKeyMode("record_key") ? key(record) : null;
         Struct row = record.value() == null ? null : row(record.value());
         return record.newRecord(record.topic(), record.kafkaPartition(), key == null ? record.keySchema() : key.schema(),
@@ -63,15 +64,18 @@ public final class JdbcSinkTransform<R extends ConnectRecord<R>> implements Tran
         if (!(value instanceof Struct struct)) {
             throw new DataException("The value is not a struct with a schema. Check value.converter.");
         }
+
         // Debezium takes a struct with a field "op" for a change event, unless its schema has another name.
         String name = Objects.requireNonNullElse(struct.schema().name(), "Row");
         if (name.endsWith(".Envelope")) {
             throw new DataException("The value is a change event. Add the transform ExtractNewRecordState.");
         }
         if (hasKeyMode("record_value")) withKeyFields(struct, "value");
+
         SchemaBuilder builder = SchemaBuilder.struct().name(name);
         struct.schema().fields().stream().filter(this::isWritten).forEach(field -> builder.field(field.name(), field.schema()));
         Schema schema = builder.build();
+
         Struct row = new Struct(schema);
         for (Field field : schema.fields()) {
             boolean usesDefault = settings.getBoolean(DEFAULTS) || !field.schema().isOptional();

@@ -38,6 +38,7 @@ final class JdbcSinkTranslation {
     /** Gives the keys the meaning and the defaults that they have in Confluent's sink. */
     void substitute() {
         table.check(config, "");
+
         String keyFields = String.join(",", Translation.split(value("pk.fields")));
         if (is("pk.mode", "kafka") && !keyFields.matches("|__connect_topic,__connect_partition,__connect_offset")) {
             KeyTable.refuse(config, "pk.fields", true, "With pk.mode=kafka, the columns have their default names.");
@@ -46,11 +47,14 @@ final class JdbcSinkTranslation {
         if (!value("fields.whitelist").isEmpty()) {
             add("field.include.list", ""); // Debezium would also filter the key, so the transform applies the list.
         }
+
         table.rename(config, "", target -> true);
         table.addDefaults(config, "");
+
         add("connection.username", JdbcSinkDriver.NO_USER);
         add("quote.identifiers", Boolean.toString(is("quote.sql.identifiers", "always")));
         add("collection.naming.strategy", "io.debezium.sink.naming.PassthroughCollectionNamingStrategy"); // It keeps dots.
+
         addDriver();
         addTransform();
     }
@@ -62,6 +66,7 @@ final class JdbcSinkTranslation {
                 "The keys aws.redshift.* were translated for PostgreSQL's driver. This is tested against PostgreSQL only.";
         Stream.of(prefix + "domain", prefix + "database").filter(key -> config.get(key).isEmpty())
                 .forEach(key -> config.reject(key, "Set " + key + "."));
+
         config.setIfMissing("connection.url",
                 "jdbc:postgresql://" + config.get(prefix + "domain") + ":" + value(prefix + "port") + "/"
                         + config.get(prefix + "database"),
@@ -76,10 +81,12 @@ final class JdbcSinkTranslation {
                 "auto.evolve", hasOwnEvolution ? "true" : value("auto.evolve"),
                 "connection.attempts", value("connection.attempts"), "connection.backoff.ms", value("connection.backoff.ms"),
                 "table.types", value("table.types"));
+
         add("schema.evolution", "basic");
         add("hibernate.connection.driver_class", JdbcSinkDriver.class.getName());
         add(JdbcSinkDriver.PROPERTIES, limits.entrySet().stream().map(Object::toString).sorted()
                 .collect(Collectors.joining(";")));
+
         add("connection.pool.min_size", "1"); // Each initial connection would repeat all attempts.
         add("connection.restart.on.errors", "true"); // Debezium retries nothing without it.
     }

@@ -38,6 +38,7 @@ record KeyTable(List<Row> rows) {
             String advice = halves.length > 1 ? halves[1]
                     : cells.length > 3 ? "Use " + values.replace("|", " or ") + "."
                             : action == Action.ONLY ? "Use " + fallback + "." : "";
+
             return new Row(cells[0], fallback, cells[1].equals("required"), action, words.length > 1 ? words[1] : cells[0],
                     values, advice);
         }
@@ -66,6 +67,7 @@ record KeyTable(List<Row> rows) {
                 throw new UncheckedIOException(e);
             }
         }
+
         return new KeyTable(rows);
     }
 
@@ -83,6 +85,7 @@ record KeyTable(List<Row> rows) {
                 if (row.action == Action.UNUSED && !value.isEmpty()) unused.add(prefix + name);
             });
         }
+
         if (!unused.isEmpty()) config.addNotice("These keys have no effect here: " + String.join(", ", unused) + ".");
     }
 
@@ -109,6 +112,7 @@ record KeyTable(List<Row> rows) {
                 .toList();
         added.forEach(row -> config.set(prefix + row.target, row.defaultValue));
         config.set(prefix + COMPATIBLE, "true");
+
         notify(config, prefix, "Added the original's defaults", added);
         notify(config, prefix, "The original would fail without", missing.stream().filter(Row::isRequired).toList());
         notify(config, prefix, "These defaults of the original are not supported",

@@ -81,6 +81,7 @@ final class LiveWorkerEnvironment implements WorkerEnvironment {
         Map<String, Object> config = new HashMap<>(settings);
         config.put("request.timeout.ms", ADMIN_TIMEOUT_MS);
         config.put("default.api.timeout.ms", ADMIN_TIMEOUT_MS);
+
         try (Admin admin = Admin.create(config)) {
             String id = admin.describeCluster().nodes().get().iterator().next().idString();
             ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, id);

@@ -49,6 +49,7 @@ final class Preview<R extends ConnectRecord<R>> {
     private Preview(PreviewPlugins plugins, Function<SinkRecord, R> toTaskRecord) {
         this.plugins = plugins;
         this.toTaskRecord = toTaskRecord;
+
         keyConverter =
                 plugins.create("key.converter", "key.converter.", (converter, settings) -> converter.configure(settings, true));
         valueConverter = plugins.create("value.converter", "value.converter.",
@@ -57,6 +58,7 @@ final class Preview<R extends ConnectRecord<R>> {
             settings.put("converter.type", "header");
             converter.configure(settings);
         });
+
         Translation.split(plugins.setting("transforms"))
                 .forEach(alias -> transforms.put(alias, transform("transforms." + alias + ".")));
     }
@@ -79,6 +81,7 @@ final class Preview<R extends ConnectRecord<R>> {
     List<Stage> run(String topic, Input input) {
         List<Stage> stages = new ArrayList<>();
         R record = step(stages, "converter", topic, () -> toTaskRecord.apply(convert(topic, input)));
+
         for (Map.Entry<String, UnaryOperator<R>> transform : transforms.entrySet()) {
             if (record == null) {
                 break;
@@ -86,6 +89,7 @@ final class Preview<R extends ConnectRecord<R>> {
             R previous = record;
             record = step(stages, transform.getKey(), previous.topic(), () -> transform.getValue().apply(previous));
         }
+
         return stages;
     }
 
@@ -110,9 +114,11 @@ final class Preview<R extends ConnectRecord<R>> {
             headers.add(header.key(),
                     plugins.call(headerConverter, () -> headerConverter.toConnectHeader(topic, header.key(), header.value())));
         }
+
         SchemaAndValue key = deserialize("key", keyConverter, () -> keyConverter.toConnectData(topic, rawHeaders, input.key()));
         SchemaAndValue value =
                 deserialize("value", valueConverter, () -> valueConverter.toConnectData(topic, rawHeaders, input.value()));
+
         Long timestamp = input.timestamp() == null || input.timestamp() < 0 ? null : input.timestamp();
         return new SinkRecord(topic, input.partition(), key.schema(), key.value(), value.schema(), value.value(), input.offset(),
                 timestamp, TimestampType.CREATE_TIME, headers);
@@ -136,6 +142,7 @@ final class Preview<R extends ConnectRecord<R>> {
         if (plugins.setting(prefix + "predicate").isEmpty()) {
             return apply;
         }
+
         String predicatePrefix = "predicates." + plugins.setting(prefix + "predicate") + ".";
         Predicate<R> predicate = plugins.create(predicatePrefix + "type", predicatePrefix, Predicate::configure);
         boolean negate = Boolean.parseBoolean(plugins.setting(prefix + "negate"));
@@ -146,6 +153,7 @@ final class Preview<R extends ConnectRecord<R>> {
     private static JsonNode json(Object value) {
         JsonNodeFactory nodes = JsonNodeFactory.instance;
         ObjectNode object = nodes.objectNode();
+
         if (value instanceof Struct struct) {
             struct.schema().fields().forEach(field -> object.set(field.name(), json(struct.getWithoutDefault(field.name()))));
             return object;

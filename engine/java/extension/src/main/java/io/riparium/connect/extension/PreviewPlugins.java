@@ -51,6 +51,7 @@ final class PreviewPlugins implements AutoCloseable {
         if (source.get(classKey) == null) {
             throw new ConnectException(classKey + " is missing. Set it to a class name.");
         }
+
         try {
             T plugin = (T) plugins.newPlugin(source.get(classKey).trim(),
                     PluginUtils.connectorVersionRequirement(source.get(prefix + "plugin.version")),

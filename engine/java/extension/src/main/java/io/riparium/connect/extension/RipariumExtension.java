@@ -16,6 +16,7 @@ public final class RipariumExtension implements ConnectRestExtension {
         Translator translator = new Translator(TranslationRules.load(), new LiveWorkerEnvironment(worker));
         BrowserPolicy browsers = new BrowserPolicy(config.getString("rest.advertised.host.name"),
                 Translation.split(config.getString("access.control.allow.origin")));
+
         context.configurable().register(new AccessFilter(browsers));
         if (!translator.isStrict()) {
             context.configurable().register(new PluginPathFilter(translator));

@@ -69,6 +69,7 @@ public final class RipariumResource implements Feature {
                 || request.records().size() > MAX_RECORDS) {
             throw new BadRequestException("A preview needs config, topic and at most " + MAX_RECORDS + " records.");
         }
+
         FutureTask<List<List<Preview.Stage>>> result = new FutureTask<>(() -> run(request));
         try {
             previews.execute(result);

@@ -42,6 +42,7 @@ public final class RipariumWorker extends ConnectDistributed {
         } catch (Exception e) {
             throw new IllegalStateException("Cannot prepare the worker's JVM.", e);
         }
+
         new RipariumWorker(args).run();
     }
 
@@ -57,11 +58,13 @@ public final class RipariumWorker extends ConnectDistributed {
         for (String key : List.of("key.converter", "value.converter")) {
             replaceMissingConverter(properties, key, isStrict);
         }
+
         addToList(properties, "rest.extension.classes", RipariumExtension.class.getName());
         if (!isStrict) {
             addToList(properties, "config.providers", WorkerConfigProvider.NAME);
             properties.put("config.providers." + WorkerConfigProvider.NAME + ".class", WorkerConfigProvider.class.getName());
         }
+
         return super.createConfig(properties);
     }
 
@@ -79,6 +82,7 @@ public final class RipariumWorker extends ConnectDistributed {
     static void replaceMissingConverter(Map<String, String> properties, String key, boolean isStrict) {
         String name = properties.getOrDefault(key, "").trim();
         if (name.isEmpty() || isLoadable(name)) return;
+
         TranslationRules rules = TranslationRules.load();
         String replacement = rules.classes().get(name);
         List<String> notices = replacement == null ? List.of() : List.of(Translator.replacementNotice(name, replacement));
@@ -86,10 +90,12 @@ public final class RipariumWorker extends ConnectDistributed {
             throw new ConfigException(key, name, "Class " + name + " could not be found. "
                     + String.join("", StrictMode.withhold(Map.of(key, name), notices).notices()));
         }
+
         if (replacement != null) {
             Translation checked = new Translation(properties);
             rules.table(name).check(checked, key + ".");
             if (!checked.errors().isEmpty()) throw new ConfigException(String.join(" ", checked.errors().values()));
+
             properties.put(key, replacement);
             LoggerFactory.getLogger(RipariumWorker.class).warn(notices.get(0));
         }

@@ -51,10 +51,12 @@ final class SinkConsumerProxy implements InvocationHandler {
         if (method.getName().matches("commit(Sync|Async)") && arguments != null && arguments[0] instanceof Map<?, ?> offsets) {
             arguments[0] = withTopicIds(offsets);
         }
+
         // WorkerSinkTask asks for the position once, when it is assigned a partition.
         if (method.getName().equals("position") && arguments[0] instanceof TopicPartition partition) {
             ignoreOutdatedCommit(partition);
         }
+
         try {
             Object result = method.invoke(consumer, arguments);
             return result instanceof ConsumerRecords<?, ?> records ? rememberOrigins(rewindRecreatedTopics(records)) : result;
@@ -66,6 +68,7 @@ final class SinkConsumerProxy implements InvocationHandler {
     /** A commit that arrives after the deletion of its topic would make the task skip the first records of the next one. */
     private void ignoreOutdatedCommit(TopicPartition partition) {
         epochs.forget(Set.of(partition));
+
         OffsetAndMetadata committed = consumer.committed(Set.of(partition)).get(partition);
         if (committed != null && !topicIds.resumeFrom(partition.topic(), committed.metadata())) {
             LoggerFactory.getLogger(getClass())
@@ -98,6 +101,7 @@ final class SinkConsumerProxy implements InvocationHandler {
                 valid.put(partition, new OffsetAndMetadata(offset.offset(), epoch, metadata));
             }
         });
+
         return valid;
     }
 

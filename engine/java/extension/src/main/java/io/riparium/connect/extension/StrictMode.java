@@ -21,6 +21,7 @@ final class StrictMode {
         if (original.values().stream().anyMatch(StrictMode::needsRiparium)) {
             repairs.add(0, "Riparium's own plugins and config provider are loaded.");
         }
+
         Translation unchanged = new Translation(original);
         if (!repairs.isEmpty()) {
             unchanged.addNotice("Strict mode is on, so these repairs were not made: ["

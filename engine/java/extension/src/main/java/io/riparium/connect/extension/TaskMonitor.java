@@ -51,6 +51,7 @@ final class TaskMonitor {
 
     List<TaskReport> reports() {
         sample();
+
         List<TaskReport> reports = new ArrayList<>();
         new TreeMap<>(tasks).forEach((id, task) -> {
             TaskProgress state = progressOf(task);
@@ -61,6 +62,7 @@ final class TaskMonitor {
                     state.repeatingError(System.currentTimeMillis()),
                     state.offsetReset()));
         });
+
         return reports;
     }
 
@@ -69,6 +71,7 @@ final class TaskMonitor {
             TaskProgress state = new TaskProgress();
             if (!isStrict) SinkConsumerProxy.install(added);
             JdbcSinkTaskWrapper.install(added);
+
             WorkerInternals.onFatalRecord(added, original -> {
                 if (original instanceof ConsumerRecord<?, ?> record) {
                     state.onFailure(new TaskProgress.FailedRecord(record.topic(), record.partition(), record.offset()));

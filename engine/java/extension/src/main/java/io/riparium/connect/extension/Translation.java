@@ -40,6 +40,7 @@ final class Translation {
                 config.remove(key);
             }
         });
+
         config.remove(ADDED);
         config.remove(NOTICES);
         return config;
@@ -104,6 +105,7 @@ final class Translation {
                 config.put(ORIGINAL_PREFIX + key, original.get(key));
             }
         });
+
         if (!notices.isEmpty()) {
             config.put(NOTICES, String.join("\n", notices));
         }

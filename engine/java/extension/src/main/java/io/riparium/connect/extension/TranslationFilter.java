@@ -63,10 +63,12 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
         if (operation == null) {
             return;
         }
+
         byte[] body = request.getEntityStream().readNBytes(MAX_BODY_BYTES + 1);
         if (body.length > MAX_BODY_BYTES) {
             throw new ConnectRestException(413, "The configuration is larger than 4 MiB.");
         }
+
         try {
             // Parsing into strings keeps the spelling of numbers, as Connect does.
             if (operation == Operation.CREATE) {
@@ -82,6 +84,7 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
         } catch (JsonProcessingException e) {
             // Connect reports the malformed body.
         }
+
         request.setEntityStream(new ByteArrayInputStream(body));
     }
 
@@ -89,17 +92,20 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
         if (body.containsKey(Translation.NOTICES) && request.getUriInfo().getQueryParameters().containsKey("forward")) {
             return body; // Another worker has translated the request and forwarded it to the leader.
         }
+
         boolean isPatch = operation == Operation.PATCH;
         // The stored configuration, or that of the connector which this one was copied from, shows what the user has edited.
         String name =
                 Optional.ofNullable(request.getUriInfo().getPathParameters().getFirst("connector")).orElse(body.get("name"));
         Map<String, String> stored = isPatch || body.containsKey(Translation.NOTICES) ? storedConfig(name) : Map.of();
+
         Translation translation = translator.translate(
                 Translation.undo(isPatch ? ConnectUtils.patchConfig(stored, body) : body, stored));
         if (operation != Operation.VALIDATE && !translation.errors().isEmpty()) {
             throw new BadRequestException(
                     "Connector configuration is invalid: " + String.join(" ", translation.errors().values()));
         }
+
         request.setProperty(TRANSLATION_PROPERTY, translation);
         Map<String, String> config = translation.config();
         if (isPatch) {
@@ -118,12 +124,14 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
         if (!(request.getProperty(TRANSLATION_PROPERTY) instanceof Translation translation)) {
             return;
         }
+
         response.getHeaders().putSingle("Riparium-Notices", header(translation.notices()));
         if (translator.isStrict() && response.getEntity() instanceof ErrorMessage error) {
             // The notice goes first, because clients cut off Connect's long list of plugins.
             translation.notices().forEach(
                     notice -> response.setEntity(new ErrorMessage(error.errorCode(), notice + " " + error.message())));
         }
+
         if (!translation.errors().isEmpty() && response.getStatus() == 200) {
             response.setEntity(withErrors(JSON.valueToTree(response.getEntity()), translation.errors()));
         }
@@ -139,6 +147,7 @@ public final class TranslationFilter implements ContainerRequestFilter, Containe
             }
             header = longer;
         }
+
         return header;
     }
 

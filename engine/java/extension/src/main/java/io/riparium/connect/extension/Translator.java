@@ -45,9 +45,11 @@ final class Translator {
             resolveClass(config, prefix + "type")
                     .ifPresent(plugin -> rulesFor(plugin).forEach(rule -> apply(config, prefix, rule)));
         }
+
         if (connector.filter(PluginInfo::isSource).isPresent() && connectorRules.stream().noneMatch(Rule::createsTopics)) {
             enableTopicCreation(config);
         }
+
         return worker.isStrict() ? withholdRepairs(original, config.notices()) : config;
     }
 
@@ -100,6 +102,7 @@ final class Translator {
     private Optional<PluginInfo> resolveWithKeys(Translation config, String key, String prefix) {
         String requested = config.get(key);
         Optional<PluginInfo> plugin = resolveClass(config, key);
+
         plugin.map(PluginInfo::className).filter(name -> name.startsWith("io.riparium.")).ifPresent(name -> {
             boolean isReplaced = !config.get(key).equals(requested);
             KeyTable table = rules.table(isReplaced ? requested : name);
@@ -107,6 +110,7 @@ final class Translator {
             table.rename(config, prefix, target -> true);
             if (isReplaced) table.addDefaults(config, prefix);
         });
+
         return plugin;
     }
 
@@ -128,6 +132,7 @@ final class Translator {
                                 replacements.get(old)));
             }
         });
+
         for (TranslationRules.Default setting : rule.defaults()) {
             if (matches(config, prefix, setting.when())) {
                 String value = PLACEHOLDER.matcher(setting.value())
@@ -136,6 +141,7 @@ final class Translator {
                         "Added %s=%s: %s.".formatted(prefix + setting.key(), value, setting.reason()));
             }
         }
+
         rule.clients().stream().filter(client -> matches(config, prefix, client.when()))
                 .forEach(client -> connect(config, client));
         if (rule.singleTask() && config.get("tasks.max").matches("\\+?0*([2-9]|[1-9]\\d+)")) {
@@ -165,12 +171,14 @@ final class Translator {
                 client.prefixes().stream().filter(prefix -> config.get(prefix + "security.protocol").isEmpty()).toList();
         boolean sameListener = !servers.isEmpty() && own.bootstrapServers().containsAll(servers);
         boolean sameBrokers = servers.stream().anyMatch(server -> isOnBrokerAddress(server, own));
+
         if (servers.isEmpty() || own.isSecured() && !sameListener && sameBrokers && unsecured.equals(client.prefixes())) {
             config.set(client.bootstrapKey(), WorkerConfigProvider.reference("bootstrap.servers"),
                     client.bootstrapKey() + " was set to the worker's bootstrap servers.");
         } else if (!sameListener || !own.isSecured()) {
             return;
         }
+
         String notice = "The clients under " + String.join("* and ", unsecured) + "* use the worker's security settings.";
         unsecured.forEach(prefix -> addSecurity(config, prefix, notice));
     }

@@ -66,12 +66,14 @@ final class WorkerInternals {
     static void onFatalRecord(Object task, Consumer<Object> callback) {
         RetryWithToleranceOperator<?> operator = get(task, "retryWithToleranceOperator");
         Supplier<List<ErrorReporter<Object>>> original = get(task, "errorReportersSupplier");
+
         ErrorReporter<Object> reporter = context -> {
             if (!operator.withinToleranceLimits()) {
                 callback.accept(context.original());
             }
             return CompletableFuture.completedFuture(null);
         };
+
         Supplier<List<ErrorReporter<Object>>> extended =
                 () -> Stream.concat(Stream.of(reporter), original.get().stream()).toList();
         set(task, "errorReportersSupplier", extended);
@@ -104,6 +106,7 @@ final class WorkerInternals {
         partitions.forEach(partition -> context.offset(partition, 0));
         // These are the end offsets of a batch that is being retried. Its delivery would make them the offsets to commit.
         WorkerInternals.<Map<TopicPartition, ?>>get(task, "origOffsets").keySet().removeAll(partitions);
+
         try {
             Method rewind = task.getClass().getDeclaredMethod("rewind");
             rewind.setAccessible(true);

@@ -25,18 +25,22 @@ final class Arithmetic {
             return nullIfEitherIs(Primitive.STRING, left.require(Primitive.STRING, description),
                     right.require(Primitive.STRING, description), (a, b) -> Strings.concat((String) a, (String) b));
         }
+
         requireNumber(operator, left);
         requireNumber(operator, right);
+
         SqlType type = Types.common(left.type(), right.type());
         if (type instanceof Decimal) {
             Decimal result = decimalType(operator, Decimals.widen(left.type()), Decimals.widen(right.type()));
             if (result.precision() > Decimals.MAX_PRECISION) {
                 throw right.mismatch("The result would have more than " + Decimals.MAX_PRECISION + " digits", Primitive.DOUBLE);
             }
+
             BinaryOperator<BigDecimal> function = decimals(operator, result.scale());
             return nullIfEitherIs(result, left.evaluator(), right.evaluator(),
                     (a, b) -> function.apply(Decimals.valueOf(a), Decimals.valueOf(b)));
         }
+
         BinaryOperator<Object> function =
                 type == Primitive.INTEGER ? integers(operator) : type == Primitive.BIGINT ? longs(operator) : doubles(operator);
         return nullIfEitherIs(type, left.as(type), right.as(type), function);
@@ -69,6 +73,7 @@ final class Arithmetic {
         if (Types.widens(operand.type(), Primitive.DOUBLE)) {
             return;
         }
+
         String problem = "The operator " + operator.symbol() + " needs numbers, but this is " + operand.type();
         if (Types.isTemporal(operand.type())) {
             throw new SqlException(operand.syntax().position(),
@@ -96,6 +101,7 @@ final class Arithmetic {
             case DIVIDE -> Math.max(MIN_QUOTIENT_SCALE, a.scale() + b.precision() + 1);
             default -> Math.max(a.scale(), b.scale());
         };
+
         int wholeDigits = switch (operator) {
             case MULTIPLY -> Decimals.wholeDigits(a) + Decimals.wholeDigits(b) + 1;
             case DIVIDE -> Decimals.wholeDigits(a) + b.scale();

@@ -43,8 +43,10 @@ final class Containers {
         List<Operand> valueOperands = Operand.coerceLiterals(ofPairs(entries, 1));
         MapOf type = new MapOf(Operand.commonType(keyOperands, "The keys of a map"),
                 Operand.commonType(valueOperands, "The values of a map"));
+
         Evaluator[] keys = Operand.evaluators(keyOperands, type.key());
         Evaluator[] values = nullOnError(Operand.evaluators(valueOperands, type.value()));
+
         return new Compiled(type, row -> {
             Map<Object, Object> map = new LinkedHashMap<>();
             for (int i = 0; i < keys.length; i++) {
@@ -54,6 +56,7 @@ final class Containers {
                 }
                 map.put(key, values[i].evaluate(row));
             }
+
             return RowBudget.current().allocate(map);
         });
     }
@@ -67,6 +70,7 @@ final class Containers {
             return Arithmetic.nullIfEitherIs(map.value(), container.evaluator(), index.require(map.key(), "The key"),
                     (entries, key) -> ((Map<?, ?>) entries).get(key));
         }
+
         throw notAContainer(container, "[] needs an ARRAY or a MAP");
     }
 
@@ -74,11 +78,13 @@ final class Containers {
         if (!(container.type() instanceof Struct struct)) {
             throw notAContainer(container, "-> needs a STRUCT");
         }
+
         List<String> names = Types.fieldNames(struct);
         int index = names.indexOf(field.value());
         if (index < 0) {
             throw Spelling.unknown("field", field, names, "The fields are: " + String.join(", ", names) + ".");
         }
+
         Evaluator evaluator = container.evaluator();
         return new Compiled(struct.fields().get(index).type(),
                 row -> evaluator.evaluate(row) instanceof List<?> values ? values.get(index) : null);

@@ -24,6 +24,7 @@ public final class ErrorRecovery {
         recovery.active = true;
         recovery.errors = 0;
         recovery.reported = null;
+
         Object value = null;
         try {
             value = evaluator.evaluate(row);
@@ -32,6 +33,7 @@ public final class ErrorRecovery {
         } finally {
             recovery.active = false;
         }
+
         if (recovery.reported != null) {
             onError.accept(recovery.reported);
         }
@@ -48,6 +50,7 @@ public final class ErrorRecovery {
                 if (!recovery.active || error instanceof LimitExceededException) {
                     throw error;
                 }
+
                 recovery.record(error);
                 if (++recovery.errors > MAX_ERRORS) {
                     throw new LimitExceededException(

@@ -83,6 +83,7 @@ public final class ExpressionCompiler {
             return a.fields().stream()
                     .allMatch(field -> !targets.containsKey(field.name()) || assignable(field.type(), targets.get(field.name())));
         }
+
         return Types.widens(from, to)
                 || (Types.isNumeric(from) && to instanceof Decimal)
                 || (from == Primitive.STRING && (Types.isTemporal(to) || to == Primitive.BYTES));
@@ -117,10 +118,12 @@ public final class ExpressionCompiler {
         if (expression instanceof Call call) {
             return call(call);
         }
+
         List<Operand> operands = new ArrayList<>();
         for (Expression child : expression.children()) {
             operands.add(operand(child));
         }
+
         if (expression instanceof Cast cast) {
             return cast(cast, operands.get(0));
         }
@@ -130,6 +133,7 @@ public final class ExpressionCompiler {
         if (expression instanceof StructConstructor struct) {
             return Containers.struct(struct.names(), operands);
         }
+
         Operator operator = ((Operation) expression).operator();
         return operation(operator,
                 operator == Operator.SUBSCRIPT ? operands : operands.stream().map(Operand::metered).toList());
@@ -174,12 +178,14 @@ public final class ExpressionCompiler {
             throw new SqlException(call.position(), "The table function " + call.name() + " is not allowed here. "
                     + "Use it in SELECT, and process its rows in a second query.");
         }
+
         List<Argument> arguments = new ArrayList<>();
         Evaluator[] evaluators = new Evaluator[call.arguments().size()];
         for (Expression argument : call.arguments()) {
             int index = arguments.size();
             arguments.add(argument(argument, evaluator -> evaluators[index] = evaluator));
         }
+
         try {
             ScalarFunction function = FunctionRegistry.scalar(call.name(), arguments, functionConfig);
             return new Compiled(function.type(),
@@ -202,6 +208,7 @@ public final class ExpressionCompiler {
                 return body.type();
             });
         }
+
         Operand operand = operand(expression);
         destination.accept(ErrorRecovery.nullOnError(operand.evaluator()));
         return new Argument.Value(operand.type(), operand.constant());

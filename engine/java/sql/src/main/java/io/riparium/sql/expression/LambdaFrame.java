@@ -55,8 +55,10 @@ record LambdaFrame(List<Column> parameters) {
             if (outermost) {
                 extended[row.length] = new CallCounter();
             }
+
             int first = extended.length - parameterCount;
             CallCounter counter = (CallCounter) extended[first - parameters.size() - 1];
+
             return (Closure) values -> {
                 counter.increment();
                 System.arraycopy(values, 0, extended, first, parameterCount);

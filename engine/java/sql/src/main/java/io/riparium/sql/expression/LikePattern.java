@@ -21,6 +21,7 @@ final class LikePattern {
     private LikePattern(String pattern, int escape) {
         int[] characters = pattern.codePoints().toArray();
         elements = new int[characters.length + 1];
+
         int size = 0;
         for (int i = 0; i < characters.length; i++) {
             int character = characters[i];
@@ -32,6 +33,7 @@ final class LikePattern {
                 throw new IllegalArgumentException("The pattern ends with the escape character. Write it twice to match it.");
             }
         }
+
         elements[size] = END;
     }
 
@@ -49,6 +51,7 @@ final class LikePattern {
         int offset = 0;
         int retryElement = -1;
         int retryOffset = 0;
+
         for (int steps = 1; offset < text.length(); steps++) {
             if (steps % STEPS_PER_CHARGE == 0) {
                 RowBudget.current().charge(STEPS_PER_CHARGE);
@@ -56,6 +59,7 @@ final class LikePattern {
             if (steps > MAX_STEPS) {
                 throw new LimitExceededException("LIKE needs more than " + MAX_STEPS + " steps. Use a shorter pattern.");
             }
+
             int character = text.codePointAt(offset);
             if (elements[element] == ANY_TEXT) {
                 retryElement = ++element;
@@ -74,6 +78,7 @@ final class LikePattern {
                 return false;
             }
         }
+
         while (elements[element] == ANY_TEXT) {
             element++;
         }

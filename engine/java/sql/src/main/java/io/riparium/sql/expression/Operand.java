@@ -27,6 +27,7 @@ record Operand(Expression syntax, SqlType type, Evaluator evaluator) {
             }
             common = wider;
         }
+
         return common;
     }
 
@@ -58,12 +59,14 @@ record Operand(Expression syntax, SqlType type, Evaluator evaluator) {
         if (constant() == null || (type != Primitive.STRING && wanted != Primitive.STRING)) {
             return this;
         }
+
         Literal parsed = (Literal) syntax;
         if (Types.isNumeric(wanted)) {
             parsed = Literals.unquotedNumber(parsed);
         } else if (wanted == Primitive.STRING || wanted == Primitive.BOOLEAN || Types.isTemporal(wanted)) {
             parsed = new Literal(syntax.position(), wanted, as(wanted).evaluate(null));
         }
+
         Object value = parsed.value();
         return new Operand(parsed, parsed.type(), row -> value);
     }
@@ -125,6 +128,7 @@ record Operand(Expression syntax, SqlType type, Evaluator evaluator) {
         if (type == Primitive.STRING && wanted == Primitive.BYTES) {
             return suggestCall(problem, "TO_BYTES", ", 'base64'");
         }
+
         if (constant() instanceof String text && Types.isNumeric(wanted) && text.matches("-?\\d+(\\.\\d+)?")) {
             return new SqlException(position, problem + ". Remove the quotes.", position.replacedBy(text));
         }
@@ -132,6 +136,7 @@ record Operand(Expression syntax, SqlType type, Evaluator evaluator) {
             return new SqlException(position,
                     problem + ". Add quotes.", position.replacedBy(SqlFormatter.string(position.text())));
         }
+
         if (constant() != null || Casts.explicitConverter(type, wanted) == null) {
             return new SqlException(position, problem + ". Use a value of type " + wanted + ".");
         }

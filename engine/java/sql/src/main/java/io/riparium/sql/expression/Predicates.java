@@ -53,6 +53,7 @@ final class Predicates {
     static Compiled in(Operand operand, List<Operand> candidates) {
         Set<Object> constants = new HashSet<>();
         List<Operand> others = new ArrayList<>();
+
         for (Operand written : candidates) {
             // Times come first, because '2026' is a year if it is compared with ROWTIME.
             Operand candidate = parsedAsTime(written, operand).coerceLiteral(operand.type());
@@ -64,6 +65,7 @@ final class Predicates {
                 others.add(candidate);
             }
         }
+
         Test[] tests = equalities(operand, others);
         return apply(operand, (value, row) -> constants.contains(value) || firstMatch(tests, value, row) < tests.length);
     }
@@ -92,10 +94,12 @@ final class Predicates {
         if (type == null) {
             throw right.mismatch("Cannot compare " + left.type() + " with " + right.type(), left.type());
         }
+
         BiPredicate<Object, Object> relation = relation(operator, type, left.syntax().position());
         UnaryOperator<Object> widen = Casts.converter(left.type(), type);
         Evaluator evaluator = right.as(type);
         boolean comparesNulls = operator == Operator.IS_DISTINCT_FROM;
+
         return (a, row) -> {
             Object b = evaluator.evaluate(row);
             return a == null || b == null ? comparesNulls && a != b : relation.test(widen.apply(a), b);
@@ -108,6 +112,7 @@ final class Predicates {
             BiPredicate<Object, Object> equal = type == Primitive.DOUBLE ? (a, b) -> order.compare(a, b) == 0 : Object::equals;
             return operator == Operator.EQUAL ? equal : equal.negate();
         }
+
         if (order == null || type == Primitive.BOOLEAN) {
             throw new SqlException(position, "Values of type " + type + " have no order. Compare them with = or <>.");
         }
@@ -124,6 +129,7 @@ final class Predicates {
         if (operand.type() != Primitive.STRING) {
             return operand;
         }
+
         Expression syntax = new Cast(operand.syntax().position(), operand.syntax(), other.type());
         if (Types.isTemporal(other.type())) {
             return new Operand(syntax, other.type(), operand.as(other.type()));
@@ -134,6 +140,7 @@ final class Predicates {
             return new Operand(syntax, Primitive.BIGINT,
                     operand.map(text -> parse.apply(text) instanceof Instant time ? time.toEpochMilli() : null));
         }
+
         return operand;
     }
 }

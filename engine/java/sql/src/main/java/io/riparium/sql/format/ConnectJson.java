@@ -46,6 +46,7 @@ final class ConnectJson {
                     object.put(field.name(), plain(field.schema(), member, keepsNullFields, depth + 1));
                 }
             }
+
             return object;
         } else if (value instanceof Map<?, ?> map) {
             Map<Object, Object> object = new LinkedHashMap<>(map);
@@ -58,6 +59,7 @@ final class ConnectJson {
         } else if (value instanceof BigDecimal decimal) {
             return new RawValue((String) Scalars.fromDecimal(Primitive.STRING, decimal));
         }
+
         return ConnectSchemas.isJsonText(schema) ? new RawValue(value.toString()) : value;
     }
 }

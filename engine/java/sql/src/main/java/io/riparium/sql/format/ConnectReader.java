@@ -25,6 +25,7 @@ final class ConnectReader {
     /** The schema is null for schemaless data. A mismatch throws FormatException. */
     Object read(SqlType type, Schema schema, Object value) {
         budget.spend(1);
+
         if (value == null) {
             return null;
         } else if (schema == null || ConnectSchemas.isJsonText(schema)) {
@@ -39,6 +40,7 @@ final class ConnectReader {
                     read(map.value(), schema.valueSchema(), item)));
             return entries;
         }
+
         return schema.type().isPrimitive() ? scalar(type, schema, value) : readAsJson(type, schema, value);
     }
 
@@ -48,6 +50,7 @@ final class ConnectReader {
 
     private List<Object> struct(List<Column> columns, Struct data) {
         budget.spend(columns.size());
+
         Object[] values = new Object[columns.size()];
         for (int i = 0; i < values.length; i++) {
             Column column = columns.get(i);
@@ -58,6 +61,7 @@ final class ConnectReader {
                 throw e.in(column.name());
             }
         }
+
         return Arrays.asList(values);
     }
 
@@ -79,6 +83,7 @@ final class ConnectReader {
         } else if (value instanceof byte[] bytes) {
             return scalar(type, schema, ByteBuffer.wrap(bytes));
         }
+
         boolean fits = value instanceof Double && type == Primitive.DOUBLE
                 || value instanceof ByteBuffer && type == Primitive.BYTES;
         return fits ? value : Scalars.parse(type, Scalars.displayText(value));

@@ -60,6 +60,7 @@ final class ConnectSchemas {
         } else if (type instanceof SqlType.Decimal decimal) {
             return Decimal.builder(decimal.scale()).parameter(PRECISION, Integer.toString(decimal.precision()));
         }
+
         return switch ((Primitive) type) {
             case BOOLEAN -> SchemaBuilder.bool();
             case INTEGER -> SchemaBuilder.int32();
@@ -89,6 +90,7 @@ final class ConnectSchemas {
         } else if (!schema.type().isPrimitive()) {
             return false;
         }
+
         SqlType stored = scalarType(schema);
         return stored.equals(type) || stored == Primitive.BIGINT && type == Primitive.INTEGER;
     }
@@ -103,6 +105,7 @@ final class ConnectSchemas {
                 }
             }
         }
+
         return exact;
     }
 
@@ -148,6 +151,7 @@ final class ConnectSchemas {
         if (ancestors.size() == MAX_DEPTH || ancestors.stream().anyMatch(ancestor -> isSameStruct(ancestor, schema))) {
             return Primitive.STRING;
         }
+
         ancestors.add(schema);
         SqlType type = switch (schema.type()) {
             case ARRAY -> new SqlType.ArrayOf(type(schema.valueSchema()));
@@ -160,6 +164,7 @@ final class ConnectSchemas {
             default -> scalarType(schema);
         };
         ancestors.remove(ancestors.size() - 1);
+
         return type;
     }
 

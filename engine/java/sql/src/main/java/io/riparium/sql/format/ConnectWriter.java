@@ -43,6 +43,7 @@ final class ConnectWriter {
             SqlType stored = ConnectSchemas.scalarType(schema);
             return scalar(schema, stored.equals(type) ? value : Scalars.parse(stored, Scalars.displayText(value)));
         }
+
         throw FormatException.mismatch(type.toString(), "the registered type " + schema.type());
     }
 
@@ -58,6 +59,7 @@ final class ConnectWriter {
                 put(struct, field, columns.get(i).type(), values.get(i));
             }
         }
+
         for (Field field : schema.fields()) {
             if (!field.schema().isOptional() && struct.getWithoutDefault(field.name()) == null) {
                 put(struct, field, Primitive.NULL, null);

@@ -31,6 +31,7 @@ final class DelimitedCodec implements RowCodec {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+
         return Utils.utf8(line.toString());
     }
 
@@ -40,6 +41,7 @@ final class DelimitedCodec implements RowCodec {
         if (fields.length != columns.size()) {
             throw new FormatException("Expected " + columns.size() + " delimited fields, but found " + fields.length + ".");
         }
+
         Object[] values = new Object[fields.length];
         for (int i = 0; i < fields.length; i++) {
             try {
@@ -55,6 +57,7 @@ final class DelimitedCodec implements RowCodec {
         try (CSVParser parser = CSVParser.parse(Utils.utf8(bytes), csv)) {
             Iterator<CSVRecord> lines = parser.iterator();
             String[] fields = lines.hasNext() ? lines.next().values() : new String[]{""};
+
             if (lines.hasNext()) {
                 throw new FormatException("A delimited record has more than one line.");
             }

@@ -14,6 +14,7 @@ public enum Format {
                 return format;
             }
         }
+
         String advice = switch (name.toUpperCase(Locale.ROOT)) {
             case "CSV", "TSV" -> "'DELIMITED'";
             case "STRING", "TEXT", "RAW" -> "'KAFKA'";

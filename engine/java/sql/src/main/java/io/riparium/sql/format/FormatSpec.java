@@ -49,16 +49,19 @@ public record FormatSpec(Format format, Character delimiter, Boolean wrapSingleV
         require(schemaId == null || format.usesRegistry(), part + "_SCHEMA_ID needs AVRO, PROTOBUF or JSON_SR.");
         require(nullable == null || format.isProtobuf() && schemaId == null,
                 part + "_PROTOBUF_NULLABLE_REPRESENTATION needs PROTOBUF or PROTOBUF_NOSR, and no " + part + "_SCHEMA_ID.");
+
         if (!key && wrapSingleValue != null) {
             require(format.supportsWrapping(wrapSingleValue),
                     "The " + format + " format does not support WRAP_SINGLE_VALUE = " + wrapSingleValue + ". Remove it.");
             require(columns.size() == 1, "WRAP_SINGLE_VALUE needs exactly one value column. Remove it.");
         }
+
         String advice = " Use " + part + "_FORMAT = 'JSON'.";
         require(format != Format.NONE || key, "The NONE format is only for keys." + advice);
         require(format != Format.NONE || columns.isEmpty(), "The NONE format allows no key columns." + advice);
         require(format != Format.KAFKA || columns.size() <= 1,
                 "The KAFKA format holds only one column, but there are " + columns.size() + "." + advice);
+
         for (Column column : columns) {
             require(format != Format.KAFKA || KAFKA_TYPES.contains(column.type()),
                     "The KAFKA format holds only INT, BIGINT, DOUBLE, STRING and BYTES, not " + column + "." + advice);

@@ -42,6 +42,7 @@ final class Json {
             if (in.nextToken() == null) {
                 throw new FormatException("Invalid JSON: the text is empty.");
             }
+
             T value = parsing.read(in);
             if (in.nextToken() != null) {
                 throw new FormatException("Invalid JSON: more text follows the value.");
@@ -63,6 +64,7 @@ final class Json {
                 super.write(bytes, offset, length);
             }
         };
+
         try (JsonGenerator out = FACTORY.createGenerator(text)) {
             generating.write(out);
         } catch (IOException e) {
@@ -83,6 +85,7 @@ final class Json {
                 }
             } while (!out.getOutputContext().inRoot() && in.nextToken() != null);
         }
+
         return text.toString();
     }
 }

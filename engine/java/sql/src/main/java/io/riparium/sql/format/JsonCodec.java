@@ -33,6 +33,7 @@ final class JsonCodec implements RowCodec {
             if (value == null) {
                 return null;
             }
+
             return wrapped ? new Row(((List<?>) value).toArray()) : new Row(value);
         } catch (FormatException e) {
             throw framed ? new FormatException("The data may be AVRO or PROTOBUF. " + e.getMessage()) : e;

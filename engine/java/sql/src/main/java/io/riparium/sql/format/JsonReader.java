@@ -23,6 +23,7 @@ final class JsonReader {
 
     JsonReader(SqlType type) {
         this.type = type;
+
         Stream<SqlType> memberTypes = Stream.empty();
         if (type instanceof SqlType.Struct struct) {
             memberTypes = struct.fields().stream().map(Column::type);
@@ -32,6 +33,7 @@ final class JsonReader {
             memberTypes = Stream.of(map.key(), map.value());
         }
         members = memberTypes.map(JsonReader::new).toArray(JsonReader[]::new);
+
         fieldIndex = type instanceof SqlType.Struct struct ? new FieldIndex(struct.fields()) : null;
     }
 
@@ -42,6 +44,7 @@ final class JsonReader {
     Object read(JsonParser in, ValueBudget budget) throws IOException {
         JsonToken token = in.currentToken();
         budget.spend(1 + members.length);
+
         if (token == JsonToken.VALUE_NULL) {
             return null;
         } else if (type == Primitive.STRING) {
@@ -55,6 +58,7 @@ final class JsonReader {
         } else if (token == JsonToken.START_ARRAY && type instanceof SqlType.ArrayOf) {
             return array(in, budget);
         }
+
         throw FormatException.mismatch(token == JsonToken.START_ARRAY ? "an array" : "an object", type);
     }
 
@@ -71,6 +75,7 @@ final class JsonReader {
         } else if (token == JsonToken.VALUE_NUMBER_INT && in.getNumberType() != JsonParser.NumberType.BIG_INTEGER) {
             return Scalars.fromLong(type, in.getLongValue());
         }
+
         return Scalars.fromDecimal(type, in.getDecimalValue());
     }
 
@@ -78,17 +83,20 @@ final class JsonReader {
         Object[] values = new Object[members.length];
         for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
             in.nextToken();
+
             int index = fieldIndex.find(name);
             if (index < 0 || values[index] != null && !name.equals(fields.get(index).name())) {
                 in.skipChildren();
                 continue;
             }
+
             try {
                 values[index] = members[index].read(in, budget);
             } catch (FormatException e) {
                 throw e.in(fields.get(index).name());
             }
         }
+
         return Arrays.asList(values);
     }
 

@@ -45,6 +45,7 @@ final class JsonShape {
     /** Adds the value at the parser's current token, and returns this. */
     JsonShape add(JsonParser in) throws IOException {
         merge(depth == MAX_DEPTH ? Kind.STRING : kindOf(in));
+
         if (kind == Kind.ARRAY && in.isExpectedStartArrayToken()) {
             JsonShape elements = member("");
             while (in.nextToken() != JsonToken.END_ARRAY) {
@@ -56,6 +57,7 @@ final class JsonShape {
                 addField(name, in);
             }
         }
+
         in.skipChildren();
         return this;
     }

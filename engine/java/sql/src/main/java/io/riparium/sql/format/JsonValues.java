@@ -34,6 +34,7 @@ public final class JsonValues {
             if (!in.isExpectedStartObjectToken()) {
                 throw new FormatException("A row must be a JSON object.");
             }
+
             Map<String, Object> values = new LinkedHashMap<>();
             ValueBudget budget = new ValueBudget();
             for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
@@ -42,9 +43,11 @@ public final class JsonValues {
                 if (index < 0) {
                     throw new FormatException("Unknown column " + name + ". The columns are " + columns + ".");
                 }
+
                 in.nextToken();
                 values.put(columns.get(index).name(), read(in, columns.get(index), budget));
             }
+
             return values;
         });
     }

@@ -66,6 +66,7 @@ final class LayoutInference {
                 matches++;
             }
         }
+
         return isMost(matches) ? Optional.of(layout(newest.format(), newest.data().schema())) : Optional.empty();
     }
 
@@ -94,6 +95,7 @@ final class LayoutInference {
                     .filter(fields -> fields.length > 1 && fields.length <= MAX_DELIMITED_FIELDS)
                     .collect(Collectors.groupingBy(fields -> fields.length)).values().stream()
                     .filter(group -> isMost(group.size())).findAny();
+
             if (lines.isPresent()) {
                 List<Column> columns = IntStream.range(0, lines.get().get(0).length)
                         .mapToObj(i -> new Column("COL" + (i + 1), fieldType(lines.get(), i))).toList();
@@ -101,6 +103,7 @@ final class LayoutInference {
                 return Optional.of(new Layout(spec, columns));
             }
         }
+
         return Optional.empty();
     }
 
@@ -121,6 +124,7 @@ final class LayoutInference {
         } else if (Set.of("true", "false").containsAll(texts)) {
             return Primitive.BOOLEAN;
         }
+
         return texts.stream().allMatch(Detection::isTimestamp) ? Primitive.TIMESTAMP : Primitive.STRING;
     }
 

@@ -27,10 +27,12 @@ public final class RecordPrinter {
         if (bytes == null) {
             return new Text(null, null);
         }
+
         long start = key ? Detection.windowBound(bytes, 1) : 0;
         if (start == 0) {
             return printPlain(bytes);
         }
+
         long end = Detection.windowBound(bytes, 2);
         boolean session = end >= start;
         Text inner = printPlain(Arrays.copyOf(bytes, bytes.length - (session ? 2 : 1) * Long.BYTES));
@@ -51,10 +53,12 @@ public final class RecordPrinter {
         } catch (FormatException e) {
             // The data exceeds a limit, so its bytes are shown.
         }
+
         Primitive type = Detection.kafkaType(bytes);
         if (type == Primitive.BYTES) {
             return new Text("KAFKA_BYTES", "0x" + HexFormat.of().formatHex(bytes));
         }
+
         String format = type == Primitive.INTEGER ? "KAFKA_INT" : "KAFKA_" + type;
         JsonToken json = Detection.jsonKind(bytes);
         return new Text(json.isStructStart() || json == JsonToken.VALUE_STRING ? "JSON" : format,

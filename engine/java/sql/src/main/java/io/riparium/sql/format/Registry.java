@@ -99,6 +99,7 @@ final class Registry {
             if (cause instanceof RegistryRejection rejection && !rejection.concernsSchema()) {
                 throw new RegistryUnavailableException(rejection.getMessage());
             }
+
             String message = Objects.requireNonNullElse(cause.getMessage(), "The data is malformed.");
             throw new FormatException(format + ": " + message.replace("the converter for", "the registry format for"));
         }
@@ -108,9 +109,11 @@ final class Registry {
         if (settings == null) {
             throw new RegistryUnavailableException(notConfigured(format));
         }
+
         if (converter == null) {
             Map<String, Object> all = new HashMap<>(DEFAULTS);
             all.putAll(settings);
+
             RegistryConverter created = switch (format) {
                 case AVRO -> new AvroConverter();
                 case PROTOBUF -> new ProtobufConverter();
@@ -123,6 +126,7 @@ final class Registry {
             }
             converter = created;
         }
+
         return converter;
     }
 }

@@ -83,9 +83,11 @@ final class RegistryCodec implements RowCodec {
         SqlType type = storedType(schema);
         Function<Row, Object> data =
                 row -> ConnectWriter.write(type, schema, type == rowType ? Arrays.asList(row.values()) : row.get(0));
+
         if (spec.format() != Format.JSON_SR || isDerived(target)) {
             return data.andThen(value -> registry.write(topic, target.id(), schema, value));
         }
+
         // A Connect schema does not tell whether a property may be missing or may be null, so the JSON Schema decides.
         Registry validating = registry.validating();
         return data.andThen(value -> {
@@ -105,6 +107,7 @@ final class RegistryCodec implements RowCodec {
         } else if (schema.type() != Schema.Type.STRUCT) {
             return wrapped && schema.type() == Schema.Type.MAP ? rowType : first.type();
         }
+
         // Change data capture writes even a single key column as a record.
         boolean isField = Scalars.isScalar(first.type()) && ConnectSchemas.field(schema, first.name()) != null;
         return wrapped || isField ? rowType : first.type();

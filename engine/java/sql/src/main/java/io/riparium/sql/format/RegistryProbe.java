@@ -33,6 +33,7 @@ final class RegistryProbe {
         if (known != null) {
             return read(known, bytes);
         }
+
         if (id > 0 && serdes.hasRegistry() && unknownIds < MAX_UNKNOWN_IDS) {
             for (Format format : FORMATS) {
                 Match match = read(format, bytes);
@@ -43,6 +44,7 @@ final class RegistryProbe {
             }
             unknownIds++;
         }
+
         return null;
     }
 

@@ -73,10 +73,12 @@ final class Scalars {
         } else if (type == Primitive.STRING) {
             return number.toString();
         }
+
         try {
             if (type instanceof SqlType.Decimal decimal) {
                 return Decimals.fit(number, decimal);
             }
+
             // Rescaling 1e999999999 or 1e-999999999 would compute that power of ten.
             BigDecimal whole = number.scale() >= number.precision() ? BigDecimal.ZERO
                     : number.setScale(Math.min(0, number.scale()), RoundingMode.DOWN);

@@ -32,6 +32,7 @@ public final class SerdeFactory {
             return Serdes.serdeFrom((topic, row) -> row == null ? null : empty,
                     (topic, bytes) -> bytes == null ? null : new Row());
         }
+
         return switch (columns.isEmpty() ? Format.NONE : spec.format()) {
             case NONE -> Serdes.serdeFrom((topic, row) -> null, (topic, bytes) -> null);
             case KAFKA -> new KafkaCodec((Primitive) columns.get(0).type()).serde();
@@ -50,6 +51,7 @@ public final class SerdeFactory {
         if (!spec.format().usesRegistry()) {
             return List.of();
         }
+
         Registry registry = requireRegistry(spec, key);
         if (spec.schemaId() != null) {
             return ConnectSchemas.columns(registry.byId(topic, spec.schemaId(), spec.schemaFullName()).schema(), spec, key);

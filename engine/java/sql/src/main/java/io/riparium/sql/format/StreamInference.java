@@ -40,6 +40,7 @@ public final class StreamInference {
         for (int number = 2; takenNames.contains(name); number++) {
             name = base + "_" + number;
         }
+
         return new StreamInference(topic, serdes).propose(SqlFormatter.name(name),
                 samples.stream().map(ConsumerRecord::key).filter(Objects::nonNull).toList(),
                 samples.stream().map(ConsumerRecord::value).filter(Objects::nonNull).toList());
@@ -48,12 +49,14 @@ public final class StreamInference {
     private Result propose(String name, List<byte[]> keys, List<byte[]> values) {
         Layout key = layout(keys, true);
         Layout value = layout(values, false);
+
         if (values.isEmpty() && !value.spec().format().usesRegistry()) {
             warnings.add("The topic has no values to infer columns from. Produce a record and try again, or edit the statement.");
         }
         if (!keys.isEmpty() && keys.stream().allMatch(bytes -> Detection.windowBound(bytes, 1) != 0)) {
             warnings.add("The keys appear to end with a window. To read it, set WINDOW_TYPE and WINDOW_SIZE.");
         }
+
         List<String> columns = declare(value, "");
         columns.addAll(0, declare(key, " KEY"));
         String statement = "CREATE STREAM %s (\n  %s\n) WITH (%s);"
@@ -63,6 +66,7 @@ public final class StreamInference {
 
     private Layout layout(List<byte[]> samples, boolean key) {
         Layout layout = new LayoutInference(samples, key, warnings).infer(serdes, topic);
+
         Serde<Row> serde = serdes.serde(layout.spec(), layout.columns(), key);
         List<String> errors = new ArrayList<>();
         for (byte[] sample : samples) {
@@ -72,6 +76,7 @@ public final class StreamInference {
                 errors.add(e.getMessage());
             }
         }
+
         if (!errors.isEmpty()) {
             warnings.add("Queries will skip " + errors.size() + " of the " + samples.size() + " sampled "
                     + (key ? "keys. " : "values. ") + errors.get(0));
@@ -90,28 +95,33 @@ public final class StreamInference {
                 warnings.add("The field " + column.name() + " was left out, because its name is taken.");
             }
         }
+
         return declarations;
     }
 
     private String properties(FormatSpec key, FormatSpec value) {
         List<String> properties = new ArrayList<>(List.of("KAFKA_TOPIC = " + SqlFormatter.string(topic)));
+
         // Queries inherit the key format, and GROUP BY needs one that can hold a column.
         if (key.format() != Format.NONE) {
             properties.add("KEY_FORMAT = '" + key.format() + "'");
         }
         properties.add("VALUE_FORMAT = '" + value.format() + "'");
+
         if (key.schemaFullName() != null) {
             properties.add("KEY_SCHEMA_FULL_NAME = " + SqlFormatter.string(key.schemaFullName()));
         }
         if (value.schemaFullName() != null) {
             properties.add("VALUE_SCHEMA_FULL_NAME = " + SqlFormatter.string(value.schemaFullName()));
         }
+
         if (value.delimiter() != null) {
             properties.add("VALUE_DELIMITER = '" + (value.delimiter() == '\t' ? "TAB" : value.delimiter()) + "'");
         }
         if (value.wrapSingleValue() != null) {
             properties.add("WRAP_SINGLE_VALUE = " + value.wrapSingleValue());
         }
+
         return String.join(", ", properties);
     }
 

@@ -20,6 +20,7 @@ final class AggregateFunctions {
                 binding -> NumericAggregates.extreme(binding, BinaryOperator.minBy(Comparator.nullsLast(binding.order()))));
         functions.aggregate("MAX(value SCALAR) -> SCALAR", "Returns the largest value.",
                 binding -> NumericAggregates.extreme(binding, BinaryOperator.maxBy(Comparator.nullsFirst(binding.order()))));
+
         functions.aggregate("STDDEV_SAMPLE(value DOUBLE) -> DOUBLE",
                 "Returns the sample standard deviation, or 0 for fewer than two values.",
                 binding -> Moments.aggregate(binding, moments -> Math.sqrt(moments.variance())));
@@ -29,6 +30,7 @@ final class AggregateFunctions {
         functions.aggregate("CORRELATION(x DOUBLE, y DOUBLE) -> DOUBLE",
                 "Returns the Pearson correlation coefficient, or NaN if x or y does not vary.",
                 binding -> Moments.aggregate(binding, Moments::correlation));
+
         declareByOffset(functions, "EARLIEST_BY_OFFSET", "first", false);
         declareByOffset(functions, "LATEST_BY_OFFSET", "last", true);
         declareCollections(functions);
@@ -48,6 +50,7 @@ final class AggregateFunctions {
                 CollectionAggregates::list);
         functions.aggregate("COLLECT_SET(value T) -> ARRAY<T>", "Collects the first 1,000 distinct values, including NULL.",
                 CollectionAggregates::set);
+
         functions.aggregate("TOPK(value SCALAR, k INT) -> ARRAY<SCALAR>", "Returns the k largest values, largest first.",
                 binding -> CollectionAggregates.top(binding, false));
         functions.aggregate("TOPK(value SCALAR, others ANY..., k INT) -> ARRAY<STRUCT>",
@@ -55,6 +58,7 @@ final class AggregateFunctions {
                 binding -> CollectionAggregates.top(binding, false)).returning(CollectionAggregates::topRowsType);
         functions.aggregate("TOPKDISTINCT(value SCALAR, k INT) -> ARRAY<SCALAR>", "Returns the k largest distinct values.",
                 binding -> CollectionAggregates.top(binding, true));
+
         functions.aggregate("HISTOGRAM(value STRING) -> MAP<STRING, BIGINT>",
                 "Counts how often each of the first 1,000 distinct values occurs.", CollectionAggregates::histogram);
     }

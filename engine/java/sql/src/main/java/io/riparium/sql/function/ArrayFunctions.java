@@ -30,6 +30,7 @@ final class ArrayFunctions {
         functions.scalar("ARRAY_CONCAT(first ARRAY<T>, second ARRAY<T>) -> ARRAY<T>",
                 "Appends the second array to the first. The result is NULL only if both are.",
                 call -> call.get(0) == null ? call.get(1) : concat(call.list(0), orEmpty(call.list(1)))).nullableFrom(0);
+
         functions.scalar("ARRAY_MAX(array ARRAY<SCALAR>) -> SCALAR", "Returns the largest element that is not NULL.",
                 call -> max(call, call.list(0)));
         functions.scalar("ARRAY_MIN(array ARRAY<SCALAR>) -> SCALAR", "Returns the smallest element that is not NULL.",
@@ -42,11 +43,13 @@ final class ArrayFunctions {
         functions.scalar("SLICE(array ARRAY<T>, from INT, to INT) -> ARRAY<T>",
                 "Returns the elements between two positions, inclusive and from 1, or NULL if they are out of range.",
                 call -> slice(call.list(0), call.integer(1), call.integer(2)));
+
         functions.scalar("GENERATE_SERIES(start INT, end INT [, step INT]) -> ARRAY<INT>",
                 "Returns the numbers from start to end, inclusive. The default step is 1 or -1.",
                 call -> series(call).map(Long::intValue).toList());
         functions.scalar("GENERATE_SERIES(start BIGINT, end BIGINT [, step BIGINT]) -> ARRAY<BIGINT>",
                 "Does the same with BIGINT.", call -> series(call).toList());
+
         declareSets(functions);
     }
 
@@ -111,6 +114,7 @@ final class ArrayFunctions {
         long distance = Math.subtractExact(call.bigint(1), start);
         long defaultStep = distance < 0 ? -1 : 1;
         long step = call.has(2) ? call.bigint(2) : defaultStep;
+
         if (step == 0 || Long.signum(distance) == -Long.signum(step)) {
             throw new IllegalArgumentException("The step " + step + " does not lead from the start to the end.");
         }

@@ -33,6 +33,7 @@ final class Binding {
         if (parameters == null) {
             return null;
         }
+
         Map<String, SqlType> variables = new HashMap<>();
         for (int i = 0; i < arguments.size(); i++) {
             TypePattern pattern = parameters.get(i).type();
@@ -59,6 +60,7 @@ final class Binding {
         this.parameters = signature.parametersFor(arguments.size());
         this.arguments = arguments;
         this.variables = variables;
+
         for (int i = 0; i < arguments.size(); i++) {
             if (arguments.get(i) instanceof Argument.Lambda lambda) {
                 bindLambda(i, lambda);
@@ -66,6 +68,7 @@ final class Binding {
                 bindValue(i, (Argument.Value) arguments.get(i));
             }
         }
+
         resultType = overload.resultType(this, signature.result(), variables);
     }
 
@@ -118,8 +121,10 @@ final class Binding {
         TypePattern pattern = parameters.get(index).type();
         SqlType type = pattern.name().equals("ANY") ? value.type() : pattern.resolve(variables);
         ParsedString parsed = ParsedString.named(pattern.name());
+
         types.add(type);
         converters.add(parsed != null ? parsed.parser() : Casts.converter(value.type(), type));
+
         try {
             convert(index, value.constant());
         } catch (IllegalArgumentException | DateTimeException e) {
@@ -135,6 +140,7 @@ final class Binding {
         if (result.isVariable() && !parts.subList(0, lambda.parameterCount()).contains(result)) {
             variables.put(result.name(), body);
         }
+
         SqlType expected = result.resolve(variables);
         // Decimal arithmetic always adds digits, so the state of REDUCE has to be narrowed again.
         boolean decimals = body instanceof Decimal from && expected instanceof Decimal to && from.scale() <= to.scale();
@@ -142,6 +148,7 @@ final class Binding {
             throw invalid(index, "The lambda returns " + body + ", but must return " + expected + "."
                     + (result.isVariable() ? " CAST the initial state or the lambda's result." : ""));
         }
+
         UnaryOperator<Object> converter = Casts.converter(body, expected);
         types.add(expected);
         converters.add(closure -> (Closure) values -> RowBudget.current().temporarily(() -> {

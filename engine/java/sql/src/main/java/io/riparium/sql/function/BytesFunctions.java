@@ -16,6 +16,7 @@ final class BytesFunctions {
                 call -> encoding(call, 1).toText(call.bytes(0), HexFormat.of().withUpperCase()));
         functions.scalar("ENCODE(text STRING, from ENCODING, to ENCODING) -> STRING", "Converts text to another encoding.",
                 call -> encoding(call, 2).toText(encoding(call, 1).toBytes(call.string(0)), HexFormat.of()));
+
         functions.scalar("INT_FROM_BYTES(bytes BYTES [, order STRING]) -> INT",
                 "Reads 4 bytes in the order 'BIG_ENDIAN' (the default) or 'LITTLE_ENDIAN'.",
                 call -> exactly(call, Integer.BYTES).getInt());
@@ -31,6 +32,7 @@ final class BytesFunctions {
         if (bytes.length != length) {
             throw new IllegalArgumentException("Expected " + length + " bytes, but the value has " + bytes.length + ".");
         }
+
         ByteOrder order = switch (call.string(1, "BIG_ENDIAN").toUpperCase(Locale.ROOT)) {
             case "BIG_ENDIAN" -> ByteOrder.BIG_ENDIAN;
             case "LITTLE_ENDIAN" -> ByteOrder.LITTLE_ENDIAN;

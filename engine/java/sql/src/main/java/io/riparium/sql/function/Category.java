@@ -29,6 +29,7 @@ enum Category {
             }
             loaded = functions;
         }
+
         return loaded.byName();
     }
 }

@@ -25,6 +25,7 @@ final class CollectionAggregates {
                     if (index >= 0) {
                         values.remove(index);
                     }
+
                     return values;
                 });
     }
@@ -37,10 +38,12 @@ final class CollectionAggregates {
         int columns = binding.count() - 1;
         int k = count(binding, columns);
         Comparator<Object> order = Comparator.comparing(entry -> columns == 1 ? entry : element(entry, 0), binding.order());
+
         MergingAggregate.RowState rowState = (row, sequence) -> {
             Object entry = columns == 1 ? row[0] : Arrays.asList(Arrays.copyOf(row, columns));
             return row[0] == null ? null : List.of(entry);
         };
+
         return MergingAggregate.of(binding.resultType(), List.of(), rowState, (first, second) -> {
             List<Object> entries = concat(first, second);
             entries.sort(order.reversed());

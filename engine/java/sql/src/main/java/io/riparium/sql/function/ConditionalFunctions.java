@@ -12,10 +12,12 @@ final class ConditionalFunctions {
                 ConditionalFunctions::coalesce).nullableFrom(0);
         functions.scalar("NULLIF(value T, other T) -> T", "Returns NULL if both are equal, and otherwise the first.",
                 call -> call.get(0).equals(call.get(1)) ? null : call.get(0)).nullableFrom(1);
+
         functions.scalar("GREATEST(values SCALAR...) -> SCALAR", "Returns the largest value that is not NULL.",
                 call -> ArrayFunctions.max(call, call.from(0))).nullableFrom(0);
         functions.scalar("LEAST(values SCALAR...) -> SCALAR", "Returns the smallest value that is not NULL.",
                 call -> ArrayFunctions.min(call, call.from(0))).nullableFrom(0);
+
         functions.scalar("ELT(n INT, values STRING...) -> STRING", "Returns the nth value, from 1, or NULL if there is none.",
                 call -> call.integer(0) > 0 ? call.string(call.integer(0), null) : null).nullableFrom(1);
         functions.scalar("FIELD(text STRING, values STRING...) -> INT",

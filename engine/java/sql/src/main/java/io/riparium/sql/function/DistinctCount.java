@@ -35,6 +35,7 @@ final class DistinctCount {
                 return hashes;
             }
         }
+
         byte[] registers = new byte[REGISTERS + 1];
         if (isSketch(first)) {
             first.get(registers);
@@ -54,6 +55,7 @@ final class DistinctCount {
                 second.getLong();
             }
         }
+
         return union.put(first).put(second).flip();
     }
 
@@ -64,6 +66,7 @@ final class DistinctCount {
             }
             return;
         }
+
         while (state.hasRemaining()) {
             long hash = state.getLong();
             int index = (int) (hash >>> (Long.SIZE - INDEX_BITS));
@@ -76,16 +79,19 @@ final class DistinctCount {
         if (!isSketch(state)) {
             return state.limit() / Long.BYTES;
         }
+
         byte[] registers = new byte[REGISTERS];
         state.get(registers);
         int[] byRank = new int[Long.SIZE];
         for (byte rank : registers) {
             byRank[rank]++;
         }
+
         double sum = 0;
         for (int rank = 0; rank < byRank.length; rank++) {
             sum += Math.scalb((double) byRank[rank], -rank);
         }
+
         double estimate = 0.7213 / (1 + 1.079 / REGISTERS) * REGISTERS * REGISTERS / sum;
         if (estimate <= 3.0 * REGISTERS && byRank[0] > 0) {
             // Linear counting is more accurate while many registers are empty.
@@ -116,6 +122,7 @@ final class DistinctCount {
                 hash = mix(hash + text.charAt(i));
             }
         }
+
         return mix(hash);
     }
 

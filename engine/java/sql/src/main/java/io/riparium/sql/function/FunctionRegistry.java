@@ -75,12 +75,14 @@ public final class FunctionRegistry {
                 case SCALAR -> " is a scalar function.";
             });
         }
+
         for (Overload overload : overloads) {
             Binding binding = Binding.match(overload, arguments, functionConfig);
             if (binding != null) {
                 return binding;
             }
         }
+
         String given = arguments.stream()
                 .map(argument -> argument instanceof Argument.Value value ? value.type().toString() : "lambda")
                 .collect(Collectors.joining(", "));

@@ -47,6 +47,7 @@ final class JsonFunctions {
                 call -> text(call.get(1, JsonPath.class).find(parse(call.get(0), Parser.FIRST_VALUE))));
         functions.scalar("IS_JSON_STRING(text STRING) -> BOOLEAN", "Tests whether the text is valid JSON. NULL gives false.",
                 call -> tryParse(call.get(0)) != null).nullableFrom(0);
+
         functions.scalar("JSON_ARRAY_CONTAINS(json STRING, value SCALAR) -> BOOLEAN",
                 "Tests whether a JSON array has the value, which may be NULL. Anything but an array gives false.",
                 JsonFunctions::contains).nullableFrom(0);
@@ -61,6 +62,7 @@ final class JsonFunctions {
         functions.scalar("JSON_RECORDS(json STRING) -> MAP<STRING, STRING>",
                 "Returns the fields of a JSON object: strings without quotes, and other values as JSON.",
                 call -> parse(call.get(0)) instanceof ObjectNode object ? records(object) : null);
+
         functions.scalar("JSON_CONCAT(json STRING...) -> STRING",
                 "Merges JSON objects; later keys override earlier ones. Any other values are joined into one array.",
                 JsonFunctions::concat);
@@ -117,11 +119,13 @@ final class JsonFunctions {
     private static String concat(Call call) {
         Limits.checkSize(RowBudget.sizeOf(call.from(0)));
         List<JsonNode> documents = call.from(0).stream().map(JsonFunctions::parse).toList();
+
         if (documents.stream().allMatch(JsonNode::isObject)) {
             ObjectNode merged = Parser.MAPPER.createObjectNode();
             documents.forEach(document -> merged.setAll((ObjectNode) document));
             return merged.toString();
         }
+
         ArrayNode joined = Parser.MAPPER.createArrayNode();
         for (JsonNode document : documents) {
             if (document instanceof ArrayNode array) {
@@ -137,16 +141,19 @@ final class JsonFunctions {
         if (value == null || value instanceof Number || value instanceof Boolean) {
             return Parser.MAPPER.valueToTree(value);
         }
+
         if (type instanceof Primitive) {
             // Unlike CAST, a TIME leaves out seconds that are 0.
             boolean shortTime = type == Primitive.TIME;
             return JsonNodeFactory.instance.textNode(shortTime ? value.toString() : toText(value, type));
         }
+
         if (type instanceof ArrayOf arrayType) {
             ArrayNode array = Parser.MAPPER.createArrayNode();
             ((List<?>) value).forEach(element -> array.add(toJson(element, arrayType.element())));
             return array;
         }
+
         ObjectNode object = Parser.MAPPER.createObjectNode();
         if (type instanceof MapOf map) {
             ((Map<?, ?>) value).forEach(

@@ -22,9 +22,11 @@ final class JsonPath {
             while (matcher.group(group) == null) {
                 group++;
             }
+
             steps.add(group == 1 ? Integer.valueOf(matcher.group(1)) : matcher.group(group));
             position = matcher.end();
         }
+
         if (!path.startsWith("$") || position < path.length()) {
             throw new IllegalArgumentException("A JSON path starts with $ and names one value, as in '$.items[0].price'.");
         }

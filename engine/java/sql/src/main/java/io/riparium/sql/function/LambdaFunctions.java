@@ -16,10 +16,12 @@ final class LambdaFunctions {
                 "Applies a lambda to each element.", limited(LambdaFunctions::transformArray));
         functions.scalar("TRANSFORM(map MAP<K, V>, key (K, V) => T, value (K, V) => U) -> MAP<T, U>",
                 "Computes a new key and value for each entry.", limited(LambdaFunctions::transformMap));
+
         functions.scalar("FILTER(array ARRAY<T>, condition (T) => BOOLEAN) -> ARRAY<T>",
                 "Keeps the elements for which a lambda is true.", limited(LambdaFunctions::filterArray));
         functions.scalar("FILTER(map MAP<K, V>, condition (K, V) => BOOLEAN) -> MAP<K, V>",
                 "Keeps the entries for which a lambda is true.", limited(LambdaFunctions::filterMap));
+
         functions.scalar("REDUCE(array ARRAY<T>, state S, function (S, T) => S) -> S",
                 "Combines the elements into one value. A NULL array gives the initial state.",
                 limited(LambdaFunctions::reduce)).nullableFrom(0);
@@ -52,9 +54,11 @@ final class LambdaFunctions {
             if (key == null || result.containsKey(key)) {
                 throw new IllegalArgumentException("The new keys of a map must be distinct and not NULL.");
             }
+
             size = Limits.checkSize(size + RowBudget.sizeOf(key) + RowBudget.sizeOf(value));
             result.put(key, value);
         }
+
         return result;
     }
 
@@ -75,6 +79,7 @@ final class LambdaFunctions {
         if (state == null) {
             return null;
         }
+
         if (call.get(0) instanceof List<?> array) {
             for (Object element : array) {
                 state = call.lambda(2).call(state, element);

@@ -44,6 +44,7 @@ final class Limits {
             }
             count++;
         }
+
         return count;
     }
 
@@ -63,6 +64,7 @@ final class Limits {
         } else if (value instanceof Map<?, ?> map) {
             size += storedSize(map.keySet()) + storedSize(map.values());
         }
+
         return size;
     }
 }

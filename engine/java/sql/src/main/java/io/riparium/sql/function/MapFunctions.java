@@ -24,6 +24,7 @@ final class MapFunctions {
         functions.scalar("MAP_UNION(first MAP<K, V>, second MAP<K, V>) -> MAP<K, V>",
                 "Merges two maps. The second overrides the first. The result is NULL only if both are.",
                 MapFunctions::union).nullableFrom(0);
+
         functions.scalar("AS_MAP(keys ARRAY<K>, values ARRAY<V>) -> MAP<K, V>",
                 "Pairs keys with values, up to the end of the shorter array. It skips NULL keys.",
                 call -> zip(call.list(0), call.list(1)));

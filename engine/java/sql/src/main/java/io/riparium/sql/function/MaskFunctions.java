@@ -40,11 +40,13 @@ final class MaskFunctions {
                 case Character.DECIMAL_DIGIT_NUMBER -> call.string(firstMask + 2, "n");
                 default -> call.string(firstMask + 3, "-");
             };
+
             if (mask != null && mask.isEmpty()) {
                 throw new IllegalArgumentException("A mask must be a character or NULL.");
             }
             characters[i] = mask == null ? characters[i] : mask.codePointAt(0);
         }
+
         return new String(characters, 0, characters.length);
     }
 }

@@ -23,6 +23,7 @@ final class MathFunctions {
         functions.scalar("ABS(x NUMBER) -> NUMBER", "Returns the absolute value.", call -> abs(call.get(0)));
         functions.scalar("SIGN(x DOUBLE) -> INT", "Returns -1, 0 or 1.", call -> (int) Math.signum(call.number(0)));
         declareRounding(functions);
+
         unary(functions, "SQRT", "Returns the square root.", StrictMath::sqrt);
         unary(functions, "CBRT", "Returns the cube root.", StrictMath::cbrt);
         unary(functions, "EXP", "Returns e to the power of x.", StrictMath::exp);
@@ -33,6 +34,7 @@ final class MathFunctions {
                 MathFunctions::log);
         functions.scalar("POWER(base DOUBLE, exponent DOUBLE) -> DOUBLE", "Raises a number to a power.",
                 call -> StrictMath.pow(call.number(0), call.number(1)));
+
         functions.scalar("RANDOM() -> DOUBLE", "Returns a random number that is at least 0 and less than 1.",
                 call -> ThreadLocalRandom.current().nextDouble());
         functions.scalar("GEO_DISTANCE(lat1 DOUBLE, lon1 DOUBLE, lat2 DOUBLE, lon2 DOUBLE [, unit STRING]) -> DOUBLE",
@@ -46,6 +48,7 @@ final class MathFunctions {
                 call -> round(call, RoundingMode.CEILING)).returning(MathFunctions::withCarryDigit);
         functions.scalar("FLOOR(x NUMBER) -> NUMBER", "Rounds down to a whole number.",
                 call -> round(call, RoundingMode.FLOOR)).returning(MathFunctions::withCarryDigit);
+
         functions.scalar("ROUND(x NUMBER [, places INT]) -> NUMBER",
                 "Rounds to decimal places. Halves go up, so -1.5 gives -1. Without places, INT and DOUBLE give BIGINT.",
                 call -> round(call, call.number(0) < 0 ? RoundingMode.HALF_DOWN : RoundingMode.HALF_UP))
@@ -60,14 +63,17 @@ final class MathFunctions {
         unary(functions, "COS", "Returns the cosine of an angle in radians.", StrictMath::cos);
         unary(functions, "TAN", "Returns the tangent of an angle in radians.", StrictMath::tan);
         unary(functions, "COT", "Returns the cotangent of an angle in radians.", x -> 1 / StrictMath.tan(x));
+
         unary(functions, "ASIN", "Returns the inverse sine, in radians.", StrictMath::asin);
         unary(functions, "ACOS", "Returns the inverse cosine, in radians.", StrictMath::acos);
         unary(functions, "ATAN", "Returns the inverse tangent, in radians.", StrictMath::atan);
         functions.scalar("ATAN2(y DOUBLE, x DOUBLE) -> DOUBLE", "Returns the angle of the point (x, y), in radians.",
                 call -> StrictMath.atan2(call.number(0), call.number(1)));
+
         unary(functions, "SINH", "Returns the hyperbolic sine.", StrictMath::sinh);
         unary(functions, "COSH", "Returns the hyperbolic cosine.", StrictMath::cosh);
         unary(functions, "TANH", "Returns the hyperbolic tangent.", StrictMath::tanh);
+
         unary(functions, "DEGREES", "Converts radians to degrees.", StrictMath::toDegrees);
         unary(functions, "RADIANS", "Converts degrees to radians.", StrictMath::toRadians);
     }
@@ -112,10 +118,12 @@ final class MathFunctions {
         if (call.get(0) instanceof Double number && !Double.isFinite(number)) {
             return type == Primitive.DOUBLE ? number : null;
         }
+
         BigDecimal value = Decimals.valueOf(call.get(0));
         // Places beyond the digits of the value do not change the result, but would make BigDecimal allocate them.
         int minPlaces = Math.min(0, value.scale() - value.precision() - 1);
         int places = Math.min(Math.max(call.integer(1, 0), minPlaces), value.scale());
+
         BigDecimal rounded = value.setScale(places, mode);
         return type instanceof Decimal decimal
                 ? Decimals.fit(rounded, decimal) : Casts.converter(Decimals.typeOf(rounded), type).apply(rounded);
@@ -128,6 +136,7 @@ final class MathFunctions {
             case "MI", "MILE", "MILES" -> EARTH_RADIUS_MILES;
             default -> throw new IllegalArgumentException("The unit must be 'KM' or 'MILES'.");
         };
+
         double from = radians(call.number(0), 90);
         double to = radians(call.number(2), 90);
         double north = StrictMath.sin((to - from) / 2);

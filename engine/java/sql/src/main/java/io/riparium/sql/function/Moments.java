@@ -36,6 +36,7 @@ record Moments(double count, double meanX, double meanY, double xx, double yy, d
         if (total == 0) {
             return EMPTY;
         }
+
         double share = sign * other.count / total;
         double dx = other.meanX - meanX;
         double dy = other.meanY - meanY;

@@ -30,6 +30,7 @@ final class NumericAggregates {
         if (type == Primitive.DOUBLE) {
             return total(binding).withResult(type, NumericAggregates::sumOf);
         }
+
         Decimal input = Decimals.widen(type);
         Decimal stateType = new Decimal(input.precision() + BIGINT_DIGITS, input.scale());
         return MergingAggregate.of(stateType, BigDecimal.valueOf(0, input.scale()),

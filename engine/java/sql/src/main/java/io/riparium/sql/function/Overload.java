@@ -46,6 +46,7 @@ final class Overload {
     Overload forBytes() {
         FunctionInfo bytesInfo = new FunctionInfo(info.name(), info.kind(), info.category(),
                 info.signature().replace(" STRING", " BYTES").replace("<STRING", "<BYTES"), "Does the same with bytes.");
+
         return new Overload(bytesInfo, call -> {
             for (int i = 0; call.has(i); i++) {
                 if (call.get(i) instanceof ByteBuffer) {
@@ -75,11 +76,13 @@ final class Overload {
             }
             values[i] = binding.convert(i, values[i]);
         }
+
         // The arguments are charged first, because a call that fails has also read them.
         RowBudget budget = RowBudget.current();
         if (readsArguments) {
             budget.chargeArguments(values);
         }
+
         Object result = body.apply(new Call(binding, values));
         long size = Limits.checkSize(RowBudget.sizeOf(result));
         budget.chargeCall(size);

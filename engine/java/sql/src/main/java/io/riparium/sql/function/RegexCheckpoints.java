@@ -37,6 +37,7 @@ final class RegexCheckpoints {
         if (!String.join("", tokens).equals(compact) || tokens.contains("{") || tokens.contains("\\c")) {
             throw new IllegalArgumentException("The regular expression has a comment or a quote inside a construct. Move it.");
         }
+
         StringBuilder result = new StringBuilder();
         Deque<String> groupEnds = new ArrayDeque<>();
         String previous = "|";
@@ -44,6 +45,7 @@ final class RegexCheckpoints {
             if ("|){".indexOf(token.charAt(0)) >= 0 && BEFORE_EMPTY.matcher(previous).matches()) {
                 result.append(CHECKPOINT);
             }
+
             if (token.startsWith("(") && !token.endsWith(")")) {
                 // A negative lookbehind matches at the start of the text without running its body.
                 boolean wrapped = token.equals("(?<!");
@@ -56,6 +58,7 @@ final class RegexCheckpoints {
             }
             previous = token;
         }
+
         return result.toString();
     }
 
@@ -76,17 +79,20 @@ final class RegexCheckpoints {
         int classDepth = 0;
         Matcher next = TOKEN.matcher(regex);
         Matcher comment = COMMENT.matcher(regex);
+
         for (int at = 0; at < regex.length();) {
             if (comments && comment.region(at, regex.length()).lookingAt()) {
                 at = comment.end();
                 continue;
             }
+
             next.find(at);
             String token = next.group();
             at = next.end();
             if (token.equals("\\Q\\E")) {
                 continue;
             }
+
             tokens.add(classDepth > 0 ? tokens.remove(tokens.size() - 1) + token : token);
             if (token.startsWith("[")) {
                 classDepth++;
@@ -101,6 +107,7 @@ final class RegexCheckpoints {
                 comments = outerComments.pop();
             }
         }
+
         return tokens;
     }
 }

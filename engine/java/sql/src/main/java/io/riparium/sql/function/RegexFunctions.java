@@ -34,6 +34,7 @@ final class RegexFunctions {
         if (group < 0 || group > matcher.groupCount()) {
             return null;
         }
+
         List<String> matches = new ArrayList<>();
         long size = 0;
         while (matcher.find()) {
@@ -48,14 +49,17 @@ final class RegexFunctions {
         long references = replacement.chars().filter(character -> character == '$').count();
         StringBuilder result = new StringBuilder();
         long size = 0;
+
         while (matcher.find()) {
             int longestGroup = 0;
             for (int group = 0; references > 0 && group <= matcher.groupCount(); group++) {
                 longestGroup = Math.max(longestGroup, matcher.end(group) - matcher.start(group));
             }
+
             size = Limits.checkSize(size + replacement.length() + references * longestGroup);
             matcher.appendReplacement(result, replacement);
         }
+
         return matcher.appendTail(result).toString();
     }
 
@@ -70,6 +74,7 @@ final class RegexFunctions {
                 start = matcher.end();
             }
         }
+
         parts.add(text.substring(start));
         return parts;
     }

@@ -27,6 +27,7 @@ final class Signature {
         while (matcher.find()) {
             tokens.add(matcher.group());
         }
+
         boolean optional = false;
         while (!accept(")")) {
             optional |= accept("[");
@@ -38,6 +39,7 @@ final class Signature {
                 repeated = parameters.size() - 1;
             }
         }
+
         accept("->");
         result = parseType();
     }
@@ -54,6 +56,7 @@ final class Signature {
         if (repeated < 0) {
             return null;
         }
+
         List<Parameter> expanded = new ArrayList<>(parameters);
         expanded.addAll(repeated, Collections.nCopies(count - parameters.size(), parameters.get(repeated)));
         return expanded;

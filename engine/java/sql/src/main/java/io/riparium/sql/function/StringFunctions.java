@@ -29,6 +29,7 @@ final class StringFunctions {
                 call -> capitalize(call.string(0)));
         functions.scalar("TRIM(text STRING) -> STRING", "Removes white space from both ends.", call -> call.string(0).trim());
         functions.scalar("LEN(text STRING) -> INT", "Returns the number of characters.", call -> length(call.string(0)));
+
         functions.scalar("CONCAT(values STRING...) -> STRING", "Joins strings. NULL counts as empty.",
                 call -> join("", call.from(0))).nullableFrom(0);
         functions.scalar("CONCAT_WS(separator STRING, values STRING...) -> STRING",
@@ -41,14 +42,17 @@ final class StringFunctions {
                 "Pads on the left, or truncates, to a length.", call -> pad(call, true));
         functions.scalar("RPAD(text STRING, length INT, padding STRING) -> STRING",
                 "Pads on the right, or truncates, to a length.", call -> pad(call, false));
+
         functions.scalar("CHR(code INT) -> STRING", "Returns the character with a Unicode code point.",
                 call -> Character.isValidCodePoint(call.integer(0)) ? Character.toString(call.integer(0)) : null);
         functions.scalar("CHR(escape STRING) -> STRING", "Returns the character of a UTF-16 escape such as '\\u00e9'.",
                 call -> unescape(call.string(0)));
+
         functions.scalar("UUID() -> STRING", "Returns a random UUID.", call -> UUID.randomUUID().toString());
         functions.scalar("UUID(bytes BYTES) -> STRING", "Formats 16 bytes as a UUID.", StringFunctions::uuid);
         functions.scalar("MD5(text STRING) -> STRING", "Returns the MD5 hash of the text in UTF-8, as hexadecimal digits.",
                 call -> md5(call.string(0)));
+
         declareSearches(functions);
         functions.alsoForBytes("LEN", "CONCAT", "CONCAT_WS", "SUBSTRING", "LPAD", "RPAD", "SPLIT");
         MaskFunctions.declare(functions);
@@ -84,6 +88,7 @@ final class StringFunctions {
             Limits.checkElements(text.length());
             return text.codePoints().mapToObj(Character::toString).toList();
         }
+
         List<String> parts = new ArrayList<>();
         SubstringSearch search = new SubstringSearch(text, delimiter);
         int start = 0;
@@ -92,6 +97,7 @@ final class StringFunctions {
             Limits.checkElements(parts.size());
             start = found + delimiter.length();
         }
+
         parts.add(text.substring(start));
         return parts;
     }
@@ -122,6 +128,7 @@ final class StringFunctions {
         if (length < 0 || padding.isEmpty()) {
             return null;
         }
+
         Limits.checkSize(length);
         String text = substring(call.string(0), 1, length);
         int missing = length - length(text);
@@ -133,12 +140,14 @@ final class StringFunctions {
         if (call.from(0).contains(null)) {
             return 0;
         }
+
         String text = call.string(0);
         String part = call.string(1);
         int from = call.integer(2, 1);
         if (from >= 0) {
             return position(text, part, from, call.integer(3, 1));
         }
+
         // Search the reversed text, where a match is found by its last character.
         int mirrored = position(reverse(text), reverse(part), Math.max(1, -(long) from - length(part) + 1), call.integer(3, 1));
         return mirrored == 0 ? 0 : length(text) - mirrored - length(part) + 2;
@@ -148,6 +157,7 @@ final class StringFunctions {
         if (from == 0 || from > length(text) || occurrence < 1) {
             return 0;
         }
+
         SubstringSearch search = new SubstringSearch(text, part);
         int found = search.next(text.offsetByCodePoints(0, (int) from - 1));
         for (int i = 1; i < occurrence && found >= 0; i++) {
@@ -164,6 +174,7 @@ final class StringFunctions {
         if (call.string(1).isEmpty() || call.string(2).isEmpty() || call.string(1).equals(call.string(2))) {
             return null;
         }
+
         Map<String, String> map = new LinkedHashMap<>();
         for (String entry : split(call.string(0), call.string(1))) {
             SubstringSearch search = new SubstringSearch(entry, call.string(2));
@@ -174,6 +185,7 @@ final class StringFunctions {
                 map.put(entry.substring(0, found), entry.substring(start, end < 0 ? entry.length() : end));
             }
         }
+
         return map;
     }
 

@@ -23,6 +23,7 @@ final class SubstringSearch {
         if (part.isEmpty()) {
             return from <= text.length() ? from : -1;
         }
+
         while (position < text.length()) {
             matched = advance(matched, text.charAt(position++));
             if (matched == part.length() && position - matched >= from) {

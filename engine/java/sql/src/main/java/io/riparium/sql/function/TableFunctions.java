@@ -17,10 +17,12 @@ final class TableFunctions {
     private static List<List<Object>> cube(List<?> array) {
         List<List<Object>> rows = new ArrayList<>();
         rows.add(Collections.nCopies(array.size(), null));
+
         for (int i = array.size() - 1; i >= 0; i--) {
             if (array.get(i) == null) {
                 continue;
             }
+
             Limits.checkElements(2.0 * rows.size() * array.size());
             for (List<Object> without : List.copyOf(rows)) {
                 List<Object> with = new ArrayList<>(without);
@@ -28,6 +30,7 @@ final class TableFunctions {
                 rows.add(with);
             }
         }
+
         return rows;
     }
 }

@@ -29,6 +29,7 @@ final class TimeFunctions {
                 call -> LocalDate.ofEpochDay(call.integer(0)));
         functions.scalar("CONVERT_TZ(timestamp TIMESTAMP, from ZONE, to ZONE) -> TIMESTAMP",
                 "Converts a local time in one zone to the local time in another.", TimeFunctions::convertZone);
+
         declareArithmetic(functions, "ADD", "Adds an interval to", 1);
         declareArithmetic(functions, "SUB", "Subtracts an interval from", -1);
         declareFormatting(functions);
@@ -53,11 +54,13 @@ final class TimeFunctions {
                 call -> format(call, call.get(0, LocalDate.class)));
         functions.scalar("FORMAT_TIME(time TIME, pattern PATTERN) -> STRING", "Formats a time.",
                 call -> format(call, call.get(0, LocalTime.class)));
+
         functions.scalar("PARSE_TIMESTAMP(text STRING, pattern PATTERN [, zone ZONE]) -> TIMESTAMP", "Parses a timestamp.",
                 call -> storable(parse(call)));
         functions.scalar("PARSE_DATE(text STRING, pattern PATTERN) -> DATE", "Parses a date, and ignores any text after it.",
                 call -> LocalDate.ofEpochDay(days(call.get(1, TimePattern.class).parseDate(call.string(0)))));
         functions.scalar("PARSE_TIME(text STRING, pattern PATTERN) -> TIME", "Parses a time.", call -> parse(call).toLocalTime());
+
         functions.scalar("TIMESTAMPTOSTRING(milliseconds BIGINT, pattern PATTERN [, zone ZONE]) -> STRING",
                 "Formats milliseconds since 1970, such as ROWTIME or WINDOWSTART.",
                 call -> format(call, Instant.ofEpochMilli(call.bigint(0)).atZone(zone(call))));

@@ -23,6 +23,7 @@ final class UrlFunctions {
         functions.scalar("URL_EXTRACT_PARAMETER(url STRING, name STRING) -> STRING",
                 "Returns the decoded value of the first query parameter with this name, or NULL if it has none.",
                 UrlFunctions::parameter);
+
         functions.scalar("URL_ENCODE_PARAM(text STRING) -> STRING", "Escapes text for use as a query parameter.",
                 call -> URLEncoder.encode(call.string(0), StandardCharsets.UTF_8));
         functions.scalar("URL_DECODE_PARAM(text STRING) -> STRING", "Reverses URL_ENCODE_PARAM.", call -> decode(call.string(0)));
@@ -38,6 +39,7 @@ final class UrlFunctions {
         if (query == null) {
             return null;
         }
+
         for (String pair : StringFunctions.split(query, "&")) {
             String[] parts = pair.split("=", 2);
             if (decode(parts[0]).equals(call.string(1))) {

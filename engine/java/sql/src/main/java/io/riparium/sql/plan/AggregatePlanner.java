@@ -35,14 +35,17 @@ final class AggregatePlanner {
         for (int i = 0; i < key.size(); i++) {
             after = after.append(key.get(i), keyFormulas.get(i).type());
         }
+
         WindowSpec window = query.window() == null ? null : addWindow();
         Expression having = query.having() == null ? null : before.qualify(query.having());
         List<Expression> outputs =
                 Stream.concat(items.stream().map(SelectList.Item::expression), Stream.ofNullable(having)).toList();
+
         List<Step.AggregateCall> calls = new ArrayList<>();
         for (Call call : FunctionCalls.find(outputs.stream(), FunctionRegistry::isAggregate)) {
             calls.add(addCall(call));
         }
+
         // A misspelled aggregate is reported as such, before its arguments are found not to be grouped.
         outputs.forEach(after::compile);
         if (calls.isEmpty()) {
@@ -50,6 +53,7 @@ final class AggregatePlanner {
                     Corrections.append(items.get(items.size() - 1).origin().position(), ", COUNT(*)"));
         }
         outputs.forEach(this::requireGrouped);
+
         boolean repartition = input.table() || input.key().window() != null || !input.key().matches(key)
                 || !input.key().hasKnownPartitions();
         Step step = new Step.Aggregate(input.step(), input.table(), keyFormulas, repartition, calls, window,
@@ -83,12 +87,14 @@ final class AggregatePlanner {
         if (after.computed().containsKey(expression)) {
             return;
         }
+
         if (expression instanceof ColumnRef) {
             Position at = expression.position();
             String column = before.text(expression);
             throw new SqlException(at, column + " is not grouped. Add it to GROUP BY, or pass it to an aggregate function.",
                     input.table() || at.text().endsWith("*") ? null : at.replacedBy("LATEST_BY_OFFSET(" + at.text() + ")"));
         }
+
         expression.children().forEach(this::requireGrouped);
     }
 }

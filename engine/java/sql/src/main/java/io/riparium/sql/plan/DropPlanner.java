@@ -28,12 +28,14 @@ final class DropPlanner {
         if (drop.ifExists() && !catalog.sources().containsKey(name.value())) {
             return CatalogChange.of(catalog, name + " does not exist.");
         }
+
         Source source = catalog.require(name);
         SourceRules.requireKind(source, drop.kind());
         requireUnused(name);
         if (drop.deleteTopic()) {
             requireOwnTopic(source, name);
         }
+
         PersistentQuery own = catalog.materializer(source.name());
         Catalog rest = (own == null ? catalog : catalog.withoutQuery(own.id())).withoutSource(source.name());
         return new CatalogChange(rest, source.table() ? "Table dropped" : "Stream dropped", null, source, drop.deleteTopic(),

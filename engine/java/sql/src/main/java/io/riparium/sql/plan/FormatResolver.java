@@ -37,11 +37,13 @@ final class FormatResolver {
 
     FormatSpec value(FormatSpec inherited, int columnCount) {
         Format format = format(false, inherited, context.property("ksql.persistence.default.format.value", null));
+
         Boolean wrap = with.flag(WRAP);
         String byDefault = context.property("ksql.persistence.wrap.single.values", null);
         if (wrap == null && columnCount == 1 && byDefault != null && format.supportsWrapping(Boolean.parseBoolean(byDefault))) {
             wrap = Boolean.valueOf(byDefault);
         }
+
         if (with.has("VALUE_SCHEMA_FULL_NAME") && with.has("VALUE_AVRO_SCHEMA_FULL_NAME")) {
             throw with.error("VALUE_AVRO_SCHEMA_FULL_NAME", "VALUE_SCHEMA_FULL_NAME already names the schema. Remove one.");
         }
@@ -61,6 +63,7 @@ final class FormatResolver {
         if (!with.has("WINDOW_TYPE") && !with.has("WINDOW_SIZE")) {
             return null;
         }
+
         WindowType type = Arrays.stream(WindowType.values())
                 .filter(candidate -> candidate.name().equalsIgnoreCase(with.text("WINDOW_TYPE"))).findFirst()
                 .orElseThrow(() -> with.error("WINDOW_TYPE", "WINDOW_TYPE must be TUMBLING, HOPPING or SESSION.", "'TUMBLING'"));
@@ -70,6 +73,7 @@ final class FormatResolver {
             }
             return new KeyWindow(type, 0);
         }
+
         long size = with.has("WINDOW_SIZE") ? Parser.duration(with.literal("WINDOW_SIZE")).toMillis() : 0;
         if (size == 0) {
             throw with.error("WINDOW_SIZE", type + " needs a WINDOW_SIZE, because keys hold only the start.", "'1 MINUTE'");
@@ -83,6 +87,7 @@ final class FormatResolver {
         if (columns.isEmpty() && format.schemaId() != null) {
             throw with.error(idProperty(key), "The schema has no fields. Use another one.");
         }
+
         if (columns.isEmpty()) {
             String part = key ? "key" : "value";
             throw with.error(property(key), "The schema registry has no subject '" + topic + "-" + part + "'. Declare the "
@@ -103,6 +108,7 @@ final class FormatResolver {
         if (format.schemaId() == null) {
             return;
         }
+
         List<Column> fields = registeredColumns(topic, key, format);
         if (fields.size() == 1 && fields.get(0).name().equals(key ? "ROWKEY" : "ROWVAL")) {
             // A bare value has no name, and several key columns are the fields of one record.
@@ -112,6 +118,7 @@ final class FormatResolver {
             }
             fields = bare instanceof SqlType.Struct struct ? struct.fields() : fields;
         }
+
         if (columns.isEmpty() || !startsWith(fields, columns)) {
             throw with.error(idProperty(key), "The query gives " + columns + ", but the schema has " + fields
                     + ". Select its first fields, in their order and with their types.");
@@ -159,6 +166,7 @@ final class FormatResolver {
         if (!with.has(property) && inherited != null) {
             return inherited.format();
         }
+
         String name = with.has(property) ? with.text(property) : byDefault;
         if (name == null) {
             throw with.error(property, property + " is missing. Add it to WITH.", "'JSON'");

@@ -33,6 +33,7 @@ final class FunctionCalls {
             Object constant = call.arguments().get(i) instanceof Literal literal ? literal.value() : null;
             described.add(new Argument.Value(arguments.get(i).type(), constant));
         }
+
         try {
             return registry.bind(call.name(), described, functionConfig);
         } catch (FunctionException e) {

@@ -32,10 +32,12 @@ final class InsertValuesPlanner {
             throw new SqlException(insert.target().position(), "Expected " + columns.size() + " values but found "
                     + insert.values().size() + ". Give one for each of " + String.join(", ", Schema.names(columns)) + ".");
         }
+
         Map<String, Object> values = new HashMap<>();
         for (int i = 0; i < columns.size(); i++) {
             values.put(columns.get(i).name(), evaluate(insert.values().get(i), columns.get(i)));
         }
+
         try {
             return InsertedRow.of(target, values);
         } catch (IllegalArgumentException e) {
@@ -47,9 +49,11 @@ final class InsertValuesPlanner {
         if (names.isEmpty()) {
             return Stream.concat(schema.key().stream(), schema.value().stream()).toList();
         }
+
         Map<String, Column> known = new LinkedHashMap<>();
         schema.columns().forEach(column -> known.put(column.name(), column));
         known.put(Schema.ROWTIME.name(), Schema.ROWTIME);
+
         Set<Column> columns = new LinkedHashSet<>();
         for (Name name : names) {
             if (!known.containsKey(name.value())) {
@@ -59,6 +63,7 @@ final class InsertValuesPlanner {
                 throw new SqlException(name.position(), "The column " + name + " is listed twice. Remove one.");
             }
         }
+
         return List.copyOf(columns);
     }
 

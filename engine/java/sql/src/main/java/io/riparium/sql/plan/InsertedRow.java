@@ -27,6 +27,7 @@ public record InsertedRow(Source target, Row key, Row value, Long timestamp) {
         if (target.encoding().window() != null) {
             return "Cannot insert values into " + target.name() + ", which is windowed. Insert them into its input.";
         }
+
         for (HeaderColumn header : target.schema().headers()) {
             if (values.get(header.column().name()) != null) {
                 return "The header column " + header.column().name() + " is read-only. Leave it out.";
@@ -37,6 +38,7 @@ public record InsertedRow(Source target, Row key, Row value, Long timestamp) {
                 return "The PRIMARY KEY column " + column.name() + " cannot be NULL. Give it a value.";
             }
         }
+
         if (values.get(Schema.ROWTIME.name()) instanceof Long time && time < 0) {
             return "ROWTIME cannot be negative. Give milliseconds since 1970.";
         }

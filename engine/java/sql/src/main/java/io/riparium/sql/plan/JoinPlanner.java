@@ -66,6 +66,7 @@ final class JoinPlanner {
         this.context = context;
         this.join = join;
         both = leftInput.scope().concat(rightInput.scope());
+
         Expression first = both.qualify(join.left());
         Expression second = both.qualify(join.right());
         boolean swapped = refersToRight(first);
@@ -73,6 +74,7 @@ final class JoinPlanner {
             throw new SqlException(first.position(), "One side of ON must refer to " + join.relation().alias()
                     + ", and the other to an earlier source.");
         }
+
         left = new Side(leftInput, swapped ? second : first);
         right = new Side(rightInput, swapped ? first : second);
     }
@@ -82,12 +84,14 @@ final class JoinPlanner {
         checkClauses(kind);
         checkKeys();
         checkWindows();
+
         if (kind == Step.JoinKind.FOREIGN_KEY) {
             Step step = new Step.Join(number, kind, join.type(), left.input(false, left.ownPartitioning()),
                     right.input(false, right.ownPartitioning()), null);
             RelationKey key = new RelationKey(left.key().parts(), null, left.ownPartitioning());
             return new Relation(step, new RowScope(both.fields(), Map.of(), both.width() + 1, both.functionConfig()), key, true);
         }
+
         checkPartitionCounts();
         // The right side stays in place if it can, because a table that is repartitioned lags behind the stream.
         Source like = Stream.of(right, left).filter(Side::onKey).map(Side::ownPartitioning).filter(Objects::nonNull)
@@ -105,15 +109,18 @@ final class JoinPlanner {
             equal.addAll(join.type() == JoinType.RIGHT ? List.of() : left.part().equal());
             equal.addAll(join.type() == JoinType.LEFT ? List.of() : right.part().equal());
         }
+
         List<Field> fields = new ArrayList<>(both.fields());
         fields.removeIf(field -> field.qualifier() == null && !selectable.contains(field.reference(join.position())));
         equal.removeIf(expression -> expression instanceof ColumnRef && !selectable.contains(expression));
+
         if (selectable.isEmpty()) {
             Field rowKey = new Field(null, new Column(rowKeyName(fields), left.formula().type()), Field.Role.KEY, both.width());
             fields.add(0, rowKey);
             selectable.add(rowKey.reference(join.position()));
             equal.addAll(selectable);
         }
+
         RelationKey key = new RelationKey(List.of(new RelationKey.Part(selectable, equal)), left.key().window(), partitionedLike);
         return new Relation(step, new RowScope(fields, Map.of(), both.width() + 1, both.functionConfig()), key,
                 left.relation().table());
@@ -168,6 +175,7 @@ final class JoinPlanner {
                     + String.join(", ", Schema.names(right.source().schema().key()))
                     + ". To join on something else, derive a table with that key by GROUP BY.");
         }
+
         SqlType from = left.formula().type();
         SqlType to = right.formula().type();
         if (!from.equals(to)) {
@@ -183,6 +191,7 @@ final class JoinPlanner {
         if (first == null && second == null) {
             return;
         }
+
         if (first == null || second == null || first.session() != second.session()) {
             throw error("A windowed source can be joined only with a source that has the same kind of window.");
         }

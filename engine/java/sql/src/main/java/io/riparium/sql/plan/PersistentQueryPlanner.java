@@ -39,6 +39,7 @@ final class PersistentQueryPlanner {
         if (unchanged != null) {
             return unchanged;
         }
+
         SelectList select = select(create.query());
         boolean table = select.input().table();
         if (table != create.kind().table()) {
@@ -47,9 +48,11 @@ final class PersistentQueryPlanner {
                     : "The result of this query is a stream. Use CREATE STREAM, or add GROUP BY.",
                     Corrections.otherKind(create.kind()));
         }
+
         Source sink = sink(create, select);
         SourceRules.requireCompatible(catalog.sources().get(sink.name()), sink, create.name());
         QueryPlan plan = plan(create.query(), select, sink);
+
         PersistentQuery replaced = catalog.materializer(sink.name());
         String id = replaced == null ? queryId((table ? "CTAS_" : "CSAS_") + sink.name()) : replaced.id();
         PersistentQuery entry = entry(id, plan, sink, true);
@@ -57,6 +60,7 @@ final class PersistentQueryPlanner {
             throw SourceRules.cannotReplace(create.name(), "the stored state would not fit, because the sources, joins, joined "
                     + "columns, keys, aggregates or windows differ");
         }
+
         String message = (replaced == null ? "Created" : "Replaced") + " query with ID " + id;
         return CatalogChange.creating(catalog, sink, message).starting(entry, plan);
     }
@@ -65,6 +69,7 @@ final class PersistentQueryPlanner {
         Source target = catalog.require(insert.target());
         Position position = insert.target().position();
         SourceRules.requireWritable(target, insert.target());
+
         SelectList select = select(insert.query());
         if (target.table() || select.input().table()) {
             throw new SqlException(position, "INSERT ... SELECT only copies a stream into a stream. Use CREATE TABLE AS SELECT.");
@@ -72,6 +77,7 @@ final class PersistentQueryPlanner {
         if (!target.schema().headers().isEmpty()) {
             throw new SqlException(position, "Header columns are read-only. Insert into a stream that has none.");
         }
+
         select.widenDecimals(target.schema().value());
         if (!select.sinkSchema().equals(target.schema())) {
             throw new SqlException(position, "The query gives (" + select.sinkSchema() + "), but " + target.name() + " has ("
@@ -80,6 +86,7 @@ final class PersistentQueryPlanner {
         if (!Objects.equals(select.input().key().window(), target.encoding().window())) {
             throw new SqlException(position, "The keys of the query and of " + target.name() + " must have the same window.");
         }
+
         QueryPlan plan = plan(insert.query(), select, target);
         String id = queryId("INSERTQUERY");
         return CatalogChange.of(catalog, "Created query with ID " + id).starting(entry(id, plan, target, false), plan);
@@ -121,6 +128,7 @@ final class PersistentQueryPlanner {
         if (formats.window() != null) {
             throw with.error("WINDOW_TYPE", "The window of a result comes from its query. Remove WINDOW_TYPE and WINDOW_SIZE.");
         }
+
         Source leftmost = catalog.require(create.query().from().name());
         Schema schema = select.sinkSchema();
         FormatSpec key = leftmost.encoding().key();
@@ -129,13 +137,16 @@ final class PersistentQueryPlanner {
         } else if (!schema.key().isEmpty() && key.format() == Format.NONE) {
             key = null;
         }
+
         Encoding encoding = new Encoding(formats.key(key), formats.value(leftmost.encoding().value(), schema.value().size()),
                 select.input().key().window());
         formats.validate(schema, encoding);
         TopicResolver.checkRetention(with, create.kind().table(), encoding.window());
+
         Topic topic = sinkTopic(create, with, leftmost);
         formats.requireFit(topic.name(), true, encoding.key(), schema.key());
         formats.requireFit(topic.name(), false, encoding.value(), schema.value());
+
         return new Source(create.name().value(), create.kind().table(), schema, topic, encoding,
                 RowTime.declared(with, schema), false, context.position().statement());
     }
@@ -148,6 +159,7 @@ final class PersistentQueryPlanner {
             windowRetentionMs = window.retention().toMillis();
             template = new Topic(template.name(), template.partitions(), template.replicas(), windowRetentionMs);
         }
+
         String byDefault = context.property("ksql.output.topic.name.prefix", "") + create.name();
         return TopicResolver.resolve(context, with, Objects.requireNonNullElse(with.text("KAFKA_TOPIC"), byDefault), template,
                 windowRetentionMs);

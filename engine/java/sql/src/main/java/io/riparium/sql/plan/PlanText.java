@@ -26,6 +26,7 @@ final class PlanText {
     static String stateLayout(Step root) {
         StringBuilder text = new StringBuilder();
         List<Step> steps = root.chain();
+
         for (Step step : steps) {
             if (!(step instanceof Step.Filter || step instanceof Step.Explode)) {
                 text.append(describe(step)).append('\n');
@@ -37,6 +38,7 @@ final class PlanText {
                 }
             }
         }
+
         return text.toString();
     }
 
@@ -81,6 +83,7 @@ final class PlanText {
     private static String aggregate(Step.Aggregate aggregate) {
         String text = (aggregate.repartition() ? "Repartition by " + list(aggregate.key()) + "\n" : "") + "Aggregate "
                 + list(aggregate.calls().stream().map(Step.AggregateCall::text).toList()) + " by " + list(aggregate.key());
+
         WindowSpec window = aggregate.window();
         if (window == null) {
             return text;

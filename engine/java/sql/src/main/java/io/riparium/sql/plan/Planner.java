@@ -37,6 +37,7 @@ public final class Planner {
     public CatalogChange change(ClusterFacts facts, long queryNumber) {
         PlanContext context = context(facts);
         Statement statement = parsed.statement();
+
         if (statement instanceof CreateSource create) {
             return new SourcePlanner(context).create(create, queryNumber);
         } else if (statement instanceof AlterSource alter) {

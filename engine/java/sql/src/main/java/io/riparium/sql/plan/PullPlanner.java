@@ -42,20 +42,24 @@ final class PullPlanner {
         checkClauses();
         SelectList select = new QueryPlanner(context, query).plan(false);
         Long limit = query.limit() == null ? null : query.limit().count();
+
         if (!source.table()) {
             return new PullPlan(source, null, select.input().step(), select.transientProjection(), null, limit);
         }
+
         String queryId = materializer(source).id();
         for (ColumnRef column : QueryPlanner.columnsIn(query).toList()) {
             if (column.name().equals(Schema.ROWPARTITION.name()) || column.name().equals(Schema.ROWOFFSET.name())) {
                 throw needsPush(column.position(), column.name() + " on a table");
             }
         }
+
         List<Row> keys = keys(source.schema().key());
         if (keys == null && !Boolean.parseBoolean(context.property(SCAN_ENABLED, "true"))) {
             throw new SqlException(query.from().position(), "The query names no key, and table scans are disabled. Compare each "
                     + "key column with a constant, or set '" + SCAN_ENABLED + "' to 'true'.");
         }
+
         return new PullPlan(source, queryId, select.input().step(), select.transientProjection(), keys, limit);
     }
 
@@ -100,6 +104,7 @@ final class PullPlanner {
             keys = keys.stream().flatMap(prefix -> values.stream()
                     .map(value -> Stream.concat(prefix.stream(), Stream.of(value)).toList())).toList();
         }
+
         return keys.stream().map(key -> new Row(key.toArray())).toList();
     }
 
@@ -108,6 +113,7 @@ final class PullPlanner {
         if (!(condition instanceof Operation operation)) {
             return null;
         }
+
         List<Expression> operands = operation.operands();
         return switch (operation.operator()) {
             case AND -> operands.stream().map(part -> candidates(part, column)).filter(Objects::nonNull).findFirst().orElse(null);
@@ -131,6 +137,7 @@ final class PullPlanner {
             }
             all.addAll(values);
         }
+
         return all;
     }
 

@@ -46,15 +46,18 @@ final class QueryPlanner {
             checkJoinedSource(i);
             relation = new JoinPlanner(context, join, relation, scan(join.relation())).plan(i + 1);
         }
+
         if (query.where() != null) {
             RowScope scope = relation.scope();
             Formula condition = scope.compileCondition(scope.qualify(query.where()));
             Step filter = new Step.Filter(relation.step(), condition, relation.table());
             relation = new Relation(filter, scope, relation.key(), relation.table());
         }
+
         if (!query.partitionBy().isEmpty()) {
             relation = partitionBy(relation);
         }
+
         List<SelectList.Item> items = new SelectExpander(query, relation, persistent).expand();
         if (query.groupBy().isEmpty()) {
             return new SelectList(items, explode(relation, items));
@@ -67,6 +70,7 @@ final class QueryPlanner {
             Position emit = query.emit().position();
             throw new SqlException(emit, "EMIT FINAL needs a windowed aggregation.", emit.replacedBy("EMIT CHANGES"));
         }
+
         if (query.groupBy().isEmpty() && query.window() != null) {
             throw new SqlException(query.window().position(), "WINDOW needs GROUP BY. To have one group, add GROUP BY 1.");
         }
@@ -81,6 +85,7 @@ final class QueryPlanner {
     private void checkJoinedSource(int index) {
         Query.Relation added = query.joins().get(index).relation();
         String topic = context.catalog().require(added.name()).topic().name();
+
         for (int i = 0; i <= index; i++) {
             Query.Relation earlier = i == 0 ? query.from() : query.joins().get(i - 1).relation();
             if (context.catalog().require(earlier.name()).topic().name().equals(topic)) {
@@ -123,6 +128,7 @@ final class QueryPlanner {
         all.addAll(query.groupBy());
         all.addAll(query.partitionBy());
         query.joins().forEach(join -> Collections.addAll(all, join.left(), join.right()));
+
         for (SelectItem item : query.items()) {
             if (item instanceof SingleColumn column) {
                 all.add(column.expression());
@@ -130,6 +136,7 @@ final class QueryPlanner {
                 all.add(fields.struct());
             }
         }
+
         return all.stream().filter(Objects::nonNull).flatMap(Expression::walk).filter(ColumnRef.class::isInstance)
                 .map(ColumnRef.class::cast);
     }
@@ -150,13 +157,16 @@ final class QueryPlanner {
         if (input.table()) {
             throw new SqlException(first.position(), "PARTITION BY needs a stream. To give a table another key, use GROUP BY.");
         }
+
         boolean keyless = query.partitionBy().size() == 1 && first instanceof Literal literal && literal.value() == null;
         List<Expression> key = keyless ? List.of() : keyExpressions(query.partitionBy(), input.scope());
         List<Formula> formulas = key.stream().map(input.scope()::compileKey).toList();
+
         RowScope scope = input.scope();
         for (int i = 0; i < key.size(); i++) {
             scope = scope.append(key.get(i), formulas.get(i).type());
         }
+
         KeyWindow window = keyless ? null : input.key().window();
         Step step = new Step.PartitionBy(input.step(), formulas, input.scope().width(), window != null);
         return new Relation(step, scope, RelationKey.of(key, window, null), false);
@@ -170,15 +180,18 @@ final class QueryPlanner {
                 throw new SqlException(call.position(), call.name() + " needs a stream, because a table has one row for each "
                         + "key. Declare a stream over the table's topic.");
             }
+
             List<Formula> arguments = call.arguments().stream().map(input.scope()::compile).toList();
             TableFunction function = FunctionCalls.bind(call, arguments, scope.functionConfig(), FunctionRegistry::table);
             lists.add(new Formula(scope.text(call), new SqlType.ArrayOf(function.type()),
                     row -> function.apply(arguments.stream().map(argument -> argument.evaluator().evaluate(row)).toArray())));
             scope = scope.append(call, function.type());
         }
+
         if (lists.isEmpty()) {
             return input;
         }
+
         List<Formula> shared = new ArrayList<>();
         for (SelectList.Item item : items) {
             if (scope.resolve(item.expression()) == null && isSameInExplodedRows(item.expression())) {
@@ -187,6 +200,7 @@ final class QueryPlanner {
                 scope = scope.append(item.expression(), formula.type());
             }
         }
+
         return new Relation(new Step.Explode(input.step(), lists, shared), scope, input.key(), false);
     }
 

@@ -43,6 +43,7 @@ public final class RecordedFacts implements ClusterFacts {
         if (fact.isEmpty()) {
             return null;
         }
+
         String[] parts = fact.split(",");
         Long retention = parts[2].equals("null") ? null : Long.valueOf(parts[2]);
         return new Topic(name, Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), retention);

@@ -44,6 +44,7 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
             }
             fields.add(new Field(alias, column, role, fields.size()));
         }
+
         fields.sort(Comparator.comparing(Field::role));
         return new RowScope(fields, Map.of(), fields.size(), functionConfig);
     }
@@ -81,6 +82,7 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
                 || !FunctionRegistry.isAggregate(call.name())) {
             return null;
         }
+
         List<Field> times = named(Schema.ROWTIME.name());
         Position at = call.position();
         ColumnRef time = times.get(0).reference(at);
@@ -88,6 +90,7 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
             throw new SqlException(at, call.name() + " without an argument reads ROWTIME, which is ambiguous in a join.",
                     at.replacedBy(call.name() + "(" + SqlFormatter.format(time) + ")"));
         }
+
         return call.withChildren(List.of(time));
     }
 
@@ -139,6 +142,7 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
         Position position = column.position();
         List<Field> visible = fieldsOf(column.qualifier(), position);
         List<Field> matches = visible.stream().filter(field -> field.name().equals(column.name())).toList();
+
         if (matches.isEmpty()) {
             throw unknown(column, visible.stream().map(Field::name).distinct().toList());
         }
@@ -147,6 +151,7 @@ record RowScope(List<Field> fields, Map<Expression, Compiled> computed, int widt
             throw new SqlException(position, column.name() + " is ambiguous. Write " + String.join(" or ", options) + ".",
                     position.replacedBy(options.get(0)));
         }
+
         return matches.get(0);
     }
 

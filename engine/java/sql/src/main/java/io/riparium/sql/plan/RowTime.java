@@ -32,6 +32,7 @@ public final class RowTime {
         index = Schema.names(columns).indexOf(name);
         keyCount = source.schema().key().size();
         SqlType type = columns.get(index).type();
+
         String conversion = switch ((Primitive) type) {
             case STRING -> "STRINGTOTIMESTAMP(t, " + SqlFormatter.string(source.timestamp().pattern()) + ")";
             case TIMESTAMP -> "UNIX_TIMESTAMP(t)";
@@ -54,16 +55,19 @@ public final class RowTime {
     static TimestampColumn declared(WithClause with, Schema schema) {
         String text = with.text("TIMESTAMP");
         String pattern = with.text("TIMESTAMP_FORMAT");
+
         if (text == null) {
             if (pattern != null) {
                 throw with.error("TIMESTAMP_FORMAT", "TIMESTAMP_FORMAT needs a column. Add TIMESTAMP = 'column'.");
             }
             return null;
         }
+
         String name = text.matches("`.+`|\".+\"") ? text.substring(1, text.length() - 1) : text.toUpperCase(Locale.ROOT);
         SqlType type = schema.columns().stream().filter(column -> column.name().equals(name)).findFirst()
                 .orElseThrow(() -> with.error("TIMESTAMP", "There is no column " + name + ". The columns are " + schema + "."))
                 .type();
+
         if (type == Primitive.STRING) {
             if (pattern == null) {
                 throw with.error("TIMESTAMP_FORMAT", "A STRING column needs a TIMESTAMP_FORMAT.", "'yyyy-MM-dd''T''HH:mm:ssX'");
@@ -74,6 +78,7 @@ public final class RowTime {
         } else if (pattern != null) {
             throw with.error("TIMESTAMP_FORMAT", "TIMESTAMP_FORMAT applies only to a STRING column. Remove it.");
         }
+
         return new TimestampColumn(name, pattern);
     }
 }

@@ -70,6 +70,7 @@ final class SelectExpander {
     private void addColumns(AllColumns star) {
         List<Field> fields = new ArrayList<>(scope.fieldsOf(star.qualifier(), star.position()));
         fields.removeIf(field -> field.role() == Field.Role.PSEUDO || (persistent && field.role() == Field.Role.WINDOW_BOUND));
+
         Set<Expression> expressions = new LinkedHashSet<>();
         if (!query.partitionBy().isEmpty() && star.qualifier() == null) {
             // The new key comes first, and the former key becomes the end of the value.
@@ -77,6 +78,7 @@ final class SelectExpander {
             fields.sort(Comparator.comparing(field -> field.role() == Field.Role.KEY));
         }
         fields.forEach(field -> expressions.add(field.reference(star.position())));
+
         for (Expression expression : expressions) {
             // PARTITION BY can make a pseudo column the key, and a stored column cannot have its name.
             String name = defaultName(expression, true);
@@ -91,6 +93,7 @@ final class SelectExpander {
             throw new SqlException(item.position(), "->* needs a STRUCT, but this is " + type + ".",
                     item.position().replacedBy(item.struct().position().text()));
         }
+
         for (Column field : struct.fields()) {
             Expression access = new FieldAccess(item.position(), expression, new Name(item.position(), field.name()));
             add(item, access, defaultName(access, true));
@@ -102,10 +105,12 @@ final class SelectExpander {
         if (!(expression instanceof Call call)) {
             return scope.resolve(expression);
         }
+
         boolean aggregate = FunctionRegistry.isAggregate(call.name());
         if (!aggregate && !FunctionRegistry.isTable(call.name())) {
             return null;
         }
+
         List<Formula> arguments = call.arguments().stream().map(scope::compile).toList();
         return Compiled.column(aggregate
                 ? FunctionCalls.bind(call, arguments, scope.functionConfig(), FunctionRegistry::aggregate).type()

@@ -32,6 +32,7 @@ final class SelectList {
     SelectList(List<Item> items, Relation input) {
         this.items = items;
         this.input = input;
+
         for (Item item : items) {
             Formula formula = input.scope().compile(item.expression());
             SqlType typed = withoutNull(formula.type());
@@ -40,6 +41,7 @@ final class SelectList {
                 throw new SqlException(at, "NULL has no type. Use CAST.",
                         at.replacedBy("CAST(" + at.text() + " AS " + typed + ")"));
             }
+
             formulas.put(item.name(), formula);
         }
     }
@@ -61,12 +63,14 @@ final class SelectList {
     Projection valueProjection() {
         List<Item> values = new ArrayList<>(items);
         values.removeAll(keyItems());
+
         if (values.isEmpty()) {
             Item last = items.get(items.size() - 1);
             Position at = last.origin().position();
             throw new SqlException(at, "A persistent query must select a value column besides the key. AS_VALUE copies a key.",
                     Corrections.append(at, ", AS_VALUE(" + input.scope().text(last.expression()) + ")"));
         }
+
         return project(values);
     }
 
@@ -75,6 +79,7 @@ final class SelectList {
         List<String> values = Schema.names(valueProjection().columns());
         for (Column target : targets) {
             Formula formula = formulas.get(target.name());
+
             if (values.contains(target.name()) && target.type() instanceof SqlType.Decimal
                     && Types.widens(formula.type(), target.type())) {
                 UnaryOperator<Object> widen = Casts.converter(formula.type(), target.type());
@@ -127,6 +132,7 @@ final class SelectList {
             throw new SqlException(first, "A persistent query must select the key of its result. Add " + missing + " to SELECT.",
                     Corrections.prepend(first, missing + ", "));
         }
+
         return parts.stream().map(this::keyItem).toList();
     }
 
@@ -139,6 +145,7 @@ final class SelectList {
                 throw new SqlException(at, "A key column can be selected only once. AS_VALUE copies it into the value.",
                         copy.origin() instanceof SingleColumn ? at.replacedBy("AS_VALUE(" + at.text() + ")") : null);
             }
+
             if (matches.size() == 1) {
                 return matches.get(0);
             }

@@ -44,9 +44,11 @@ final class SourcePlanner {
         if (unchanged != null) {
             return unchanged;
         }
+
         Source source = define(create);
         SourceRules.requireCompatible(catalog.sources().get(source.name()), source, create.name());
         requireNoQuery(create.name());
+
         CatalogChange change = CatalogChange.creating(catalog, source, source.table() ? "Table created" : "Stream created");
         if (source.table() && source.readOnly()) {
             return new PersistentQueryPlanner(context, queryNumber).materialize(change);
@@ -63,18 +65,22 @@ final class SourcePlanner {
             throw new SqlException(alter.name().position(), "VALUE_SCHEMA_ID defines the columns of " + alter.name()
                     + ". Drop it, and create it with the ID of a schema that has the new ones.");
         }
+
         key.addAll(source.schema().key());
         value.addAll(source.schema().value());
         headers.addAll(source.schema().headers());
         names.addAll(Schema.names(source.schema().columns()));
+
         for (ColumnDefinition definition : alter.columns()) {
             declare(definition, source.table());
         }
+
         try {
             source.encoding().value().validate(value, false);
         } catch (FormatException e) {
             throw new SqlException(alter.columns().get(0).position(), e.getMessage());
         }
+
         Source altered = new Source(source.name(), source.table(), schema(), source.topic(), source.encoding(),
                 source.timestamp(), false, source.statement());
         return CatalogChange.creating(catalog, altered, source.table() ? "Table altered" : "Stream altered");
@@ -84,16 +90,20 @@ final class SourcePlanner {
         Name name = create.name();
         boolean table = create.kind().table();
         create.columns().forEach(definition -> declare(definition, table));
+
         WithClause with = new WithClause(name, create.properties());
         if (!with.has("KAFKA_TOPIC")) {
             throw with.error("KAFKA_TOPIC", "KAFKA_TOPIC is missing. Add WITH (KAFKA_TOPIC = 'topic', VALUE_FORMAT = 'JSON').");
         }
+
         FormatResolver formats = new FormatResolver(context, with);
         Encoding encoding = new Encoding(formats.key(null), formats.value(null, value.size()), formats.window());
         TopicResolver.checkRetention(with, table, encoding.window());
         Topic topic = TopicResolver.resolve(context, with, with.text("KAFKA_TOPIC"), null, 0);
+
         formats.requireUndeclared(true, key);
         formats.requireUndeclared(false, value);
+
         if (key.isEmpty() && encoding.key().format().usesRegistry()) {
             formats.registeredColumns(topic.name(), true, encoding.key()).forEach(column -> key.add(unique(column, name)));
         }
@@ -103,6 +113,7 @@ final class SourcePlanner {
                     .filter(column -> !Schema.names(key).contains(column.name()))
                     .forEach(column -> value.add(unique(column, name)));
         }
+
         requireColumns(create, encoding);
         Schema schema = schema();
         formats.validate(schema, encoding);
@@ -117,6 +128,7 @@ final class SourcePlanner {
             throw new SqlException(position, create.name() + " has no value columns. Declare at least one; only AVRO, PROTOBUF "
                     + "and JSON_SR take them from the schema registry.");
         }
+
         if (create.kind().table() && key.isEmpty()) {
             List<ColumnDefinition> columns = create.columns();
             throw new SqlException(position, "A table needs a PRIMARY KEY column, which is read from the record's key.",
@@ -143,12 +155,14 @@ final class SourcePlanner {
         String headerKey = definition.headerKey();
         SqlType expected = headerKey == null ? ALL_HEADERS : Primitive.BYTES;
         Position position = definition.position();
+
         if (!column.type().equals(expected)) {
             throw new SqlException(position, "A " + definition.role() + " column must have the type " + expected + ".");
         }
         if (headers.stream().anyMatch(other -> headerKey == null || other.key() == null || other.key().equals(headerKey))) {
             throw new SqlException(position, "Declare either one HEADERS column, or one HEADER column for each header key.");
         }
+
         headers.add(new HeaderColumn(column, headerKey));
     }
 

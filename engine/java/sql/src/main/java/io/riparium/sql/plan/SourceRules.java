@@ -26,6 +26,7 @@ final class SourceRules {
         if (existing == null || (orReplace && !ifNotExists)) {
             return null;
         }
+
         String message = "The " + existing.kind().toLowerCase(Locale.ROOT) + " " + name + " already exists.";
         if (!ifNotExists) {
             throw new SqlException(name.position(), message + " Drop it first, or use OR REPLACE or IF NOT EXISTS.",
@@ -75,6 +76,7 @@ final class SourceRules {
         } else if (!Objects.equals(before.timestamp(), after.timestamp())) {
             return "its TIMESTAMP column would change";
         }
+
         boolean extended = before.schema().key().equals(after.schema().key())
                 && Collections.indexOfSubList(after.schema().value(), before.schema().value()) == 0
                 && after.schema().headers().containsAll(before.schema().headers());

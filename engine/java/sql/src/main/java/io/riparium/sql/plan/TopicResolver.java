@@ -27,6 +27,7 @@ final class TopicResolver {
             throw with.error("KAFKA_TOPIC", "'" + name + "' is not a valid topic name. Set KAFKA_TOPIC to at most 249 letters, "
                     + "digits, '.', '_' and '-'.");
         }
+
         Long partitions = with.number("PARTITIONS", 1, Integer.MAX_VALUE);
         Long replicas = with.number("REPLICAS", 1, Short.MAX_VALUE);
         Long retention = with.number("RETENTION_MS", -1, Long.MAX_VALUE);
@@ -34,10 +35,12 @@ final class TopicResolver {
         if (retention != null && retention >= 0) {
             retention = Math.max(retention, minRetentionMs);
         }
+
         Topic existing = context.facts().topic(name);
         if (Topic.isSystemTopic(name) && (existing == null || template != null)) {
             throw with.error("KAFKA_TOPIC", "The name '" + name + "' is reserved for a system topic. Choose another topic.");
         }
+
         if (existing != null) {
             requireMatch(with, "PARTITIONS", partitions, existing.partitions());
             requireMatch(with, "REPLICAS", replicas, existing.replicas());
@@ -45,6 +48,7 @@ final class TopicResolver {
                     existing.retentionMs());
             return existing;
         }
+
         if (partitions == null && template == null) {
             throw with.error("PARTITIONS", "The topic '" + name + "' does not exist. Check the name, which is case-sensitive, "
                     + "or add PARTITIONS to create it.", "1");

@@ -18,6 +18,7 @@ public record WindowSpec(WindowType type, long size, long advance, long grace, l
             throw new SqlException(window.position(), "Each row would update " + size / advance + " windows, and the limit is "
                     + MAX_WINDOWS_PER_ROW + ". Increase ADVANCE BY.");
         }
+
         long defaultGrace = emitFinal ? 0 : Math.max(0, DEFAULT_LIFETIME - size);
         long grace = window.grace() == null ? defaultGrace : window.grace().toMillis();
         long retention = window.retention() == null ? size + grace : window.retention().toMillis();
@@ -25,6 +26,7 @@ public record WindowSpec(WindowType type, long size, long advance, long grace, l
             throw new SqlException(window.position(), "RETENTION must cover the window and its grace period, which take "
                     + (size + grace) + " MILLISECONDS. Increase RETENTION, or set a shorter GRACE PERIOD.");
         }
+
         return new WindowSpec(window.type(), size, advance, grace, retention, emitFinal);
     }
 

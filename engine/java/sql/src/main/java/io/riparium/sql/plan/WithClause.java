@@ -48,6 +48,7 @@ final class WithClause {
         if (!has(name)) {
             return null;
         }
+
         String expected = name + " must be a whole number from " + min + " to " + max + ".";
         try {
             long number = Long.parseLong(text(name));
@@ -90,6 +91,7 @@ final class WithClause {
         } else {
             corrected = Corrections.prepend(properties.values().iterator().next().name().position(), name + " = " + value + ", ");
         }
+
         return new SqlException(position(name), reason, corrected);
     }
 

@@ -34,6 +34,7 @@ final class AccessControl {
             }
             trusted.put(request.connection(), peer);
         }
+
         // Browsers do not use cleartext HTTP/2, so their requests always have a Host header.
         Optional<String> denial =
                 browsers.denial(request.getHeader("Host"), request.getHeader("Origin"), request.getHeader("Sec-Fetch-Site"));

@@ -52,6 +52,7 @@ final class Connectors {
                 return Entities.entity("connector_info").set("info", response.require());
             }
         }
+
         if (!create.ifNotExists()) {
             throw new SqlException(name.position(),
                     "The connector " + name + " already exists. Drop it, or choose another name.");
@@ -69,6 +70,7 @@ final class Connectors {
                 return Entities.entity("drop_connector").put("connectorName", name.value());
             }
         }
+
         if (!drop.ifExists()) {
             throw unknown(name, names);
         }
@@ -80,6 +82,7 @@ final class Connectors {
         if (found.isNotFound()) {
             throw unknown(name, names());
         }
+
         JsonNode info = found.require();
         ConnectClient.Response status = connect.get(path(name) + "/status");
         // Connect refuses this request if topic.tracking.enable is false.
@@ -87,6 +90,7 @@ final class Connectors {
                 .map(JsonNode::asText).sorted().toList();
         List<Source> sources = engine.catalog().sources().values().stream()
                 .filter(source -> topics.contains(source.topic().name())).sorted(Comparator.comparing(Source::name)).toList();
+
         ObjectNode entity = Entities.entity("connector_description").put("connectorClass", className(info));
         entity.set("status", status.isNotFound() ? unassigned(info) : status.require());
         entity.set("sources", Entities.list(sources, new Descriptions(engine)::source));
@@ -96,6 +100,7 @@ final class Connectors {
     /** One request for both would leave out a new connector, which has no status yet. */
     private ObjectNode list(String type) {
         JsonNode statuses = connect.get(CONNECTORS + "?expand=status").require();
+
         ArrayNode connectors = Json.array();
         connect.get(CONNECTORS + "?expand=info").require().propertyStream().sorted(Map.Entry.comparingByKey()).forEach(entry -> {
             JsonNode info = entry.getValue().path("info");
@@ -105,6 +110,7 @@ final class Connectors {
                         .put("className", className(info)).put("state", state(status.isObject() ? status : unassigned(info)));
             }
         });
+
         return Entities.entity("connector_list").set("connectors", connectors);
     }
 

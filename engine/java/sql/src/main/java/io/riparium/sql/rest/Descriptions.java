@@ -59,6 +59,7 @@ record Descriptions(SqlEngine engine) {
                 .put("partitions", source.topic().partitions())
                 .put("replication", replicas > 0 ? replicas : engine.context().streams().replicas())
                 .put("statement", source.statement());
+
         json.set("fields", Entities.fields(source.schema()));
         json.set("readQueries", queries(engine.catalog().readers(source.name())));
         return json.set("writeQueries", queries(engine.catalog().writers(source.name())));
@@ -69,6 +70,7 @@ record Descriptions(SqlEngine engine) {
         ObjectNode json = plan(definition.statement(), definition.plan(),
                 engine.context().describeTopology(definition.plan(), definition.properties(), !query.isPersistent()));
         json.setAll(Entities.query(query));
+
         ObjectNode properties = json.putObject("overriddenProperties");
         definition.properties().forEach((name, value) -> properties.put(name, PropertyPolicy.displayValue(name, value)));
         query.failure().ifPresent(failure -> json.putArray("queryErrors").addObject()
@@ -86,12 +88,14 @@ record Descriptions(SqlEngine engine) {
             PullPlan pull = engine.plan(parsed, properties, planner -> planner.pull(query));
             return outline(parsed.text(), pull.columns(), List.of(pull.source()), pull.explain());
         }
+
         ClusterFacts facts = engine.context().facts();
         QueryPlan plan = engine.plan(parsed, properties, planner -> parsed.statement() instanceof Query query
                 ? planner.push(query, facts) : planner.change(facts, 0).query());
         if (plan == null) {
             throw new SqlException(parsed.position(), "The statement would start no query, because the name exists.");
         }
+
         boolean push = parsed.statement() instanceof Query;
         return plan(parsed.text(), plan, engine.context().describeTopology(plan, properties, push));
     }

@@ -52,6 +52,7 @@ final class Entities {
                 .put("applicationId", query.application().id())
                 .put("error", query.failure().map(RunningQuery.Failure::message).orElse(""));
         json.putObject("statusCount").put(state, 1);
+
         Source sink = definition.plan().sink();
         json.set("sinks", Json.tree(sink == null ? List.of() : List.of(sink.name())));
         json.set("sinkKafkaTopics", Json.tree(sink == null ? List.of() : List.of(sink.topic().name())));
@@ -83,6 +84,7 @@ final class Entities {
         } else {
             json.put("type", type.toString());
         }
+
         return json;
     }
 

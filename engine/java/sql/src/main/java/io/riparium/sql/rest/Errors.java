@@ -31,12 +31,14 @@ final class Errors {
     static ObjectNode statement(Throwable error, StatementText statement) {
         ObjectNode json = generic(error).put("@type", "statement_error").put("statementText", statement.text());
         json.putArray("entities");
+
         if (error instanceof SqlException rejection) {
             if (rejection.correctedStatement() != null) {
                 json.put("correctedStatement", rejection.correctedStatement());
             }
             return json.put("line", rejection.position().line()).put("column", rejection.position().column());
         }
+
         return json.put("line", statement.line()).put("column", statement.column())
                 .put("message", "line " + statement.line() + ":" + statement.column() + ": " + json.get("message").asText());
     }
@@ -48,6 +50,7 @@ final class Errors {
         if (error instanceof RetriableException || RegistryUnavailableException.isCauseOf(error)) {
             return ServerException.UNAVAILABLE;
         }
+
         boolean rejected = error instanceof SqlException || error instanceof IllegalArgumentException
                 || error instanceof ApiException || error instanceof ConfigException;
         return rejected ? ServerException.BAD_STATEMENT : ServerException.INTERNAL;

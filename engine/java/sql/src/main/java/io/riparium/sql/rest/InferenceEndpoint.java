@@ -22,6 +22,7 @@ record InferenceEndpoint(SqlEngine engine) {
         String topic = Json.text(request, "topic");
         List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
         AtomicLong bytes = new AtomicLong();
+
         try (TopicScanner scanner = new TopicScanner(engine.context().cluster(), topic, "inference", Map.of())) {
             scanner.seekBeforeEnd(RECORDS_PER_PARTITION);
             scanner.readToEnd(() -> records.size() >= MAX_RECORDS || bytes.get() >= MAX_BYTES, record -> {
@@ -29,6 +30,7 @@ record InferenceEndpoint(SqlEngine engine) {
                 bytes.addAndGet(record.serializedKeySize() + record.serializedValueSize());
             });
         }
+
         return Json.tree(StreamInference.infer(topic, records, engine.catalog().sources().keySet(), engine.context().serdes()));
     }
 }

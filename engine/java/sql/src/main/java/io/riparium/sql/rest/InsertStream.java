@@ -67,6 +67,7 @@ final class InsertStream {
             if (!exchange.response().awaitCapacity(MAX_UNREAD, STALL_TIMEOUT)) {
                 throw ServerException.badRequest("Read the acknowledgements while you send, or send fewer rows in a request.");
             }
+
             do {
                 byte[] line = exchange.body().readLine();
                 ended = line.length == 0;
@@ -80,6 +81,7 @@ final class InsertStream {
         } catch (RuntimeException e) {
             batch.add(CompletableFuture.failedFuture(e));
         }
+
         return batch;
     }
 

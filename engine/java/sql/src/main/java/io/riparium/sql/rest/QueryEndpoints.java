@@ -61,6 +61,7 @@ record QueryEndpoints(SqlEngine engine) {
         if (session.statements().isEmpty()) {
             throw ServerException.badRequest("The request has no statement. Send one SELECT or PRINT.");
         }
+
         for (Iterator<StatementText> statements = session.statements().iterator(); statements.hasNext();) {
             StatementText text = statements.next();
             try {

@@ -62,15 +62,18 @@ final class RequestBody {
         long start = System.nanoTime();
         Buffer bytes = Buffer.buffer();
         int lineEnd = -1;
+
         while (lineEnd < 0 && fill(timeout.minusNanos(System.nanoTime() - start))) {
             lineEnd = oneLine ? lineEnd() : -1;
             int end = lineEnd < 0 ? received.length() : lineEnd;
             bytes.appendBuffer(received, position, end - position);
             position = end;
+
             if (bytes.length() > MAX_BYTES) {
                 throw new ServerException(ServerException.TOO_LARGE, "A request or a row may have at most 1 MiB. Divide it.");
             }
         }
+
         return bytes.getBytes();
     }
 
@@ -95,6 +98,7 @@ final class RequestBody {
                 throw new ServerException(ServerException.REQUEST_TIMEOUT, "The rest of the request did not arrive.");
             }
         }
+
         return position < received.length();
     }
 

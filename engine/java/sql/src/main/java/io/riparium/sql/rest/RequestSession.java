@@ -72,6 +72,7 @@ final class RequestSession {
             }
             return true;
         }
+
         if (statement instanceof Statement.Define define) {
             update(variables, define.name().value(), define.value());
             return true;

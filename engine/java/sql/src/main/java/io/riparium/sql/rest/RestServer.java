@@ -36,6 +36,7 @@ public final class RestServer {
         access = new AccessControl(host);
         workers = new ThreadPoolExecutor(0, SHARED_WORKERS + config.number(ServerConfig.MAX_PUSH_QUERIES), 30, TimeUnit.SECONDS,
                 new SynchronousQueue<>(), Threads.named("sql-request"));
+
         HttpServer server = createVertx()
                 .createHttpServer(new HttpServerOptions().setHandle100ContinueAutomatically(true))
                 .requestHandler(this::accept);
@@ -77,6 +78,7 @@ public final class RestServer {
             if (router == null) {
                 throw new ServerException(ServerException.NOT_READY, "The server is still reading its command topic. Try again.");
             }
+
             router.route(access.allowsConnectors(request) ? exchange.allowingConnectors() : exchange);
         } catch (IOException | RuntimeException | StackOverflowError | LinkageError e) {
             exchange.response().sendError(Errors.generic(e));

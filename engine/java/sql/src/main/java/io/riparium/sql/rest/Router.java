@@ -26,15 +26,18 @@ final class Router {
         QueryEndpoints queries = new QueryEndpoints(engine);
         StatusEndpoints status = new StatusEndpoints(engine);
         ConcurrencyLimit inserts = new ConcurrencyLimit(MAX_INSERT_STREAMS, "insert streams");
+
         add("POST", "/ksql", new StatementEndpoint(engine)::handle);
         add("POST", "/query", queries::query);
         add("POST", "/query-stream", queries::queryStream);
         add("POST", "/inserts-stream", exchange -> inserts.run(() -> new InsertStream(engine, exchange).run()));
         add("POST", Peers.PULL_PATH, queries::pullPartition);
         add("GET", "/healthcheck", status::health);
+
         post("/close-query", queries::close);
         post("/riparium/infer", new InferenceEndpoint(engine)::infer);
         post(Peers.COUNTERS_PATH, queries::counters);
+
         get("/", status::info);
         get("/info", status::info);
         get("/clusterStatus", status::clusterStatus);

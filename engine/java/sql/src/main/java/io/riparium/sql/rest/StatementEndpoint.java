@@ -22,11 +22,13 @@ record StatementEndpoint(SqlEngine engine) {
         RequestSession session = new RequestSession(engine, exchange.body().readObject());
         ArrayNode entities = Json.array();
         long length = 0;
+
         for (StatementText text : session.statements()) {
             try {
                 if (length > MAX_RESPONSE_LENGTH) {
                     throw new ServerException(ServerException.TOO_LARGE, "The response is too large. Send the rest separately.");
                 }
+
                 ParsedStatement parsed = session.parse(text);
                 if (parsed.statement() instanceof Statement.InsertValues) {
                     InsertedRow row = engine.plan(parsed, session.properties(), Planner::insertValues);
@@ -42,6 +44,7 @@ record StatementEndpoint(SqlEngine engine) {
                 return;
             }
         }
+
         exchange.response().send(entities);
     }
 
@@ -64,6 +67,7 @@ record StatementEndpoint(SqlEngine engine) {
         } else if (statement instanceof Statement.Explain explain) {
             return new Descriptions(engine).explain(parsed, explain, session.properties());
         }
+
         CommandLog.Outcome outcome = engine.change(parsed, session.properties());
         return Entities.entity("currentStatus").put("commandId", outcome.commandId())
                 .put("commandSequenceNumber", outcome.offset()).set("commandStatus", Entities.commandStatus(outcome));

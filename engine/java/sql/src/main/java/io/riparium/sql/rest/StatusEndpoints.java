@@ -55,6 +55,7 @@ record StatusEndpoints(SqlEngine engine) {
         HostInfo self = engine.context().streams().address();
         Set<HostInfo> hosts = new HashSet<>(Set.of(self));
         engine.persistentQueries().all().forEach(query -> hosts.addAll(query.application().peers()));
+
         ObjectNode statuses = Json.object();
         for (HostInfo host : hosts) {
             statuses.putObject(Utils.formatAddress(host.host(), host.port()))

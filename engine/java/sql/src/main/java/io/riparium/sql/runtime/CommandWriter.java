@@ -47,6 +47,7 @@ final class CommandWriter {
         do {
             outcome = attempt(parsed, properties);
         } while (outcome.status() == CommandLog.Status.CONFLICT && System.nanoTime() - start < CONFLICT_TIMEOUT.toNanos());
+
         if (outcome.status() != CommandLog.Status.SUCCESS) {
             throw ServerException.unavailable("The statement had no effect. " + outcome.message());
         }
@@ -58,6 +59,7 @@ final class CommandWriter {
         commands.problem().ifPresent(problem -> {
             throw ServerException.badStatement(problem);
         });
+
         RecordedFacts facts = RecordedFacts.recording(context.facts());
         ServiceState.Transition transition = before.state().apply(parsed, properties, facts, before.position(), plan -> Map.of());
         String commandId = commandId(parsed.statement());
@@ -65,10 +67,12 @@ final class CommandWriter {
             return new CommandLog.Outcome(before.position() - 1, commandId, CommandLog.Status.SUCCESS,
                     transition.message(), null);
         }
+
         prepare(before.state(), transition);
         QueryDefinition started = transition.started();
         CommandLog.Outcome outcome = commands.append(commandId, new Command(Planner.VERSION, before.position(), parsed.text(),
                 properties, facts.toMap(), started == null ? Map.of() : context.startOffsets(started.plan(), properties)));
+
         if (outcome.status() == CommandLog.Status.SUCCESS) {
             before.state().queries().keySet().stream()
                     .filter(id -> before.state().queries().get(id) != transition.state().queries().get(id))
@@ -77,6 +81,7 @@ final class CommandWriter {
                 deleteTopic(transition.change().dropped());
             }
         }
+
         return outcome;
     }
 
@@ -87,6 +92,7 @@ final class CommandWriter {
             throw ServerException.badStatement("The service has reached its limit of " + limit + " persistent queries ("
                     + ServerConfig.MAX_PERSISTENT_QUERIES + "). Terminate one first.");
         }
+
         QueryDefinition started = transition.started();
         Source sink = started == null ? null : started.plan().sink();
         if (sink != null) {
@@ -94,6 +100,7 @@ final class CommandWriter {
             started.sourceTopics().forEach(context.cluster().topics()::partitions);
             context.describeTopology(started.plan(), started.properties(), false);
         }
+
         CatalogChange change = transition.change();
         if (change != null && change.created() != null) {
             createTopic(change.created(), sink != null);
@@ -104,11 +111,13 @@ final class CommandWriter {
         Topic topic = source.topic();
         context.serdes().register(topic.name(), true, source.encoding().key(), source.schema().key(), sink);
         context.serdes().register(topic.name(), false, source.encoding().value(), source.schema().value(), sink);
+
         Map<String, String> config = new HashMap<>(context.streams().topicConfig());
         config.put(TopicConfig.CLEANUP_POLICY_CONFIG, source.cleanupPolicy());
         if (topic.retentionMs() != null) {
             config.put(TopicConfig.RETENTION_MS_CONFIG, topic.retentionMs().toString());
         }
+
         Topics topics = context.cluster().topics();
         int replicas = topic.replicas() > 0 ? Math.min(topic.replicas(), Short.MAX_VALUE) : topics.defaultReplicas();
         topics.createIfMissing(new NewTopic(topic.name(), topic.partitions(), (short) replicas).configs(config));
@@ -143,6 +152,7 @@ final class CommandWriter {
         } else if (statement instanceof Statement.DropType drop) {
             return "type/" + drop.name() + "/drop";
         }
+
         Statement.ControlQuery control = (Statement.ControlQuery) statement;
         return control.action().name().toLowerCase(Locale.ROOT) + "/" + Objects.toString(control.queryId(), "ALL") + "/execute";
     }

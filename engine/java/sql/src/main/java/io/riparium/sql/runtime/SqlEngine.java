@@ -61,6 +61,7 @@ public final class SqlEngine {
         KafkaCluster cluster = new KafkaCluster(config);
         clusterId = whenReachable(() -> cluster.id(CONNECT_TIMEOUT));
         int replicas = whenReachable(cluster::internalReplicas);
+
         CommandTopic topic = new CommandTopic(config, cluster);
         topic.replay(whenReachable(() -> {
             topic.createIfMissing(replicas);
@@ -68,10 +69,12 @@ public final class SqlEngine {
         }));
         topic.problem().ifPresent(LOG::warn);
         commands = topic;
+
         Map<String, String> topicConfig = whenReachable(() -> cluster.topics().outputConfig(config.prefix() + "dry_run"));
         StreamsProperties streams = new StreamsProperties(config, directory.serverId(), address.get(), replicas, topicConfig);
         context = new QueryContext(cluster, new SerdeFactory(config.with(Map.of())), streams,
                 new QueryCleaner(config, cluster, directory, commands.log()), new ProcessingLog(cluster, streams));
+
         crashes = new CrashCounter(config.stateDirectory());
         persistentQueries = new PersistentQueries(context, crashes.recordStart());
         transientQueries = new TransientQueries(context, persistentQueries);
@@ -183,6 +186,7 @@ public final class SqlEngine {
             if (latest == catalog) {
                 throw e;
             }
+
             return step.apply(latest);
         }
     }

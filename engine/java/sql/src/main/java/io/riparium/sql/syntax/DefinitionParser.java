@@ -49,16 +49,19 @@ final class DefinitionParser {
         if (tokens.accept("SINK", "CONNECTOR") || tokens.peek(1).is("CONNECTOR") && tokens.accept("SOURCE", "CONNECTOR")) {
             return createConnector();
         }
+
         boolean orReplace = tokens.accept("OR", "REPLACE");
         Position source = tokens.position();
         boolean readOnly = tokens.accept("SOURCE");
         Statement.SourceKind kind = kind();
         boolean ifNotExists = tokens.accept("IF", "NOT", "EXISTS");
         Name name = sourceName(tokens);
+
         Position columnsStart = tokens.position();
         List<Statement.ColumnDefinition> columns = tokens.accept("(") ? tokens.list(this::column, ")") : List.of();
         Position columnList = tokens.since(columnsStart);
         List<Statement.Property> properties = tokens.accept("WITH", "(") ? properties(false) : List.of();
+
         if (columns.isEmpty() && tokens.peek().is("SELECT")) {
             throw new SqlException(tokens.position(), "Add AS before SELECT.", tokens.position().replacedBy("AS SELECT"));
         }
@@ -68,12 +71,14 @@ final class DefinitionParser {
             }
             return new Statement.CreateSource(kind, name, orReplace, ifNotExists, readOnly, columns, properties);
         }
+
         if (readOnly) {
             throw new SqlException(source, "A query cannot write to a SOURCE stream or table. Remove SOURCE.", source.removed());
         }
         if (!columns.isEmpty()) {
             throw new SqlException(columnList, "The query defines the columns. Remove this list.", columnList.removed());
         }
+
         return new Statement.CreateAsSelect(kind, name, orReplace, ifNotExists, properties, query.get());
     }
 
@@ -82,6 +87,7 @@ final class DefinitionParser {
             boolean ifExists = tokens.accept("IF", "EXISTS");
             return new Statement.DropConnector(connectorName(tokens), ifExists);
         }
+
         Statement.SourceKind kind = tokens.accept("TYPE") ? null : kind();
         boolean ifExists = tokens.accept("IF", "EXISTS");
         if (kind == null) {
@@ -144,8 +150,10 @@ final class DefinitionParser {
         if (tokens.peek().is("PRIMARY") && tokens.peek(1).is("KEY")) {
             throw new SqlException(tokens.position(), "Write PRIMARY KEY after the type of each key column.");
         }
+
         Name name = tokens.name("a column name");
         SqlType type = types.type();
+
         Position roleStart = tokens.position();
         Statement.ColumnRole role = Statement.ColumnRole.VALUE;
         String headerKey = null;
@@ -160,10 +168,12 @@ final class DefinitionParser {
             headerKey = tokens.string("the header's key");
             tokens.expect(")");
         }
+
         if (tokens.peek().is("NOT") && tokens.peek(1).is("NULL")) {
             Position constraint = tokens.position().through(tokens.peek(1).position());
             throw new SqlException(constraint, "Every column can be NULL. Remove NOT NULL.", constraint.removed());
         }
+
         Position rolePosition = role == Statement.ColumnRole.VALUE ? null : tokens.since(roleStart);
         return new Statement.ColumnDefinition(tokens.since(name.position()), name, type, role, rolePosition, headerKey);
     }
@@ -181,6 +191,7 @@ final class DefinitionParser {
             throw SyntaxErrors.notAString(tokens, "the name of a connector's property");
         }
         String name = tokens.peek().kind() == Kind.STRING ? tokens.next().value() : tokens.anyName("a property name").value();
+
         tokens.expect("=");
         Literal value = Literals.accept(tokens);
         if (value == null) {
@@ -189,6 +200,7 @@ final class DefinitionParser {
         if (value.value() == null) {
             throw new SqlException(value.position(), name + " cannot be NULL. Give it a value, or remove it.");
         }
+
         return new Statement.Property(new Name(start, ofConnector ? name : name.toUpperCase(Locale.ROOT)), value);
     }
 }

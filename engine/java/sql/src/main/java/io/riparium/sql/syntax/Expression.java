@@ -40,6 +40,7 @@ public sealed interface Expression {
         if (replacement != null) {
             return replacement;
         }
+
         List<Expression> rewritten = new ArrayList<>();
         for (Expression child : children()) {
             rewritten.add(child.rewrite(rule));

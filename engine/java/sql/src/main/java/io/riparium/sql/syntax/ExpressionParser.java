@@ -61,11 +61,13 @@ final class ExpressionParser {
         if (COMPARISONS.containsKey(tokens.peek().keyword())) {
             return operation(start, COMPARISONS.get(tokens.next().keyword()), value, binary(0));
         }
+
         boolean is = tokens.accept("IS");
         boolean negated = tokens.accept("NOT");
         if (!is && !negated && !tokens.at("BETWEEN") && !tokens.at("IN") && !tokens.at("LIKE")) {
             return value;
         }
+
         Expression test = switch (is ? tokens.oneOf("NULL", "DISTINCT") : tokens.oneOf("BETWEEN", "IN", "LIKE")) {
             case "NULL" -> operation(start, Operator.IS_NULL, value);
             case "DISTINCT" -> operation(start, Operator.IS_DISTINCT_FROM, value, operandAfter("FROM"));
@@ -93,6 +95,7 @@ final class ExpressionParser {
         if (!tokens.accept("ESCAPE")) {
             return operation(start, Operator.LIKE, value, pattern);
         }
+
         Position position = tokens.position();
         String escape = tokens.string("the escape character");
         if (escape.codePointCount(0, escape.length()) != 1) {
@@ -105,6 +108,7 @@ final class ExpressionParser {
         if (level == BINARY_LEVELS.size()) {
             return signed();
         }
+
         Position start = tokens.position();
         Map<String, Operator> operators = BINARY_LEVELS.get(level);
         Expression left = binary(level + 1);
@@ -125,6 +129,7 @@ final class ExpressionParser {
     private Expression postfix() {
         Position start = tokens.position();
         Expression value = primaries.primary();
+
         while (true) {
             if (tokens.accept("[")) {
                 Expression index = expression();

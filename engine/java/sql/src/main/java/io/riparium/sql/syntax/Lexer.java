@@ -35,6 +35,7 @@ final class Lexer {
         if (start == text.length()) {
             return Kind.END;
         }
+
         int first = text.codePointAt(start);
         if (text.startsWith("/*", start)) {
             return unterminated();
@@ -49,6 +50,7 @@ final class Lexer {
         if ((first == '.' || Character.isDigit(first)) && match(NUMBER) && !isWordAt(end)) {
             return Kind.NUMBER;
         }
+
         end = start;
         while (isWordAt(end)) {
             end = text.offsetByCodePoints(end, 1);
@@ -56,6 +58,7 @@ final class Lexer {
         if (end > start) {
             return Kind.WORD;
         }
+
         end += LONG_SYMBOLS.stream().anyMatch(symbol -> text.startsWith(symbol, start)) ? 2 : Character.charCount(first);
         return Kind.SYMBOL;
     }

@@ -23,6 +23,7 @@ public final class Literals {
         if (tokens.accept("NULL")) {
             return new Literal(start, Primitive.NULL, null);
         }
+
         String sign = tokens.peek(1).kind() == Kind.NUMBER && tokens.accept("-") ? "-" : "";
         if (tokens.peek().kind() != Kind.NUMBER) {
             return null;
@@ -46,6 +47,7 @@ public final class Literals {
         if (text.length() > Decimals.MAX_PRECISION) {
             throw new SqlException(position, "The number is longer than " + Decimals.MAX_PRECISION + " characters. Round it.");
         }
+
         if (text.contains("e") || text.contains("E")) {
             double value = Double.parseDouble(text);
             if (Double.isInfinite(value)) {
@@ -53,10 +55,12 @@ public final class Literals {
             }
             return new Literal(position, Primitive.DOUBLE, value);
         }
+
         BigDecimal value = new BigDecimal(text);
         if (text.contains(".")) {
             return new Literal(position, Decimals.typeOf(value), value);
         }
+
         int bits = value.unscaledValue().bitLength();
         if (bits >= Long.SIZE) {
             throw new SqlException(position, "The number is too large for BIGINT. Add a decimal point to make it a DECIMAL.",

@@ -84,6 +84,7 @@ public final class Parser {
         if (tokens.peek().is("WITH")) {
             throw new SqlException(tokens.position(), SyntaxErrors.NO_SUBQUERIES);
         }
+
         String word = tokens.oneOf(FIRST_WORDS.toArray(String[]::new));
         return switch (word) {
             case "CREATE" -> definitions.create();
@@ -114,12 +115,14 @@ public final class Parser {
         if (tokens.at("SELECT")) {
             return new Statement.InsertSelect(target, query());
         }
+
         Position listStart = tokens.position();
         List<Name> columns = tokens.accept("(") ? tokens.list(() -> tokens.name("a column name"), ")") : List.of();
         if (tokens.at("SELECT")) {
             throw new SqlException(listStart, "INSERT ... SELECT takes no column list. Name the columns with AS in the query.",
                     tokens.since(listStart).removed());
         }
+
         tokens.expect("VALUES");
         String prefix = tokens.since(start).text();
         List<Expression> values = row();
@@ -142,6 +145,7 @@ public final class Parser {
             row();
             others.append(";\n").append(prefix).append(' ').append(tokens.since(start).text());
         }
+
         return new SqlException(comma, "INSERT takes one row. Write a statement for each.",
                 tokens.since(comma).replacedBy(others.toString()));
     }
@@ -154,6 +158,7 @@ public final class Parser {
         } else if (tokens.accept("CONNECTOR", "PLUGINS")) {
             return new Statement.ShowConnectorPlugins();
         }
+
         String listing = tokens.accept("ALL", "TOPICS")
                 ? "ALL_TOPICS"
                 : tokens.oneOf("STREAMS", "TABLES", "QUERIES", "TOPICS", "FUNCTIONS", "PROPERTIES", "TYPES", "VARIABLES");
@@ -168,6 +173,7 @@ public final class Parser {
             tokens.accept("EXTENDED");
             return new Statement.Show(Statement.Listing.valueOf(first.value()), true);
         }
+
         if (second.isName() && !second.is("EXTENDED")) {
             if (tokens.accept("FUNCTION")) {
                 return new Statement.DescribeFunction(tokens.name("a function name"));
@@ -184,6 +190,7 @@ public final class Parser {
                 return new Statement.DescribeConnector(DefinitionParser.connectorName(tokens));
             }
         }
+
         return new Statement.Describe(DefinitionParser.sourceName(tokens), tokens.accept("EXTENDED"));
     }
 
@@ -191,6 +198,7 @@ public final class Parser {
         if (!tokens.at("SELECT") && !tokens.at("CREATE") && !tokens.at("INSERT")) {
             return new Statement.Explain(tokens.name("a query ID or a query"), null);
         }
+
         Position start = tokens.position();
         Statement statement = statement();
         if (statement instanceof Query || statement instanceof Statement.CreateAsSelect
@@ -209,6 +217,7 @@ public final class Parser {
             }
             default -> throw tokens.unexpected("a topic name");
         };
+
         boolean fromBeginning = tokens.accept("FROM", "BEGINNING");
         long interval = tokens.accept("INTERVAL") ? tokens.integer("the interval", 1, Long.MAX_VALUE) : 1;
         Long limit = tokens.accept("LIMIT") ? tokens.integer("the number of records", 0, Long.MAX_VALUE) : null;

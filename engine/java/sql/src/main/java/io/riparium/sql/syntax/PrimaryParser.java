@@ -40,6 +40,7 @@ final class PrimaryParser {
         if (literal != null) {
             return literal;
         }
+
         rejectOtherDialects(start);
         if (tokens.accept("(")) {
             Expression inner = expression.get();
@@ -56,6 +57,7 @@ final class PrimaryParser {
             List<Expression> elements = optionalList(expression, "]");
             return new Operation(tokens.since(start), Operator.ARRAY, elements);
         }
+
         Name name = tokens.name("an expression");
         if (!tokens.accept("(")) {
             return reference(name);
@@ -70,6 +72,7 @@ final class PrimaryParser {
     private void rejectOtherDialects(Position start) {
         String word = tokens.peek().keyword();
         Token following = tokens.peek(1);
+
         if (word.equals("SELECT")) {
             throw new SqlException(start, SyntaxErrors.NO_SUBQUERIES);
         }
@@ -109,10 +112,12 @@ final class PrimaryParser {
         if (!searched) {
             operands.add(expression.get());
         }
+
         do {
             operands.add(expressionAfter("WHEN"));
             operands.add(expressionAfter("THEN"));
         } while (tokens.at("WHEN"));
+
         operands.add(tokens.accept("ELSE") ? expression.get() : new Literal(tokens.position(), Primitive.NULL, null));
         tokens.expect("END");
         return new Operation(tokens.since(start),
@@ -142,6 +147,7 @@ final class PrimaryParser {
             throw new SqlException(start, "COUNT(DISTINCT ...) is not supported. Use COUNT_DISTINCT.",
                     start.through(tokens.position()).replacedBy("COUNT_DISTINCT(" + tokens.position().text()));
         }
+
         List<Expression> arguments = new ArrayList<>();
         if (FUNCTIONS_WITH_TIME_UNIT.contains(name) && tokens.peek().kind() == Kind.WORD) {
             arguments.add(new Literal(tokens.position(), Primitive.STRING, WindowParser.unit(tokens).name()));
@@ -170,12 +176,14 @@ final class PrimaryParser {
         if (names.size() > 3) {
             throw new SqlException(start, "A lambda has at most three parameters. Remove the others.");
         }
+
         List<String> parameters = names.stream().map(Name::value).toList();
         Set<String> outer = lambdaParameters;
         lambdaParameters = new HashSet<>(outer);
         lambdaParameters.addAll(parameters);
         Expression body = expressionAfter("=>");
         lambdaParameters = outer;
+
         return new Lambda(tokens.since(start), parameters, body);
     }
 

@@ -51,16 +51,19 @@ final class QueryParser {
         if (!tokens.accept("FROM")) {
             throw tokens.unexpected("',' or FROM");
         }
+
         Query.Relation from = relation();
         if (tokens.at(",")) {
             throw new SqlException(tokens.position(), "FROM takes one source. Add others with JOIN ... ON a.column = b.column.");
         }
+
         List<ParsedClause> clauses = new ArrayList<>();
         for (Clause clause = nextClause(); clause != null; clause = nextClause()) {
             Position clauseStart = tokens.position();
             parse(clause, clauseStart);
             clauses.add(new ParsedClause(clause, tokens.since(clauseStart)));
         }
+
         rejectOrderBy();
         checkOrder(clauses);
         return new Query(tokens.since(start), items, from, List.copyOf(joins), window, where, groupBy, partitionBy, having, emit,
@@ -77,6 +80,7 @@ final class QueryParser {
             tokens.accept(".", "*");
             return new Query.AllColumns(tokens.since(start), qualifier.value());
         }
+
         Expression expression = expressions.expression();
         if (tokens.accept("->", "*")) {
             return new Query.AllFields(tokens.since(start), expression);
@@ -89,11 +93,13 @@ final class QueryParser {
         if (tokens.at("(")) {
             throw new SqlException(tokens.position(), SyntaxErrors.NO_SUBQUERIES);
         }
+
         Name name = DefinitionParser.sourceName(tokens);
         if (tokens.peek(1).is("(") && Set.of("TUMBLING", "HOPPING", "SESSION").contains(tokens.peek().keyword())) {
             Position type = tokens.position();
             throw new SqlException(type, "Add WINDOW before " + type.text() + ".", type.replacedBy("WINDOW " + type.text()));
         }
+
         Name alias = tokens.alias();
         return new Query.Relation(tokens.since(name.position()), name, (alias == null ? name : alias).value());
     }
@@ -146,6 +152,7 @@ final class QueryParser {
                 return true;
             }
         }
+
         return false;
     }
 
@@ -164,8 +171,10 @@ final class QueryParser {
         if (joins.size() == MAX_JOINS) {
             throw new SqlException(start, "The query has more than " + MAX_JOINS + " joins. Split it into several.");
         }
+
         Query.Relation relation = relation();
         Query.Within within = windows.within();
+
         Position on = tokens.position();
         tokens.expect("ON");
         Expression condition = expressions.expression();
@@ -173,11 +182,13 @@ final class QueryParser {
             throw new SqlException(condition.position(),
                     "A join takes exactly one equality, as in ON a.id = b.id. Move other conditions to WHERE.");
         }
+
         if (within == null && tokens.at("WITHIN")) {
             String onText = tokens.since(on).text();
             Position late = windows.within().position();
             throw new SqlException(late, "WITHIN must come before ON.", on.through(late).replacedBy(late.text() + " " + onText));
         }
+
         return new Query.Join(tokens.since(start), type, relation, within,
                 equality.operands().get(0), equality.operands().get(1));
     }
@@ -187,6 +198,7 @@ final class QueryParser {
         if (!tokens.peek().is("ORDER")) {
             return;
         }
+
         while (!tokens.atEnd() && nextClause() == null) {
             tokens.next();
         }
@@ -203,6 +215,7 @@ final class QueryParser {
                         parsed.clause() + " appears twice. Combine the clauses, or remove one.");
             }
         }
+
         for (int i = 1; i < clauses.size(); i++) {
             Clause previous = clauses.get(i - 1).clause();
             ParsedClause current = clauses.get(i);

@@ -13,12 +13,14 @@ public final class Script {
         List<StatementText> statements = new ArrayList<>();
         LineCounter lines = new LineCounter(new StatementText(request, 1, 1));
         Lexer lexer = new Lexer(request);
+
         while (lexer.next() != Kind.END) {
             int start = lexer.start();
             int end = lexer.end();
             while (request.charAt(lexer.start()) != ';' && lexer.next() != Kind.END) {
                 end = lexer.end();
             }
+
             if (request.charAt(start) != ';') {
                 Position position = lines.position(start, end);
                 statements.add(new StatementText(position.text(), position.line(), position.column()));

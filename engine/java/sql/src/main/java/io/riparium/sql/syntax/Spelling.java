@@ -15,6 +15,7 @@ public final class Spelling {
         if (word.length() > MAX_COMPARED_LENGTH) {
             return null;
         }
+
         String best = null;
         int limit = Math.min(2, word.length() / 3);
         for (String candidate : candidates) {
@@ -26,6 +27,7 @@ public final class Spelling {
                 }
             }
         }
+
         return best;
     }
 
@@ -40,6 +42,7 @@ public final class Spelling {
         String message = "Unknown " + what + " " + SqlFormatter.name(name.value()) + ". ";
         String match = closest(name.value(), known);
         boolean differsInCase = name.value().equalsIgnoreCase(match);
+
         if (!differsInCase && what.equals("column") && position.text().equals('"' + name.value() + '"')) {
             return new SqlException(position, message + "Double quotes enclose names. For a string, use single quotes.",
                     position.replacedBy(SqlFormatter.string(name.value())));
@@ -47,6 +50,7 @@ public final class Spelling {
         if (match == null) {
             return new SqlException(position, message + nextStep);
         }
+
         String hint = differsInCase ? " Names become upper case unless they are in back-ticks." : "";
         return new SqlException(position, message + "Did you mean " + SqlFormatter.name(match) + "?" + hint,
                 position.replacedBy(replaceLastName(position.text(), SqlFormatter.name(match))));
@@ -63,6 +67,7 @@ public final class Spelling {
                 end = lexer.end();
             }
         }
+
         return text.substring(0, start) + replacement + text.substring(end);
     }
 
@@ -75,6 +80,7 @@ public final class Spelling {
                     cost[i][j] = i + j;
                     continue;
                 }
+
                 int replace = cost[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
                 cost[i][j] = Math.min(replace, Math.min(cost[i - 1][j], cost[i][j - 1]) + 1);
                 if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
@@ -82,6 +88,7 @@ public final class Spelling {
                 }
             }
         }
+
         return cost[a.length()][b.length()];
     }
 }

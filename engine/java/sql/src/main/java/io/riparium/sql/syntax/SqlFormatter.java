@@ -66,6 +66,7 @@ public final class SqlFormatter {
         if (expression instanceof Lambda lambda) {
             return "(" + join(lambda.parameters(), SqlFormatter::name) + ") => " + format(lambda.body());
         }
+
         return operation((Operation) expression);
     }
 
@@ -74,6 +75,7 @@ public final class SqlFormatter {
         for (Expression operand : operation.operands()) {
             parts.add(operand(operand));
         }
+
         return switch (operation.operator()) {
             case NOT -> "NOT " + parts.get(0);
             case NEGATE -> operation.operands().get(0) instanceof Literal ? "-(" + parts.get(0) + ")" : "-" + parts.get(0);

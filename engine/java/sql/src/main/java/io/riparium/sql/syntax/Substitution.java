@@ -51,6 +51,7 @@ final class Substitution {
         Matcher use = Lexer.VARIABLE.matcher(source);
         Lexer lexer = new Lexer(source);
         int copied = 0;
+
         for (Kind kind = lexer.next(); kind != Kind.END; kind = lexer.next()) {
             use.region(lexer.start(), lexer.end());
             while (use.find()) {
@@ -58,6 +59,7 @@ final class Substitution {
                 if (value == null) {
                     continue;
                 }
+
                 String quote = source.substring(lexer.start(), lexer.start() + 1);
                 int start = result.append(source, copied, use.start()).length();
                 result.append(kind == Kind.VARIABLE ? value : value.replace(quote, quote + quote));
@@ -66,6 +68,7 @@ final class Substitution {
                 copied = use.end();
             }
         }
+
         return result.append(source, copied, source.length()).toString();
     }
 

@@ -23,11 +23,13 @@ final class SyntaxErrors {
         if (unsupported != null) {
             return new SqlException(position, unsupported);
         }
+
         String operator = FOREIGN_OPERATORS.get(token.keyword());
         if (operator != null) {
             return new SqlException(position, token.value() + " is not an operator. Use " + operator.strip() + " instead.",
                     position.replacedBy(operator));
         }
+
         for (Token suspect : afterImplicitAlias ? List.of(tokens.peek(-1), token) : List.of(token)) {
             String keyword = suspect.kind() == Kind.WORD && suspect.isName() ? Spelling.closest(suspect.value(), tried) : null;
             if (keyword != null && !suspect.is(keyword)) {
@@ -35,6 +37,7 @@ final class SyntaxErrors {
                         suspect.position().replacedBy(keyword));
             }
         }
+
         String found = tokens.atEnd() ? "the end of the statement" : describe(token);
         return new SqlException(position, "Expected " + expected + ", but found " + found + ".", insertion(tokens, tried));
     }
@@ -42,6 +45,7 @@ final class SyntaxErrors {
     static SqlException notAName(Tokens tokens, String expected) {
         Token token = tokens.peek();
         Token following = tokens.peek(1);
+
         if (token.kind() == Kind.STRING) {
             return new SqlException(token.position(),
                     "Expected " + expected + ", but found a string. Quote names with back-ticks.",
@@ -53,12 +57,14 @@ final class SyntaxErrors {
                     "Expected " + expected + ", but " + token.value() + " is a reserved word. As a name, it needs back-ticks.",
                     token.position().replacedBy(SqlFormatter.name(token.value())));
         }
+
         return tokens.unexpected(expected);
     }
 
     static SqlException notAString(Tokens tokens, String expected) {
         Token token = tokens.peek();
         String message = "Write " + expected + " in single quotes.";
+
         if (token.kind() == Kind.QUOTED_NAME) {
             return new SqlException(token.position(), message, token.position().replacedBy(SqlFormatter.string(token.value())));
         }
@@ -66,6 +72,7 @@ final class SyntaxErrors {
             Position text = tokens.unquotedText();
             return new SqlException(text, message, text.replacedBy(SqlFormatter.string(text.text())));
         }
+
         return tokens.unexpected(expected + " in single quotes");
     }
 
@@ -87,6 +94,7 @@ final class SyntaxErrors {
                 return previous.replacedBy(previous.text() + " " + keyword);
             }
         }
+
         boolean atClause = tokens.atEnd() || Set.of("FROM", "WITH", "EMIT", "GROUP").contains(tokens.peek().keyword());
         if (tried.contains("END") && (atClause || tokens.peek().is("AS"))) {
             return previous.replacedBy(previous.text() + " END");
@@ -94,6 +102,7 @@ final class SyntaxErrors {
         if (tried.contains(")") && atClause) {
             return previous.replacedBy(previous.text() + ")");
         }
+
         boolean atEntry = tokens.peek().isName()
                 && (tokens.peek(1).is("=") || TypeParser.NAMES.contains(tokens.peek(1).keyword()));
         return tried.contains(",") && tried.contains(")") && atEntry ? previous.replacedBy(previous.text() + ",") : null;

@@ -22,6 +22,7 @@ final class Tokens {
     Tokens(Substitution source) {
         Lexer lexer = new Lexer(source.text());
         Kind kind;
+
         do {
             kind = lexer.next();
             Position position = source.position(lexer.start(), lexer.end());
@@ -125,6 +126,7 @@ final class Tokens {
         if (peek().kind() != Kind.WORD && peek().kind() != Kind.QUOTED_NAME) {
             throw SyntaxErrors.notAName(this, description);
         }
+
         Token token = next();
         if (token.value().isEmpty() || token.value().length() > MAX_NAME_LENGTH) {
             throw new SqlException(token.position(),
@@ -141,6 +143,7 @@ final class Tokens {
         if (!peek().isName() || Keywords.NOT_IMPLICIT_ALIASES.contains(peek().keyword())) {
             return null;
         }
+
         // The alias may turn out to be a misspelling of a keyword that fits before or after it.
         List<String> alternatives = List.copyOf(tried);
         Name alias = name("an alias");
@@ -182,6 +185,7 @@ final class Tokens {
     <T> List<T> list(Supplier<T> element) {
         List<T> elements = new ArrayList<>();
         elements.add(element.get());
+
         while (accept(",")) {
             boolean atFromClause = peek().is("FROM") && peek(1).isName() && !TypeParser.NAMES.contains(peek(1).value());
             if (atEnd() || atFromClause || peek().is(")") || peek().is("]") || peek().is(">")) {
@@ -190,6 +194,7 @@ final class Tokens {
             }
             elements.add(element.get());
         }
+
         return List.copyOf(elements);
     }
 

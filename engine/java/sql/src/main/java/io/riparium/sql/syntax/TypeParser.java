@@ -40,6 +40,7 @@ final class TypeParser {
         if (depth > Types.MAX_DEPTH) {
             throw tooLarge(tokens.position());
         }
+
         Name name = tokens.name("a type");
         return switch (name.value()) {
             case "INT" -> primitive(name, Primitive.INTEGER);
@@ -69,9 +70,11 @@ final class TypeParser {
                 tokens.accept("(", "STRING", ")");
                 return type;
             }
+
             Position length = tokens.position().through(tokens.peek(2).position());
             throw new SqlException(length, name + " takes no length or precision. Remove it.", length.removed());
         }
+
         return type;
     }
 
@@ -80,10 +83,12 @@ final class TypeParser {
             throw new SqlException(name.position(), "DECIMAL needs a precision and a scale, as in DECIMAL(10, 2).",
                     name.position().replacedBy("DECIMAL(10, 2)"));
         }
+
         int precision = (int) tokens.integer("the precision", 1, Decimals.MAX_PRECISION);
         if (tokens.at(")")) {
             throw new SqlException(tokens.position(), "DECIMAL needs a scale. Add it.", tokens.position().replacedBy(", 0)"));
         }
+
         tokens.expect(",");
         int scale = (int) tokens.integer("the scale", 0, precision);
         tokens.expect(")");
@@ -94,6 +99,7 @@ final class TypeParser {
         if (tokens.accept("<>")) {
             return new Struct(List.of());
         }
+
         tokens.expect("<");
         List<Name> names = new ArrayList<>();
         List<Column> fields = tokens.accept(">") ? List.of() : tokens.list(() -> {
@@ -101,6 +107,7 @@ final class TypeParser {
             names.add(name);
             return new Column(name.value(), type(depth + 1));
         }, ">");
+
         SyntaxErrors.requireUnique("field", names);
         return new Struct(fields);
     }
@@ -110,6 +117,7 @@ final class TypeParser {
         if (type != null) {
             return type;
         }
+
         String equivalent = switch (name.value()) {
             case "TEXT", "CHAR", "UUID", "JSON" -> "STRING";
             case "FLOAT", "REAL" -> "DOUBLE";
@@ -125,6 +133,7 @@ final class TypeParser {
             throw new SqlException(name.position(), "Unknown type " + name + ". Use " + equivalent + ".",
                     name.position().replacedBy(equivalent));
         }
+
         List<String> known = Stream.concat(NAMES.stream(), customTypes.keySet().stream()).toList();
         throw Spelling.unknown("type", name, known, "Use one of " + String.join(", ", NAMES) + ", or run CREATE TYPE.");
     }

@@ -45,6 +45,7 @@ final class WindowParser {
         tokens.expect("(");
         Duration size = size(type);
         Duration advance = type == Query.WindowType.HOPPING ? advance(size) : null;
+
         Duration retention = null;
         Duration grace = null;
         while (tokens.accept(",")) {
@@ -56,6 +57,7 @@ final class WindowParser {
                 throw tokens.unexpected("RETENTION or GRACE PERIOD, each at most once");
             }
         }
+
         if (tokens.peek().is("GRACE") || tokens.peek().is("RETENTION")) {
             throw missingComma();
         }
@@ -69,6 +71,7 @@ final class WindowParser {
         if (!tokens.accept("WITHIN")) {
             return null;
         }
+
         boolean pair = tokens.accept("(");
         Duration before = duration(tokens, 0);
         Duration after = before;
@@ -77,6 +80,7 @@ final class WindowParser {
             after = duration(tokens, 0);
             tokens.expect(")");
         }
+
         Duration grace = tokens.accept("GRACE", "PERIOD") ? duration(tokens, 0) : null;
         return new Query.Within(tokens.since(start), before, after, grace);
     }
@@ -85,6 +89,7 @@ final class WindowParser {
         Position start = tokens.position();
         boolean named = tokens.accept("SIZE");
         Duration size = duration(tokens, 1);
+
         if (named && type == Query.WindowType.SESSION) {
             throw new SqlException(start, "A session has an inactivity gap, not a size. Remove SIZE.", start.removed());
         }
@@ -103,6 +108,7 @@ final class WindowParser {
             throw new SqlException(tokens.position(),
                     "A hopping window needs ADVANCE BY after its size. Add it, or use TUMBLING.");
         }
+
         Position start = tokens.position();
         Duration advance = duration(tokens, 1);
         if (advance.compareTo(size) > 0) {

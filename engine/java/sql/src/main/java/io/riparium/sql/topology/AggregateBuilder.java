@@ -68,10 +68,12 @@ final class AggregateBuilder {
         if (step.ofTable()) {
             return results(aggregateTable(input), key -> key);
         }
+
         KStream<Row, Input> grouped = group(input);
         if (window != null && window.emitFinal()) {
             grouped = WindowCloser.insert(context, grouped, window, TICK);
         }
+
         KGroupedStream<Row, Input> groups = grouped.groupByKey();
         if (window == null) {
             KTable<Row, Row> states = groups.aggregate(aggregates::init, this::add, Named.as(STORE), context.store(STORE, null));
@@ -88,6 +90,7 @@ final class AggregateBuilder {
                 }
             });
         }
+
         KStream<Row, Row> keyed = context.map(input, "group-key", (record, rows) -> {
             Row key = groupOf(record.key(), record.value(), rows);
             return key == null ? null : new Record<>(key, aggregates.arguments(record.value(), rows), record.timestamp());
@@ -102,6 +105,7 @@ final class AggregateBuilder {
             rows.dropNullValue(recordKey);
             return null;
         }
+
         Row key = rows.project(step.key(), row);
         int missing = Arrays.asList(key.values()).indexOf(null);
         if (missing >= 0) {
@@ -118,13 +122,16 @@ final class AggregateBuilder {
                 return;
             }
         }
+
         Input input = new Input(arguments, task.metadata().offset());
         task.forward(record, input);
         if (window == null) {
             return;
         }
+
         TaskClock clock = task.clock(CLOCK_STAGE);
         long streamTime = task.advanceStreamTime(CLOCK_STAGE, time);
+
         // A row that is in time is also not accepted if the sessions that it would merge are too large.
         if (!input.accepted && time + window.grace() + (window.session() ? window.size() : 0) < streamTime) {
             task.rows().drop(DropReason.LATE, null, () -> "A row of group " + Examples.content(record.key()) + " has the time "
@@ -144,8 +151,10 @@ final class AggregateBuilder {
         if (input == TICK) {
             return null;
         }
+
         input.accepted = true;
         Row updated = aggregates.add(state, input.arguments, input.offset);
+
         if (window != null && window.session() && !state.equals(aggregates.init())) {
             try {
                 BuildContext.serializeWithin(updated, context.maxValueSize - MARK_SIZE);
@@ -155,6 +164,7 @@ final class AggregateBuilder {
                 updated = state;
             }
         }
+
         boolean matched = marksMatches && !state.equals(aggregates.init())
                 && passesHaving(Rows.append(key, 0L, 0L), state, RowEvaluator.SILENT);
         return matched ? Rows.append(updated, true) : updated;
@@ -175,6 +185,7 @@ final class AggregateBuilder {
         Duration size = Duration.ofMillis(window.size());
         Duration grace = Duration.ofMillis(window.grace());
         EmitStrategy emit = window.emitFinal() ? EmitStrategy.onWindowClose() : EmitStrategy.onWindowUpdate();
+
         if (window.session()) {
             return groups.windowedBy(SessionWindows.ofInactivityGapAndGrace(size, grace)).emitStrategy(emit)
                     .aggregate(aggregates::init, this::add, this::merge, Named.as(STORE), windowStore());
@@ -205,6 +216,7 @@ final class AggregateBuilder {
     private Row contribution(FixedKeyRecord<Row, Row> record, RowEvaluator rows) {
         Row key = record.value() == null ? null : groupOf(record.key(), record.value(), rows);
         Row contribution = key == null ? null : new Row(key, aggregates.arguments(record.value(), rows));
+
         try {
             // An update within a group is repartitioned as one record, with the old and the new arguments.
             BuildContext.serializeWithin(contribution, context.maxValueSize / 2);
@@ -219,10 +231,12 @@ final class AggregateBuilder {
         KTable<K, Row> matching = step.having() == null ? states : having(states, toKey);
         KStream<Row, Row> changes = matching.toStream(Named.as("aggregate-changes"))
                 .selectKey((key, state) -> toKey.apply(key), Named.as("result-key"));
+
         return context.process(changes, "aggregate-rows", (record, task) -> {
             if (record.key().get(0) == null) {
                 return; // The tombstone of TICK_KEY.
             }
+
             boolean deleted = marksMatches && !passesHaving(record.key(), record.value(), RowEvaluator.SILENT);
             task.forward(record, deleted ? null : aggregates.output(record.key(), record.value(), task.rows()));
         });

@@ -55,6 +55,7 @@ final class BuildContext {
         windowRetentionMs = WindowExpirer.retentionMs(plan);
         builder = new StreamsBuilder(new TopologyConfig(config));
         cached = number(config, 0, StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, "cache.max.bytes.buffering") > 0;
+
         String maxSize = ProducerConfig.MAX_REQUEST_SIZE_CONFIG;
         maxRequestSize = (int) number(config, DEFAULT_MAX_SIZE, StreamsConfig.producerPrefix(maxSize), maxSize);
         maxRecordSize = recordLimit(maxRequestSize, number(config, DEFAULT_MAX_SIZE, MAX_INTERNAL_SIZE));
@@ -92,6 +93,7 @@ final class BuildContext {
         if (window == null || windowRetentionMs == Long.MAX_VALUE) {
             return changes.toTable(Named.as(name + "-table"), store);
         }
+
         // A cache would pass the removal of a window on as a tombstone.
         KTable<Row, Row> table = changes.toTable(Named.as(name + "-table"), store.withCachingDisabled());
         table.toStream(Named.as(name + "-windows"))

@@ -59,6 +59,7 @@ final class JoinBuilder {
             task.forward(record, null);
             return;
         }
+
         if (join.kind() == Step.JoinKind.STREAM_TABLE && match.right() == null) {
             task.rows().drop(DropReason.NO_JOIN_MATCH, null, () -> "At " + Instant.ofEpochMilli(record.timestamp())
                     + " this partition of the table had no row with " + join.right().key() + " = "
@@ -68,10 +69,12 @@ final class JoinBuilder {
                 return;
             }
         }
+
         Object[] row = new Object[join.left().width() + join.right().width() + 1];
         Rows.copy(match.left(), row, 0, join.left().width());
         Rows.copy(match.right(), row, join.left().width(), join.right().width());
         Rows.copy(record.key(), row, row.length - 1, 1);
+
         task.forward(record, new Row(row));
     }
 
@@ -79,6 +82,7 @@ final class JoinBuilder {
         KStream<Row, Row> keyed = !side.rekey() ? input : context.map(input, name(side) + "-key",
                 (record, rows) -> record.withKey(Rows.keyOrNull(rows.project(List.of(side.key()), record.value()))));
         boolean outer = join.type() == JoinType.FULL || join.type() == (side == join.left() ? JoinType.LEFT : JoinType.RIGHT);
+
         return copartition(context.process(keyed, name(side) + "-nulls", (record, task) -> {
             if (record.value() == null) {
                 task.rows().dropNullValue(record.key());
@@ -112,10 +116,12 @@ final class JoinBuilder {
         JoinWindows fromRight = windows(join.within().after(), join.within().before());
         KStream<Row, Row> left = followTime(leftInput, join.left(), fromLeft);
         KStream<Row, Row> right = followTime(rightInput, join.right(), fromRight);
+
         StreamJoined<Row, Row, Row> stores =
                 StreamJoined.with(context.keys(window), context.values, context.values).withName(name).withStoreName(name);
         stores = context.durable
                 ? stores.withLoggingEnabled(new HashMap<>(WindowStore.CHANGELOG_CONFIG)) : stores.withLoggingDisabled();
+
         return switch (join.type()) {
             case INNER -> left.join(right, MATCH, fromLeft, stores);
             case LEFT -> left.leftJoin(right, MATCH, fromLeft, stores);
@@ -140,10 +146,12 @@ final class JoinBuilder {
             if (!task.checkWindowTime(time, record.value())) {
                 return;
             }
+
             TaskClock clock = task.clock(join.number());
             long streamTime = task.advanceStreamTime(join.number(), time);
             long close = time + windows.afterMs + windows.gracePeriodMs() + 1;
             clock.keepOpen(close, close);
+
             if (close + windows.size() <= streamTime) {
                 task.rows().drop(DropReason.LATE, record.value(), () -> "The row's time is " + Instant.ofEpochMilli(time)
                         + ". At stream time " + Instant.ofEpochMilli(streamTime) + " its matches may have expired.");

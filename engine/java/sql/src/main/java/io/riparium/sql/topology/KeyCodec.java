@@ -46,6 +46,7 @@ final class KeyCodec {
         if (window == null || key == null) {
             return serializer.serialize(topic, key);
         }
+
         byte[] columns = serializer.serialize(topic, Rows.withoutWindow(key));
         ByteBuffer bytes = ByteBuffer.allocate(columns.length + suffixLength).put(columns);
         if (window.session()) {
@@ -66,10 +67,12 @@ final class KeyCodec {
         if (window == null || bytes == null) {
             return Rows.keyOrNull(deserializer.deserialize(topic, bytes));
         }
+
         int length = bytes.length - suffixLength;
         if (length < 0) {
             throw new IllegalArgumentException("The key is too short to end with a " + window.type() + " window.");
         }
+
         Row key = Rows.keyOrNull(deserializer.deserialize(topic, Arrays.copyOf(bytes, length)));
         long start = ByteBuffer.wrap(bytes).getLong(bytes.length - Long.BYTES);
         long end = window.session() ? ByteBuffer.wrap(bytes).getLong(length) : start + window.sizeMs();

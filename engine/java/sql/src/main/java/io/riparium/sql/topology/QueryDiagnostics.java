@@ -83,6 +83,7 @@ public final class QueryDiagnostics {
     /** Returns the times of the last windowed step, or else of the scans, for each partition that has had a row. */
     public List<TaskTime> tasks() {
         int stage = clocks.keySet().stream().mapToInt(ClockId::stage).max().orElse(0);
+
         Map<Integer, TaskTime> times = new TreeMap<>();
         clocks.forEach((id, clock) -> {
             TaskTime time = clock.snapshot(id.task().partition());
@@ -90,6 +91,7 @@ public final class QueryDiagnostics {
                 times.merge(time.partition(), time, (a, b) -> a.streamTimeMs() > b.streamTimeMs() ? a : b);
             }
         });
+
         return List.copyOf(times.values());
     }
 
@@ -116,10 +118,12 @@ public final class QueryDiagnostics {
     void drop(DropReason reason, Supplier<String> example) {
         Counter counter = counters.get(reason);
         counter.count.increment();
+
         long now = System.nanoTime();
         if (counter.example != null && now - counter.exampleTime < EXAMPLE_INTERVAL_NS) {
             return;
         }
+
         counter.exampleTime = now;
         counter.example = Examples.shorten(example.get(), MAX_EXAMPLE_LENGTH);
         if (reason.isProblem()) {

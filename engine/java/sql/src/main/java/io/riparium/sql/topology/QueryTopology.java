@@ -52,9 +52,11 @@ public final class QueryTopology {
                 task.rows().dropNullValue(record.key());
                 return;
             }
+
             diagnostics.written.increment();
             output.accept(record.value() == null ? query.tombstone(record.key()) : new ResultRow(record.value(), false));
         });
+
         return query.context.builder.build();
     }
 
@@ -62,10 +64,12 @@ public final class QueryTopology {
         List<Formula> columns = plan.projection().values();
         KStream<Row, Row> rows = context.process(new StepBuilder(context, plan).build(plan.root()), "select",
                 (record, task) -> task.forward(record, task.rows().project(columns, record.value())));
+
         boolean plain = plan.root() instanceof Step.Scan;
         if (!plan.table() || plan.root() instanceof Step.Aggregate || (plain && !context.durable)) {
             return rows;
         }
+
         KTable<Row, Row> table = context.table(rows, RESULT_STORE, plan.window());
         // Any KTable.filter omits the tombstone of a key that was not in the table.
         return (plain ? table : table.filter((key, row) -> true, Named.as("known-keys"))).toStream(Named.as("result-changes"));
@@ -95,6 +99,7 @@ public final class QueryTopology {
             rows.drop(DropReason.INVALID_TIMESTAMP, record.value(), () -> Examples.message(e));
             return null;
         }
+
         String topic = plan.sink().topic().name();
         boolean inKey = true;
         byte[] key;
@@ -107,6 +112,7 @@ public final class QueryTopology {
             rows.dropUnserializable(topic, inKey, inKey ? record.key() : record.value(), e);
             return null;
         }
+
         rules.check(key, SourceCodec.size(key, value, record.headers()), time);
         context.diagnostics.written.increment();
         return new Record<>(key, value, time, record.headers());

@@ -76,6 +76,7 @@ final class RowEvaluator {
         if (row == null) {
             return null;
         }
+
         return RowBudget.current().row(() -> {
             Object[] values = new Object[formulas.size()];
             for (int i = 0; i < values.length; i++) {
@@ -105,6 +106,7 @@ final class RowEvaluator {
         if (count == 0) {
             return;
         }
+
         Object[] shared = project(step.shared(), row).values();
         IntFunction<Row> exploded = index -> Rows.append(
                 Rows.append(row, lists.stream().map(list -> index < list.length ? list[index] : null).toArray()), shared);
@@ -113,6 +115,7 @@ final class RowEvaluator {
                     + " rows are too much work. Select fewer large columns beside the table function.");
             return;
         }
+
         for (int index = 0; index < count; index++) {
             output.accept(exploded.apply(index));
         }

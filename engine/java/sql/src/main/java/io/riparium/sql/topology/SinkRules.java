@@ -32,6 +32,7 @@ final class SinkRules {
         if (size > maxSize) {
             throw new RowTooLargeException(size, maxSize, "the topic's max.message.bytes");
         }
+
         long ahead = time - System.currentTimeMillis();
         if (checksTime && (ahead > maxAfterMs || -ahead > maxBeforeMs)) {
             String setting = ahead > 0 ? TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG

@@ -59,14 +59,17 @@ public final class SourceCodec {
         Object[] row = new Object[width];
         Rows.copy(key, row, 0, schema.key().size());
         Rows.copy(value, row, schema.key().size(), schema.value().size() + schema.headers().size());
+
         int next = schema.key().size() + schema.value().size();
         for (int i = 0; headers != null && i < schema.headers().size(); i++) {
             row[next + i] = headerValue(schema.headers().get(i), headers);
         }
         next += schema.headers().size();
+
         row[next++] = time;
         row[next++] = partition;
         row[next++] = offset;
+
         if (next < width && key != null) {
             row[next++] = Rows.windowStart(key);
             row[next] = Rows.windowEnd(key);

@@ -28,6 +28,7 @@ final class StepBuilder {
         if (step instanceof Step.Scan scan) {
             return scan(scan);
         }
+
         KStream<Row, Row> input = build(step.input());
         if (step instanceof Step.Filter filter) {
             return filter(input, filter);
@@ -38,6 +39,7 @@ final class StepBuilder {
         } else if (step instanceof Step.Join join) {
             return new JoinBuilder(context, join).build(input, build(join.right().step()));
         }
+
         return new AggregateBuilder(context, (Step.Aggregate) step).build(input);
     }
 
@@ -48,9 +50,11 @@ final class StepBuilder {
         Consumed<Row, Row> consumed = Consumed.with(codec.keys.serde(), codec.values).withName(name)
                 .withTimestampExtractor((record, partitionTime) -> time(codec, record));
         int[] unused = scan.unused().stream().mapToInt(Integer::intValue).toArray();
+
         return context.process(context.builder.stream(source.topic().name(), consumed), name + "-rows", (record, task) -> {
             context.diagnostics.read.increment();
             task.clock(0).advance(record.timestamp());
+
             if (source.table() && record.key() == null) {
                 task.rows().drop(DropReason.NULL_KEY, record.value(), () -> "A record of a table must have a key.");
             } else if (record.value() == null) {
@@ -109,18 +113,21 @@ final class StepBuilder {
     private KStream<Row, Row> partitionBy(KStream<Row, Row> input, Step.PartitionBy step) {
         // Only a scan gives null values, and its rows start with the key columns.
         int keyCount = step.input() instanceof Step.Scan scan ? scan.source().schema().key().size() : 0;
+
         return context.map(input, "partition-by", (record, rows) -> {
             Row row = record.value();
             if (row == null) {
                 row = new Row(new Object[step.width()]);
                 Rows.copy(record.key(), row.values(), 0, keyCount);
             }
+
             Row columns = rows.project(step.key(), row);
             Row key = Rows.keyOrNull(columns);
             if (step.windowed() && key != null) {
                 Row former = record.key();
                 key = former == null ? null : Rows.append(key, Rows.windowStart(former), Rows.windowEnd(former));
             }
+
             return record.withKey(key).withValue(record.value() == null ? null : Rows.append(row, columns.values()));
         });
     }

@@ -26,6 +26,7 @@ public final class StreamReader {
         if (scanned == null) {
             return;
         }
+
         RowEvaluator rows =
                 new RowEvaluator(diagnostics, () -> Examples.position(record.topic(), record.partition(), record.offset()));
         rows.run(plan.root(), plan.projection().values(), scanned, row -> {
@@ -42,6 +43,7 @@ public final class StreamReader {
             if (value == null) {
                 return null;
             }
+
             failure = DropReason.INVALID_TIMESTAMP;
             long time = codec.time(key, value, record.timestamp());
             return new Row(codec.row(key, value, record.headers(), time, record.partition(), record.offset()));
@@ -49,6 +51,7 @@ public final class StreamReader {
             if (RegistryUnavailableException.isCauseOf(e)) {
                 throw e;
             }
+
             diagnostics.skip(failure, record, e);
             return null;
         }

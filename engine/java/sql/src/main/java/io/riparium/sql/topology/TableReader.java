@@ -131,6 +131,7 @@ public final class TableReader {
             }
             value = RowEvaluator.SILENT.project(writer.projection().values(), group);
         }
+
         List<Row> matching = new ArrayList<>(1);
         Row scanned = new Row(codec.row(entry.key(), value, null, entry.time(), -1, -1));
         rows.run(plan.root(), plan.projection().values(), scanned, matching::add);

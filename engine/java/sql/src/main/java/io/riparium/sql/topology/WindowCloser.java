@@ -60,10 +60,12 @@ final class WindowCloser<V> extends ContextualFixedKeyProcessor<Row, V, V> {
             // The tick is more than one window after every stored row, so it touches no state of the key that it borrows.
             context().forward(record.withValue(tick).withTimestamp(checkpoint + 2 * lifetime));
         }
+
         if (checkpoint == null || time >= checkpoint + lifetime) {
             checkpoint = time;
             store.put(STORE, checkpoint);
         }
+
         context().forward(record);
     }
 }

@@ -50,6 +50,7 @@ final class WindowExpirer extends ContextualFixedKeyProcessor<Row, Row, Void> {
         if (now < nextScan) {
             return;
         }
+
         KeyValueStore<Row, ?> store = context().getStateStore(storeName);
         List<Row> keys = new ArrayList<>();
         try (KeyValueIterator<Row, ?> entries = store.range(cursor, null)) {
@@ -58,6 +59,7 @@ final class WindowExpirer extends ContextualFixedKeyProcessor<Row, Row, Void> {
             }
             cursor = entries.hasNext() ? entries.next().key : null;
         }
+
         keys.stream().filter(key -> Rows.windowEnd(key) < now - retentionMs).forEach(store::delete);
         if (cursor == null) {
             nextScan = now + retentionMs / SCANS_PER_RETENTION;

@@ -36,6 +36,7 @@ public record WindowStore(String namePattern, boolean session, long retentionMs)
                         within.before().plus(within.after()).plus(grace).toMillis()));
             }
         }
+
         return stores;
     }
 

@@ -58,6 +58,7 @@ public final class Casts {
         if (explicit && from == Primitive.STRING && to == Primitive.BOOLEAN) {
             return value -> "true".equalsIgnoreCase((String) value);
         }
+
         if (to == Primitive.STRING) {
             return value -> Strings.of(from, value);
         }
@@ -65,9 +66,11 @@ public final class Casts {
             Function<String, Object> parser = parser(to);
             return parser == null ? null : value -> parse((String) value, parser, to);
         }
+
         if (Types.isNumeric(from) && Types.isNumeric(to)) {
             return number(to);
         }
+
         if (from instanceof ArrayOf a && to instanceof ArrayOf b) {
             UnaryOperator<Object> element = of(a.element(), b.element());
             return element == null ? null : value -> ((List<?>) value).stream().map(element).toList();
@@ -172,6 +175,7 @@ public final class Casts {
     /** Matches fields by name. A field that the source lacks is NULL. */
     private UnaryOperator<Object> struct(Struct from, Struct to) {
         List<String> names = Types.fieldNames(from);
+
         List<UnaryOperator<Object>> readers = new ArrayList<>();
         for (Column field : to.fields()) {
             int index = names.indexOf(field.name());
@@ -181,6 +185,7 @@ public final class Casts {
             }
             readers.add(value -> index < 0 ? null : convert.apply(((List<?>) value).get(index)));
         }
+
         return value -> readers.stream().map(reader -> reader.apply(value)).toList();
     }
 }

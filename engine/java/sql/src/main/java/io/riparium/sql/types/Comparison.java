@@ -23,6 +23,7 @@ public final class Comparison {
         if (!(type instanceof Primitive primitive)) {
             return null;
         }
+
         return switch (primitive) {
             case BOOLEAN -> (a, b) -> ((Boolean) a).compareTo((Boolean) b);
             case INTEGER, BIGINT -> (a, b) -> Long.compare(((Number) a).longValue(), ((Number) b).longValue());

@@ -42,12 +42,14 @@ public final class Decimals {
         if (value.signum() == 0 || magnitude < -type.scale()) {
             return BigDecimal.valueOf(0, type.scale());
         }
+
         if (magnitude <= wholeDigits(type)) {
             BigDecimal rounded = value.setScale(type.scale(), RoundingMode.HALF_UP);
             if (rounded.precision() <= type.precision()) {
                 return rounded;
             }
         }
+
         throw new ArithmeticException("The number is too large for " + type + ". Use a greater precision.");
     }
 

@@ -58,6 +58,7 @@ public final class RowBudget {
             Object value = temporarily(body);
             long size = sizeOf(type, value, MAX_ROW_SIZE - rowSize);
             charge(size);
+
             if (rowSize + size > MAX_ROW_SIZE) {
                 throw new LimitExceededException("The row would be larger than " + (MAX_ROW_SIZE >> 20) + " MiB.");
             }
@@ -70,6 +71,7 @@ public final class RowBudget {
     public boolean fitsTogether(int rows, IntConsumer computeRow) {
         sharesWork = true;
         work = 0;
+
         try {
             for (int index = 0; index < rows && !isOutOfWork(); index++) {
                 computeRow.accept(index);
@@ -173,9 +175,11 @@ public final class RowBudget {
         if (!(value instanceof Collection<?> elements)) {
             return size + length(value);
         }
+
         List<Column> fields = type instanceof SqlType.Struct struct ? struct.fields() : null;
         SqlType part = type instanceof SqlType.ArrayOf array ? array.element() : null;
         int index = 0;
+
         for (Object element : elements) {
             if (size > limit) {
                 break;
@@ -186,6 +190,7 @@ public final class RowBudget {
             }
             size += sizeOf(part, element, limit - size);
         }
+
         return size;
     }
 

@@ -33,6 +33,7 @@ public final class Strings {
 
     private static void append(StringBuilder text, SqlType type, Object value) {
         checkLength(text.length());
+
         if (type instanceof ArrayOf array && value instanceof List<?> elements) {
             text.append('[');
             for (int i = 0; i < elements.size(); i++) {
@@ -64,6 +65,7 @@ public final class Strings {
             buffer.get(buffer.position(), bytes);
             return Base64.getEncoder().encodeToString(bytes);
         }
+
         if (value instanceof LocalTime time) {
             return time.getNano() == 0 ? DateTimeFormatter.ISO_LOCAL_TIME.format(time) : time.toString();
         }

@@ -43,10 +43,12 @@ public final class Types {
         if (a == Primitive.NULL || (a == Primitive.DATE && b == Primitive.TIMESTAMP)) {
             return b;
         }
+
         if (isNumeric(a) && isNumeric(b)) {
             SqlType wider = numericRank(a) > numericRank(b) ? a : b;
             return wider instanceof Decimal ? Decimals.common(Decimals.widen(a), Decimals.widen(b)) : wider;
         }
+
         if (a instanceof ArrayOf x && b instanceof ArrayOf y) {
             SqlType element = common(x.element(), y.element());
             return element == null ? null : new ArrayOf(element);
@@ -94,11 +96,13 @@ public final class Types {
     private static SqlType commonStruct(Struct a, Struct b) {
         Map<String, SqlType> fields = new LinkedHashMap<>();
         a.fields().forEach(field -> fields.put(field.name(), field.type()));
+
         for (Column field : b.fields()) {
             if (fields.merge(field.name(), field.type(), Types::common) == null) {
                 return null;
             }
         }
+
         if (fields.size() > MAX_MERGED_FIELDS && !fieldNames(a).equals(fieldNames(b))) {
             return null;
         }

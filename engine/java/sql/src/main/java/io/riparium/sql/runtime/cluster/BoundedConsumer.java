@@ -33,6 +33,7 @@ public class BoundedConsumer extends KafkaConsumer<byte[], byte[]> {
                 current = headers;
                 headers.forEach(header -> bytes += header.key().length() + (header.value() == null ? 0 : header.value().length));
             }
+
             bytes += data == null ? 0 : data.length;
             return data;
         }

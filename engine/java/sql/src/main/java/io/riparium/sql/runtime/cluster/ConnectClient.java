@@ -58,9 +58,11 @@ public record ConnectClient(String url) {
             throw ServerException.badStatement("This SQL server has no Kafka Connect cluster (" + ServerConfig.CONNECT_URL
                     + "). Use 'ripariumctl connector' or the Connectors page.");
         }
+
         try {
             for (int attempt = 1;; attempt++) {
                 Response response = send(method, URI.create(url).resolve(path), body);
+
                 if (response.status() != HttpURLConnection.HTTP_CONFLICT || response.alreadyExists() || attempt == MAX_ATTEMPTS) {
                     return response;
                 }
@@ -83,17 +85,20 @@ public record ConnectClient(String url) {
             connection.setReadTimeout(READ_TIMEOUT_MS);
             connection.setRequestProperty("Accept", "application/json");
             connection.setRequestProperty("Connection", "close");
+
             byte[] content = body == null ? null : Utils.utf8(body.toString());
             if (content != null) {
                 connection.setRequestProperty("Content-Type", "application/json");
                 connection.setDoOutput(true);
                 connection.setFixedLengthStreamingMode(content.length); // Otherwise Java sends it again on a new connection.
             }
+
             connection.connect();
             ServerCheck.requireOwn(new InetSocketAddress(InetAddress.getByName(uri.getHost()), uri.getPort()));
             if (content != null) {
                 connection.getOutputStream().write(content);
             }
+
             int status = connection.getResponseCode();
             InputStream response = status < 400 ? connection.getInputStream() : connection.getErrorStream();
             return new Response(status, Json.parse(response == null ? new byte[0] : response.readNBytes(MAX_RESPONSE_BYTES)));

@@ -28,6 +28,7 @@ record HeaderOnlyRecords(Consumer<Header[]> callback) {
             @Override
             public CompletedFetch poll() {
                 CompletedFetch fetch = super.poll();
+
                 // The fetch of a paused partition passes through this queue repeatedly.
                 if (fetch != null && !Proxy.isProxyClass(read(fetch, "batches").getClass())) {
                     write(fetch, "batches", intercept(Iterator.class, read(fetch, "batches"), "next", batch -> wrapBatch(batch)));

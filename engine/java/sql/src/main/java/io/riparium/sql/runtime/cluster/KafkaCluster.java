@@ -85,6 +85,7 @@ public final class KafkaCluster {
             if (used == producer()) {
                 throw e;
             }
+
             return send(record); // The producer was replaced before it took the record.
         }
     }
@@ -115,8 +116,10 @@ public final class KafkaCluster {
             properties.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, TIMEOUT_MS);
             properties.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, TIMEOUT_MS / 2);
             properties.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 2 * TIMEOUT_MS);
+
             producer = new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
         }
+
         return producer;
     }
 }

@@ -56,17 +56,20 @@ public final class TopicScanner implements AutoCloseable {
     public void readToEnd(BooleanSupplier done, Consumer<ConsumerRecord<byte[], byte[]>> callback) {
         Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
         long progressNanos = System.nanoTime();
+
         while (!done.getAsBoolean()) {
             consumer.pause(partitions.stream().filter(partition -> consumer.position(partition) >= ends.get(partition)).toList());
             if (consumer.paused().size() == partitions.size()) {
                 return;
             }
+
             for (ConsumerRecord<byte[], byte[]> record : poll()) {
                 if (!done.getAsBoolean() && record.offset() < ends.get(new TopicPartition(record.topic(), record.partition()))) {
                     callback.accept(record);
                 }
                 progressNanos = System.nanoTime();
             }
+
             if (System.nanoTime() - progressNanos > STALL_TIMEOUT.toNanos()) {
                 throw ServerException.unavailable("Reading the topic timed out. Check that all of its partitions have a leader.");
             }

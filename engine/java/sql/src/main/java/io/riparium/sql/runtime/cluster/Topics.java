@@ -142,6 +142,7 @@ public final class Topics {
     public Map<String, String> outputConfig(String unusedName) {
         Map<String, String> config = Map.of(TopicConfig.MESSAGE_TIMESTAMP_AFTER_MAX_MS_CONFIG, String.valueOf(Long.MAX_VALUE));
         NewTopic topic = new NewTopic(unusedName, 1, (short) defaultReplicas()).configs(config);
+
         try {
             Threads.await(admin.createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(true)).all());
             return config;
@@ -157,11 +158,13 @@ public final class Topics {
         if (!describe(List.of(topic.name())).isEmpty()) {
             return false;
         }
+
         try {
             Threads.await(admin.createTopics(List.of(topic)).all());
         } catch (TopicExistsException e) {
             return false;
         }
+
         retry(PROPAGATION_ATTEMPTS, () -> admin.describeTopics(List.of(topic.name())).allTopicNames());
         return true;
     }

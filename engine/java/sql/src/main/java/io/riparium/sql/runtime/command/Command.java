@@ -35,6 +35,7 @@ public record Command(int planVersion, long validatedAt, String statement, Map<S
         if (!json.path(VERSION).isInt() || !json.path("validatedAt").isIntegralNumber()) {
             throw ServerException.badRequest("The record is not a command of Riparium.");
         }
+
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         json.path("startOffsets").forEachEntry((topic, partitions) -> partitions.forEachEntry((partition, offset) -> {
             JsonNode stored = json.path("startEpochs").path(topic).path(partition);
@@ -42,6 +43,7 @@ public record Command(int planVersion, long validatedAt, String statement, Map<S
             offsets.put(new TopicPartition(topic, Integer.parseInt(partition)),
                     new OffsetAndMetadata(offset.asLong(), epoch, ""));
         }));
+
         return new Command(json.get(VERSION).asInt(), json.get("validatedAt").asLong(), Json.text(json, "statement"),
                 Json.textMap(json, "properties"), Json.textMap(json, "facts"), offsets);
     }
@@ -50,6 +52,7 @@ public record Command(int planVersion, long validatedAt, String statement, Map<S
         ObjectNode json = Json.object().put(VERSION, planVersion).put("validatedAt", validatedAt).put("statement", statement);
         json.set("properties", Json.tree(properties));
         json.set("facts", Json.tree(facts));
+
         ObjectNode offsets = json.putObject("startOffsets");
         ObjectNode epochs = json.putObject("startEpochs");
         startOffsets.forEach((partition, start) -> {
@@ -57,6 +60,7 @@ public record Command(int planVersion, long validatedAt, String statement, Map<S
             offsets.withObjectProperty(partition.topic()).put(index, start.offset());
             start.leaderEpoch().ifPresent(epoch -> epochs.withObjectProperty(partition.topic()).put(index, epoch));
         });
+
         return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -51,6 +51,7 @@ public final class CommandLog {
             LOG.warn("Skipped the record at offset {} of the command topic: {}", offset, message);
             outcomes.put(offset, new Outcome(offset, commandId, Status.ERROR, message, null));
         }
+
         if (outcomes.size() > MAX_OUTCOMES) {
             outcomes.pollFirstEntry();
         }
@@ -94,17 +95,20 @@ public final class CommandLog {
         if (command.validatedAt() <= lastAcceptedOffset) {
             return new Outcome(offset, commandId, Status.CONFLICT, "Another statement came first.", null);
         }
+
         // This precedes planning, so that servers of different versions agree on conflicts.
         lastAcceptedOffset = offset;
         if (command.planVersion() != Planner.VERSION) {
             throw ServerException.badRequest("The command has plan version " + command.planVersion()
                     + ", but this server reads only version " + Planner.VERSION + ". Run the same Riparium on all servers.");
         }
+
         ServiceState.Transition transition = state.apply(Parser.parse(command.statement(), state.catalog().types()),
                 PropertyPolicy.validate(command.properties()), RecordedFacts.replaying(command.facts()),
                 command.validatedAt(), plan -> command.startOffsets());
         state.queries().keySet().stream().filter(id -> !transition.state().queries().containsKey(id)).forEach(terminated::add);
         state = transition.state();
+
         String queryId = transition.started() == null ? null : transition.started().id();
         return new Outcome(offset, commandId, Status.SUCCESS, transition.message(), queryId);
     }

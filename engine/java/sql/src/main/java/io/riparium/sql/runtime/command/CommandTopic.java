@@ -107,10 +107,12 @@ public final class CommandTopic {
             return Optional.of("Riparium did not create the topic " + partition.topic() + ", so a ksqlDB server may be using it. "
                     + "Choose another ksql.service.id, or connect to that server.");
         }
+
         if (owner == CommandLog.Owner.EARLIER_BUILD) {
             return Optional.of("The topic " + partition.topic() + " was written by an earlier build of Riparium, so its "
                     + "statements do not run. The topic was not changed. Choose another ksql.service.id.");
         }
+
         return Optional.ofNullable(readError);
     }
 
@@ -131,6 +133,7 @@ public final class CommandTopic {
         Map<String, String> properties = Map.of(
                 ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_uncommitted", ConsumerConfig.FETCH_MIN_BYTES_CONFIG, "1",
                 ConsumerConfig.FETCH_MAX_WAIT_MS_CONFIG, "2000", ConsumerConfig.CLIENT_RACK_CONFIG, "");
+
         while (true) {
             try (KafkaConsumer<byte[], byte[]> consumer = cluster.consumer("commands", properties)) {
                 consumer.assign(List.of(partition));

@@ -41,6 +41,7 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
         if (change.catalog() == catalog) {
             return new Transition(this, change.message(), change, null);
         }
+
         Map<String, QueryDefinition> next = new TreeMap<>(queries);
         String id = change.startQueryId();
         QueryDefinition started = null;
@@ -48,11 +49,13 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
             if (!QUERY_ID.matcher(id).matches()) {
                 throw new SqlException(parsed.position(), "Use only letters, digits, '.', '_' and '-' in the name.");
             }
+
             // A replaced query continues where it was.
             started = new QueryDefinition(id, parsed.text(), change.query(), properties,
                     queries.containsKey(id) ? queries.get(id).startOffsets() : startOffsets.apply(change.query()));
             next.put(id, started);
         }
+
         return new Transition(retaining(change.catalog(), next, paused), change.message(), change, started);
     }
 
@@ -79,6 +82,7 @@ public record ServiceState(Catalog catalog, Map<String, QueryDefinition> queries
                 }
             }
         }
+
         String message = (control.queryId() == null ? "Queries " : "Query ")
                 + control.action().name().toLowerCase(Locale.ROOT) + "d.";
         return new Transition(retaining(nextCatalog, queries, nextPaused), message, null, null);

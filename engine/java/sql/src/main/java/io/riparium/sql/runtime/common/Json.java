@@ -62,6 +62,7 @@ public final class Json {
         if (object.hasNonNull(member) && (!map.isObject() || map.valueStream().anyMatch(JsonNode::isContainerNode))) {
             throw ServerException.badRequest("\"" + member + "\" must be an object of strings, numbers or booleans.");
         }
+
         Map<String, String> texts = new TreeMap<>();
         map.forEachEntry((name, value) -> {
             if (!value.isNull()) {

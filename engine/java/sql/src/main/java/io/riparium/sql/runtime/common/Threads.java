@@ -55,6 +55,7 @@ public final class Threads {
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         }
+
         return condition.getAsBoolean();
     }
 

@@ -79,6 +79,7 @@ public final class PropertyPolicy {
         properties.forEach((name, value) -> {
             String canonical = canonicalName(name);
             String text = canonical.equals(OFFSET_RESET) ? value.toLowerCase(Locale.ROOT) : value;
+
             try {
                 check(withoutClientPrefix(canonical), text);
             } catch (ConfigException e) {
@@ -86,6 +87,7 @@ public final class PropertyPolicy {
             }
             valid.put(canonical, text);
         });
+
         return valid;
     }
 
@@ -97,6 +99,7 @@ public final class PropertyPolicy {
         if (FIXED.containsKey(name) && !value.equalsIgnoreCase(FIXED.get(name).toString())) {
             throw new ConfigException(name + " supports only the value " + FIXED.get(name) + ". Remove it.");
         }
+
         if (name.equals(ServerConfig.TABLE_SCANS) || (name.equals(WRAP_SINGLE_VALUES) && !value.isEmpty())) {
             ConfigDef.CaseInsensitiveValidString.in("true", "false").ensureValid(name, value);
         }
@@ -149,9 +152,11 @@ public final class PropertyPolicy {
         if (value.contains("${")) {
             throw new ConfigException("Its value may not refer to a config provider.");
         }
+
         if (name.equals(OFFSET_RESET)) {
             ConfigDef.ValidString.in("earliest", "latest").ensureValid(name, value);
         }
+
         for (ConfigDef.ConfigKey key : keys) {
             Object parsed = ConfigDef.parseType(name, value, key.type);
             if (key.validator != null) {

@@ -49,6 +49,7 @@ public final class ServerConfig {
     public ServerConfig(Map<?, ?> properties) {
         properties.forEach((name, value) -> values.put(PropertyPolicy.canonicalName(name.toString()), value.toString()));
         values.forEach(PropertyPolicy::requireSupported);
+
         if (!values.containsKey(StreamsConfig.BOOTSTRAP_SERVERS_CONFIG) || !values.containsKey(StreamsConfig.STATE_DIR_CONFIG)) {
             throw new ConfigException("Set bootstrap.servers and ksql.streams.state.dir.");
         }
@@ -58,6 +59,7 @@ public final class ServerConfig {
         if (!values.get(LISTENERS).matches("http://[^,/ ]+:\\d+/?")) {
             throw new ConfigException(LISTENERS, values.get(LISTENERS), "Use one URL of the form http://HOST:PORT.");
         }
+
         List.of(LOG_CREATES_TOPIC, LOG_CREATES_STREAM, LOG_INCLUDES_ROWS).forEach(this::flag);
         List.of(LOG_PARTITIONS, LOG_REPLICAS).forEach(this::number);
         if (!text(CONNECT_URL).matches("|http://[^,/@ ]+:\\d+/?")) {
@@ -78,9 +80,11 @@ public final class ServerConfig {
         if (denied) {
             throw ServerException.badRequest("Cannot set the property '" + name + "', which is in " + DENYLIST + ". Remove it.");
         }
+
         if (name.equals(TABLE_SCANS) && Boolean.parseBoolean(value) && !Boolean.parseBoolean(values.get(TABLE_SCANS))) {
             throw ServerException.badRequest("A request cannot turn on " + TABLE_SCANS + ". Set it for the server.");
         }
+
         try {
             PropertyPolicy.requireSupported(name, value);
         } catch (ConfigException e) {

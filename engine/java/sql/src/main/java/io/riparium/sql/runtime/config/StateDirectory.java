@@ -27,6 +27,7 @@ public final class StateDirectory implements AutoCloseable {
             lock.close();
             throw new IOException("Another server uses " + path + ". Give each server its own ksql.streams.state.dir.");
         }
+
         Path file = path.resolve("server.id");
         if (!Files.exists(file) || !Files.readString(file, StandardCharsets.ISO_8859_1).matches("[0-9A-F]{8}")) {
             Files.writeString(file, UUID.randomUUID().toString().substring(0, 8).toUpperCase(Locale.ROOT));

@@ -43,6 +43,7 @@ public final class DiagnosticsReport {
             Peers.call(peer, Peers.COUNTERS_PATH, Json.object().put("queryId", definition.id()))
                     .ifPresent(counters -> merge(report, counters));
         }
+
         boolean onlyTables = definition.plan().sources().stream().allMatch(Source::table);
         report.put("offsetReset", onlyTables ? "earliest" : definition.properties().get(PropertyPolicy.OFFSET_RESET));
         return report.put("emitFinal", definition.plan().emitFinal()).set("inputs", inputs(query, cluster));
@@ -54,6 +55,7 @@ public final class DiagnosticsReport {
         if (!part.path("error").asText().isEmpty()) {
             total.put("state", part.path("state").asText()).put("error", part.path("error").asText());
         }
+
         mergeList(total, part, "drops", "reason", (first, second) -> add((ObjectNode) first, second, "count"));
         // A task that has moved is known to two servers, and its present owner has the later time.
         mergeList(total, part, "tasks", "partition",
@@ -76,9 +78,11 @@ public final class DiagnosticsReport {
         Topics topics = cluster.topics();
         List<TopicPartition> partitions = topics.describe(query.definition().sourceTopics()).keySet().stream()
                 .flatMap(topic -> topics.partitions(topic).stream()).toList();
+
         Map<TopicPartition, OffsetAndMetadata> committed = cluster.groups().committed(query.application().id(), false);
         Map<TopicPartition, Long> logStarts = topics.offsets(partitions, OffsetSpec.earliest());
         Map<TopicPartition, Long> ends = topics.offsets(partitions, OffsetSpec.latest());
+
         ArrayNode inputs = Json.array();
         for (TopicPartition partition : partitions) {
             long start = query.definition().startOffsets().getOrDefault(partition, new OffsetAndMetadata(0)).offset();

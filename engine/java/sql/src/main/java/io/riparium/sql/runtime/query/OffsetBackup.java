@@ -57,6 +57,7 @@ final class OffsetBackup {
             offsets.putAll(backup.map(this::decode).orElse(startOffsets));
             cluster.groups().initialize(group, offsets);
         }
+
         Map<TopicPartition, OffsetAndMetadata> beginnings = new HashMap<>();
         presentIds.forEach((name, id) -> {
             Uuid previous = backup.map(json -> json.path(name).path("id").textValue()).map(Uuid::fromString).orElse(id);
@@ -64,6 +65,7 @@ final class OffsetBackup {
                 LOG.warn("The topic {} was deleted and created again. {} reads it from its beginning.", name, group);
                 offsets.keySet().removeIf(partition -> partition.topic().equals(name));
                 cluster.topics().partitions(name).forEach(partition -> beginnings.put(partition, new OffsetAndMetadata(0)));
+
                 // The query keeps its windows, so it must keep their stream time.
                 for (JsonNode entry : backup.get().path(name).path("offsets")) {
                     beginnings.replace(new TopicPartition(name, entry.path("partition").asInt()),
@@ -71,9 +73,11 @@ final class OffsetBackup {
                 }
             }
         });
+
         if (!beginnings.isEmpty()) {
             cluster.groups().reset(group, beginnings);
         }
+
         // The IDs are durable before the query reads, and only after the rewind. So it is neither lost nor repeated.
         sourceIds = presentIds;
         if (backup.isEmpty() || !beginnings.isEmpty()) {
@@ -88,6 +92,7 @@ final class OffsetBackup {
             if (offsets.isEmpty() || offsets.equals(saved) || !hasCurrentIds()) {
                 return false;
             }
+
             write(offsets);
             return true;
         } catch (RuntimeException e) {
@@ -149,6 +154,7 @@ final class OffsetBackup {
                 }
             }
         });
+
         return offsets;
     }
 

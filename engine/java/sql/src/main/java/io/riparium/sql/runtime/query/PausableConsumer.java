@@ -48,6 +48,7 @@ final class PausableConsumer extends BoundedConsumer {
         if (!queryPaused.getAsBoolean()) {
             return records;
         }
+
         // PAUSE may have arrived during the poll.
         records.partitions().forEach(partition -> seek(partition, records.records(partition).get(0).offset()));
         return ConsumerRecords.empty();
@@ -64,6 +65,7 @@ final class PausableConsumer extends BoundedConsumer {
         withheld.addAll(assignment());
         withheld.removeAll(paused());
         super.pause(withheld);
+
         try {
             return super.poll(timeout);
         } finally {

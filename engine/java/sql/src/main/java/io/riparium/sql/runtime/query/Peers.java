@@ -48,6 +48,7 @@ public final class Peers {
         try (BufferedReader lines = new BufferedReader(
                 new InputStreamReader(open(peer, PULL_PATH, request, SCAN_TIMEOUT_MS), StandardCharsets.UTF_8))) {
             lines.readLine(); // The header.
+
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (!line.startsWith("[")) {
                     throw new IOException(Json.parseObject(line.getBytes(StandardCharsets.UTF_8)).path("message").asText());
@@ -67,16 +68,19 @@ public final class Peers {
         if (!address.isLoopbackAddress() && NetworkInterface.getByInetAddress(address) == null) {
             throw ServerException.unavailable("The rows are on the host " + peer.host() + ". Run the query there.");
         }
+
         URI uri = URI.create("http://" + Utils.formatAddress(address.getHostAddress(), peer.port()) + path);
         HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection(Proxy.NO_PROXY);
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(CONNECT_TIMEOUT_MS);
         connection.setReadTimeout(timeoutMs);
+
         if (body != null) {
             connection.setDoOutput(true);
             connection.setRequestProperty("Content-Type", "application/json");
             connection.getOutputStream().write(body.toString().getBytes(StandardCharsets.UTF_8));
         }
+
         connection.connect(); // The request is buffered until its response is read.
         try {
             ServerCheck.requireOwn(new InetSocketAddress(address, peer.port()));

@@ -26,6 +26,7 @@ public final class PersistentQueries {
         if (closed) {
             return;
         }
+
         supervisors.keySet().stream().filter(id -> !state.queries().containsKey(id)).toList().forEach(this::terminate);
         state.queries().forEach((id, query) -> {
             context.cleaner().retain(context.config().applicationId(id));
@@ -35,6 +36,7 @@ public final class PersistentQueries {
             }
             supervisor.update(query, state.paused().contains(id), inCrashLoop);
         });
+
         inCrashLoop = false;
     }
 

@@ -71,6 +71,7 @@ public final class ProcessingLog {
             omitted++;
             return;
         }
+
         byte[] entry = Utils.utf8(ProcessingLogFormat
                 .entry(queryId, error.get(), config.flag(ServerConfig.LOG_INCLUDES_ROWS), System.currentTimeMillis()).toString());
         if (batch.isEmpty()) {
@@ -106,10 +107,12 @@ public final class ProcessingLog {
         if (!config.flag(ServerConfig.LOG_CREATES_TOPIC)) {
             return;
         }
+
         Map<String, String> settings = new HashMap<>(streams.topicConfig());
         settings.put(TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE);
         settings.put(TopicConfig.RETENTION_BYTES_CONFIG, String.valueOf(RETENTION_BYTES));
         settings.put(TopicConfig.SEGMENT_BYTES_CONFIG, String.valueOf(RETENTION_BYTES / 4));
+
         int replicas = config.number(ServerConfig.LOG_REPLICAS);
         cluster.topics().createIfMissing(new NewTopic(topic, config.number(ServerConfig.LOG_PARTITIONS),
                 (short) (replicas > 0 ? replicas : streams.replicas())).configs(settings));

@@ -40,10 +40,12 @@ final class ProcessingLogFormat {
     static ObjectNode entry(String queryId, ProcessingError error, boolean includesRows, long timeMs) {
         ObjectNode entry = Json.object().put("logger", "processing." + queryId).put("level", "ERROR").put("time", timeMs);
         ObjectNode message = entry.putObject("message").put("type", error.type().ordinal());
+
         ObjectNode details = Json.object().put("errorMessage", shorten(error.message(), MAX_TEXT_LENGTH));
         if (error.type() != ProcessingError.Type.PRODUCTION) {
             details.set("cause", causes(error.cause()));
         }
+
         String data = includesRows ? text(error.data()) : null;
         String target = error.inKey() ? "key" : "value";
         switch (error.type()) {

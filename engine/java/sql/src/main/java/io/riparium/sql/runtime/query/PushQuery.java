@@ -12,6 +12,7 @@ record PushQuery(QueryDefinition definition, StreamsApplication application) imp
     /** Blocks until the query has ended and stopped. */
     void run(QueryContext context, QueryOutput output) {
         Consumer<ResultRow> callback = row -> output.emit(row.values(), row.tombstone());
+
         context.cleaner().retain(application.id());
         try {
             output.open();
@@ -22,6 +23,7 @@ record PushQuery(QueryDefinition definition, StreamsApplication application) imp
                                 callback),
                         output::fail).start();
             }
+
             output.awaitEnd();
         } finally {
             application.stop();

@@ -70,6 +70,7 @@ public final class QueryCleaner {
         } catch (RuntimeException e) {
             LOG.warn("Cannot delete the resources of ended queries yet. {}", ServerException.describe(e));
         }
+
         long delay = complete ? PERIOD_SECONDS : Math.min(retrySeconds, PERIOD_SECONDS);
         nextSweep.cancel(false);
         nextSweep = executor.schedule(() -> sweepAndSchedule(2 * delay), delay, TimeUnit.SECONDS);
@@ -81,10 +82,12 @@ public final class QueryCleaner {
                 .collect(Collectors.groupingBy(OrphanPolicy::applicationOf));
         Map<String, Boolean> hasMembers = cluster.groups().list();
         topics.keySet().forEach(application -> hasMembers.putIfAbsent(application, false));
+
         Set<String> terminated = commands.terminatedQueries().stream().map(config::applicationId).collect(Collectors.toSet());
         OrphanPolicy policy = new OrphanPolicy(config.prefix(), directory.serverId(), terminated, System.currentTimeMillis());
         List<String> orphans = hasMembers.keySet().stream()
                 .filter(id -> !running.contains(id) && policy.isOrphan(id, hasMembers.get(id))).toList();
+
         orphans.stream().filter(id -> !hasMembers.get(id))
                 .forEach(id -> cluster.topics().delete(topics.getOrDefault(id, List.of())));
         orphans.stream().filter(id -> !hasMembers.get(id)).forEach(cluster.groups()::delete);

@@ -59,6 +59,7 @@ final class QueryOutput {
                 break;
             }
         }
+
         return !isDone();
     }
 

@@ -56,6 +56,7 @@ final class QuerySupervisor implements RunningQuery {
                 failure = new Failure(System.currentTimeMillis(), "The server has crashed repeatedly, so its queries start after "
                         + CRASH_LOOP_DELAY_SECONDS + " s. If one of them exhausts the memory, PAUSE or TERMINATE it now.");
             }
+
             long run = generation.incrementAndGet();
             schedule(run, inCrashLoop ? CRASH_LOOP_DELAY_SECONDS : 0, () -> start(run));
         }
@@ -103,17 +104,21 @@ final class QuerySupervisor implements RunningQuery {
         QueryDefinition query = definition;
         try {
             application.stop();
+
             Map<String, Topics.Identity> sources = describeSources(query);
             Map<String, Uuid> ids = new HashMap<>();
             sources.forEach((name, source) -> ids.put(name, source.id()));
             offsets.restore(query.startOffsets(), ids);
+
             WindowChangelogs changelogs = new WindowChangelogs(context.cluster(), application.id(), query.plan());
+
             KafkaStreams streams = application.create(context.streams().persistent(application.id(), query.properties()), ids,
                     config -> QueryTopology.persistent(query.plan(), context.serdes(), application.diagnostics(), config,
                             context.sinkConfig(query.plan())),
                     error -> restart(run, ServerException.describe(error)));
             streams.setStateListener((state, previous) -> onStateChange(run, state));
             streams.start();
+
             repeat(run, 0, BACKUP_PERIOD_SECONDS, offsets::save);
             repeat(run, SOURCE_CHECK_SECONDS, SOURCE_CHECK_SECONDS, () -> {
                 // A consumer may not look at its topics again for five minutes (metadata.max.age.ms).

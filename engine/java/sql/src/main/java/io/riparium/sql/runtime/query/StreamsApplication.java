@@ -79,6 +79,7 @@ public final class StreamsApplication {
         properties.putAll(diagnostics.streamsConfig());
         StreamsConfig config = new StreamsConfig(properties);
         streams = new KafkaStreams(builder.apply(config), config, PausableConsumer.supplier(this::isPaused, sourceIds));
+
         streams.setUncaughtExceptionHandler(error -> {
             diagnostics.log(() -> ProcessingError.of(Type.STREAMS_THREAD, ServerException.describe(error), error, null));
             onFailure.accept(error);

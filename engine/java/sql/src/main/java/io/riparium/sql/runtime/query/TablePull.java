@@ -49,6 +49,7 @@ final class TablePull {
     void readAll(String statement) {
         Map<Integer, List<Row>> keys = new TreeMap<>();
         retry(() -> keys.putAll(keysByPartition()));
+
         keys.forEach((partition, partitionKeys) -> retry(() -> {
             HostInfo owner = locate(count -> partition).activeHost();
             if (owner.equals(self)) {
@@ -78,6 +79,7 @@ final class TablePull {
     /** A null key stands for a scan. A key whose partition was chosen by a producer is looked up in all partitions. */
     private Map<Integer, List<Row>> keysByPartition() {
         int lastPartition = locate(count -> count - 1).partition();
+
         Map<Integer, List<Row>> keys = new HashMap<>();
         for (Row key : plan.keys() == null ? Collections.<Row>singletonList(null) : plan.keys()) {
             KeyQueryMetadata location = key == null ? null : reader.locate(streams(), key);
@@ -110,6 +112,7 @@ final class TablePull {
     private void retry(Runnable step) {
         long start = System.nanoTime();
         long rows = output.rows();
+
         while (!output.isDone()) {
             try {
                 step.run();

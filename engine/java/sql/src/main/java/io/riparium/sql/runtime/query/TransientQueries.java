@@ -54,6 +54,7 @@ public final class TransientQueries {
         long startMs = lastPushMs.updateAndGet(last -> Math.max(last + 1, System.currentTimeMillis()));
         String id = OrphanPolicy.pushQueryId(context.streams().serverId(), startMs);
         QueryOutput output = output(request, id, plan.columns(), plan.limit());
+
         run(consumers, output, () -> {
             QueryDefinition definition = new QueryDefinition(id, request.parsed().text(), plan, request.properties(),
                     context.startOffsets(plan, request.properties()));
@@ -70,11 +71,13 @@ public final class TransientQueries {
             run(consumers, output, () -> readStream(request, plan, output));
             return;
         }
+
         String scans = context.config().with(request.properties()).get(ServerConfig.TABLE_SCANS);
         if (plan.keys() == null && !Boolean.parseBoolean(scans)) {
             throw new SqlException(request.parsed().position(),
                     "Table scans are off. Compare the key in WHERE, or turn on " + ServerConfig.TABLE_SCANS + " for the server.");
         }
+
         run(tablePulls, output, () -> {
             tablePull(plan, output).readAll(request.parsed().text());
             finish(output);
@@ -95,13 +98,16 @@ public final class TransientQueries {
         if (context.cluster().topics().find(topic).isEmpty()) {
             throw Spelling.unknown("topic", print.topic(), context.cluster().topics().names(), "See SHOW TOPICS.");
         }
+
         QueryOutput output = output(request, "print_" + lastNumber.incrementAndGet(), TopicPrinter.COLUMNS, print.limit());
         TopicPrinter printer = new TopicPrinter(context.serdes(), print);
+
         run(consumers, output, () -> {
             try (TopicScanner scanner = new TopicScanner(context.cluster(), topic, output.queryId(), request.properties())) {
                 if (!print.fromBeginning() && !"earliest".equals(request.properties().get(PropertyPolicy.OFFSET_RESET))) {
                     scanner.seekBeforeEnd(0);
                 }
+
                 output.open();
                 scanner.follow(output::isDone, record -> printer.print(record).ifPresent(row -> output.emit(row, false)));
                 output.awaitEnd();
@@ -140,6 +146,7 @@ public final class TransientQueries {
         String topic = plan.source().topic().name();
         QueryDiagnostics diagnostics = context.log().diagnostics(output.queryId(), List.of(topic));
         StreamReader reader = new StreamReader(plan, context.serdes(), diagnostics);
+
         try (TopicScanner scanner = new TopicScanner(context.cluster(), topic, output.queryId(), request.properties())) {
             output.open();
             scanner.readToEnd(output::isDone, record -> reader.read(record, row -> output.emit(row, false)));

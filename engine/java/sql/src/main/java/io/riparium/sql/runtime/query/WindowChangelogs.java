@@ -34,6 +34,7 @@ record WindowChangelogs(KafkaCluster cluster, String applicationId, QueryPlan pl
             tail.seekBeforeEnd(TAIL_RECORDS);
             tail.readToEnd(cancelled, record -> streamTime.accumulateAndGet(store.timeOf(record.key()), Math::max));
         }
+
         long expiredBefore = Math.min(streamTime.get(), System.currentTimeMillis()) - store.retentionMs() - MARGIN_MS;
         AtomicBoolean foundLive = new AtomicBoolean();
         AtomicLong firstLive = new AtomicLong();
@@ -45,6 +46,7 @@ record WindowChangelogs(KafkaCluster cluster, String applicationId, QueryPlan pl
                 }
             });
         }
+
         if (firstLive.get() > 0) {
             cluster.topics().deleteRecordsBefore(partition, firstLive.get());
         }

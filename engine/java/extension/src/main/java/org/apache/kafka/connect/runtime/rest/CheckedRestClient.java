@@ -19,6 +19,7 @@ public final class CheckedRestClient extends RestClient {
     @Override
     HttpClient httpClient(SslContextFactory.Client tls) {
         HttpClient client = super.httpClient(tls);
+
         // A request begins when it has a connection, before anything is sent.
         client.getRequestListeners().addBeginListener(request -> {
             try {
