@@ -1,5 +1,8 @@
 find_package(Qt6 REQUIRED COMPONENTS Core Test)
-riparium_precompile(qt LINKS Qt6::Core HEADERS <QCoreApplication> <QDateTime> <QDebug> <QDir> <QMetaEnum> <QVariant>)
+
+# Qt also defines each folder's path for QFINDTESTDATA. No test uses it, and it would not match the precompiled headers.
+set_property(TARGET Qt6::Test PROPERTY INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
+riparium_precompile(qt LINKS Qt6::Test HEADERS <QDir> <QTemporaryDir> <QTest>)
 
 execute_process(COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/isolate" true RESULT_VARIABLE cannot_isolate OUTPUT_QUIET ERROR_QUIET)
 if(cannot_isolate)
