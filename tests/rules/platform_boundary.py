@@ -11,7 +11,7 @@ LIBRARY_HEADER = re.compile(r'(?:archive|cbor|crc|lz4|snappy|sqlite3|zlib|zstd)\
 SYSTEM_PATH = re.compile(r'(?<![\w/.}])/(?:proc|sys)(?=[/"])')
 
 # Functions of zlib and of the C library that only compute. engine/docs/porting.md lists the latter.
-COMPUTING = ('compress|uncompress|tolower|toupper|memmem|strdup|strcasecmp|timegm|localtime_r|gmtime_r'
+COMPUTING = ('compress|uncompress|tolower|toupper|memmem|strdup|strcasecmp|timegm|localtime_r'
              '|newlocale|uselocale|iswalnum_l|iswspace_l|towupper_l')
 SYSTEM_NAME = re.compile(rf'''
     (?<![\w>]) (?<!decltype\(&) (?:(?<=void\))|(?<!\))) :: (?!(?:{COMPUTING})\b) [a-z_][a-z_0-9]* (?=\s*[(,)])
@@ -19,6 +19,9 @@ SYSTEM_NAME = re.compile(rf'''
         (?: prctl | syscall | ioctl | fcntl | flock | v?fork | exec[lv]p?e? | waitp?id | get(?:p?pid|e?[ug]id|rusage|addrinfo)
           | [gs]et(?:rlimit|sockopt|priority|sid|pgid) | (?:un)?setenv | sysconf | isatty | mallopt | malloc_trim | m(?:un)?map
           | (?:signal|event|timer|mem)fd\w* | sig(?:action|\w+set|procmask|wait) | sendfile | (?:send|recv)msg | fallocate
+          | dl(?:open|sym|close) | (?:u|nano)sleep | sched_\w+ | madvise | getrandom | gettid | gethostname | getpw\w+
+          | (?:open|mkdir|unlink|rename)at | (?:mk|rm|open|read)dir | readlink | realpath | f?statv?fs | statx | syncfs
+          | umask | uname | popen | pipe2 | dup[23] | socketpair | killpg | _exit | tc[gs]etattr
           | fsync | f?chmod | [fl]stat | mk[sd]temp | clock_gettime | inet_\w+ | hton[sl] | ntoh[sl] ) (?=\()
       | (?: pthread | epoll | inotify ) _\w+ | posix_(?!disk)\w+
       | (?: MSG | SO | SOL | SOCK | AF | IPPROTO | O | RLIMIT | PR | SA ) _[A-Z_0-9]+

@@ -81,7 +81,8 @@ class Rules(unittest.TestCase):
     def test_only_the_platform_implementation_uses_the_operating_system(self):
         self.write('engine/platform/README.md', '# platform\n')
         uses = ('#include <unistd.h>', '#include <sys/prctl.h>', 'int a = ::prctl(1);', '(void)::close(1);', 'int a = getpid();',
-                'int a = pthread_setname_np(b, c);', 'int a = MSG_NOSIGNAL;', 'auto a = "/proc/self/exe";', 'auto a = "/sys";')
+                'int a = pthread_setname_np(b, c);', 'int a = MSG_NOSIGNAL;', 'auto a = "/proc/self/exe";', 'auto a = "/sys";',
+                'auto a = dlopen(b, 1);', 'int a = umask(1);', 'int a = readlink(b, c, 1);')
 
         for text in uses:
             self.accepted('engine/platform/linux/a.cpp', text)
