@@ -6,6 +6,7 @@
 #include "aws/gateway/account_folder.h"
 #include "session/local/security/account_file.h"
 #include "session/local/security/approval_scan.h"
+#include "session/local/topology/data_format.h"
 #include "session/local/topology/document.h"
 
 #include <algorithm>
@@ -35,6 +36,7 @@ base::Result<Statuses> scan_path(const Invocation& call) {
     fs::path data_dir = is_document ? local::default_data_dir(path) : local::resolve_data_dir(path);
     if (is_document) data_dir = call.value("--data-dir").value_or(data_dir);
     if (!data_dir.has_filename()) data_dir = data_dir.parent_path();
+    if (const auto supported = local::check_folder_format(data_dir); !supported) return supported.error();
 
     auto statuses = local::scan_cluster(
         is_document ? path : fs::path(data_dir).replace_extension(local::document_suffix), data_dir);

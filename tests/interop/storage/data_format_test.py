@@ -53,6 +53,7 @@ class OtherFormat(unittest.TestCase):
         nodes.write_text(json.dumps({**json.loads(nodes.read_text()), 'version': FOLDER_VERSION - 1}))
 
         self.assert_refused('serve', self.document, message=EARLIER)
+        self.assert_refused('approval', 'list', self.document, message=EARLIER)
         self.assert_refused('export-kafka', '--data-dir', self.data, message=EARLIER)
         self.assert_refused('cluster', 'delete', self.data, '--yes', message=EARLIER)
 
