@@ -292,10 +292,9 @@ private:
     }
     base::Result<> unreadable(const fs::path& folder, const Error& error) {
         if (goal_ != Goal::convert) return error;
-        base::log::warn(
-            "storage",
-            "an unreadable file was not converted to the current encrypted format; restore or remove it: {}",
-            error.detail);
+        base::log::warn("storage",
+                        "an unreadable file was not encrypted with the current key; restore or remove it: {}",
+                        error.detail);
         incomplete_ = incomplete_ || !is_stray_or_deleted(folder);
         return {};
     }
