@@ -8,6 +8,7 @@
 #include <QTest>
 
 #include <initializer_list>
+#include <utility>
 
 namespace support::checks {
 
@@ -70,6 +71,13 @@ bool has_part(const Whole& whole, const Part& part) {
 
 template <Relation relation, class A, class B>
 bool are_related(const A& a, const B& b) {
+    // The built-in operators would take -1 to be greater than any size.
+    if constexpr (std::is_integral_v<A> && std::is_integral_v<B> &&
+                  std::is_signed_v<A> != std::is_signed_v<B>) {
+        if (std::cmp_less(+a, 0)) return checks::are_related<relation>(-1, 0);
+        if (std::cmp_less(+b, 0)) return checks::are_related<relation>(0, -1);
+    }
+
     if constexpr (relation == Relation::Equal) return a == b;
     if constexpr (relation == Relation::NotEqual) return a != b;
     if constexpr (relation == Relation::LessThan) return a < b;

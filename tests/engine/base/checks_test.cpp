@@ -56,6 +56,11 @@ private slots:
         QCOMPARE(std::string("orders").c_str(), "orders");
     }
 
+    void a_negative_number_is_less_than_any_size() {
+        QCOMPARE_LT(-1, std::size_t{0});
+        QCOMPARE_GT(std::size_t{0}, -1);
+    }
+
     void a_failed_check_prints_its_values_and_the_error() {
         // The checks fail in a second process, which runs only this function.
         if (qEnvironmentVariableIsSet("RIPARIUM_FAIL_CHECKS")) return fail_each_check();
