@@ -8,6 +8,8 @@ namespace {
 
 constexpr std::size_t max_value_bytes = 4000;
 
+thread_local std::vector<std::string> current_cases;
+
 std::string excerpt_around(const std::string& text, std::size_t position) {
     if (text.size() <= max_value_bytes) return text;
 
@@ -17,6 +19,14 @@ std::string excerpt_around(const std::string& text, std::size_t position) {
 }
 
 } // namespace
+
+CaseScope::CaseScope(std::string_view name) {
+    current_cases.emplace_back(name);
+}
+
+CaseScope::~CaseScope() {
+    current_cases.pop_back();
+}
 
 std::string failure_message(const char* check, std::initializer_list<Operand> operands) {
     std::vector<std::string> values;
@@ -29,6 +39,8 @@ std::string failure_message(const char* check, std::initializer_list<Operand> op
     }
 
     std::string message = std::string("Check failed: ") + check;
+    for (const std::string& name : current_cases) message += "\n   Case: " + excerpt_around(name, 0);
+
     auto value = values.begin();
     for (const Operand& operand : operands) {
         message += std::string("\n   ") + operand.label + ": " + excerpt_around(*value++, first_difference);

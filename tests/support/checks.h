@@ -31,6 +31,15 @@ std::string print(const void* value) {
     return printed(*static_cast<const T*>(value));
 }
 
+/// While it exists, the message of a failed check names this case.
+class CaseScope {
+public:
+    explicit CaseScope(std::string_view name);
+    CaseScope(const CaseScope&) = delete;
+    CaseScope& operator=(const CaseScope&) = delete;
+    ~CaseScope();
+};
+
 /// Of a long value, the message has the part in which the operands begin to differ.
 std::string failure_message(const char* check, std::initializer_list<Operand> operands);
 
@@ -179,6 +188,13 @@ bool verify_holds(const Site& site, const T& value) {
 #define VERIFY_FAILS_WITH(result, part) RIPARIUM_RELATE(FailsWith, #result " fails with " #part, result, part)
 #define VERIFY_EMPTY(range) RIPARIUM_CHECK(verify_empty, #range " is empty", range)
 #define VERIFY_HOLDS(response, Type) RIPARIUM_CHECK(verify_holds<Type>, #response " holds " #Type, response)
+
+/// Adds the name of a loop's current case to the message of `check`.
+#define FOR_CASE(name, check)                                                                                \
+    do {                                                                                                     \
+        const ::support::checks::CaseScope riparium_case(name);                                              \
+        check;                                                                                               \
+    } while (false)
 
 /// The timeout of the checks that wait. Qt's default of five seconds is too short for clusters on two busy
 /// cores, and a longer timeout does not slow down passing tests.

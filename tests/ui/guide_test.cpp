@@ -55,9 +55,9 @@ private slots:
         int panes = 0;
         for (const ui::PaneInfo* pane : allPanes(f.window().registry())) {
             QVERIFY2(pane->help, qPrintable(pane->id));
-            QVERIFY2(sectionsAt(at(QString::fromUtf8(pane->help))) == 1, pane->help);
+            FOR_CASE(pane->help, QCOMPARE(sectionsAt(at(QString::fromUtf8(pane->help))), 1));
             for (const auto& [tab, href] : pane->tabHelp)
-                QVERIFY2(sectionsAt(at(QString::fromUtf8(href))) == 1, href);
+                FOR_CASE(href, QCOMPARE(sectionsAt(at(QString::fromUtf8(href))), 1));
             ++panes;
         }
 
@@ -66,13 +66,13 @@ private slots:
 
     void the_topics_of_dialogs_exist() {
         for (const QString& name : {u"external-clusters"_s, u"cluster-documents"_s, u"migration"_s})
-            QVERIFY2(sectionsAt(ui::helpTopic(name)) == 1, qPrintable(name));
+            FOR_CASE(qPrintable(name), QCOMPARE(sectionsAt(ui::helpTopic(name)), 1));
     }
 
     void the_index_lists_every_file() {
         const QStringList files = QDir(at(u"."_s).file).entryList();
         QCOMPARE_GT(files.size(), 10);
-        for (const QString& file : files) QVERIFY2(sectionsAt(at(file)) == 1, qPrintable(file));
+        for (const QString& file : files) FOR_CASE(qPrintable(file), QCOMPARE(sectionsAt(at(file)), 1));
     }
 
     void every_link_anchor_and_picture_resolves() {
@@ -83,11 +83,11 @@ private slots:
             const QString& file = section.link.file;
             QTextDocument document;
             document.setMarkdown(ui::readGuideFile(file));
-            QVERIFY2(document.begin().blockFormat().headingLevel() == 1, qPrintable(file));
+            FOR_CASE(qPrintable(file), QCOMPARE(document.begin().blockFormat().headingLevel(), 1));
 
             for (const QString& href : ui::linksIn(document)) {
-                QVERIFY2(sectionsAt(ui::resolveGuideLink(file, href)) == 1,
-                         qPrintable(file + u": "_s + href));
+                FOR_CASE(qPrintable(file + u": "_s + href),
+                         QCOMPARE(sectionsAt(ui::resolveGuideLink(file, href)), 1));
                 ++links;
             }
 

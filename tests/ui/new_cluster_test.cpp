@@ -68,7 +68,7 @@ private slots:
 
             const api::ClusterLayout before = w.layout();
             option->click();
-            QVERIFY2(w.layout() != before, qPrintable(option->text()));
+            FOR_CASE(qPrintable(option->text()), QCOMPARE_NE(w.layout(), before));
             ++shown;
         }
 

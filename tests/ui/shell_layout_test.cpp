@@ -132,7 +132,8 @@ private slots:
         for (const QAction* title : f.window().menuBar()->actions()) emit title->menu()->aboutToShow();
         for (const QMenu* menu : f.window().menuBar()->findChildren<QMenu*>()) {
             const auto isItem = [](const QAction* it) { return it->isVisible() && !it->isSeparator(); };
-            QVERIFY2(std::ranges::count_if(menu->actions(), isItem) <= 12, qPrintable(menu->title()));
+            FOR_CASE(qPrintable(menu->title()),
+                     QCOMPARE_LE(std::ranges::count_if(menu->actions(), isItem), 12));
         }
 
         QVERIFY(std::ranges::any_of(f.window().findChildren<QMenu*>(), [](const QMenu* it) {

@@ -111,7 +111,7 @@ private slots:
               "msk.configuration", "chart.add", "topic.delete", "topic.delete_records"}) {
             f.cluster.run(QLatin1StringView(id));
             QTRY_VERIFY2(QApplication::activeModalWidget(), id);
-            QVERIFY2(QApplication::activeModalWidget()->objectName() != "messageBox"_L1, id);
+            FOR_CASE(id, QCOMPARE_NE(QApplication::activeModalWidget()->objectName(), "messageBox"_L1));
             QApplication::activeModalWidget()->close();
         }
     }

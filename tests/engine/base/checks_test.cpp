@@ -20,7 +20,7 @@ class ChecksTest : public QObject {
 
         [&] { QVERIFY(refused); }();
         [&] { QCOMPARE(topic, "payments"); }();
-        [&] { QCOMPARE_LT(topic.size(), 6); }();
+        [&] { FOR_CASE(topic, QCOMPARE_LT(topic.size(), 6)); }();
         [&] { QCOMPARE_GT(topic.size(), 6); }();
         [&] { QCOMPARE_LE(topic.size(), 5); }();
         [&] { QCOMPARE_GE(topic.size(), 7); }();
@@ -75,6 +75,7 @@ private slots:
         QVERIFY2(child.exitCode() != 0 && output.count("Check failed") == 16, output.constData());
         VERIFY_CONTAINS(output, "refused\n   Actual: error: Ask node 2 (NOT_CONTROLLER)");
         VERIFY_CONTAINS(output, "Actual  : \"orders\"\n   Expected: \"payments\"");
+        VERIFY_CONTAINS(output, "topic.size() < 6\n   Case: orders\n   Left : 6");
         VERIFY_CONTAINS(output, "topic.size() <= 5\n   Left : 6\n   Right: 5");
         VERIFY_CONTAINS(output, "topic contains \"pay\"\n   Left : \"orders\"");
         VERIFY_CONTAINS(output, "aaaleft\"\n   Expected: ...aaa");

@@ -21,8 +21,8 @@ private slots:
         for (const auto& api : broker::broker_apis()) {
             const auto* info = wire::api_info(api.key);
             QVERIFY(info);
-            QVERIFY2(api.versions.max <= info->api.versions.max, info->name.data());
-            QVERIFY2(api.versions.max < info->api.unstable_since, info->name.data());
+            FOR_CASE(info->name, QCOMPARE_LE(api.versions.max, info->api.versions.max));
+            FOR_CASE(info->name, QCOMPARE_LT(api.versions.max, info->api.unstable_since));
         }
     }
     void every_release_that_can_be_selected_has_a_table() {

@@ -79,7 +79,7 @@ private slots:
         QCOMPARE_GT(stored({}), plain);
         QCOMPARE_GT(stored({{"compression.type", "uncompressed"}}), plain);
         for (const char* codec : {"gzip", "snappy", "lz4", "zstd"})
-            QVERIFY2(stored({{"compression.type", codec}}) < plain, codec);
+            FOR_CASE(codec, QCOMPARE_LT(stored({{"compression.type", codec}}), plain));
 
         const auto at_level = [&](const std::string& codec, const char* level) {
             return stored({{"compression.type", codec}, {"compression." + codec + ".level", level}});

@@ -185,8 +185,8 @@ private slots:
             const auto message = QByteArray::number(qulonglong(n)) + ": " +
                                  (restarted.opened ? "" : restarted.opened.error().detail.c_str());
             QVERIFY2(restarted.opened.has_value(), message.constData());
-            QVERIFY2(restarted.retention() == (committed ? "60000" : restarted.retention()),
-                     message.constData());
+            FOR_CASE(message.constData(),
+                     QCOMPARE(restarted.retention(), committed ? "60000" : restarted.retention()));
             QVERIFY2(restarted.set_retention("70000").has_value(), message.constData());
 
             if (!reached) break;

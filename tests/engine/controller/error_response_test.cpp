@@ -15,7 +15,7 @@ private slots:
     void every_forwardable_api_has_an_error_response() {
         for (const auto& api : controller::controller_apis()) {
             const auto response = node::error_response(*wire::make_request(api.key), timed_out_);
-            QVERIFY2((response != nullptr) == api.forwardable, qPrintable(QString::number(api.key)));
+            FOR_CASE(std::to_string(api.key), QCOMPARE(response != nullptr, api.forwardable));
             if (response) QCOMPARE(response->info().key, api.key);
         }
     }

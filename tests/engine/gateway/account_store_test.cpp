@@ -148,7 +148,7 @@ private slots:
         for (const auto& [damage, message] : cases) {
             gateway::AccountStore store = sample_store();
             damage(store, stored_cluster(store, "backup"));
-            QVERIFY2(load_error(store).find(message) != std::string::npos, message);
+            VERIFY_CONTAINS(load_error(store), message);
         }
     }
 
@@ -164,7 +164,7 @@ private slots:
             const auto store = gateway::load_account_store(folder);
             QVERIFY(!store);
             VERIFY_STARTS_WITH(store.error().detail, (folder / "account.json").string());
-            QVERIFY2(store.error().detail.find(cause) != std::string::npos, cause);
+            VERIFY_CONTAINS(store.error().detail, cause);
         }
     }
 

@@ -103,7 +103,7 @@ private slots:
         for (const char* hex : {"", "19", "0101", "1c", "1f", "ff", "f0", "9f01", "7f01ff", "7f7fffff",
                                 "a10101", "bf6162ff", "c201", "c160", "3bffffffffffffffff",
                                 "9bffffffffffffffff", "bbffffffffffffffff", "7bffffffffffffffff"})
-            QVERIFY2(decoded_cbor_item(hex) == "invalid", hex);
+            FOR_CASE(hex, QCOMPARE(decoded_cbor_item(hex), "invalid"));
         for (const char* nested : {"81", "9f", "c1", "a16161"})
             QCOMPARE(decoded_cbor_item(QByteArray(nested).repeated(100'000) + "01"), "invalid");
     }
@@ -153,8 +153,7 @@ private slots:
                                                              {"[m1] + [m2]", "two arrays"},
                                                              {std::string(2000, '('), "too deeply"},
                                                              {std::string(2000, '-'), "too deeply"}};
-        for (const auto& [expression, error] : cases)
-            QVERIFY2(math_result(expression).find(error) != std::string::npos, error);
+        for (const auto& [expression, error] : cases) VERIFY_CONTAINS(math_result(expression), error);
 
         std::vector<gateway::MathQuery> doubling{{"e0", "", {"m", 60, {{0, 1}}}}};
         for (int i = 1; i < 40; ++i)

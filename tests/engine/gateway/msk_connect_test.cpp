@@ -131,9 +131,9 @@ private slots:
             it.worker_state = state;
 
             it.run(state == starting ? 310 : 10);
-            QVERIFY2(it.states() == "FAILED" && it.stored.failure.message.starts_with(cause) &&
-                         !it.seen.group,
-                     cause);
+            FOR_CASE(cause, QCOMPARE(it.states(), "FAILED"));
+            FOR_CASE(cause, VERIFY_STARTS_WITH(it.stored.failure.message, cause));
+            FOR_CASE(cause, QVERIFY(!it.seen.group));
         }
     }
 

@@ -104,7 +104,7 @@ private slots:
         for (const char* service : {"kafka", "riparium"}) {
             for (const Operation& operation : gateway::service_by_name(service).operations) {
                 if (operation.model->input.member("clusterArn"))
-                    QVERIFY2(operation.permission.resource.member == "clusterArn", operation.name.data());
+                    FOR_CASE(operation.name, QCOMPARE(operation.permission.resource.member, "clusterArn"));
             }
         }
     }

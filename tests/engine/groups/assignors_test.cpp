@@ -116,7 +116,7 @@ private slots:
                     for (std::int32_t i = 0; i < size; ++i) QCOMPARE((readers[{topic, i}]), wanted ? 1 : 0);
                 }
                 if (same_subscriptions && !range)
-                    QVERIFY2(max_count - min_count <= 1, std::to_string(seed).c_str());
+                    FOR_CASE(std::to_string(seed), QCOMPARE_LE(max_count - min_count, 1));
             }
         }
     }

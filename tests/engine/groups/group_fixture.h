@@ -56,7 +56,7 @@ public:
             coordinator->tick(now);
             perform();
 
-            QVERIFY2(coordinator->next_deadline() > now.instant, "a tick leaves nothing for now");
+            QCOMPARE_GT(coordinator->next_deadline(), now.instant); // A tick leaves nothing for now.
             if (now.instant >= end) return;
         }
     }

@@ -79,8 +79,7 @@ private slots:
 
             QVERIFY2(!parsed.has_value(), invalid);
             QCOMPARE(parsed.error().code, kafka::ErrorCode::invalid_regular_expression);
-            QVERIFY2(parsed.error().detail.find("is not a valid regular expression: ") != std::string::npos,
-                     invalid);
+            FOR_CASE(invalid, VERIFY_CONTAINS(parsed.error().detail, "is not a valid regular expression: "));
         }
     }
     void pathological_patterns_are_rejected_or_match_quickly() {

@@ -132,7 +132,7 @@ private slots:
 
     void aws_timestamp_formats_are_parsed() {
         for (const char* text : {"20240102T030405Z", "2024-01-02T03:04:05.000Z", "2024-01-02T10:04:05+07:00"})
-            QVERIFY2(base::parse_timestamp(text) == signed_at, text);
+            FOR_CASE(text, QCOMPARE(base::parse_timestamp(text), signed_at));
         QCOMPARE(base::iso_time(signed_at + 678), "2024-01-02T03:04:05.678Z");
         for (const char* text : {"", "yesterday", "2024-13-02T03:04:05Z"})
             QVERIFY2(!base::parse_timestamp(text), text);

@@ -42,7 +42,8 @@ private slots:
               {"'attached':'none','boundary':'absent'", false, true, "policy/none: Statement 1"},
               {"'attached':'all','boundary':'none'", false, true, "permissions boundary: Statement 1"}}) {
             const auto decision = account_with(bob).value().decide({bob_arn, "s3:GetObject"});
-            QVERIFY2(decision.allowed == allowed && decision.denied == denied, bob);
+            FOR_CASE(bob, QCOMPARE(decision.allowed, allowed));
+            FOR_CASE(bob, QCOMPARE(decision.denied, denied));
             QCOMPARE(decision.deciding_statement, statement);
         }
 
@@ -83,9 +84,9 @@ private slots:
               {"'path':'/dev/'", allow + "'*','Condition':{'ArnLike':{'aws:PrincipalArn':'*:user/dev/bob'}}",
                true, false}}) {
             const auto store = account_with(bob, trust).value();
-            QVERIFY2(store.may_assume({bob_arn, "sts:AssumeRole", role}) == user_may, trust.c_str());
-            QVERIFY2(store.trusts_service({"kafka.amazonaws.com", "sts:AssumeRole", role}) == service_may,
-                     trust.c_str());
+            FOR_CASE(trust, QCOMPARE(store.may_assume({bob_arn, "sts:AssumeRole", role}), user_may));
+            FOR_CASE(trust, QCOMPARE(store.trusts_service({"kafka.amazonaws.com", "sts:AssumeRole", role}),
+                                     service_may));
         }
 
         QVERIFY(!IdentityStore().may_assume({.resource = role}));

@@ -131,7 +131,8 @@ private slots:
                 parse_policy(allow_all + ",'Principal':" + principal, iam::Policy::Kind::trust);
 
             const auto result = policy.value().evaluate({session_arn});
-            QVERIFY2(bool(result.statement) == applies && result.names_caller == names_caller, principal);
+            FOR_CASE(principal, QCOMPARE(bool(result.statement), applies));
+            FOR_CASE(principal, QCOMPARE(result.names_caller, names_caller));
         }
     }
     void an_unknown_resource_gets_every_possible_deny_and_only_certain_allows() {
@@ -144,8 +145,10 @@ private slots:
               {"'Deny','NotResource':'arn:a:x'", true, true}}) {
             const auto policy = parse_policy(std::string("'NotAction':'s3:*','Effect':") + members).value();
 
-            QVERIFY2(bool(policy.evaluate({.resource = "arn:a:<unknown>"}).statement) == to_unknown, members);
-            QVERIFY2(bool(policy.evaluate({.resource = "arn:a:orders-eu"}).statement) == to_known, members);
+            FOR_CASE(members,
+                     QCOMPARE(bool(policy.evaluate({.resource = "arn:a:<unknown>"}).statement), to_unknown));
+            FOR_CASE(members,
+                     QCOMPARE(bool(policy.evaluate({.resource = "arn:a:orders-eu"}).statement), to_known));
             QVERIFY(!policy.evaluate({.action = "s3:GetObject", .resource = "arn:a:x"}).statement);
         }
     }

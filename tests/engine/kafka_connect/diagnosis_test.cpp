@@ -54,7 +54,7 @@ private slots:
         for (const KnownFailure& known : known_failures) {
             const auto failure = kafka_connect::diagnose(wrapper + known.root, config, Deployment::local);
             QCOMPARE(failure.config_key, known.config_key);
-            QVERIFY2((failure.cause + ' ' + failure.fix).find(known.advice) != std::string::npos, known.root);
+            FOR_CASE(known.root, VERIFY_CONTAINS(failure.cause + ' ' + failure.fix, known.advice));
         }
     }
 
@@ -90,7 +90,7 @@ private slots:
               "jdbc:oracle:thin:u/p@ss@h:1", "Module required password=\"a\\\" p@ss\";",
               "Authorization: Bearer p@ss", "X-Api-Key:p@ss", "-----BEGIN PRIVATE KEY-----\np@ss"}) {
             QVERIFY2(base::is_secret("a", value), value);
-            QVERIFY2(base::mask_secrets(value).find("@ss") == std::string::npos, value);
+            FOR_CASE(value, VERIFY_NOT_CONTAINS(base::mask_secrets(value), "@ss"));
         }
 
         for (const char* value :

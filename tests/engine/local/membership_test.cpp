@@ -64,7 +64,7 @@ private slots:
              {"process.roles=broker\n", "node.id=1\n", "broker.rack=a\n", "num.partitions=4\n",
               "controller.quorum.voters=101@127.10.1.101:9093\n", "listeners=PLAINTEXT://127.10.1.1:9092\n",
               "log.dirs=/data/\\u00e9t\\u00e9/broker-1\n"})
-            QVERIFY2(text.find(line) != std::string::npos, line);
+            VERIFY_CONTAINS(text, line);
         VERIFY_NOT_CONTAINS(text, "session.timeout");
     }
 };

@@ -82,7 +82,7 @@ private slots:
         int files = 0;
         for (const auto& entry : fs::recursive_directory_iterator(fixture.secrets.folder())) {
             QCOMPARE(::stat(entry.path().c_str(), &status), 0);
-            QVERIFY2((status.st_mode & 0077U) == 0, entry.path().c_str());
+            FOR_CASE(entry.path().string(), QCOMPARE(status.st_mode & 0077U, 0));
             files += entry.is_regular_file() ? 1 : 0;
         }
         QCOMPARE_GE(files, 7);

@@ -15,7 +15,7 @@ private slots:
                                        {"PT2M", 120'000},
                                        {"PT1,09S", 1090},
                                        {"PT0.123456789S", 123}})
-            QVERIFY2(parse_duration(text) == ms, text);
+            FOR_CASE(text, QCOMPARE(parse_duration(text), ms));
 
         for (const char* text : {"P", "PT", "P1DT", "X1D", "PD", "P-1D", "P1", "P1H", "PT1D", "PTT1S",
                                  "PT1S1M", "PT1S1S", "PT1.5M", "PT1.5", "PT0.1234567890S", "P999999999999D"})
@@ -43,7 +43,7 @@ private slots:
                                           {"1e999", qInf()},
                                           {"1e-999", 0.0},
                                           {"-Infinity", -qInf()}})
-            QVERIFY2(parse_double(text) == value, text);
+            FOR_CASE(text, QCOMPARE_EQ(parse_double(text), value));
 
         QVERIFY(qIsNaN(parse_double("NaN").value()));
         for (const char* text : {"", "-", "--1", ".", "nan", "inf", "infinity", "0x10", "1x"})
@@ -121,8 +121,8 @@ private slots:
                  {"max.connections.per.ip", 0, -1, {{"max.connections.per.ip.overrides", "a:1"}}}}) {
             for (const int value : {limit.valid, limit.invalid}) {
                 limit.config[limit.key] = std::to_string(value);
-                QVERIFY2(validate_static_broker_configs(limit.config).has_value() == (value == limit.valid),
-                         limit.key);
+                FOR_CASE(limit.key, QCOMPARE(validate_static_broker_configs(limit.config).has_value(),
+                                             value == limit.valid));
             }
         }
 

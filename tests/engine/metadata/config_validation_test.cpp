@@ -146,15 +146,15 @@ private slots:
             const ConfigDefinition* ours =
                 key.where == "topic" ? find_topic_config(key.name) : find_broker_config(key.name);
             QVERIFY2(ours, key.name.c_str());
-            QVERIFY2(type_of(*ours) == key.type, key.name.c_str());
+            FOR_CASE(key.name, QCOMPARE(type_of(*ours), key.type));
             if (key.where == "topic") continue;
 
             known.insert(key.name);
-            QVERIFY2(scope_of(*ours) == key.scope, key.name.c_str());
+            FOR_CASE(key.name, QCOMPARE(scope_of(*ours), key.scope));
             QVERIFY2(ours->default_value == key.kafka_default || other_defaults.contains(key.name),
                      key.name.c_str());
-            QVERIFY2(ours->only_when_set == (key.internal || dynamic_only.contains(key.name)),
-                     key.name.c_str());
+            FOR_CASE(key.name,
+                     QCOMPARE(ours->only_when_set, key.internal || dynamic_only.contains(key.name)));
         }
 
         QStringList extra;

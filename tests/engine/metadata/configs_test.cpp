@@ -94,7 +94,7 @@ private slots:
     void every_topic_key_has_the_default_of_its_broker_key() {
         for (const ConfigDefinition& d : topic_config_definitions()) {
             const auto resolved = resolve_topic_config(d, {});
-            QVERIFY2(resolved.value == d.default_value, std::string(d.name).c_str());
+            FOR_CASE(d.name, QCOMPARE(resolved.value, d.default_value));
             QCOMPARE(resolved.source, ConfigSource::default_value);
             for (const BrokerSynonym& s : d.synonyms)
                 QVERIFY2(find_broker_config(s.name) != nullptr, std::string(s.name).c_str());

@@ -187,7 +187,7 @@ private slots:
                 from.emplace(response.next_cursor->topic_name, response.next_cursor->partition_index);
             }
 
-            QVERIFY2(seen == expected, qPrintable(QString::number(limit)));
+            FOR_CASE(std::to_string(limit), QCOMPARE(seen, expected));
         }
     }
     void a_page_is_never_larger_than_the_brokers_limit() {

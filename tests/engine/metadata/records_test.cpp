@@ -32,7 +32,7 @@ private slots:
             QVERIFY2(decoded.has_value(), (v.name + " " + v.json).c_str());
             QCOMPARE(std::string(record_name(decoded->record)), v.name);
             QCOMPARE(decoded->version, v.version);
-            QVERIFY2(encode_record(*decoded) == frame, (v.name + " " + v.json).c_str());
+            FOR_CASE(v.name + " " + v.json, QCOMPARE(encode_record(*decoded), frame));
 
             MetadataRecord record = decoded->record;
             const auto expected = support::parse_json(v.json);

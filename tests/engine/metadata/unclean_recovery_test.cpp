@@ -233,9 +233,9 @@ private slots:
                 std::vector<RecoveryCandidate> candidates{{BrokerId(1), &c.winner, true},
                                                           {BrokerId(2), &c.loser, true}};
                 const PartitionInfo p{.last_known_elr = c.last_known_elr};
-                QVERIFY2(choose_recovery_leader(p, candidates, strategy).value == 1, c.what);
+                FOR_CASE(c.what, QCOMPARE(choose_recovery_leader(p, candidates, strategy).value, 1));
                 std::ranges::reverse(candidates);
-                QVERIFY2(choose_recovery_leader(p, candidates, strategy).value == 1, c.what);
+                FOR_CASE(c.what, QCOMPARE(choose_recovery_leader(p, candidates, strategy).value, 1));
             }
         }
     }

@@ -109,7 +109,7 @@ private slots:
         aggregator.take(sample);
         aggregator.tick(committed_to(5), {});
         for (const metrics::Metric& metric : metrics::catalogue())
-            QVERIFY2(metric.is_local == (value_of(aggregator, metric.name) >= 0), metric.name.data());
+            FOR_CASE(metric.name, QCOMPARE(metric.is_local, value_of(aggregator, metric.name) >= 0));
     }
 
     void the_jmx_page_has_the_series_that_public_alert_rules_read() {
@@ -139,7 +139,7 @@ private slots:
               R"(controller_KafkaController_Value{name="FencedBrokerCount"} 2)",
               R"(log_LogFlushStats_Count{name="LogFlushRateAndTimeMs"} 4)",
               R"(log_LogFlushStats_Mean{name="LogFlushRateAndTimeMs"} 2)"})
-            QVERIFY2(page.find("\nkafka_" + line + '\n') != page.npos, line.c_str());
+            VERIFY_CONTAINS(page, "\nkafka_" + line + '\n');
     }
 
     void tiered_storage_metrics_follow_the_leader_and_count_each_byte_once() {
@@ -171,8 +171,7 @@ private slots:
         const std::string page = metrics::jmx_exposition(aggregator, {.id = 1}, true);
         for (const std::string line : {R"(Count{name="RemoteCopyBytesPerSec",topic="orders"} 1000)",
                                        R"(Value{name="RemoteCopyLagSegments"} 3)"}) {
-            QVERIFY2(page.find("\nkafka_server_BrokerTopicMetrics_" + line + '\n') != page.npos,
-                     line.c_str());
+            VERIFY_CONTAINS(page, "\nkafka_server_BrokerTopicMetrics_" + line + '\n');
         }
         QCOMPARE(metrics::read_scraped_page(page).gauges.at({"RemoteLogSizeBytes", "orders"}), 2000);
     }

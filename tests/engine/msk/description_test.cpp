@@ -144,8 +144,8 @@ private slots:
             msk::Provisioned provisioned = *info.provisioned;
             msk::update_from_layout(provisioned, layout);
             const bool page_allows = api::violated_listener_rules(layout.listeners, bit(6)).empty();
-            QVERIFY2(page_allows == !msk::validate_provisioned(provisioned, bit(6)),
-                     qPrintable(QString::number(bits)));
+            FOR_CASE(std::to_string(bits),
+                     QCOMPARE(page_allows, !msk::validate_provisioned(provisioned, bit(6))));
             allowed += page_allows && layout.listeners.plaintext && layout.listeners.scram;
         }
 
@@ -168,7 +168,9 @@ private slots:
         for (const msk::Tool tool : {msk::Tool::cloudformation, msk::Tool::terraform}) {
             const std::string text = msk::export_text(tool, model);
             const auto imported = msk::import_text(text);
-            QVERIFY2(imported && imported->warnings.empty() && imported->topics.size() == 1, text.c_str());
+            FOR_CASE(text, QVERIFY(imported));
+            FOR_CASE(text, VERIFY_EMPTY(imported->warnings));
+            FOR_CASE(text, QCOMPARE(imported->topics.size(), 1));
 
             const msk::ExportModel::Topic& topic = imported->topics[0];
             QCOMPARE(topic.name, "t");
@@ -184,9 +186,8 @@ private slots:
             for (const char* path : {"tags.team", "provisioned.enhancedMonitoring",
                                      "provisioned.currentBrokerSoftwareInfo.kafkaVersion",
                                      "provisioned.brokerNodeGroupInfo.instanceType"}) {
-                QVERIFY2(base::text_at(base::to_json(again), path) ==
-                             base::text_at(base::to_json(info), path),
-                         path);
+                FOR_CASE(path, QCOMPARE(base::text_at(base::to_json(again), path),
+                                        base::text_at(base::to_json(info), path)));
             }
 
             // A truncated template either imports or fails with a message.
@@ -310,7 +311,7 @@ private slots:
             msk::Rates edited;
             if (type.name.starts_with("kafka.m8g.")) edited[usage.instance_type] = 1; // It has no list price.
             for (const msk::CostOption& option : msk::compare_monthly_costs(usage, msk::rates_with(edited)))
-                QVERIFY2(msk::total_of(option.lines) > 0, usage.instance_type.c_str());
+                FOR_CASE(usage.instance_type, QCOMPARE_GT(msk::total_of(option.lines), 0));
         }
     }
 

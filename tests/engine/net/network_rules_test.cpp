@@ -38,7 +38,7 @@ private slots:
                                                       {"10.0.0.4", 9096, false},
                                                       {"::ffff:10.0.0.5", 9096, true},
                                                       {"nonsense", 9096, false}})
-            QVERIFY2(rules.admit(address, static_cast<std::uint16_t>(port)) == admitted, address);
+            FOR_CASE(address, QCOMPARE(rules.admit(address, static_cast<std::uint16_t>(port)), admitted));
 
         QCOMPARE(rules.counts()[0].admitted, std::uint64_t{2});
         QCOMPARE(rules.counts()[2].admitted, std::uint64_t{2});

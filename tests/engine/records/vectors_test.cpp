@@ -130,7 +130,7 @@ private:
         std::vector<base::Byte> left(ours.data(), ours.data() + records::header_size);
         std::vector<base::Byte> right(kafkas.data(), kafkas.data() + records::header_size);
         for (std::size_t i : {8U, 9U, 10U, 11U, 17U, 18U, 19U, 20U}) left[i] = right[i] = 0;
-        QVERIFY2(left == right, what.c_str());
+        FOR_CASE(what, QCOMPARE(left, right));
     }
 };
 

@@ -45,10 +45,11 @@ private Q_SLOTS:
             for (const auto& outer : encodings) {
                 for (const char* text : {"Ann+x@Shop.vn", "?Ann+x@Shop.vn>", "??Ann+x@Shop.vn>>"}) {
                     const QByteArray data = outer(inner(text));
-                    QVERIFY2(search_for("ann+x@shop.vn", data.toStdString()) == SearchOutcome::found,
-                             data.toPercentEncoding());
-                    QVERIFY2(search_for("bob+x@shop.vn", data.toStdString()) == SearchOutcome::absent,
-                             data.toPercentEncoding());
+                    FOR_CASE(data.toPercentEncoding().toStdString(),
+                             QCOMPARE(search_for("ann+x@shop.vn", data.toStdString()), SearchOutcome::found));
+                    FOR_CASE(
+                        data.toPercentEncoding().toStdString(),
+                        QCOMPARE(search_for("bob+x@shop.vn", data.toStdString()), SearchOutcome::absent));
                 }
             }
         }
@@ -57,7 +58,7 @@ private Q_SLOTS:
     void escapes_and_letter_case_do_not_hide_a_value() {
         for (const char* data : {"ĐỖ ÁNH", "q=%C4%90%E1%BB%97+%C3%81nh", "\\\\u0110\\\\u1ed7 \\\\u00c1nh",
                                  "&#272;&#x1ed7; &#193;nh"})
-            QVERIFY2(search_for(" Đỗ Ánh", data) == SearchOutcome::found, data);
+            FOR_CASE(data, QCOMPARE(search_for(" Đỗ Ánh", data), SearchOutcome::found));
         QCOMPARE(search_for("ann@shop", {"\0a\0n\0n\0@\0s\0h\0o\0p", 16}), SearchOutcome::found);
     }
 

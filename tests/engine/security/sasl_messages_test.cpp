@@ -44,7 +44,7 @@ private slots:
         QVERIFY(!problem_after("PLAIN", {"dev|dev|pw"}));
         QCOMPARE(problem_after("PLAIN", {"|dev|guess", "|dev|pw"}), LoginProblem::malformed);
         for (const char* message : {"dev", "dev|pw", "|dev|pw|", "||pw", "|dev|"})
-            QVERIFY2(problem_after("PLAIN", {message}) == LoginProblem::malformed, message);
+            FOR_CASE(message, QCOMPARE(problem_after("PLAIN", {message}), LoginProblem::malformed));
     }
     void oauthbearer_checks_the_header_the_scheme_and_the_authorization_id() {
         const std::string auth = "|auth=Bearer " + dev_token;
@@ -52,7 +52,7 @@ private slots:
         QCOMPARE(problem_after(oauthbearer, {"n,a=admin," + auth + "||"}), LoginProblem::authzid_mismatch);
         for (const std::string& message : {"y,," + auth + "||", "n,a=," + auth + "||", "n,x" + auth + "||",
                                            "n,," + auth + "|", "n,,|auth=Digest " + dev_token + "||"})
-            QVERIFY2(problem_after(oauthbearer, {message}) == LoginProblem::malformed, message.c_str());
+            FOR_CASE(message, QCOMPARE(problem_after(oauthbearer, {message}), LoginProblem::malformed));
     }
     void a_rejected_token_fails_after_the_client_acknowledges_the_error() {
         const std::string valid = "n,,|auth=Bearer " + dev_token + "||";
@@ -83,7 +83,7 @@ private slots:
         constexpr auto scram = "SCRAM-SHA-256";
         for (const char* first : {"y,,n=dev,r=C", "n,n=dev,r=C", "n,a=,n=dev,r=C", "n,,n:dev,r=C",
                                   "n,,n=d|v,r=C", "n,,n=dev,r=\x7f"})
-            QVERIFY2(problem_after(scram, {first}) == LoginProblem::malformed, first);
+            FOR_CASE(first, QCOMPARE(problem_after(scram, {first}), LoginProblem::malformed));
 
         const std::string proof = ",p=" + base::to_base64(std::vector<base::Byte>(32)), head = "c=biws,r=CS";
         QCOMPARE(problem_after(scram, {"n,a=dev,n=dev,r=~", "c=biws,r=~S" + proof}),
@@ -92,7 +92,7 @@ private slots:
                  LoginProblem::unknown_user);
         for (const std::string& last : {head, head + ",p=!", head + ",p=AAAA", "r=CS" + proof,
                                         "c=!,r=CS" + proof, "c=biws" + proof, "c=biws,r=CX" + proof})
-            QVERIFY2(problem_after(scram, {"n,,n=dev,r=C", last}) == LoginProblem::malformed, last.c_str());
+            FOR_CASE(last, QCOMPARE(problem_after(scram, {"n,,n=dev,r=C", last}), LoginProblem::malformed));
     }
     void a_scram_client_checks_every_attribute() {
         for (const char* challenge : {"s=AAAA,i=4096", "r=CS,s=!,i=4096", "r=C S,s=AAAA,i=4096",

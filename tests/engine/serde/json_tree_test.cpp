@@ -76,7 +76,8 @@ private slots:
         const auto tree = parsed("{\"items\":[{\"sku\":1},{\"first name\":2,\"a\\\"b\":3}],\"ü\":4}");
         for (std::uint32_t node = 0; node < tree.size(); ++node) {
             const auto path = JsonPath::parse(JsonPath::path_of(tree, node));
-            QVERIFY2(path && path->find(tree) == node, JsonPath::path_of(tree, node).c_str());
+            FOR_CASE(JsonPath::path_of(tree, node), QVERIFY(path));
+            FOR_CASE(JsonPath::path_of(tree, node), QCOMPARE(path->find(tree), node));
         }
 
         QCOMPARE(JsonPath::path_of(tree, 3), std::string("$.items[0].sku"));

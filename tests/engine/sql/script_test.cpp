@@ -222,8 +222,7 @@ private slots:
     void a_document_cannot_start_a_connector() {
         for (const char* text : {"create source connector c with ('a'='b');", "CREATE /**/ SINK CONNECTOR c;",
                                  "DEFINE x = 'SINK CONNECTOR'; CREATE ${x} c WITH ('a'='b');"}) {
-            QVERIFY2(declarations_of(text).error().detail.find("needs an approval") != std::string::npos,
-                     text);
+            FOR_CASE(text, VERIFY_CONTAINS(declarations_of(text).error().detail, "needs an approval"));
         }
         QVERIFY(declarations_of("CREATE SOURCE STREAM connector;"));
         QCOMPARE(api::sql_target("DROP CONNECTOR IF EXISTS `a-b`;"), "a-b");

@@ -128,8 +128,8 @@ private slots:
                     std::string fault = history.fault();
                     QVERIFY2(fault.empty(), qPrintable(where + fault.c_str()));
                     for (const auto& name : history.rig.disk.files()) {
-                        QVERIFY2(name.extension() != ".swap" && name.extension() != ".cleaned",
-                                 qPrintable(where));
+                        FOR_CASE(qPrintable(where), QCOMPARE_NE(name.extension(), ".swap"));
+                        FOR_CASE(qPrintable(where), QCOMPARE_NE(name.extension(), ".cleaned"));
                     }
 
                     QVERIFY2(history.compact(), qPrintable(where));

@@ -73,7 +73,7 @@ private slots:
         for (int from = 0; from < 60; ++from) {
             const auto got = log->read(Offset(from), 1, Offset(60), true);
             QVERIFY(got);
-            QVERIFY2(got->next_offset > Offset(from), "the fetch must advance");
+            QCOMPARE_GT(got->next_offset, Offset(from)); // The fetch must advance.
         }
     }
 

@@ -108,7 +108,7 @@ private slots:
             }
 
             file.reset();
-            QVERIFY2(rig.after_power_loss() == left, steps.data());
+            FOR_CASE(steps.data(), QCOMPARE(rig.after_power_loss(), left));
         }
     }
     void undoing_a_rename_never_overwrites_a_synced_file() {

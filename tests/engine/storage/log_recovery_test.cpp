@@ -107,7 +107,7 @@ private slots:
 
                 auto log = rig.open_clean();
                 QCOMPARE_NE(log, nullptr);
-                QVERIFY2(batches(*log, Offset(0)) == all, qPrintable(QString::fromStdString(name.string())));
+                FOR_CASE(name.string(), QCOMPARE(batches(*log, Offset(0)), all));
 
                 for (int offset = 0; offset < 40; ++offset) {
                     const auto got = log->read(Offset(offset), 1, Offset(40), true);
@@ -133,7 +133,7 @@ private slots:
                 auto log = fixture_->open();
                 QCOMPARE_NE(log, nullptr);
                 const auto left = batches(*log, Offset(0));
-                QVERIFY2(left.size() >= acked.size(), qPrintable(QString("operation %1").arg(n)));
+                FOR_CASE(qPrintable(QString("operation %1").arg(n)), QCOMPARE_GE(left.size(), acked.size()));
                 QVERIFY(std::equal(acked.begin(), acked.end(), left.begin()));
                 QVERIFY(append(*log, batch_of(1, "after", 9000)));
 
@@ -179,8 +179,8 @@ private slots:
                 QCOMPARE_NE(log, nullptr);
 
                 const auto left = batches(*log, Offset(0));
-                QVERIFY2(left.size() >= flushed && left.size() <= written.size(),
-                         qPrintable(QString("seed %1").arg(seed)));
+                FOR_CASE(qPrintable(QString("seed %1").arg(seed)), QCOMPARE_GE(left.size(), flushed));
+                FOR_CASE(qPrintable(QString("seed %1").arg(seed)), QCOMPARE_LE(left.size(), written.size()));
                 QVERIFY(std::equal(left.begin(), left.end(), written.begin()));
                 written = left;
 

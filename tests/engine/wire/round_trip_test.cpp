@@ -44,10 +44,9 @@ private slots:
                 const auto received = type.make();
                 const auto decoded = wire::decode(base::Buffer::of(bytes), version, *received);
                 QVERIFY2(decoded.has_value(), what.c_str());
-                QVERIFY2(wire::to_json(*received, version, wire::RecordsAs::base64) ==
-                             wire::to_json(*sent, version, wire::RecordsAs::base64),
-                         what.c_str());
-                QVERIFY2(flat(wire::encode(*received, version)) == bytes, what.c_str());
+                FOR_CASE(what, QCOMPARE(wire::to_json(*received, version, wire::RecordsAs::base64),
+                                        wire::to_json(*sent, version, wire::RecordsAs::base64)));
+                FOR_CASE(what, QCOMPARE(flat(wire::encode(*received, version)), bytes));
             }
         });
     }
@@ -87,7 +86,7 @@ private slots:
             QVERIFY2(wire::decode_prefix(base::Buffer::of(bytes), version, *received).has_value(),
                      what.c_str());
             bytes.pop_back();
-            QVERIFY2(flat(wire::encode(*received, version)) == bytes, what.c_str());
+            FOR_CASE(what, QCOMPARE(flat(wire::encode(*received, version)), bytes));
         });
     }
     void corrupt_messages_do_not_crash_the_decoder() {

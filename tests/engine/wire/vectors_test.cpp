@@ -164,8 +164,8 @@ void VectorsTest::flexible_versions_match_kafka() {
         const auto message = make(v);
         if (!message || !v.flexible) continue;
         QVERIFY2(message->info().versions.contain(v.version), where(v).c_str());
-        QVERIFY2(message->info().key == v.key, where(v).c_str());
-        QVERIFY2((v.version >= message->info().flexible_since) == *v.flexible, where(v).c_str());
+        FOR_CASE(where(v), QCOMPARE(message->info().key, v.key));
+        FOR_CASE(where(v), QCOMPARE(v.version >= message->info().flexible_since, *v.flexible));
     }
 }
 

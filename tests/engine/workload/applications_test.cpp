@@ -308,7 +308,7 @@ private slots:
         const auto& all = shop.watch.applications;
         QVERIFY(shop.watch.wait_for([&] { return all.size() == 5; }));
         for (const char* name : {"shop", "shop-2", "billing-1", "billing-2", "billing"})
-            QVERIFY2(shop.at(name).id > 0, name);
+            FOR_CASE(name, QCOMPARE_GT(shop.at(name).id, 0));
     }
 };
 

@@ -339,7 +339,7 @@ private slots:
         for (const QString& text : {body, u"curl ${URL} \\\n -d '%1' -u ${USER}"_s.arg(body),
                                     ui::connectorConfigText(expected, ui::ConfigSyntax::json),
                                     ui::connectorConfigText(expected, ui::ConfigSyntax::properties)})
-            QVERIFY2(ui::parseConnectorConfig(text).value() == expected, qPrintable(text));
+            FOR_CASE(qPrintable(text), QCOMPARE(ui::parseConnectorConfig(text).value(), expected));
 
         for (const QString& text : {u"{\n\"a\" 1}"_s, u"a=1\nsecret"_s})
             VERIFY_STARTS_WITH(ui::parseConnectorConfig(text).error().detail, "line 2");

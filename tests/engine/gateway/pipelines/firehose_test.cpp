@@ -134,7 +134,7 @@ private slots:
             {lambda_processor("NumberOfRetries", "nan"), "NumberOfRetries"}};
         for (const auto& [members, cause] : cases) {
             const auto settings = firehose_settings(members);
-            QVERIFY2(!settings && settings.error().detail.find(cause) != std::string::npos, cause);
+            VERIFY_FAILS_WITH(settings, cause);
         }
     }
     void the_buffer_is_flushed_by_size_or_by_time() {
