@@ -15,7 +15,7 @@ namespace base {
 
 /// `From` converts to `Wanted`, and cannot be mistaken for `Other`.
 template <class From, class Wanted, class Other>
-concept ConvertsOnlyTo = std::is_convertible_v<From, Wanted> && !std::is_constructible_v<Other, From>;
+concept ConvertsOnlyTo = std::is_convertible_v<From, Wanted> && !std::is_convertible_v<From, Other>;
 
 /// Moving a T or an E must not throw.
 template <class T = void, class E = Error>

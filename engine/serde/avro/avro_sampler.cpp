@@ -130,7 +130,7 @@ SchemaResult<std::string> sample(const TypeGraph& graph, base::Rng& rng) {
         ByteReader in(base::as_bytes(sampler.bytes()));
         JsonWriter out(4 * max_sample_bytes);
         decode(graph, in, out);
-        if (in.ok() && !out.full()) return {boost::system::in_place_value, out.take()};
+        if (in.ok() && !out.full()) return out.take();
     }
 
     return SchemaError{"the values of the schema are too large for a sample"};

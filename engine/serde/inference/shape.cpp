@@ -77,12 +77,12 @@ SchemaResult<std::string> infer_schema(SchemaType type, std::string_view name,
         }
     }
 
-    if (type == SchemaType::protobuf) return {boost::system::in_place_value, to_protobuf(shape, name)};
+    if (type == SchemaType::protobuf) return to_protobuf(shape, name);
 
     const auto tree =
         parse_json(type == SchemaType::avro ? to_avro(shape, name) : to_json_schema(shape, name));
     if (!tree) return tree.error();
-    return {boost::system::in_place_value, tree->pretty()};
+    return tree->pretty();
 }
 
 } // namespace serde

@@ -292,7 +292,7 @@ SchemaResult<std::string> generate_sample(const Subschema& schema, base::Rng& rn
             if (!value) continue;
 
             const auto violation = validate(schema, *value, budget);
-            if (!violation) return {boost::system::in_place_value, value->text()};
+            if (!violation) return value->text();
             error = error_at(*value, violation->node, violation->message);
         }
     } catch (const Undecidable& problem) {

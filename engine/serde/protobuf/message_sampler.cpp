@@ -17,7 +17,7 @@ public:
             return SchemaError{"the required fields of " + type.name +
                                " are recursive or too many for a sample"};
         }
-        return {boost::system::in_place_value, out_.take()};
+        return out_.take();
     }
 
 private:
