@@ -18,7 +18,7 @@ namespace {
 
 using Completion = ValueKind::Completion;
 
-constexpr std::array kinds{
+constexpr std::array value_kinds{
     ValueKind{"AZ", "the name of an AZ", Completion::azs},
     ValueKind{"AZ1", "two AZs, e.g. a b", Completion::azs},
     ValueKind{"AZ2", "two AZs, e.g. a b", Completion::azs},
@@ -240,8 +240,8 @@ private:
 } // namespace
 
 const ValueKind* find_value_kind(std::string_view word) {
-    const auto found = std::ranges::find(kinds, placeholder_name(word), &ValueKind::placeholder);
-    return found == kinds.end() ? nullptr : &*found;
+    const auto found = std::ranges::find(value_kinds, placeholder_name(word), &ValueKind::placeholder);
+    return found == value_kinds.end() ? nullptr : &*found;
 }
 
 std::string_view placeholder_name(std::string_view word) {

@@ -15,7 +15,7 @@
 namespace ui {
 namespace {
 
-constexpr int margin = 12;
+constexpr int hex_margin = 12;
 constexpr qint64 clipboardLimit = 16 << 20;
 
 QChar printable(base::Byte byte) {
@@ -64,9 +64,9 @@ HexView::Geometry HexView::geometry() const {
     Geometry g{};
     g.charWidth = metrics.horizontalAdvance(QLatin1Char('0'));
     g.lineHeight = metrics.height() + 4;
-    g.hexAt = margin + (offsetDigits() + 2) * g.charWidth;
+    g.hexAt = hex_margin + (offsetDigits() + 2) * g.charWidth;
     g.textAt = g.hexAt + (hexColumn(perLine - 1) + 4) * g.charWidth;
-    g.width = g.textAt + perLine * g.charWidth + margin;
+    g.width = g.textAt + perLine * g.charWidth + hex_margin;
     return g;
 }
 
@@ -166,7 +166,8 @@ void HexView::paintLine(QPainter& painter, const Geometry& g, qint64 index, int 
     const auto [selectedFrom, selectedTo] = selection();
 
     painter.setPen(c.textFaint);
-    painter.drawText(margin, baseline, QStringLiteral("%1").arg(from, offsetDigits(), 16, QLatin1Char('0')));
+    painter.drawText(hex_margin, baseline,
+                     QStringLiteral("%1").arg(from, offsetDigits(), 16, QLatin1Char('0')));
 
     for (int i = 0; i < perLine && from + i < size(); ++i) {
         const base::Byte byte = bytes_.data()[from + i];
@@ -197,7 +198,7 @@ void HexView::paintEvent(QPaintEvent* event) {
 
     if (bytes_.empty()) {
         painter.setPen(style::colors().textMuted);
-        painter.drawText(viewport()->rect().adjusted(margin, margin, -margin, -margin),
+        painter.drawText(viewport()->rect().adjusted(hex_margin, hex_margin, -hex_margin, -hex_margin),
                          tr("There are no bytes."));
         return;
     }

@@ -10,8 +10,8 @@
 namespace ui {
 namespace {
 
-constexpr qreal height = 20;
-constexpr qreal side = 8;
+constexpr qreal replica_chip_height = 20;
+constexpr qreal replica_chip_padding = 8;
 constexpr qreal hatch_width = 11; ///< The hatched area marks a replica that is catching up.
 
 QString textOf(const ReplicaChip& chip, ChipSize size) {
@@ -41,7 +41,7 @@ QFont chipFont() {
 }
 
 qreal chipWidth(const ReplicaChip& chip, ChipSize size) {
-    const qreal text = style::tabularWidth(chipFont(), textOf(chip, size)) + 2 * side;
+    const qreal text = style::tabularWidth(chipFont(), textOf(chip, size)) + 2 * replica_chip_padding;
     const qreal extra = chip.kind() == ReplicaChip::Kind::catching_up ? hatch_width - 2 : 0;
     return std::max(size == ChipSize::full ? 58.0 : 26.0, text + extra);
 }
@@ -102,7 +102,8 @@ void drawChips(QPainter& painter, const QRectF& rect, const QList<ReplicaChip>& 
         const qreal width = chipWidth(chip, size);
         if (x + width > rect.right() + 1) break;
 
-        drawChip(painter, {x, rect.center().y() - height / 2 + 0.5, width, height}, chip, size);
+        drawChip(painter, {x, rect.center().y() - replica_chip_height / 2 + 0.5, width, replica_chip_height},
+                 chip, size);
         x += width + chip_gap;
     }
 }

@@ -22,8 +22,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qreal gap = 4;
-constexpr qreal inset = 10;
+constexpr qreal client_gap = 4;
+constexpr qreal client_inset = 10;
 
 qreal captionHeight() {
     return QFontMetricsF(style::font(style::Text::caption)).height();
@@ -133,7 +133,7 @@ ClientList::Line ClientList::describe(const api::ClientTraffic& client, bool rea
 
 QSize ClientList::sizeHint() const {
     const auto shown = static_cast<qreal>(std::min(lines_.size(), max_lines));
-    qreal height = captionHeight() + 2 + shown * (lineHeight() + gap);
+    qreal height = captionHeight() + 2 + shown * (lineHeight() + client_gap);
     if (lines_.size() > max_lines) height += captionHeight();
     return {200, qRound(height)};
 }
@@ -143,8 +143,9 @@ QSize ClientList::minimumSizeHint() const {
 }
 
 QRectF ClientList::place(std::size_t line) const {
-    const qreal top = captionHeight() + gap + 2 + static_cast<qreal>(line) * (lineHeight() + gap);
-    return {0, top - gap / 2, static_cast<qreal>(width()), lineHeight()};
+    const qreal top =
+        captionHeight() + client_gap + 2 + static_cast<qreal>(line) * (lineHeight() + client_gap);
+    return {0, top - client_gap / 2, static_cast<qreal>(width()), lineHeight()};
 }
 
 void ClientList::paintEvent(QPaintEvent*) {
@@ -167,13 +168,13 @@ void ClientList::paintEvent(QPaintEvent*) {
         painter.setBrush(c.surface);
         painter.drawRoundedRect(line.adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
 
-        const QRectF text = line.adjusted(inset, 0, -inset, 0);
-        const qreal wanted = metrics.horizontalAdvance(name) + inset;
+        const QRectF text = line.adjusted(client_inset, 0, -client_inset, 0);
+        const qreal wanted = metrics.horizontalAdvance(name) + client_inset;
         const QString& usageText = wanted + style::tabularWidth(caption, use) <= text.width() ? use : brief;
         painter.setPen(problem ? problem->text : c.textMuted);
         style::drawTabular(painter, text, Qt::AlignRight | Qt::AlignVCenter, usageText);
 
-        const qreal left = text.width() - style::tabularWidth(caption, usageText) - inset;
+        const qreal left = text.width() - style::tabularWidth(caption, usageText) - client_inset;
         painter.setPen(c.text);
         painter.drawText(text, Qt::AlignLeft | Qt::AlignVCenter,
                          metrics.elidedText(name, Qt::ElideMiddle, left));

@@ -24,7 +24,7 @@ constexpr qreal right_inset = 14;
 constexpr qreal top_inset = 12;
 constexpr qreal spark_height = 18;
 constexpr qreal row_gap = 6;
-constexpr qreal square = 12;
+constexpr qreal square_side = 12;
 
 // The host part of "127.10.1.1:9092". The port is the same for all brokers and is shown in the tooltip.
 QString host(const std::string& address) {
@@ -135,7 +135,7 @@ qreal BrokerCard::lineHeight() const {
 QSize BrokerCard::sizeHint() const {
     qreal height = 2 * top_inset + lineHeight() * 2 + 2 * (spark_height + row_gap) + row_gap + 14;
     if (replicas_.total() > 0)
-        height += square + 8 + QFontMetricsF(style::font(style::Text::caption)).height() + 4;
+        height += square_side + 8 + QFontMetricsF(style::font(style::Text::caption)).height() + 4;
     return {240, qRound(height)};
 }
 
@@ -281,14 +281,14 @@ void BrokerCard::paintReplicas(QPainter& painter, const QRectF& rect) {
     const style::Colors& c = style::colors();
     using Kind = ReplicaChip::Kind;
     const QColor az = style::azColors(style::azIndex(row_.az)).line;
-    const qreal step = square + 4;
+    const qreal step = square_side + 4;
     const auto fit = static_cast<std::size_t>(std::max(1.0, std::floor((rect.width() + 4) / step)));
     const auto total = static_cast<std::size_t>(replicas_.total());
 
     if (total <= std::min(fit, BrokerReplicas::max_squares)) {
         qreal x = rect.left();
         for (const Kind kind : replicas_.squares) {
-            drawReplicaCell(painter, {x, rect.top(), square, square}, kind, az);
+            drawReplicaCell(painter, {x, rect.top(), square_side, square_side}, kind, az);
             x += step;
         }
     } else {
@@ -303,7 +303,7 @@ void BrokerCard::paintReplicas(QPainter& painter, const QRectF& rect) {
             shown = std::min(shown, left);
             left -= shown;
             for (std::size_t i = 0; i < shown; ++i, x += step)
-                drawReplicaCell(painter, {x, rect.top(), square, square}, static_cast<Kind>(k), az);
+                drawReplicaCell(painter, {x, rect.top(), square_side, square_side}, static_cast<Kind>(k), az);
         }
     }
 
@@ -321,9 +321,9 @@ void BrokerCard::paintReplicas(QPainter& painter, const QRectF& rect) {
     painter.setFont(caption);
     painter.setPen(c.textMuted);
     const QString text = QFontMetricsF(caption).elidedText(words.join(u"  "_s), Qt::ElideRight, rect.width());
-    style::drawTabular(painter,
-                       {rect.left(), rect.top() + square + 4, rect.width(), QFontMetricsF(caption).height()},
-                       Qt::AlignLeft, text);
+    style::drawTabular(
+        painter, {rect.left(), rect.top() + square_side + 4, rect.width(), QFontMetricsF(caption).height()},
+        Qt::AlignLeft, text);
 }
 
 ControllerCard::ControllerCard(QWidget* parent) : NodeCard(parent) {}

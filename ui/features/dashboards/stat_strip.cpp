@@ -12,7 +12,7 @@ namespace ui {
 namespace {
 
 constexpr qreal strip_padding = 16;
-constexpr qreal top = 10;
+constexpr qreal strip_top = 10;
 constexpr qreal unit_gap = 5;
 
 QColor toneColor(style::Tone tone) {
@@ -78,7 +78,7 @@ QSize StatStrip::sizeHint() const {
     for (const Stat& item : stats_) width += widthOf(item) + 16;
     const QFontMetricsF caption(style::font(style::Text::caption));
     const QFontMetricsF number(style::font(style::Text::headline));
-    return {qRound(width), qRound(2 * top + caption.height() + number.height() + 2)};
+    return {qRound(width), qRound(2 * strip_top + caption.height() + number.height() + 2)};
 }
 
 QSize StatStrip::minimumSizeHint() const {
@@ -115,10 +115,10 @@ void StatStrip::paintEvent(QPaintEvent* event) {
 
         painter.setFont(captionFont);
         painter.setPen(c.textMuted);
-        painter.drawText(QRectF(x, top, w + space, caption.height()), Qt::AlignLeft | Qt::AlignVCenter,
+        painter.drawText(QRectF(x, strip_top, w + space, caption.height()), Qt::AlignLeft | Qt::AlignVCenter,
                          item.caption);
 
-        const QRectF line(x, top + caption.height() + 2, w + 1, number.height());
+        const QRectF line(x, strip_top + caption.height() + 2, w + 1, number.height());
         painter.setFont(numberFont);
         painter.setPen(toneColor(item.tone));
         style::drawTabular(painter, line, Qt::AlignLeft, item.number);

@@ -25,7 +25,7 @@ printf 'customer-42:{"total": 12.50}\n' | kcat -b $B -t @T -P -K:
 kcat -b $B -t @T -C -o beginning -e -f '%p @ %o  %k  %s\n'
 )";
 
-constexpr auto properties = R"(bootstrap.servers=@B
+constexpr auto properties_snippet = R"(bootstrap.servers=@B
 security.protocol=PLAINTEXT
 
 # producer
@@ -148,7 +148,8 @@ std::vector<Snippet> connectSnippets(const QString& bootstrap, const QString& to
          fillPlaceholders(kcat, bootstrap, topic, u'"') + registryText(api::ClientLanguage::kcat)},
         {ConnectSnippets::tr("Java properties"),
          ConnectSnippets::tr("for kafka-clients, Kafka's own tools, Spring and the rest of the JVM"),
-         fillPlaceholders(properties, bootstrap, topic, u'"') + registryText(api::ClientLanguage::java)},
+         fillPlaceholders(properties_snippet, bootstrap, topic, u'"') +
+             registryText(api::ClientLanguage::java)},
         {u"kafka-python"_s, u"pip install kafka-python"_s,
          fillPlaceholders(kafka_python, bootstrap, topic, u'"') + registryText(api::ClientLanguage::python)},
         {u"confluent-kafka"_s, u"pip install confluent-kafka"_s,

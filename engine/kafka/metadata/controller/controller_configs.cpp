@@ -19,7 +19,7 @@ base::Error invalid_request(std::string why) {
     return {ErrorCode::invalid_request, std::move(why)};
 }
 
-enum class Operation : std::int8_t { set = 0, remove = 1, append = 2, subtract = 3 };
+enum class ConfigOperation : std::int8_t { set = 0, remove = 1, append = 2, subtract = 3 };
 
 /// Returns the resources that occur in the request more than once.
 template <class Resources>
@@ -71,19 +71,19 @@ std::string apply_list_operation(std::string_view present, std::string_view chan
 using Alterable = wire::IncrementalAlterConfigsRequest::AlterableConfig;
 
 base::Result<> change(ClusterImage::Configs& configs, ConfigResourceType type, const Alterable& config) {
-    const auto operation = static_cast<Operation>(config.config_operation);
-    if (operation == Operation::set) {
+    const auto operation = static_cast<ConfigOperation>(config.config_operation);
+    if (operation == ConfigOperation::set) {
         configs[config.name] = *config.value;
         return {};
     }
-    if (operation == Operation::remove) {
+    if (operation == ConfigOperation::remove) {
         configs.erase(config.name);
         return {};
     }
 
-    if (operation != Operation::append && operation != Operation::subtract)
+    if (operation != ConfigOperation::append && operation != ConfigOperation::subtract)
         return invalid_request(fmt::format("Unknown operation type {}.", config.config_operation));
-    const bool append = operation == Operation::append;
+    const bool append = operation == ConfigOperation::append;
     const ConfigDefinition* definition = find_config(type, config.name);
     if (definition == nullptr || definition->type != ConfigType::list) {
         return base::Error{ErrorCode::invalid_config,
@@ -255,7 +255,7 @@ base::Result<ControllerCore::Records> ControllerCore::set_configs(const ConfigRe
 Decision<wire::IncrementalAlterConfigsResponse>
 ControllerCore::incremental_alter_configs(const wire::IncrementalAlterConfigsRequest& request) {
     const auto may_be_null = [](const Alterable& config) {
-        return config.config_operation == static_cast<std::int8_t>(Operation::remove);
+        return config.config_operation == static_cast<std::int8_t>(ConfigOperation::remove);
     };
 
     const auto alter = [&](const ConfigResource& resource, const auto& requested) -> base::Result<Records> {
