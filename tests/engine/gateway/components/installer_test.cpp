@@ -1,3 +1,4 @@
+#include "base/stop_source.h"
 #include "services/components/installer.h"
 
 #include "aws/gateway/account.h"
@@ -41,7 +42,7 @@ for name in ('one', 'two'):
 
     void a_cancelled_installation_resumes_once_for_two_installers() {
         const components::Component component{"example", "Example", "1", "", "", 0, 0, requirements_};
-        std::stop_source stop;
+        std::stop_source stop = base::make_stop_source();
         bool was_removable = true;
         const auto cancelled = components::install(
             component, cache_,
