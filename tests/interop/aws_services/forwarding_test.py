@@ -381,6 +381,24 @@ class Forwarding(unittest.TestCase):
                                    r'Topic:LITERAL:secret for request = Metadata .* MatchingAcl\(.*permissionType=DENY')
         self.assertNotIn('Denied', ''.join(until(lambda: lines_of('brokers'), 'broker logs')))
 
+    def test_only_a_missing_operation_counts_as_an_emulator_without_ec2(self):
+        request = aws.provisioned()
+        request['BrokerNodeGroupInfo']['SecurityGroups'] = ['sg-unread']
+
+        def create(status, code):
+            body = f'<Response><Errors><Error><Code>{code}</Code></Error></Errors></Response>'.encode()
+            with mock.patch.object(FakeEmulator, 'ec2', return_value=(status, body)):
+                return account.create('guarded', Provisioned=request)
+
+        with Folder() as folder, aws.Account(folder, '--upstream', f'http://127.0.0.1:{self.emulator.server_port}') as account:
+            for status, code in (401, 'AuthFailure'), (403, 'UnauthorizedOperation'), (400, 'Throttling'), (429, ''), (400, ''):
+                error = expect_error(create, status, code)
+                self.assertEqual(error[:2], (503, 'ServiceUnavailableException'))
+                self.assertIn(code or f'HTTP {status}', error[2])
+            self.assertEqual(account.kafka.list_clusters_v2()['ClusterInfoList'], [])
+
+            create(400, 'InvalidAction')
+
     def test_strict_mode_checks_the_emulators_subnets_and_buckets(self):
         self.account.call_raw('PutSettings', strict=True)
         self.addCleanup(self.account.call_raw, 'PutSettings', strict=False)

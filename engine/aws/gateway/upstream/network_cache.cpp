@@ -44,6 +44,19 @@ std::vector<net::IngressRule> tcp_rules_of(pugi::xml_node group) {
     return rules;
 }
 
+/// Returns whether the emulator lacks EC2 or the operation. After any other error, the rules are unknown.
+bool is_missing_ec2_operation(const pipelines::AwsError& error) {
+    if (error.status != 400 && error.status != 404 && error.status != 405) return false;
+
+    // A response without an error code is named after its status.
+    for (const char* code :
+         {"InvalidAction", "UnknownOperation", "UnknownOperationException", "UnknownService",
+          "UnsupportedOperation", "NotImplemented", "MethodNotAllowed", "HTTP 404", "HTTP 405"}) {
+        if (error.code == code) return true;
+    }
+    return false;
+}
+
 /// Returns why the upstream could not be asked, or an empty string.
 std::string read_upstream_network(const pipelines::AwsClient& aws, const std::stop_token& stop,
                                   UpstreamNetwork& network) {
@@ -57,7 +70,12 @@ std::string read_upstream_network(const pipelines::AwsClient& aws, const std::st
                       .headers = {{"content-type", "application/x-www-form-urlencoded"}},
                       .body = aws_sdk::query_string({{"Action", action}, {"Version", "2016-11-15"}})},
                      stop);
-        if (!response && response.error().status / 100 == 4) continue; // This emulator has no EC2.
+        if (!response && is_missing_ec2_operation(response.error())) continue;
+        if (!response && response.error().status / 100 == 4) {
+            return fmt::format("The emulator refused {} with {}: {} Check that it allows this call for the "
+                               "access key 'test', and try again.",
+                               action, response.error().code, response.error().message);
+        }
         if (!response) return response.error().message;
         if (!document->load_buffer(response->body.data(), response->body.size()))
             return fmt::format("The emulator's response to {} is not valid XML.", action);
