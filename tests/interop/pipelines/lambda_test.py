@@ -213,6 +213,27 @@ class Plaintext(MappingTest):
             until(lambda: WRONG_CLUSTER in self.ctl('mapping', 'describe', self.name), 'the mapping refuses the cluster')
             self.assertNotIn('second', [value for event in list(handler.events.queue) for value in values_of(event)])
 
+    def test_after_a_restart_only_a_new_self_managed_mapping_reads_a_recreated_cluster(self):
+        folder = self.enterContext(Folder())
+        with unrelated_server() as named, aws.Account(folder) as self.account:
+            handler = self.handler()
+            named.ctl('topic', 'create', self.name)
+            named.ctl('produce', self.name, stdin='first\n')
+            create = 'mapping', 'create', self.name, self.name, '--bootstrap-server', named.bootstrap, '--from-beginning'
+            self.uuid = self.ctl(*create).strip()
+            self.assertEqual(values_of(handler.next_event()), ['first'])
+
+        with unrelated_server() as other, aws.Account(folder) as self.account:
+            self.assertEqual(other.bootstrap, named.bootstrap)
+            other.ctl('topic', 'create', self.name)
+            other.ctl('produce', self.name, stdin='second\n')
+            self.assertIn('delete the mapping and create it again', self.await_problem(WRONG_CLUSTER)['fix'])
+            self.assertTrue(handler.events.empty())
+
+            self.account.client('lambda').delete_event_source_mapping(UUID=self.uuid)
+            self.ctl(*create)
+            self.assertEqual(values_of(handler.next_event()), ['second'])
+
     def test_a_command_has_the_credentials_of_its_role(self):
         iam, seen = self.account.client('iam'), pathlib.Path(self.enterContext(Folder()), 'environment')
         role = iam.create_role(RoleName='command', AssumeRolePolicyDocument=TRUST)['Role']['Arn']

@@ -105,6 +105,18 @@ std::optional<MappingProblem> configure_poller(AwsGateway& gateway, const EventS
     return std::nullopt;
 }
 
+/// The poller waits for the pin, so the ID is saved before the first record is read (decision 0145).
+void reconcile_cluster_pin(AwsGateway& gateway, EventSourceMapping& mapping,
+                           pipelines::MappingMonitor& monitor) {
+    if (mapping.pinned_cluster_id.empty()) {
+        mapping.pinned_cluster_id = monitor.found_cluster_id();
+        if (mapping.pinned_cluster_id.empty()) return;
+        gateway.save_progress();
+    }
+
+    monitor.pin_cluster_id(mapping.pinned_cluster_id);
+}
+
 } // namespace
 
 base::Result<pipelines::SourceConnection>
@@ -160,6 +172,7 @@ void MappingReconciler::reconcile_mapping(const std::string& uuid, EventSourceMa
                                           Running& running) {
     pipelines::PollerConfig config{.uuid = uuid};
     if (mapping) config.losses = running.losses.reconcile(gateway_, mapping->losses);
+    if (mapping) reconcile_cluster_pin(gateway_, *mapping, *running.monitor);
 
     std::optional<MappingProblem> problem;
     bool should_run = mapping && mapping->enabled;

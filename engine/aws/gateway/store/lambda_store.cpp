@@ -52,6 +52,7 @@ void EventSourceMapping::fields(base::JsonFields& f) {
     f("start", start_ms);
     f("startOffsets", start_offsets);
     f("losses", losses);
+    f.if_set("pinnedClusterId", pinned_cluster_id);
     f("modified", modified);
     f("settings", settings);
     f.if_set("schemaRegistry", schema_registry);

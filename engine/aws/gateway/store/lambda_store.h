@@ -74,6 +74,7 @@ struct EventSourceMapping {
     base::TimestampMs start_ms = 0;
     std::optional<pipelines::StartOffsets> start_offsets; ///< Unset until the brokers have reported them.
     pipelines::LossHistory losses;
+    std::string pinned_cluster_id; ///< The first cluster that a self-managed mapping reached, or empty.
     base::TimestampMs modified = 0;
     MappingSettings settings;
     SchemaRegistryConfig schema_registry;

@@ -72,6 +72,16 @@ void MappingMonitor::set_progress(std::optional<std::int64_t> lag, std::size_t b
     status_.next_flush = next_flush;
 }
 
+std::string MappingMonitor::found_cluster_id() const {
+    const std::lock_guard lock(mutex_);
+    return found_cluster_id_;
+}
+
+void MappingMonitor::set_found_cluster_id(std::string id) {
+    const std::lock_guard lock(mutex_);
+    found_cluster_id_ = std::move(id);
+}
+
 std::string MappingMonitor::pinned_cluster_id() const {
     const std::lock_guard lock(mutex_);
     return pinned_cluster_id_;

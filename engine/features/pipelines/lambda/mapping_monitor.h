@@ -39,7 +39,10 @@ public:
     void set_progress(std::optional<std::int64_t> lag, std::size_t buffered_bytes,
                       base::TimestampMs next_flush);
 
-    /// The cluster that a self-managed mapping reached first. It is empty until then.
+    /// The poller of a self-managed mapping reports the first cluster that has its topics. Empty until then.
+    std::string found_cluster_id() const;
+    void set_found_cluster_id(std::string id);
+    /// The poller's owner pins that ID once it has stored it. The poller reads nothing while it is empty.
     std::string pinned_cluster_id() const;
     void pin_cluster_id(std::string id);
 
@@ -55,6 +58,7 @@ private:
 
     mutable std::mutex mutex_;
     PipelineStatus status_;
+    std::string found_cluster_id_;
     std::string pinned_cluster_id_;
     std::int64_t retrying_ = 0; ///< The part of `status_.failed_records` that is not final.
     std::optional<MappingProblem> problem_;

@@ -26,6 +26,12 @@ MappingProblem mapping_source_problem(const SourceProblem& problem) {
     case SourceProblem::Kind::other:
         break;
     }
+
+    if (cause.find("INCONSISTENT_CLUSTER_ID") != cause.npos) {
+        return {"Connection error", cause,
+                "The mapping continues once the address leads to its own cluster. To read a re-created "
+                "cluster, delete the mapping and create it again."};
+    }
     return {"Connection error", cause,
             "Check that the cluster is running, and that the mapping's connection settings are correct."};
 }

@@ -292,7 +292,7 @@ private:
 };
 
 /// A self-managed mapping names only addresses, so it stays with the first cluster that has its topics.
-/// Waits for that cluster, or until `stop`.
+/// Waits until the ID of that cluster is stored, or until `stop`.
 std::string await_mapping_cluster_id(const PollerConfig& config, MappingMonitor& monitor,
                                      const std::stop_token& stop) {
     if (!config.connection.cluster_id.empty()) return config.connection.cluster_id;
@@ -304,7 +304,7 @@ std::string await_mapping_cluster_id(const PollerConfig& config, MappingMonitor&
         const auto found = lookup->ids(poller_tick);
         if (!found) continue;
         if (found->has_value()) {
-            monitor.pin_cluster_id((*found)->cluster_id);
+            monitor.set_found_cluster_id((*found)->cluster_id);
             break;
         }
 
@@ -316,6 +316,10 @@ std::string await_mapping_cluster_id(const PollerConfig& config, MappingMonitor&
         std::unique_lock lock(mutex);
         std::condition_variable_any().wait_for(lock, stop, cluster_id_retry_delay, [] { return false; });
     }
+
+    if (monitor.found_cluster_id().empty()) return {}; // It was stopped, or the cluster has no ID.
+    while (!stop.stop_requested() && monitor.pinned_cluster_id().empty())
+        std::this_thread::sleep_for(poller_tick);
     return monitor.pinned_cluster_id();
 }
 
