@@ -86,7 +86,7 @@ def provisioned(brokers=2, volume=10, **more):
 
 
 class Account(Server):
-    command = 'account'
+    command = 'aws serve'
 
     def __init__(self, folder, *arguments):
         super().__init__('--data-dir', folder, '--port', '0', *arguments)

@@ -113,7 +113,7 @@ class Server:
     ready_seconds = READY_SECONDS
 
     def __init__(self, *arguments, environment=None):
-        self.arguments = [CTL, self.command, *arguments]
+        self.arguments = [CTL, *self.command.split(), *arguments]
         self.environment = environment
         self.log = tempfile.TemporaryFile()
         self.final_log = ''

@@ -30,7 +30,7 @@ def edit_json(path, change):
 
 
 class AccountServer(Server):
-    command = 'account'
+    command = 'aws serve'
 
     def __init__(self, folder):
         super().__init__('--data-dir', folder, '--port', '0')
