@@ -114,7 +114,13 @@ std::string unknown_option(const Invocation& call, const std::string& name) {
 
     // For a misspelled alias, suggest the documented spelling.
     const Option* option = resolve_option(command, base::closest_spelling(name, option_spellings(command)));
-    const std::string_view meant = option ? option->name : std::string_view();
+    std::string_view meant = option ? option->name : std::string_view();
+
+    // Many other tools have a flag --json.
+    const std::vector<std::string_view> json_flag{"--json"};
+    if (!option && resolve_option(command, "--output") && !base::closest_spelling(name, json_flag).empty())
+        meant = "--output json";
+
     return fmt::format("{}: unknown option {}.{}", call.command_name, name, suggestion(meant));
 }
 
