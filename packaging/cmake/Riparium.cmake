@@ -32,7 +32,8 @@ if(RIPARIUM_WERROR)
 endif()
 if(RIPARIUM_SANITIZE)
     add_compile_options(-fsanitize=${RIPARIUM_SANITIZE} -fno-omit-frame-pointer)
-    set(CMAKE_CXX_FLAGS_DEBUG -g1) # A report needs only function names and lines.
+    # Inlining leaves far fewer functions to instrument, and a report needs only function names and lines.
+    set(CMAKE_CXX_FLAGS_DEBUG "-Og -g1")
     add_link_options(-fsanitize=${RIPARIUM_SANITIZE})
     add_compile_definitions(RIPARIUM_SANITIZED)
     if(RIPARIUM_SANITIZE MATCHES "thread")
@@ -91,6 +92,11 @@ function(riparium_batches target size headers)
         return()
     endif()
 
+    # Debug information, sanitizers and full optimisation need more memory for each file.
+    if(NOT CMAKE_BUILD_TYPE STREQUAL Quick)
+        math(EXPR size "${size} * 2 / 3")
+    endif()
+
     get_target_property(sources ${target} SOURCES)
     list(FILTER sources INCLUDE REGEX "\\.cpp$")
     list(LENGTH sources source_count)
@@ -112,15 +118,12 @@ function(riparium_optimise target)
     target_compile_options(${target} PRIVATE "$<$<CONFIG:Quick>:-O1>")
 endfunction()
 
-# riparium_library(NAME [OPTIMISE] [HEADERS set] [BATCH files] LINKS lib ...): the static library riparium_NAME of every .cpp below
+# riparium_library(NAME [OPTIMISE] [HEADERS set] LINKS lib ...): the static library riparium_NAME of every .cpp below
 # the current folder. See riparium_optimise and riparium_batches for the options. GENERATED: more sources, in the build folder.
 function(riparium_library name)
-    cmake_parse_arguments(ARG "OPTIMISE" "HEADERS;BATCH" "GENERATED;LINKS;PRIVATE_LINKS" ${ARGN})
+    cmake_parse_arguments(ARG "OPTIMISE" "HEADERS" "GENERATED;LINKS;PRIVATE_LINKS" ${ARGN})
     if(NOT ARG_HEADERS)
         set(ARG_HEADERS standard)
-    endif()
-    if(NOT ARG_BATCH)
-        set(ARG_BATCH 60)
     endif()
 
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp" "*.h")
@@ -137,7 +140,7 @@ function(riparium_library name)
         return()
     endif()
     add_library(riparium_${name} STATIC ${sources} ${ARG_GENERATED})
-    riparium_batches(riparium_${name} ${ARG_BATCH} ${ARG_HEADERS})
+    riparium_batches(riparium_${name} 60 ${ARG_HEADERS})
     if(ARG_OPTIMISE)
         riparium_optimise(riparium_${name})
     endif()
