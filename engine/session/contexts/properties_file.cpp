@@ -7,6 +7,7 @@
 #include "session/contexts/jaas.h"
 
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 
 namespace contexts {

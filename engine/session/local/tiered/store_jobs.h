@@ -7,6 +7,7 @@
 #include "kafka/node/disk_pool.h"
 
 #include <stop_token>
+#include <utility>
 
 namespace local {
 
