@@ -50,10 +50,14 @@ target_compile_definitions(riparium_asio INTERFACE BOOST_ASIO_SEPARATE_COMPILATI
 set(asio_headers <boost/asio/as_tuple.hpp> <boost/asio/co_spawn.hpp> <boost/asio/io_context.hpp> <boost/asio/ip/tcp.hpp>
                  <boost/asio/post.hpp> <boost/asio/steady_timer.hpp> <boost/asio/use_awaitable.hpp>)
 riparium_precompile(standard)
-riparium_precompile(asio LINKS riparium_asio HEADERS ${asio_headers} OWN_HEADERS <base/log.h> <io/net/loop.h>)
 riparium_precompile(session LINKS riparium_asio HEADERS ${asio_headers}
                     OWN_HEADERS <api/rows/row_store.h> <api/session.h> <base/json/members.h> <base/log.h> <base/text.h>
                                 <io/http/client.h> <io/net/loop.h>)
+
+riparium_precompile(optimised_standard)
+riparium_optimise(riparium_optimised_standard_headers)
+riparium_precompile(optimised_asio LINKS riparium_asio HEADERS ${asio_headers} OWN_HEADERS <base/log.h> <io/net/loop.h>)
+riparium_optimise(riparium_optimised_asio_headers)
 
 foreach(folder base platform io/crypto io/net io/http serde api metrics
                kafka/raft kafka/wire kafka/records kafka/storage kafka/metadata kafka/replica kafka/groups kafka/transactions

@@ -14,7 +14,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp" "*.h")
 qt_add_library(riparium_ui STATIC ${sources} "${CMAKE_SOURCE_DIR}/resources/riparium.qrc")
 riparium_moc(riparium_ui)
 set_target_properties(riparium_ui PROPERTIES AUTORCC ON)
-riparium_batches(riparium_ui 60 widgets)
+riparium_batches(riparium_ui 80 widgets)
 target_include_directories(riparium_ui PUBLIC "${CMAKE_SOURCE_DIR}" "${CMAKE_SOURCE_DIR}/engine")
 target_link_libraries(riparium_ui
     PUBLIC riparium_aws_types riparium_metrics riparium_capture riparium_kafka_connect_api riparium_sql_api

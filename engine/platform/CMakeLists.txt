@@ -1,1 +1,1 @@
-riparium_library(platform OPTIMISE LINKS riparium_base PRIVATE_LINKS ${CMAKE_DL_LIBS})
+riparium_library(platform LINKS riparium_base PRIVATE_LINKS ${CMAKE_DL_LIBS})

@@ -94,7 +94,7 @@ function(riparium_batches target size headers)
 
     # Debug information, sanitizers and full optimisation need more memory for each file.
     if(NOT CMAKE_BUILD_TYPE STREQUAL Quick)
-        math(EXPR size "${size} * 2 / 3")
+        math(EXPR size "(${size} + 1) / 2")
     endif()
 
     get_target_property(sources ${target} SOURCES)
@@ -113,9 +113,12 @@ function(riparium_moc target)
     set_target_properties(${target} PROPERTIES AUTOMOC ON AUTOMOC_EXECUTABLE "${CMAKE_BINARY_DIR}/moc")
 endfunction()
 
-# riparium_optimise(TARGET): the build type Quick optimises this target, because it runs for every record or every partition.
+# riparium_optimise(TARGET): the build type Quick optimises this target, because it runs for every record. Its precompiled headers
+# must be optimised too. GCC 12 accepts those of another level, but then applies some of their settings, or crashes.
 function(riparium_optimise target)
-    target_compile_options(${target} PRIVATE "$<$<CONFIG:Quick>:-O1>")
+    # Nearly all that -O2 gains here comes from its inlining.
+    set(inlining "$<$<CXX_COMPILER_ID:GNU>:-finline-small-functions;-finline-functions>")
+    target_compile_options(${target} PRIVATE "$<$<CONFIG:Quick>:-O1;${inlining}>")
 endfunction()
 
 # riparium_library(NAME [OPTIMISE] [HEADERS set] LINKS lib ...): the static library riparium_NAME of every .cpp below
@@ -140,9 +143,11 @@ function(riparium_library name)
         return()
     endif()
     add_library(riparium_${name} STATIC ${sources} ${ARG_GENERATED})
-    riparium_batches(riparium_${name} 60 ${ARG_HEADERS})
     if(ARG_OPTIMISE)
         riparium_optimise(riparium_${name})
+        riparium_batches(riparium_${name} 80 optimised_${ARG_HEADERS})
+    else()
+        riparium_batches(riparium_${name} 80 ${ARG_HEADERS})
     endif()
     target_include_directories(riparium_${name} PUBLIC "${CMAKE_SOURCE_DIR}/engine")
     target_link_libraries(riparium_${name} PUBLIC ${ARG_LINKS} PRIVATE ${ARG_PRIVATE_LINKS})

@@ -14,7 +14,7 @@ target_include_directories(riparium_sim PRIVATE "${CMAKE_SOURCE_DIR}/tests" "${C
 target_compile_definitions(riparium_sim PRIVATE RIPARIUM_PLANTED_BUGS RIPARIUM_INVARIANTS)
 # riparium_groups is linked only for its dependency RE2: the sources above define all of its symbols.
 target_link_libraries(riparium_sim PRIVATE riparium_records riparium_groups)
-riparium_batches(riparium_sim 60 standard)
+riparium_batches(riparium_sim 60 optimised_standard)
 riparium_optimise(riparium_sim)
 
 # Each model's seeds are divided into 16 parts. The first part is a default test, and the others are labelled slow.

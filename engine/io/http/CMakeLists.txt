@@ -1,1 +1,1 @@
-riparium_library(http HEADERS asio LINKS riparium_platform riparium_net PRIVATE_LINKS lazy_curl)
+riparium_library(http HEADERS session LINKS riparium_platform riparium_net PRIVATE_LINKS lazy_curl)

@@ -1,1 +1,1 @@
-riparium_library(groups OPTIMISE LINKS riparium_records PRIVATE_LINKS PkgConfig::RE2)
+riparium_library(groups LINKS riparium_records PRIVATE_LINKS PkgConfig::RE2)

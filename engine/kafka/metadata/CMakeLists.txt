@@ -1,1 +1,1 @@
-riparium_library(metadata OPTIMISE LINKS riparium_records)
+riparium_library(metadata LINKS riparium_records)

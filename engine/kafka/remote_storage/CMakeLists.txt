@@ -1,1 +1,1 @@
-riparium_library(remote_storage OPTIMISE LINKS riparium_platform riparium_tiering riparium_storage riparium_crypto)
+riparium_library(remote_storage LINKS riparium_platform riparium_tiering riparium_storage riparium_crypto)

@@ -1,1 +1,1 @@
-riparium_library(aws_sdk HEADERS asio LINKS riparium_platform riparium_iam riparium_http riparium_api PRIVATE_LINKS PkgConfig::PUGIXML)
+riparium_library(aws_sdk HEADERS session LINKS riparium_platform riparium_iam riparium_http riparium_api PRIVATE_LINKS PkgConfig::PUGIXML)

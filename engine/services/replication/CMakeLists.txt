@@ -1,1 +1,1 @@
-riparium_library(replication HEADERS asio LINKS riparium_client riparium_groups riparium_api riparium_crypto)
+riparium_library(replication HEADERS session LINKS riparium_client riparium_groups riparium_api riparium_crypto)

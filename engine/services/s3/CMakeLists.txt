@@ -1,1 +1,1 @@
-riparium_library(s3 HEADERS asio LINKS riparium_aws_sdk riparium_remote_storage)
+riparium_library(s3 HEADERS session LINKS riparium_aws_sdk riparium_remote_storage)
