@@ -215,6 +215,7 @@ public:
     /// Sends and removes the complete records in `text`. If `last`, the final one needs no delimiter. Prints
     /// the error and returns false on failure.
     bool send_complete_records(std::string& text, bool last) {
+        const bool has_encoder = options_.key_encoder || options_.value_encoder;
         std::vector<client::ProducerRecord> records;
         std::string_view rest = text;
         while (!rest.empty()) {
@@ -223,7 +224,7 @@ public:
 
             ++record_number_;
             auto record = parse_input_record(options_, importer_, rest.substr(0, end));
-            if (record) record = encode_record(options_, std::move(*record));
+            if (record && has_encoder) record = encode_record(options_, std::move(*record));
             if (!record) {
                 if (!options_.as_json) send(std::move(records));
                 return report_failure(
