@@ -95,7 +95,7 @@ void TopRecords::select_best() {
     const auto better = [this](const ScanRecord& a, const ScanRecord& b) {
         return end_ == End::last ? ranks_before(b, a) : ranks_before(a, b);
     };
-    std::sort(kept_.begin(), kept_.end(), better);
+    std::stable_sort(kept_.begin(), kept_.end(), better);
     if (kept_.size() < limit_) return;
 
     std::map<std::int32_t, std::size_t> seen;

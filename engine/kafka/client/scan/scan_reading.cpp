@@ -338,7 +338,7 @@ Awaitable<base::Result<>> Scan::State::take(ReaderPtr reader, const wire::FetchR
         }
     }
 
-    std::sort(live.begin(), live.end(), ranks_before);
+    std::stable_sort(live.begin(), live.end(), ranks_before);
     std::move(live.begin(), live.end(), std::back_inserter(ready));
 
     const auto recovered = co_await recover_positions(std::move(refused));
