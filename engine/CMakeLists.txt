@@ -10,7 +10,7 @@ pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(ARCHIVE REQUIRED libarchive)
 pkg_check_modules(READLINE REQUIRED readline)
 pkg_check_modules(YAML REQUIRED IMPORTED_TARGET yaml-cpp)
-pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
+pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET GLOBAL re2)
 string(REPLACE "0.0.0" "" RE2_VERSION "${RE2_VERSION}") # older releases do not state their version
 # Its -pthread changes nothing with a current C library, but it would not match the precompiled headers.
 set_property(TARGET PkgConfig::RE2 PROPERTY INTERFACE_COMPILE_OPTIONS "")

@@ -12,8 +12,7 @@ endforeach()
 add_executable(riparium_sim ${sources})
 target_include_directories(riparium_sim PRIVATE "${CMAKE_SOURCE_DIR}/tests" "${CMAKE_SOURCE_DIR}/engine")
 target_compile_definitions(riparium_sim PRIVATE RIPARIUM_PLANTED_BUGS RIPARIUM_INVARIANTS)
-# riparium_groups is linked only for its dependency RE2: the sources above define all of its symbols.
-target_link_libraries(riparium_sim PRIVATE riparium_records riparium_groups)
+target_link_libraries(riparium_sim PRIVATE riparium_records PkgConfig::RE2)
 riparium_batches(riparium_sim 60 optimised_standard)
 riparium_optimise(riparium_sim)
 
