@@ -439,7 +439,7 @@ class SecurityGroups(unittest.TestCase):
 
             self.expect('answered')
             until(lambda: 'placeholder_groups' in ctl_output(account.data_dir('lenient'), 'status', '-o', 'json'), 'the warning')
-            self.assertIn('aws_endpoint', ctl_output(account.data_dir('lenient'), 'status', '-o', 'json'))
+            until(lambda: 'aws_endpoint' in ctl_output(account.data_dir('lenient'), 'status', '-o', 'json'), 'the endpoint')
 
             account.call_raw('PutSettings', strict=True)
             self.expect('unanswered')
