@@ -18,12 +18,19 @@ double unreported_records(const RowStore& rows, const std::string& name) {
     return topic->second.records_in_rate * static_cast<double>(max_age_ms) / 1000;
 }
 
+/// A partition that none of its replicas leads keeps its last reported end, which the next leader may not
+/// have.
+bool is_log_end_unknown(const PartitionRow& row) {
+    const bool is_offline = row.leader < 0 && !row.replicas.empty();
+    return row.offsets_unknown || is_offline;
+}
+
 bool may_have_records(const RowStore& rows, const PartitionKey& key) {
     const auto found = rows.partitions.find(key);
     if (found == rows.partitions.end()) return false;
 
     const PartitionRow& row = found->second;
-    return row.offsets_unknown || row.high_watermark > row.log_start_offset;
+    return is_log_end_unknown(row) || row.high_watermark > row.log_start_offset;
 }
 
 } // namespace
@@ -53,7 +60,7 @@ std::optional<std::int64_t> lag_between(std::int64_t committed, std::int64_t end
 
 std::optional<std::int64_t> lag_of(const RowStore& rows, const PartitionRow& partition,
                                    const GroupOffset& committed) {
-    if (partition.offsets_unknown || committed.state != CommitState::valid) return std::nullopt;
+    if (is_log_end_unknown(partition) || committed.state != CommitState::valid) return std::nullopt;
 
     const std::int64_t offset = committed.offset, end = partition.high_watermark;
     const bool is_end_outdated =
@@ -105,7 +112,7 @@ std::optional<std::int64_t> lag_of(const RowStore& rows, const LoadGeneratorRow&
         const auto found = rows.partitions.find({assigned.topic, assigned.partition});
         if (found == rows.partitions.end()) continue;
         const PartitionRow& row = found->second;
-        if (row.offsets_unknown) return std::nullopt;
+        if (is_log_end_unknown(row)) return std::nullopt;
 
         const std::int64_t first = plan->from_beginning ? row.log_start_offset : row.high_watermark;
         const std::int64_t next = assigned.position >= 0 ? assigned.position : first;

@@ -96,6 +96,17 @@ private slots:
         QCOMPARE(lag_of(rows, group).records(), 10);
     }
 
+    void an_offline_partition_has_no_lag() {
+        RowStore rows = two_partitions();
+        rows.partitions[{"orders", 1}].leader = -1;
+        Group group;
+        group.offsets = {{"orders", 0, 90}, {"orders", 1, 0}};
+
+        QVERIFY(!lag_of(rows, group.offsets.back()));
+        QVERIFY(lag_of(rows, group).is_partial());
+        QCOMPARE(lag_of(rows, group).records(), 10);
+    }
+
     void an_outage_makes_a_dump_incomplete_but_a_denial_only_warns() {
         ResourcesResponse dump;
         add_unread_part(dump, DumpGap::Part::resources,

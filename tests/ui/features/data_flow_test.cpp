@@ -130,6 +130,13 @@ private slots:
         inputs.groups["billing"].topics["in"].lag = 7;
         QCOMPARE(ui::buildFlowGraph(inputs).edges.begin()->second.lag, 7);
     }
+    void a_partial_lag_is_shown_as_a_lower_bound() {
+        ui::FlowGroup group;
+        group.topics["in"].lag = 7;
+        group.topics["offline"].isLagPartial = true;
+
+        QCOMPARE(ui::lagFact(group.lag(), group.isLagPartial()), u"lag ≥ 7"_s);
+    }
     void commit_rates_stand_in_where_fetches_cannot_be_attributed() {
         auto inputs = flowInputs({flowRead("rdkafka", "in", 100)});
         inputs.groups["a"] = {.topics = {{"in", {0, 30}}}, .clientIds = {"rdkafka"}};

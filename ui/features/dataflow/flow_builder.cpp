@@ -49,7 +49,7 @@ FlowNode groupNode(const QString& id, const FlowGroup& group) {
             .kind = FlowKind::group,
             .caption = group.isShareGroup ? DataFlow::tr("Share group") : DataFlow::tr("Consumer group"),
             .name = id,
-            .status = joinFacts({lagFact(group.lag()),
+            .status = joinFacts({lagFact(group.lag(), group.isLagPartial()),
                                  group.isLagRising ? DataFlow::tr("rising")
                                                    : DataFlow::tr("%n member(s)", nullptr, group.members)}),
             .health = group.isLagRising ? FlowHealth::warning : FlowHealth::ok,
@@ -169,6 +169,7 @@ private:
 
             FlowEdge& edge = topicEdge(node, qt(name), false);
             edge.lag = topic.lag;
+            edge.isLagPartial = topic.isLagPartial;
             if (topic.lag > 0) edge.health = graph_.nodes[node].health;
             if (topic.lag || topic.commitRate)
                 progress_.try_emplace({topicNodeId(qt(name)), node}, topic.commitRate);
@@ -321,6 +322,10 @@ std::optional<qint64> FlowGroup::lag() const {
     for (const auto& [name, topic] : topics)
         if (topic.lag || topic.commitRate) sum.add(topic.lag);
     return sum.records();
+}
+
+bool FlowGroup::isLagPartial() const {
+    return std::ranges::any_of(topics, [](const auto& entry) { return entry.second.isLagPartial; });
 }
 
 FlowGraph buildFlowGraph(const FlowInputs& inputs) {

@@ -14,6 +14,7 @@ struct FlowGroup {
     struct Topic {
         std::optional<qint64> lag;
         std::optional<double> commitRate; ///< How fast the committed offsets advance, per second.
+        bool isLagPartial = false;        ///< The lag of some partitions is unknown.
     };
     std::map<std::string, Topic> topics;
     std::set<std::string> clientIds; ///< Of its members, if they are known.
@@ -22,6 +23,8 @@ struct FlowGroup {
 
     /// The sum over all topics, including internal ones. Unset if none is known.
     std::optional<qint64> lag() const;
+    /// Whether lag() is a lower bound.
+    bool isLagPartial() const;
 };
 
 struct FlowInputs {

@@ -1,5 +1,7 @@
 #include "ui/features/dataflow/flow_detail.h"
 
+#include "ui/core/models/data_status.h"
+
 namespace ui {
 
 using namespace Qt::StringLiterals;
@@ -22,13 +24,16 @@ Line flowEdgeLine(const FlowNode& neighbor, const FlowEdge& edge, bool upstream)
     const QString errors = edge.errors == 0 ? QString(format::none)
                                             : u"%1 × %2"_s.arg(format::number(edge.errors), edge.lastError);
 
+    LineCell lag = countCell(edge.lag);
+    if (edge.lag) lag.text = sumText(lag.text, edge.isLagPartial);
+
     Line line(RowKey::of(NeighborKey{neighbor.id, upstream}));
     line[NeighborColumn::direction] = {upstream ? DataFlow::tr("Upstream") : DataFlow::tr("Downstream"),
                                        upstream ? 0 : 1};
     line[NeighborColumn::name] = {neighbor.name, {}, neighbor.caption};
     line[NeighborColumn::records] = flowRateCell(edge.recordsRate, format::recordRate);
     line[NeighborColumn::throughput] = flowRateCell(edge.bytesRate, format::byteRate);
-    line[NeighborColumn::lag] = countCell(edge.lag);
+    line[NeighborColumn::lag] = lag;
     line[NeighborColumn::errors] = {errors, edge.errors, edge.lastError, edge.errors > 0};
     return line;
 }

@@ -36,6 +36,7 @@ struct FlowEdge {
     qint64 errors = 0;
     QString lastError;
     FlowHealth health = FlowHealth::ok;
+    bool isLagPartial = false; ///< `lag` is a lower bound.
     bool operator==(const FlowEdge&) const = default;
 };
 

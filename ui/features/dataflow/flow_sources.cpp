@@ -87,9 +87,11 @@ std::map<std::string, FlowGroup> FlowSources::groups() {
         FlowGroup& group = all[row.id] = {.members = row.members, .isLagRising = isRising};
         for (const api::GroupOffset& place : row.offsets) {
             if (!group.topics.contains(place.topic)) {
+                const api::LagSum lag = api::lag_of(bridge.rows(), row.offsets, place.topic);
                 group.topics[place.topic] = {
-                    knowsLag ? api::lag_of(bridge.rows(), row.offsets, place.topic).records() : std::nullopt,
-                    lags.commitRates().rate(row.id, place.topic, windowSeconds_ * qint64{1000}, now)};
+                    knowsLag ? lag.records() : std::nullopt,
+                    lags.commitRates().rate(row.id, place.topic, windowSeconds_ * qint64{1000}, now),
+                    lag.is_partial()};
             }
         }
     }

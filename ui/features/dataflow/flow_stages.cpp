@@ -1,5 +1,6 @@
 #include "ui/features/dataflow/flow_stages.h"
 
+#include "ui/core/models/data_status.h"
 #include "ui/core/style/format.h"
 
 namespace ui {
@@ -16,10 +17,12 @@ FlowNode externalNode(bool isSource, const QString& caption, const QString& name
     return node;
 }
 
-QString lagFact(std::optional<qint64> lag) {
+QString lagFact(std::optional<qint64> lag, bool isPartial) {
     if (!lag) return {};
-    return DataFlow::tr("lag %1").arg(*lag < 100'000 ? format::number(*lag)
-                                                     : format::shortNumber(static_cast<double>(*lag)));
+
+    const QString count =
+        *lag < 100'000 ? format::number(*lag) : format::shortNumber(static_cast<double>(*lag));
+    return DataFlow::tr("lag %1").arg(sumText(count, isPartial));
 }
 
 } // namespace ui

@@ -23,6 +23,6 @@ struct FlowStage {
 FlowNode externalNode(bool isSource, const QString& caption, const QString& name, const QString& status = {});
 
 /// "lag 8 204", or an empty string if the lag is unknown.
-QString lagFact(std::optional<qint64> lag);
+QString lagFact(std::optional<qint64> lag, bool isPartial = false);
 
 } // namespace ui

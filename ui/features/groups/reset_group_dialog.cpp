@@ -188,7 +188,10 @@ void ResetGroupDialog::propose(const std::vector<api::GroupOffset>& places,
     for (const api::GroupOffset& before : places) {
         const auto row = cluster_.bridge().partitions().find({before.topic, before.partition});
         if (row == cluster_.bridge().partitions().end()) continue; // The topic was deleted.
-        if (row->second.offsets_unknown) {
+
+        // Even a commit at the end has no lag if the end is unknown, as in an offline partition.
+        const api::GroupOffset atEnd{before.topic, before.partition, row->second.high_watermark};
+        if (!api::lag_of(cluster_.bridge().rows(), atEnd)) {
             return showPlanError(tr("The offsets of %1 are unknown. Try again when its leader responds.")
                                      .arg(partitionName(row->first)));
         }

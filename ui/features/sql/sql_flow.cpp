@@ -51,7 +51,7 @@ FlowContributor* makeSqlFlow(FlowSources& sources) {
 }
 
 FlowStage sqlQueryStage(const api::SqlQuery& query, const FlowGroup& group) {
-    const QString id = qt(query.id), lag = lagFact(group.lag());
+    const QString id = qt(query.id), lag = lagFact(group.lag(), group.isLagPartial());
     const bool fallsBehind = query.state == "RUNNING" && group.isLagRising;
 
     FlowStage stage;
