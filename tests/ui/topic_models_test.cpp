@@ -2,6 +2,8 @@
 
 #include "support/test_program.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/lines_model.h"
+#include "ui/core/models/partition_text.h"
 #include "ui/features/partitions/partitions_model.h"
 #include "ui/features/records/records_model.h"
 #include "ui/features/topics/topics_model.h"
@@ -43,6 +45,24 @@ private slots:
         cluster.put({row});
         QCOMPARE(changed.size(), 1);
         QCOMPARE(resets.size(), 0);
+    }
+    void a_topic_is_marked_while_a_partition_is_offline() {
+        rig::Cluster cluster;
+        cluster.put({rig::topic("solo")});
+        ui::TopicsModel model(*cluster.bridge);
+        const QModelIndex cell = model.index(0, ui::TopicsModel::partitions);
+
+        api::PartitionRow row;
+        row.key = {"solo", 0};
+        row.replicas = row.isr = {1};
+        cluster.session->next.partitions = {row};
+        cluster.bridge->drainNow();
+        QCOMPARE(cell.data().toString(), ui::displayName(api::PartitionState::offline));
+
+        row.leader = 1;
+        cluster.session->next.partitions = {row};
+        cluster.bridge->drainNow();
+        QVERIFY(!cell.data(ui::pillRole).isValid());
     }
     void added_and_removed_topics_insert_and_remove_single_rows() {
         rig::Cluster cluster;

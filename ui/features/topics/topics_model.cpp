@@ -4,6 +4,8 @@
 #include "api/rows/layout.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/data_status.h"
+#include "ui/core/models/lines_model.h"
+#include "ui/core/models/partition_text.h"
 #include "ui/core/models/quantity.h"
 #include "ui/core/models/record_text.h"
 #include "ui/core/style/format.h"
@@ -11,6 +13,8 @@
 
 #include <QDateTime>
 #include <cmath>
+#include <set>
+#include <utility>
 
 namespace ui {
 namespace {
@@ -66,14 +70,48 @@ TopicsModel::TopicsModel(SessionBridge& bridge, QObject* parent)
     : QAbstractTableModel(parent), bridge_(bridge) {
     connect(&bridge_, &SessionBridge::topicsChanged, this, &TopicsModel::merge);
     connect(&bridge_, &SessionBridge::reset, this, &TopicsModel::load);
+    connect(&bridge_, &SessionBridge::reachChanged, this, &TopicsModel::updateOutages);
+    connect(
+        &bridge_, &SessionBridge::partitionsChanged, this,
+        [this](const std::vector<api::PartitionKey>& changed, const std::vector<api::PartitionKey>& gone) {
+            std::set<std::string> affected;
+            for (const api::PartitionKey& key : changed) affected.insert(key.topic);
+            for (const api::PartitionKey& key : gone) affected.insert(key.topic);
+
+            for (const std::string& topicName : affected) updateOutage(topicName);
+        });
     load();
+}
+
+void TopicsModel::updateOutages() {
+    for (const auto& entry : bridge_.topics()) updateOutage(entry.second.name);
+}
+
+void TopicsModel::updateOutage(const std::string& topicName) {
+    Outage worst;
+    const auto& all = bridge_.partitions();
+    for (auto it = all.lower_bound({topicName, 0}); it != all.end() && it->first.topic == topicName; ++it) {
+        const api::PartitionState state = api::state_of(it->second, bridge_.reach());
+        if (state > worst.state) worst = {state, 0};
+        if (state == worst.state) ++worst.count;
+    }
+
+    const bool hasOutage = worst.state >= api::PartitionState::writes_wait;
+    const bool hasChanged =
+        hasOutage ? std::exchange(outages_[topicName], worst) != worst : outages_.erase(topicName) > 0;
+    if (!hasChanged) return;
+
+    const auto place = rows_.find(api::TopicKey{topicName});
+    if (place.found) emit dataChanged(index(place.row, partitions), index(place.row, partitions));
 }
 
 void TopicsModel::load() {
     beginResetModel();
     rows_.clear();
+    outages_.clear();
     for (const auto& [key, row] : bridge_.topics()) rows_.append(key, row);
     endResetModel();
+    updateOutages();
     updateScale();
 }
 
@@ -211,6 +249,15 @@ QVariant TopicsModel::data(const QModelIndex& index, int role) const {
     if (!index.isValid() || index.row() >= rows_.size()) return {};
 
     const api::TopicRow& row = rows_.at(index.row());
+    if (index.column() == partitions && outages_.contains(row.name)) {
+        const Outage& outage = outages_.at(row.name);
+        if (role == Qt::DisplayRole) return displayName(outage.state);
+        if (role == Qt::ToolTipRole) return partitionStateHelp(outage.state);
+        if (role == pillRole) return pillValue(stateColors(outage.state));
+        if (role == pillNoteRole)
+            return QStringLiteral("%1/%2").arg(format::number(outage.count), format::number(row.partitions));
+    }
+
     switch (role) {
     case Qt::DisplayRole:
         return text(row, index.column());

@@ -2,6 +2,7 @@
 // Table model of all topics, sorted by name. It mirrors the bridge's store and signals only the changed
 // cells, so it scales to 10,000 topics. UI thread.
 
+#include "api/analysis/partition_state.h"
 #include "ui/core/bridge/session_bridge.h"
 #include "ui/features/topics/keyed_rows.h"
 
@@ -33,7 +34,16 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
+    /// The worst state in which a topic's clients fail, and how many partitions are in it.
+    struct Outage {
+        api::PartitionState state = api::PartitionState::healthy;
+        int count = 0;
+        bool operator==(const Outage&) const = default;
+    };
+
     void load();
+    void updateOutages();
+    void updateOutage(const std::string& topicName);
     void merge(const std::vector<api::TopicKey>& changed, const std::vector<api::TopicKey>& gone);
     void upsert(const api::TopicKey& key, const api::TopicRow& row);
     void updateScale();
@@ -43,7 +53,8 @@ private:
 
     SessionBridge& bridge_;
     KeyedRows<api::TopicKey, api::TopicRow> rows_;
-    double fullScaleRate_ = 1000; ///< The incoming rate of a full bar.
+    std::map<std::string, Outage> outages_; ///< By topic, for those that have one.
+    double fullScaleRate_ = 1000;           ///< The incoming rate of a full bar.
 };
 
 /// Filters topics by words in the name, and omits hidden topics (internal_items.h).
