@@ -44,6 +44,20 @@ ui::ClusterContext& startCopyToStaging(rig::MigrationFixture& f) {
 class MigrationDialogsTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_topic_with_unknown_end_offsets_does_not_look_copied() {
+        const auto fractionIn = [](api::CopyPhase phase) {
+            api::CopyProgress progress;
+            progress.phase = phase;
+            progress.topics.emplace_back().topic = "orders";
+            return ui::copyTopicLines(progress).front()[ui::CopyProgressColumn::progress].order.toDouble();
+        };
+
+        QCOMPARE(fractionIn(api::CopyPhase::planning), 0.0);
+        QCOMPARE(fractionIn(api::CopyPhase::stopped), 0.0);
+        QCOMPARE(fractionIn(api::CopyPhase::failed), 0.0);
+        QCOMPARE(fractionIn(api::CopyPhase::finished), 1.0);
+    }
+
     void a_clone_is_created_started_filled_and_shown() {
         rig::MigrationFixture f;
         f.lab.secure();

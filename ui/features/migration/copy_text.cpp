@@ -42,6 +42,19 @@ QString finishedCopyText(const api::CopyProgress& progress) {
         .arg(format::number(verified), format::number(all));
 }
 
+LineCell copyProgressCell(const api::TopicCopyProgress& topic, api::CopyPhase phase) {
+    // A total of 0 means an empty topic only once the end offsets were read. A copy can end before that.
+    const bool endedEarly = phase == api::CopyPhase::stopped || phase == api::CopyPhase::failed;
+    const bool mayBeUnread = topic.offsets_total == 0 && topic.verification == api::Verification::pending;
+    if (phase == api::CopyPhase::planning || (endedEarly && mayBeUnread)) return {QString(format::none), 0.0};
+
+    const double fraction =
+        topic.offsets_total > 0 ? CopyTotals{topic.offsets_done, topic.offsets_total}.fraction() : 1.0;
+    const QString offsets = CopyText::tr("%1 of %2 offsets")
+                                .arg(format::number(topic.offsets_done), format::number(topic.offsets_total));
+    return {format::percent(fraction), fraction, offsets};
+}
+
 LineCell verificationCell(const api::TopicCopyProgress& topic) {
     const QString result = topic.verification == api::Verification::matches   ? CopyText::tr("Matches")
                            : topic.verification == api::Verification::differs ? CopyText::tr("Differs")
@@ -162,15 +175,9 @@ int countDifferingTopics(const api::CopyProgress& progress) {
 std::vector<Line> copyTopicLines(const api::CopyProgress& progress) {
     std::vector<Line> lines;
     for (const api::TopicCopyProgress& topic : progress.topics) {
-        const double fraction =
-            topic.offsets_total > 0 ? CopyTotals{topic.offsets_done, topic.offsets_total}.fraction() : 1.0;
-        const QString offsets =
-            CopyText::tr("%1 of %2 offsets")
-                .arg(format::number(topic.offsets_done), format::number(topic.offsets_total));
-
         Line line(qt(topic.topic));
         line[CopyProgressColumn::topic] = {qt(topic.topic), {}, qt(topic.topic)};
-        line[CopyProgressColumn::progress] = {format::percent(fraction), fraction, offsets};
+        line[CopyProgressColumn::progress] = copyProgressCell(topic, progress.phase);
         line[CopyProgressColumn::recordsWritten] = countCell(topic.records);
         line[CopyProgressColumn::verification] = verificationCell(topic);
         lines.push_back(std::move(line));
