@@ -8,6 +8,7 @@
 #include "support/test_program.h"
 
 #include <QTemporaryDir>
+#include <fstream>
 
 using namespace cluster_test;
 
@@ -66,6 +67,20 @@ private slots:
         QVERIFY(!local::takes_default_port(temporary, {false, true, false}));
         QVERIFY(local::takes_default_port(temporary, {true, true, false}));
         QVERIFY(!local::takes_default_port(temporary, {true, true, true}));
+    }
+
+    void a_new_cluster_replaces_an_owner_of_an_earlier_build() {
+        const std::filesystem::path root = dir_->path().toStdString();
+        const local::DefaultPortFile port_file(root / "state");
+        std::filesystem::create_directory(root / "old");
+        std::ofstream(root / "old/nodes.json") << "{\"version\": 1}";
+        QVERIFY(port_file.assign(root / "old", false));
+
+        QVERIFY(port_file.assign_if_unowned(root / "existing", false, false));
+        QVERIFY(port_file.is_owned_by(root / "old"));
+
+        QVERIFY(port_file.assign_if_unowned(root / "new", false, true));
+        QVERIFY(port_file.is_owned_by(root / "new"));
     }
 
     void the_first_cluster_keeps_the_port_until_another_is_chosen() {

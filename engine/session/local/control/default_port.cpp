@@ -4,6 +4,7 @@
 #include "io/net/address.h"
 #include "platform/private_files.h"
 #include "session/local/topology/address_registry.h"
+#include "session/local/topology/data_format.h"
 
 #include <boost/json.hpp>
 
@@ -94,11 +95,14 @@ base::Result<> DefaultPortFile::assign_if_unowned(const std::filesystem::path& d
         std::error_code error;
         // A folder that cannot be examined counts as existing.
         const bool exists = current && (std::filesystem::exists(current->data_dir, error) || error);
+        const bool is_refused = first_start && exists && !check_folder_format(current->data_dir);
         // Testing the port occupies it for a moment, which could defeat an owner that is starting.
-        const bool in_use =
-            current && current->temporary && !net::can_bind({"127.0.0.1", default_kafka_port});
+        const bool in_use = current && (current->temporary || is_refused) &&
+                            !net::can_bind({"127.0.0.1", default_kafka_port});
 
-        if (!takes_default_port(current, {first_start, exists, in_use})) return std::nullopt;
+        // A folder that this build cannot start counts as deleted, unless another build may be running it.
+        const bool has_owner = exists && (!is_refused || in_use);
+        if (!takes_default_port(current, {first_start, has_owner, in_use})) return std::nullopt;
         return DefaultPortOwner{canonical_data_dir(data_dir), temporary};
     });
 }
