@@ -251,6 +251,14 @@ private slots:
         QCOMPARE(flowEdges(ui::filterGraph(ui::buildFlowGraph(inputs), {.problemsOnly = true})),
                  u"unlucky>in 1"_s);
     }
+    void a_failed_topic_without_edges_does_not_disturb_the_layout() {
+        ui::FlowGraph graph = ui::buildFlowGraph(flowInputs({flowWrite("app", "in")}));
+        graph.nodes.at(u"topic/out"_s).health = ui::FlowHealth::failed;
+
+        const ui::FlowLayout layout = ui::layOutFlow(graph);
+        QCOMPARE(layout.problem, QString());
+        QVERIFY(layout.matches(graph));
+    }
     void cycles_and_hostile_names_are_laid_out_and_exported() {
         auto inputs = flowInputs({flowWrite("\"];}<a>&\x01\n\xff", "in"), flowWrite("app", "in")});
         inputs.groups["app"] = {.topics = {{"in", {}}}, .clientIds = {"app"}};

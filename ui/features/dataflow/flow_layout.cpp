@@ -268,7 +268,8 @@ FlowLayout layOutFlow(const FlowGraph& graph, const FlowLayoutOptions& options) 
     bool failed = false;
     qsizetype index = 0;
     for (FlowComponent& part : components) {
-        if (!readPlainLayout(results.value(index++), part)) {
+        // A single node was not sent to Graphviz, so it has no result.
+        if (part.edges.empty() || !readPlainLayout(results.value(index++), part)) {
             placeInColumns(part);
             failed = failed || !part.edges.empty();
         }
