@@ -7075,6 +7075,10 @@ rack của controller</translation>
 <context>
     <name>ui::DataFlow</name>
     <message>
+        <source>%1: %2 of %3</source>
+        <translation>%1: %2 trên %3</translation>
+    </message>
+    <message>
         <source>Data flow</source>
         <translation>Luồng dữ liệu</translation>
     </message>

@@ -94,10 +94,12 @@ private slots:
     }
     void a_topic_with_an_offline_partition_is_marked() {
         ui::FlowInputs inputs = flowInputs({});
-        inputs.unavailable["in"] = api::PartitionState::offline;
+        inputs.topics.front().partitions = 3;
+        inputs.unavailable["in"][api::PartitionState::offline] = 1;
+        inputs.unavailable["in"][api::PartitionState::under_min_isr] = 2;
         const ui::FlowGraph graph = ui::buildFlowGraph(inputs);
         QCOMPARE(graph.find(u"topic/in"_s)->health, ui::FlowHealth::failed);
-        VERIFY_CONTAINS(graph.find(u"topic/in"_s)->status, u"offline");
+        VERIFY_CONTAINS(graph.find(u"topic/in"_s)->status, u"offline: 1 of 3");
         QCOMPARE(graph.find(u"topic/out"_s)->health, ui::FlowHealth::ok);
     }
     void many_unused_topics_make_room_for_the_flows() {

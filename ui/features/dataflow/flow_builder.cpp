@@ -113,15 +113,22 @@ private:
 
         const auto found = inputs_.unavailable.find(topic.name);
         const bool fails = found != inputs_.unavailable.end();
-        if (fails) fact = displayName(found->second);
+        QString summary = joinFacts({DataFlow::tr("%n partition(s)", nullptr, topic.partitions), fact});
+        QString explanation;
+        if (fails) {
+            const auto& [worstState, affected] = *found->second.rbegin();
+            summary =
+                DataFlow::tr("%1: %2 of %3").arg(displayName(worstState)).arg(affected).arg(topic.partitions);
+            explanation = partitionStateHelp(worstState);
+        }
 
         addNode({.id = topicNodeId(qt(topic.name)),
                  .caption = joinFacts(
                      {DataFlow::tr("Topic"), schema == inputs_.schemas.end() ? QString() : schema->second}),
                  .name = readableName(topic.name),
-                 .status = joinFacts({DataFlow::tr("%n partition(s)", nullptr, topic.partitions), fact}),
+                 .status = summary,
                  .health = fails ? FlowHealth::failed : FlowHealth::ok,
-                 .problem = fails ? partitionStateHelp(found->second) : QString(),
+                 .problem = explanation,
                  .page = u"topic"_s,
                  .path = {qt(topic.name)}});
     }

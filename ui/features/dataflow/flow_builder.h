@@ -35,8 +35,8 @@ struct FlowInputs {
     std::optional<std::vector<api::TopicTraffic>> traffic;
     std::vector<FlowStage> stages;
     std::vector<api::Client> clients; ///< The least healthy first.
-    /// The topics with a partition that takes no writes, each with the worst state.
-    std::map<std::string, api::PartitionState> unavailable;
+    /// The topics with a partition that takes no writes, each with the number of those by state.
+    std::map<std::string, std::map<api::PartitionState, int>> unavailable;
 };
 
 /// Omits internal topics, clients and groups that use no other topic, what the window itself reads, and the

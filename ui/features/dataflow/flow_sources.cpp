@@ -119,7 +119,7 @@ FlowInputs FlowSources::inputs() {
     for (const auto& [key, row] : cluster_.bridge().partitions()) {
         if (const auto state = api::state_of(row, cluster_.bridge().reach());
             state >= api::PartitionState::writes_wait)
-            all.unavailable[key.topic] = std::max(all.unavailable[key.topic], state);
+            ++all.unavailable[key.topic][state];
     }
     if (!cluster_.isExternal()) all.traffic = traffic_.traffic;
 
