@@ -6,6 +6,7 @@
 #include "ui/features/migration/cluster_picker.h"
 #include "ui/features/migration/copy_progress_dialog.h"
 #include "ui/features/migration/copy_text.h"
+#include "ui/features/migration/resource_text.h"
 
 #include <QLineEdit>
 #include <QSpinBox>
@@ -44,6 +45,13 @@ ui::ClusterContext& startCopyToStaging(rig::MigrationFixture& f) {
 class MigrationDialogsTest : public QObject {
     Q_OBJECT
 private slots:
+    void a_user_with_two_mechanisms_counts_once() {
+        api::ClusterResources declared;
+        declared.users = std::vector<api::UserSpec>{{"alice", api::ScramMechanism::sha_256},
+                                                    {"alice", api::ScramMechanism::sha_512}};
+        VERIFY_CONTAINS(ui::resourceCountsText(declared), u"1 user");
+    }
+
     void a_topic_with_unknown_end_offsets_does_not_look_copied() {
         const auto fractionIn = [](api::CopyPhase phase) {
             api::CopyProgress progress;

@@ -5,6 +5,7 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 #include <algorithm>
+#include <set>
 
 namespace ui {
 
@@ -91,6 +92,15 @@ QString fieldsText(const api::ResourceChange& change) {
     return parts.join(u", "_s);
 }
 
+/// Returns -1 if the list is unset. A user has one entry for each SCRAM mechanism, and counts once.
+int countListedResources(const api::ResourceList& list, const api::ClusterResources& resources) {
+    if (list.type != api::ResourceType::user || !resources.users) return list.size(resources);
+
+    std::set<std::string> names;
+    for (const api::UserSpec& user : *resources.users) names.insert(user.name);
+    return static_cast<int>(names.size());
+}
+
 LineCell cellWithToolTip(const QString& text) {
     return {text, {}, text};
 }
@@ -108,7 +118,7 @@ QString resourceFilterTitle(api::ResourceType type) {
 QString resourceCountsText(const api::ClusterResources& resources) {
     QStringList parts;
     for (const api::ResourceList& list : api::resource_lists()) {
-        if (const int count = list.size(resources); count >= 0)
+        if (const int count = countListedResources(list, resources); count >= 0)
             parts << ResourceText::of(list.type, count).counted;
     }
     parts.removeAll(QString());
