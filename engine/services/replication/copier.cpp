@@ -397,6 +397,13 @@ api::CopyProgress Copier::progress() {
     api::CopyProgress report = shared;
     bool caught_up = true;
     for (const auto& [name, topic] : state_.topics) {
+        // Before its offsets are read, a topic's row would look like that of an empty topic that is done.
+        const auto has_end = [](const PartitionCopy& copy) { return copy.end >= 0; };
+        if (topic.records == 0 && !std::ranges::all_of(topic.partitions, has_end)) {
+            caught_up = false;
+            continue;
+        }
+
         api::TopicCopyProgress& row = report.topics.emplace_back();
         row.topic = name;
         row.records = topic.records;

@@ -220,6 +220,12 @@ class CopyTest(unittest.TestCase):
         self.assertIn('temporarily has message.timestamp.type=CreateTime', ' '.join(copy.finish()['warnings']))
         until(lambda: self.target_config(topic, 'message.timestamp.type') == 'LogAppendTime', 'the timestamp type is restored')
 
+    def test_a_topic_whose_offsets_were_not_read_is_not_reported_as_empty(self):
+        for server in self.source, self.target:
+            self.write(server, clients.create_topic(server, 'unread'), [b'x'])
+
+        self.assertEqual(self.copy('unread', code=1)['topics'], [])
+
     def test_unsafe_copies_are_refused(self):
         for server in self.source, self.target:
             self.write(server, clients.create_topic(server, 'foreign'), [b'x'])
