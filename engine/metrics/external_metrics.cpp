@@ -324,7 +324,12 @@ void ExternalMetrics::add_lags(const api::RowStore& rows, const std::set<std::st
 
                 const api::PartitionRow& partition =
                     *of_topic->second[static_cast<std::size_t>(at->partition)];
-                const auto records = api::lag_of(rows, partition, *at);
+
+                // An offline partition counts with its last known end, so that an outage ends no lag alarm.
+                const bool uses_last_end = partition.leader < 0 && !partition.offsets_unknown &&
+                                           at->state == api::CommitState::valid;
+                const auto records = uses_last_end ? api::lag_between(at->offset, partition.high_watermark)
+                                                   : api::lag_of(rows, partition, *at);
                 total.add(records);
                 if (!records) continue;
 
