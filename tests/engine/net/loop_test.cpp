@@ -1,6 +1,7 @@
 #include "io/net/loop.h"
 #include "support/test_program.h"
 
+#include <algorithm>
 #include <future>
 #include <sys/resource.h>
 #include <sys/syscall.h>
@@ -181,26 +182,33 @@ private slots:
     }
 
     void a_cancelled_timer_does_not_wake_the_loop() {
-        net::Loop loop("loop-0");
-        net::Timer cancelled(loop), timer(loop);
-        std::promise<long> woken;
+        const auto count_sleeps = [] {
+            net::Loop loop("loop-0");
+            net::Timer cancelled(loop), timer(loop);
+            std::promise<long> woken;
 
-        loop.post([&] {
-            cancelled.set_after(20ms, [] {});
-            cancelled.cancel();
+            loop.post([&] {
+                cancelled.set_after(20ms, [] {});
+                cancelled.cancel();
 
-            rusage before{};
-            getrusage(RUSAGE_THREAD, &before);
-            timer.set_after(80ms, [&woken, before] {
-                rusage after{};
-                getrusage(RUSAGE_THREAD, &after);
-                woken.set_value(after.ru_nvcsw - before.ru_nvcsw);
+                rusage before{};
+                getrusage(RUSAGE_THREAD, &before);
+                timer.set_after(80ms, [&woken, before] {
+                    rusage after{};
+                    getrusage(RUSAGE_THREAD, &after);
+                    woken.set_value(after.ru_nvcsw - before.ru_nvcsw);
+                });
             });
-        });
 
-        loop.start();
-        const long sleeps = woken.get_future().get();
-        loop.stop();
+            loop.start();
+            const long count = woken.get_future().get();
+            loop.stop();
+            return count;
+        };
+
+        // Waiting for a page or a lock also counts, but only now and then. A needless wake-up counts every
+        // time.
+        const long sleeps = std::min({count_sleeps(), count_sleeps(), count_sleeps()});
         QCOMPARE_LE(sleeps, 1); // A loop that is preempted until the timer is due does not sleep.
     }
 
