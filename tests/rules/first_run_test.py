@@ -114,6 +114,10 @@ class Build(TinyProject):
         self.write('b.cpp', 'int f() {}\n')
         self.assertIn('1 compiler warning: see', self.call('packaging/build'))
 
+        self.call('packaging/build')
+        self.assertIn('warning: ', self.read('build/release/logs/all.log'))
+        self.assertIn('warning: ', self.read('build/release/logs/all.warnings'))
+
         self.write('c.cpp', '#warning noise\n' * 30 + '#error first\n' + '#error more\n' * 30)
         shown = self.call('packaging/build', code=1)
         self.assertRegex(shown, '(?s)error first.*build/release/logs/all.log')
