@@ -33,7 +33,7 @@ struct FileStatus {
     FileTime changed; ///< The last change of content or status. Unlike `modified`, a program cannot set it.
 };
 
-/// Tells a folder from another one at the same path. No archive or copy can set these values.
+/// Distinguishes folders that have had the same path. No archive or copy can set these values.
 struct FolderIdentity {
     std::uint64_t inode = 0;
     FileTime created; ///< Zero if the file system does not record it.

@@ -10,7 +10,7 @@ namespace platform {
 enum class PeerKind {
     stranger, ///< Another user, machine or container, or a peer that cannot be identified.
     owner,    ///< A program that the user started, or Riparium acting for the user.
-    proxy,    ///< Riparium acting for somebody else. See mark_as_proxy().
+    proxy,    ///< Riparium acting for another client. See mark_as_proxy().
     connect_worker,
     sql_server,
     function, ///< The AWS emulator or a Lambda function.

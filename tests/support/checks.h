@@ -40,7 +40,7 @@ public:
     ~CaseScope();
 };
 
-/// Of a long value, the message has the part in which the operands begin to differ.
+/// For long values, the message shows the part in which the operands begin to differ.
 std::string failure_message(const char* check, std::initializer_list<Operand> operands);
 
 /// Passes the outcome to Qt Test, and returns `passed`.
