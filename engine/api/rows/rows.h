@@ -7,6 +7,7 @@
 #include "api/rows/feature_rows.h"
 #include "api/rows/findings.h"
 #include "api/rows/indirect_layout.h"
+#include "api/rows/plan.h"
 #include "api/rows/security.h"
 #include "api/rows/tiered_storage.h"
 #include "base/result.h"
@@ -90,6 +91,7 @@ struct ClusterRow {
     DefaultPortRow default_port;
     FeatureRows features;
     std::vector<BrokerRecovery> recoveries; ///< Those in progress; see ClusterLayout::automatic_recovery.
+    std::optional<PlanProgress> plan;
 };
 
 struct AzRow {

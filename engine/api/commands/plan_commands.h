@@ -1,0 +1,85 @@
+#pragma once
+// Commands that run a plan, on local and external clusters. A cluster has one plan at a time, whose progress
+// is ClusterRow::plan. api/planner makes the plans. Values only; any thread. Source: KIP-455; decision 0157.
+
+#include "api/commands/command.h"
+#include "api/rows/rows.h"
+
+namespace api {
+
+/// The old and the new assignment of one partition, each with the preferred leader first.
+struct PartitionMove {
+    PartitionKey key;
+    base::TopicId topic_id;            ///< Detects a re-created topic. Zero if unknown.
+    std::vector<std::int32_t> from;    ///< Detects a stale plan. Empty in a file of another tool.
+    std::vector<std::int32_t> to;      ///< If it equals `from`, only the preferred leader is elected.
+    std::optional<std::int64_t> bytes; ///< The partition's size for each new replica; unset if unknown.
+    bool operator==(const PartitionMove&) const = default;
+};
+
+struct NewBroker {
+    std::int32_t id = 0;
+    std::string az; ///< An AZ that the cluster lacks is added.
+    bool operator==(const NewBroker&) const = default;
+};
+
+/// The members are carried out in this order. Only a local cluster can add and remove brokers.
+struct ClusterPlan {
+    std::vector<NewBroker> added_brokers;
+    std::vector<PartitionMove> moves; ///< At most one for each partition.
+    std::vector<std::int32_t> removed_brokers;
+
+    bool empty() const { return added_brokers.empty() && moves.empty() && removed_brokers.empty(); }
+    bool operator==(const ClusterPlan&) const = default;
+};
+
+/// Responds when the plan has been checked against the current state and saved. Nothing has moved if it
+/// fails.
+struct ExecutePlan {
+    ClusterPlan plan;
+    PlanLimits limits;
+
+    Impact impact() const;
+};
+
+struct PausePlan {
+    static constexpr Effect effect = Effect::changes;
+};
+
+/// Continues a paused or interrupted plan, or changes the limits of a running one.
+struct ResumePlan {
+    std::optional<PlanLimits> limits; ///< Unset keeps the plan's.
+
+    Impact impact() const;
+};
+
+/// Rolls back the plan's moves in progress, and starts no others. Completed moves stay.
+struct CancelPlan {
+    static constexpr Effect effect = Effect::changes;
+};
+
+/// Response: RevertPlanResponse. Fails unless the last plan has ended.
+struct GetRevertPlan {
+    static constexpr Effect effect = Effect::reads;
+};
+struct RevertPlanResponse {
+    ClusterPlan plan; ///< For ExecutePlan: undoes the moves that the last plan has completed.
+};
+
+/// Rolls back reassignments in progress, including those of other tools.
+struct CancelReassignments {
+    std::vector<PartitionKey> partitions;
+
+    Impact impact() const;
+};
+
+using PlanCommands =
+    base::TypeList<ExecutePlan, PausePlan, ResumePlan, CancelPlan, GetRevertPlan, CancelReassignments>;
+template <base::ListedIn<PlanCommands> T>
+inline constexpr bool is_command<T> = true;
+
+using PlanResponses = base::TypeList<RevertPlanResponse>;
+template <base::ListedIn<PlanResponses> T>
+inline constexpr bool is_response<T> = true;
+
+} // namespace api
