@@ -33,6 +33,26 @@ bool may_have_records(const RowStore& rows, const PartitionKey& key) {
     return is_log_end_unknown(row) || row.high_watermark > row.log_start_offset;
 }
 
+/// An offline partition counts with its last reported end.
+std::optional<std::int64_t> last_known_lag(const RowStore& rows, const LoadGeneratorRow& generator) {
+    const auto* plan = std::get_if<ConsumerPlan>(&generator.plan);
+    if (!plan || generator.partitions.empty()) return std::nullopt;
+
+    std::int64_t lag = 0;
+    for (const AssignedPartition& assigned : generator.partitions) {
+        const auto found = rows.partitions.find({assigned.topic, assigned.partition});
+        if (found == rows.partitions.end()) continue;
+        const PartitionRow& row = found->second;
+        if (row.offsets_unknown) return std::nullopt;
+
+        const std::int64_t first = plan->from_beginning ? row.log_start_offset : row.high_watermark;
+        const std::int64_t next = assigned.position >= 0 ? assigned.position : first;
+        lag += std::max<std::int64_t>(0, row.high_watermark - std::max(next, row.log_start_offset));
+    }
+
+    return lag;
+}
+
 } // namespace
 
 void LagSum::add(std::optional<std::int64_t> lag) {
@@ -104,28 +124,18 @@ LagSum lag_of(const RowStore& rows, const Group& group, std::string_view topic) 
 }
 
 std::optional<std::int64_t> lag_of(const RowStore& rows, const LoadGeneratorRow& generator) {
-    const auto* plan = std::get_if<ConsumerPlan>(&generator.plan);
-    if (!plan || generator.partitions.empty()) return std::nullopt;
-
-    std::int64_t lag = 0;
     for (const AssignedPartition& assigned : generator.partitions) {
         const auto found = rows.partitions.find({assigned.topic, assigned.partition});
-        if (found == rows.partitions.end()) continue;
-        const PartitionRow& row = found->second;
-        if (is_log_end_unknown(row)) return std::nullopt;
-
-        const std::int64_t first = plan->from_beginning ? row.log_start_offset : row.high_watermark;
-        const std::int64_t next = assigned.position >= 0 ? assigned.position : first;
-        lag += std::max<std::int64_t>(0, row.high_watermark - std::max(next, row.log_start_offset));
+        if (found != rows.partitions.end() && is_log_end_unknown(found->second)) return std::nullopt;
     }
 
-    return lag;
+    return last_known_lag(rows, generator);
 }
 
 bool is_stuck(const RowStore& rows, const LoadGeneratorRow& generator) {
     if (generator.state != LoadGeneratorState::running || generator.rate > 0) return false;
     if (const auto* reads = std::get_if<ConsumerPlan>(&generator.plan))
-        return reads->delay_ms < 1000 && lag_of(rows, generator).value_or(0) > 0;
+        return reads->delay_ms < 1000 && last_known_lag(rows, generator).value_or(0) > 0;
     return generator.sent > generator.acknowledged + generator.failed;
 }
 

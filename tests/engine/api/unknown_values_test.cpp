@@ -107,6 +107,18 @@ private slots:
         QCOMPARE(lag_of(rows, group).records(), 10);
     }
 
+    void a_consumer_with_unread_records_in_an_offline_partition_is_stuck() {
+        RowStore rows = two_partitions();
+        rows.partitions[{"orders", 1}].leader = -1;
+        LoadGeneratorRow reader;
+        reader.plan = ConsumerPlan();
+        reader.state = LoadGeneratorState::running;
+        reader.partitions.push_back({"orders", 1, 40});
+
+        QVERIFY(!lag_of(rows, reader));
+        QVERIFY(is_stuck(rows, reader));
+    }
+
     void an_outage_makes_a_dump_incomplete_but_a_denial_only_warns() {
         ResourcesResponse dump;
         add_unread_part(dump, DumpGap::Part::resources,
