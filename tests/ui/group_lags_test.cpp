@@ -67,6 +67,27 @@ private slots:
         lags(cluster).update(start + 40'000);
         QCOMPARE(ui::trendArrow(lags(cluster).find("billing")), QString());
     }
+    void a_partition_that_goes_offline_does_not_look_like_falling_lag() {
+        rig::Cluster cluster;
+        const qint64 start = QDateTime::currentMSecsSinceEpoch() + 3'600'000;
+
+        api::PartitionRow second;
+        second.key = {"gone", 3};
+        second.replicas = {1};
+        second.leader = 1;
+        second.high_watermark = 907;
+        cluster.session->next.partitions = {second};
+        cluster.bridge->drainNow();
+        report(cluster, 100, 0);
+        lags(cluster).update(start);
+        QCOMPARE(line(cluster, start), (Points{{0, 1'000}}));
+
+        second.leader = -1;
+        cluster.session->next.partitions = {second};
+        cluster.bridge->drainNow();
+        lags(cluster).update(start + 2'000);
+        QCOMPARE(line(cluster, start), (Points{{2'000, 100}}));
+    }
     void history_is_limited_to_its_window_and_removed_with_its_group() {
         rig::Cluster cluster;
         lags(cluster);

@@ -49,14 +49,24 @@ void GroupLags::update(qint64 nowMs) {
     const auto gone = [&](const auto& it) { return !groups.contains({it.first}); };
     std::erase_if(seriesByGroup_, gone);
     std::erase_if(partitionCounts_, gone);
+    std::erase_if(offlineCounts_, gone);
+
+    const auto isOffline = [this](const api::GroupOffset& place) {
+        const auto found = bridge_.partitions().find({place.topic, place.partition});
+        return found != bridge_.partitions().end() && found->second.leader < 0;
+    };
     for (const auto& [key, row] : groups) {
         // A partition's first commit makes its lag visible. Restart the series so that this is not seen as
         // growth.
         if (std::exchange(partitionCounts_[key.id], row.offsets.size()) != row.offsets.size())
             seriesByGroup_.erase(key.id);
 
-        // A lag that is unknown only for a moment does not end the series.
+        // An offline partition leaves the sum, which must not look as if the group were catching up.
         const auto lag = api::lag_of(bridge_.rows(), row.offsets).records();
+        const auto offline = std::ranges::count_if(row.offsets, isOffline);
+        if (lag && std::exchange(offlineCounts_[key.id], offline) != offline) seriesByGroup_.erase(key.id);
+
+        // A lag that is unknown only for a moment does not end the series.
         if (lag)
             extend(seriesByGroup_[key.id], *lag, nowMs);
         else if (const Line* line = find(key.id); line && nowMs - line->back().timeMs > min_trend_series_ms)

@@ -35,6 +35,8 @@ private:
     SessionBridge& bridge_;
     std::map<std::string, Line> seriesByGroup_;
     std::map<std::string, std::size_t> partitionCounts_; ///< The number of partitions in each group's series.
+    /// The number of offline partitions that each group's series omits.
+    std::map<std::string, std::ptrdiff_t> offlineCounts_;
     api::CommitRates commitRates_;
     qint64 lastUpdateMs_ = 0;
     QTimer timer_;
