@@ -143,6 +143,7 @@ struct AddBroker {
     static constexpr Effect effect = Effect::changes;
     std::string az;
     std::int64_t storage_bytes = 0; ///< 0 uses the size of the largest existing broker.
+    bool create_az = false;         ///< Adds `az` to the cluster if it is new. Otherwise that is an error.
 };
 /// Moves all replicas off the broker, stops and unregisters it, and deletes its folder. Responds on
 /// completion.
