@@ -10,6 +10,7 @@
 #include "api/commands/load_generator_commands.h"
 #include "api/commands/metadata_commands.h"
 #include "api/commands/metric_commands.h"
+#include "api/commands/plan_commands.h"
 #include "api/commands/quota_commands.h"
 #include "api/commands/record_commands.h"
 #include "api/commands/resource_commands.h"
@@ -28,10 +29,10 @@ using AllCommands =
              GroupCommands() + MetricCommands() + QuotaCommands() + SecurityCommands() +
              TransactionCommands() + FaultRuleCommands() + CaptureCommands() + LoadGeneratorCommands() +
              MetadataCommands() + SessionCommands() + ResourceCommands() + TrafficCommands() +
-             StorageCommands() + CleanupCommands());
+             StorageCommands() + CleanupCommands() + PlanCommands());
 using AllResponses = decltype(GenericResponses() + RecordResponses() + ConfigResponses() + FaultResponses() +
                               GroupResponses() + MetricResponses() + QuotaResponses() + SecurityResponses() +
                               TransactionResponses() + CaptureResponses() + MetadataResponses() +
-                              ResourceResponses() + TrafficResponses() + CleanupResponses());
+                              ResourceResponses() + TrafficResponses() + CleanupResponses() + PlanResponses());
 
 } // namespace api

@@ -58,6 +58,11 @@ struct CancelPlan {
     static constexpr Effect effect = Effect::changes;
 };
 
+/// Acknowledges a failed plan, so that it is no longer a problem. It can still be reverted.
+struct DismissPlan {
+    static constexpr Effect effect = Effect::reads;
+};
+
 /// Response: RevertPlanResponse. Fails unless the last plan has ended.
 struct GetRevertPlan {
     static constexpr Effect effect = Effect::reads;
@@ -68,13 +73,13 @@ struct RevertPlanResponse {
 
 /// Rolls back reassignments in progress, including those of other tools.
 struct CancelReassignments {
-    std::vector<PartitionKey> partitions;
+    std::vector<PartitionKey> partitions; ///< Those that are not moving are ignored.
 
     Impact impact() const;
 };
 
 using PlanCommands =
-    base::TypeList<ExecutePlan, PausePlan, ResumePlan, CancelPlan, GetRevertPlan, CancelReassignments>;
+    base::TypeList<ExecutePlan, PausePlan, ResumePlan, CancelPlan, DismissPlan, GetRevertPlan, CancelReassignments>;
 template <base::ListedIn<PlanCommands> T>
 inline constexpr bool is_command<T> = true;
 

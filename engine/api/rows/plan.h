@@ -23,8 +23,13 @@ enum class PlanState {
     cancelling,
     cancelled,
     completed,
-    failed,
+    failed, ///< Also if it has skipped a move. `detail` has the cause.
 };
+
+/// Until then, the cluster accepts no other plan.
+constexpr bool has_ended(PlanState state) {
+    return state == PlanState::cancelled || state == PlanState::completed || state == PlanState::failed;
+}
 
 enum class PlanPhase { adding_brokers, moving_replicas, electing_leaders, removing_brokers };
 
@@ -44,6 +49,8 @@ struct PlanProgress {
     std::vector<std::int32_t> added_brokers;
     std::vector<std::int32_t> removed_brokers;
     std::string detail; ///< Why it waits, has skipped moves or has failed, and the next step.
+    bool is_blocked = false; ///< It cannot finish without help, for the reason in `detail`.
+    bool is_dismissed = false; ///< Its failure is no longer a problem.
     bool operator==(const PlanProgress&) const = default;
 };
 

@@ -262,6 +262,7 @@ struct PartitionRow {
     bool offsets_unknown = false, size_unknown = false;
     /// In a local cluster: the offsets and `lost` are still those of an earlier leader epoch.
     bool awaits_leader_report = false;
+    bool move_stalled = false; ///< The replicas in `adding` are not catching up; see CatchUpWatch.
 };
 
 /// Row keys, also used to report removed rows.
