@@ -123,13 +123,18 @@ endfunction()
 
 # riparium_library(NAME [OPTIMISE] [HEADERS set] LINKS lib ...): the static library riparium_NAME of every .cpp below
 # the current folder. See riparium_optimise and riparium_batches for the options. GENERATED: more sources, in the build folder.
+# WITHOUT: a subfolder that is a library of its own.
 function(riparium_library name)
-    cmake_parse_arguments(ARG "OPTIMISE" "HEADERS" "GENERATED;LINKS;PRIVATE_LINKS" ${ARGN})
+    cmake_parse_arguments(ARG "OPTIMISE" "HEADERS;WITHOUT" "GENERATED;LINKS;PRIVATE_LINKS" ${ARGN})
     if(NOT ARG_HEADERS)
         set(ARG_HEADERS standard)
     endif()
 
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS "*.cpp" "*.h")
+    if(ARG_WITHOUT)
+        file(GLOB_RECURSE excluded_sources "${ARG_WITHOUT}/*")
+        list(REMOVE_ITEM sources ${excluded_sources})
+    endif()
     if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/api/CMakeLists.txt") # A feature's interface is a library of its own.
         add_subdirectory(api)
         get_target_property(interface_sources riparium_${name}_api SOURCES)

@@ -14,13 +14,21 @@ struct Placement {
         bool is_live = true; ///< It is online and reachable.
         std::optional<std::int64_t> disk_used;
         std::optional<std::int64_t> disk_size;
+        bool is_disk_full = false;       ///< It takes no writes, whatever `disk_used` says.
+        std::int64_t incoming_bytes = 0; ///< What reassignments in progress may still copy to it.
+    };
+
+    struct Controller {
+        std::int32_t id = 0;
+        std::string az; ///< Empty if unknown.
+        bool is_live = true;
     };
 
     struct Partition {
         PartitionKey key;
         base::TopicId topic_id;
         bool is_internal = false;
-        std::int32_t leader = -1;
+        std::int32_t leader = -1; ///< -1 if it is offline.
         std::vector<std::int32_t> replicas;
         std::vector<std::int32_t> isr;
         std::vector<std::int32_t> adding;
@@ -33,11 +41,29 @@ struct Placement {
     std::vector<Broker> brokers;       ///< Sorted by ID. Includes those that only an assignment names.
     std::vector<Partition> partitions; ///< Sorted by key.
     bool is_local = false;             ///< Brokers can be added and removed.
+    std::vector<Controller> controllers; ///< Empty if they are unknown.
+    IndirectLayout layout;               ///< Only of a local cluster.
+    bool has_rates = true;               ///< False if every `bytes_in_rate` is unknown.
+
+    /// These return null if there is none.
+    const Broker* find_broker(std::int32_t id) const;
+    const Partition* find_partition(const PartitionKey& key) const;
 };
 
 Placement placement_of(const RowStore& rows);
 
-/// Returns the placement once the plan has completed.
+/// Returns the placement once the plan has completed: new replicas are in sync, and the preferred leader of
+/// each moved partition leads if it can. Moves of unknown partitions are ignored.
 Placement placement_after(Placement placement, const ClusterPlan& plan);
+
+/// Applies placement_after() to the AZs, brokers and assignments of the rows, as the input of what_if().
+RowStore rows_after(RowStore rows, const ClusterPlan& plan);
+
+/// Returns the ID for a new broker: the one above all others or, if that is too high, the lowest free one.
+std::int32_t next_broker_id(const ClusterLayout& layout);
+
+/// Adds the broker with as much storage as the largest one has, and its AZ if that is new. Returns the
+/// storage size. Check the result with problems_of().
+std::int64_t add_to_layout(ClusterLayout& layout, const NewBroker& broker);
 
 } // namespace api

@@ -1,8 +1,9 @@
 #pragma once
-// Turns the changes that a user wants into a plan, and checks plans from any source. The result depends only
-// on the arguments. Pure; any thread. Source: decision 0156.
+// Turns the changes that a user wants into a plan. The result depends only on the arguments, and passes
+// check_plan(). Pure; any thread. Source: decision 0156.
 
-#include "api/planner/placement.h"
+#include "api/planner/plan_check.h"
+#include "api/planner/plan_figures.h"
 
 #include <span>
 
@@ -20,6 +21,7 @@ struct Drain {
     std::vector<std::string> topics;
     bool then_remove = false;
 };
+/// Changes an internal topic only if `topics` names it.
 struct SetReplicationFactor {
     std::int32_t factor = 0;
     std::vector<std::string> topics;
@@ -52,30 +54,20 @@ using PlacementChange =
     std::variant<change::Balance, change::Drain, change::SetReplicationFactor, change::MoveReplica,
                  change::MakeLeader, change::SetReplicas, change::AddBrokers, change::ReplaceBroker>;
 
-/// Why a change or a plan is refused, or why a partition was left out.
-struct PlanRefusal {
-    enum class Reason { unknown_partition };
-
-    Reason reason{};
-    std::optional<PartitionKey> partition;
-    std::optional<std::int32_t> broker;
-    std::size_t change = 0; ///< The index of the change that plan_changes() refused.
+/// What one change does after those before it. Later changes can undo a part of it.
+struct ChangeEffect {
+    MoveCounts counts;
+    std::vector<NewBroker> added_brokers;
 };
-
-/// Names the partition, the cause and the next step, in English.
-std::string refusal_text(const PlanRefusal& refusal);
 
 struct Proposal {
     ClusterPlan plan;
     std::vector<PlanRefusal> left_out; ///< What a balance could not move, such as offline partitions.
+    std::vector<ChangeEffect> effects; ///< One for each change.
 };
 
 /// Applies the changes in order, and returns their net effect.
 base::Result<Proposal, PlanRefusal> plan_changes(const Placement& placement,
                                                  std::span<const PlacementChange> changes);
-
-/// Refuses a stale, malformed or unsafe plan. Otherwise returns it with each move's `from`, `topic_id` and
-/// `bytes` set, and without the moves that have no effect.
-base::Result<ClusterPlan, PlanRefusal> check_plan(const Placement& placement, ClusterPlan plan);
 
 } // namespace api

@@ -1,1 +1,1 @@
-riparium_library(ipc HEADERS session LINKS riparium_platform riparium_api riparium_serde riparium_net)
+riparium_library(ipc HEADERS session LINKS riparium_platform riparium_api riparium_planner riparium_serde riparium_net)

@@ -1,0 +1,16 @@
+#pragma once
+// Reads a plan file and describes a plan, for the commands that make, examine and run plans. Thread: main.
+
+#include "api/planner/placement.h"
+
+namespace ctl {
+
+/// Lists the first moves, the brokers' figures before and after, what the cluster survives, and the cost.
+/// REQUIRES: `plan` comes from api::plan_changes() or api::check_plan() for this placement.
+std::string plan_text(const api::Placement& placement, const api::ClusterPlan& plan,
+                      const api::PlanLimits& limits);
+
+/// Reads and parses the file; "-" is standard input. Prints the error and returns nullopt if that fails.
+std::optional<api::ClusterPlan> read_plan_file(const std::string& path);
+
+} // namespace ctl

@@ -1,0 +1,30 @@
+#pragma once
+// The hard rules, which every plan obeys whether the planner, a user or another tool made it. Pure; any
+// thread. Source: decision 0156.
+
+#include "api/planner/placement.h"
+#include "api/planner/refusal.h"
+
+namespace api {
+
+enum class SpreadCheck {
+    enforced,
+    skipped, ///< For a revert, which restores the earlier spread over AZs even if that was worse.
+};
+
+/// Refuses a stale, malformed or unsafe plan. Otherwise returns it with each move's `from`, `topic_id` and
+/// `bytes` set, and without the moves that have no effect, such as those that are already complete.
+/// Each disk has room for all its new replicas before it loses any, so the moves can run in any order.
+base::Result<ClusterPlan, PlanRefusal> check_plan(const Placement& placement, ClusterPlan plan,
+                                                  SpreadCheck spread = SpreadCheck::enforced);
+
+/// Checks one move by the same rules, in O(brokers + log partitions). Only `key` and `to` are required, and
+/// `placement` needs no other partition.
+std::optional<PlanRefusal> check_move(const Placement& placement, const PartitionMove& move,
+                                      SpreadCheck spread = SpreadCheck::enforced);
+
+/// Like check_move(), for moving the replica on broker `from` to broker `to`.
+std::optional<PlanRefusal> check_replica_move(const Placement& placement, const PartitionKey& key,
+                                              std::int32_t from, std::int32_t to);
+
+} // namespace api
