@@ -7,11 +7,11 @@ namespace api {
 
 bool Batch::empty() const {
     return !full && !cluster && azs.empty() && brokers.empty() && controllers.empty() && topics.empty() &&
-           partitions.empty() && removed_brokers.empty() && removed_controllers.empty() &&
-           removed_topics.empty() && removed_partitions.empty() && links.empty() && faults.empty() &&
-           removed_faults.empty() && load_generators.empty() && removed_load_generators.empty() &&
-           groups.empty() && removed_groups.empty() && events.empty() && events_dropped == 0 &&
-           responses.empty();
+           partitions.empty() && removed_azs.empty() && removed_links.empty() && removed_brokers.empty() &&
+           removed_controllers.empty() && removed_topics.empty() && removed_partitions.empty() &&
+           links.empty() && faults.empty() && removed_faults.empty() && load_generators.empty() &&
+           removed_load_generators.empty() && groups.empty() && removed_groups.empty() && events.empty() &&
+           events_dropped == 0 && responses.empty();
 }
 
 template <class Change>
@@ -57,16 +57,12 @@ void Feed::put(ClusterRow row) {
     });
 }
 void Feed::put(AzRow row) {
-    change([&] {
-        for (Feed* mirror : mirrors_) mirror->put(row);
-        azs_.insert_or_assign(row.name, row);
-    });
+    AzKey key{row.name};
+    store(&Feed::azs_, std::move(key), std::optional(std::move(row)));
 }
 void Feed::put(LinkRow row) {
-    change([&] {
-        for (Feed* mirror : mirrors_) mirror->put(row);
-        links_.insert_or_assign(row.key, row);
-    });
+    LinkKey key = row.key;
+    store(&Feed::links_, std::move(key), std::optional(std::move(row)));
 }
 void Feed::put(BrokerRow row) {
     BrokerKey key{row.id};
@@ -97,6 +93,12 @@ void Feed::put(GroupRow row) {
     store(&Feed::groups_, std::move(key), std::optional(std::move(row)));
 }
 
+void Feed::remove(AzKey key) {
+    store(&Feed::azs_, std::move(key), {});
+}
+void Feed::remove(LinkKey key) {
+    store(&Feed::links_, std::move(key), {});
+}
 void Feed::remove(BrokerKey key) {
     store(&Feed::brokers_, std::move(key), {});
 }
@@ -129,9 +131,9 @@ void Feed::take(Batch batch) {
         (std::ranges::for_each(lists, [this](auto& row) { put(std::move(row)); }), ...);
     };
 
-    remove_all(batch.removed_brokers, batch.removed_controllers, batch.removed_topics,
-               batch.removed_partitions, batch.removed_faults, batch.removed_load_generators,
-               batch.removed_groups);
+    remove_all(batch.removed_azs, batch.removed_links, batch.removed_brokers, batch.removed_controllers,
+               batch.removed_topics, batch.removed_partitions, batch.removed_faults,
+               batch.removed_load_generators, batch.removed_groups);
     put_all(batch.azs, batch.links, batch.brokers, batch.controllers, batch.topics, batch.partitions,
             batch.faults, batch.load_generators, batch.groups);
     if (batch.cluster) put(std::move(*batch.cluster));
@@ -201,6 +203,8 @@ void split(Map& map, std::vector<Row>& rows, std::vector<Key>& gone) {
 
 Batch Feed::drain() {
     Batch batch;
+    decltype(azs_) azs;
+    decltype(links_) links;
     decltype(brokers_) brokers;
     decltype(controllers_) controllers;
     decltype(topics_) topics;
@@ -216,11 +220,8 @@ Batch Feed::drain() {
         batch.full = std::exchange(full_, false);
         batch.cluster = std::exchange(cluster_, std::nullopt);
 
-        for (auto& [name, row] : azs_) batch.azs.push_back(std::move(row));
-        azs_.clear();
-        for (auto& [key, row] : links_) batch.links.push_back(std::move(row));
-        links_.clear();
-
+        azs.swap(azs_);
+        links.swap(links_);
         brokers.swap(brokers_);
         controllers.swap(controllers_);
         topics.swap(topics_);
@@ -234,6 +235,8 @@ Batch Feed::drain() {
         batch.responses.swap(responses_);
     }
 
+    split(azs, batch.azs, batch.removed_azs);
+    split(links, batch.links, batch.removed_links);
     split(brokers, batch.brokers, batch.removed_brokers);
     split(controllers, batch.controllers, batch.removed_controllers);
     split(topics, batch.topics, batch.removed_topics);

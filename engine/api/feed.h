@@ -26,6 +26,8 @@ public:
     void put(FaultRow row);
     void put(LoadGeneratorRow row);
     void put(GroupRow row);
+    void remove(AzKey key);
+    void remove(LinkKey key);
     void remove(BrokerKey key);
     void remove(ControllerKey key);
     void remove(TopicKey key);
@@ -62,12 +64,12 @@ private:
     bool full_ = true;
     std::optional<ClusterRow> cluster_;
     // Changed rows by key. An empty optional means that the row was removed.
-    std::map<std::string, AzRow> azs_;
+    std::map<AzKey, std::optional<AzRow>> azs_;
     std::map<BrokerKey, std::optional<BrokerRow>> brokers_;
     std::map<ControllerKey, std::optional<ControllerRow>> controllers_;
     std::map<TopicKey, std::optional<TopicRow>> topics_;
     std::map<PartitionKey, std::optional<PartitionRow>> partitions_;
-    std::map<LinkKey, LinkRow> links_;
+    std::map<LinkKey, std::optional<LinkRow>> links_;
     std::map<FaultKey, std::optional<FaultRow>> faults_;
     std::map<LoadGeneratorKey, std::optional<LoadGeneratorRow>> load_generators_;
     std::map<GroupKey, std::optional<GroupRow>> groups_;

@@ -21,6 +21,8 @@ struct Batch {
     std::vector<ControllerRow> controllers;
     std::vector<TopicRow> topics;
     std::vector<PartitionRow> partitions;
+    std::vector<AzKey> removed_azs;
+    std::vector<LinkKey> removed_links;
     std::vector<BrokerKey> removed_brokers;
     std::vector<ControllerKey> removed_controllers;
     std::vector<TopicKey> removed_topics;

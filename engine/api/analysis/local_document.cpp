@@ -12,7 +12,7 @@
 namespace api {
 namespace {
 
-constexpr std::size_t local_az_limit = 3, local_broker_limit = 30, local_name_limit = 64;
+constexpr std::size_t local_name_limit = 64;
 constexpr std::int32_t local_broker_id_limit = 99;
 
 /// The prefixes of the broker settings that shape what clients see. The others describe the machines.
@@ -78,12 +78,12 @@ std::vector<AzLayout> local_azs(const std::vector<AzLayout>& racks, std::vector<
 
         const std::string name = local_name(rack.name, "a");
         auto az = std::ranges::find(azs, name, &AzLayout::name);
-        if (az == azs.end() && azs.size() < local_az_limit) az = azs.insert(az, {name, {}});
+        if (az == azs.end() && azs.size() < max_local_azs) az = azs.insert(az, {name, {}});
         if (az == azs.end()) {
-            az = azs.begin() + static_cast<std::ptrdiff_t>(next++ % local_az_limit);
+            az = azs.begin() + static_cast<std::ptrdiff_t>(next++ % max_local_azs);
             notes.push_back(
                 fmt::format("A local cluster has at most {} AZs, so the brokers of rack {} are in {}.",
-                            local_az_limit, rack.name, az->name));
+                            max_local_azs, rack.name, az->name));
         }
 
         for (const BrokerLayout& broker : rack.brokers) az->brokers.push_back({.id = broker.id});
@@ -94,11 +94,11 @@ std::vector<AzLayout> local_azs(const std::vector<AzLayout>& racks, std::vector<
 }
 
 void fit_brokers(ClusterLayout& layout, std::vector<std::string>& notes) {
-    if (layout.broker_count() > local_broker_limit) {
-        notes.push_back(fmt::format("A local cluster has at most {} brokers, not {}.", local_broker_limit,
+    if (layout.broker_count() > max_local_brokers) {
+        notes.push_back(fmt::format("A local cluster has at most {} brokers, not {}.", max_local_brokers,
                                     layout.broker_count()));
     }
-    while (layout.broker_count() > local_broker_limit) {
+    while (layout.broker_count() > max_local_brokers) {
         std::ranges::max_element(layout.azs, {}, [](const AzLayout& az) {
             return az.brokers.size();
         })->brokers.pop_back();

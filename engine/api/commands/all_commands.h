@@ -6,6 +6,7 @@
 #include "api/commands/config_commands.h"
 #include "api/commands/fault_commands.h"
 #include "api/commands/group_commands.h"
+#include "api/commands/layout_commands.h"
 #include "api/commands/lifecycle_commands.h"
 #include "api/commands/load_generator_commands.h"
 #include "api/commands/metadata_commands.h"
@@ -25,14 +26,15 @@
 namespace api {
 
 using AllCommands =
-    decltype(LifecycleCommands() + TopicCommands() + RecordCommands() + ConfigCommands() + FaultCommands() +
-             GroupCommands() + MetricCommands() + QuotaCommands() + SecurityCommands() +
+    decltype(LifecycleCommands() + LayoutCommands() + TopicCommands() + RecordCommands() + ConfigCommands() +
+             FaultCommands() + GroupCommands() + MetricCommands() + QuotaCommands() + SecurityCommands() +
              TransactionCommands() + FaultRuleCommands() + CaptureCommands() + LoadGeneratorCommands() +
              MetadataCommands() + SessionCommands() + ResourceCommands() + TrafficCommands() +
              StorageCommands() + CleanupCommands() + PlanCommands());
-using AllResponses = decltype(GenericResponses() + RecordResponses() + ConfigResponses() + FaultResponses() +
-                              GroupResponses() + MetricResponses() + QuotaResponses() + SecurityResponses() +
-                              TransactionResponses() + CaptureResponses() + MetadataResponses() +
-                              ResourceResponses() + TrafficResponses() + CleanupResponses() + PlanResponses());
+using AllResponses =
+    decltype(GenericResponses() + RecordResponses() + ConfigResponses() + FaultResponses() +
+             GroupResponses() + MetricResponses() + QuotaResponses() + LayoutResponses() +
+             SecurityResponses() + TransactionResponses() + CaptureResponses() + MetadataResponses() +
+             ResourceResponses() + TrafficResponses() + CleanupResponses() + PlanResponses());
 
 } // namespace api

@@ -18,8 +18,6 @@ struct Preset {
 constexpr std::array presets{Preset{"single", 1, 1}, Preset{"dev", 1, 3}, Preset{"ha", 3, 1},
                              Preset{"ha6", 3, 2}};
 
-constexpr std::size_t max_azs = 3;
-constexpr std::size_t max_brokers = 30;    // MSK's default quota per cluster.
 constexpr std::int32_t max_broker_id = 99; // Controller IDs start at 101.
 constexpr std::int64_t min_storage = 1LL << 30;
 constexpr std::int64_t max_storage = 16LL << 40; // MSK allows 16384 GiB per broker.
@@ -58,10 +56,6 @@ void add_az_problems(const ClusterLayout& layout, std::vector<LayoutProblem>& fo
             found.push_back({path + ".name", std::move(error)});
         if (!az_names.insert(az.name).second)
             found.push_back({path + ".name", fmt::format("Two AZs are called \"{}\".", az.name)});
-        if (az.brokers.empty()) {
-            found.push_back(
-                {path + ".brokers", fmt::format("AZ {} has no broker: add one or remove the AZ.", az.name)});
-        }
 
         for (std::size_t b = 0; b < az.brokers.size(); ++b) {
             const BrokerLayout& broker = az.brokers[b];
@@ -89,6 +83,12 @@ std::int64_t ClusterLayout::storage_bytes() const {
     for (const AzLayout& az : azs)
         for (const BrokerLayout& broker : az.brokers) n += broker.storage_bytes;
     return n;
+}
+
+std::int32_t ClusterLayout::default_replication_factor() const {
+    const auto used_azs = std::ranges::count_if(azs, [](const AzLayout& az) { return !az.brokers.empty(); });
+    const std::size_t spread = used_azs > 1 ? static_cast<std::size_t>(used_azs) : broker_count();
+    return std::clamp(static_cast<std::int32_t>(spread), 1, 3);
 }
 
 std::vector<std::string_view> preset_names() {
@@ -121,9 +121,9 @@ std::vector<LayoutProblem> problems_of(const ClusterLayout& layout) {
     std::vector<LayoutProblem> found;
     if (auto error = name_problem("A cluster", layout.name); !error.empty())
         found.push_back({"name", std::move(error)});
-    if (layout.azs.empty() || layout.azs.size() > max_azs) {
-        found.push_back({"azs", fmt::format("A cluster has 1 to {} availability zones, this one {}.", max_azs,
-                                            layout.azs.size())});
+    if (layout.azs.empty() || layout.azs.size() > max_local_azs) {
+        found.push_back({"azs", fmt::format("A cluster has 1 to {} availability zones, this one {}.",
+                                            max_local_azs, layout.azs.size())});
     }
 
     if (layout.plaintext_port == 0) found.push_back({"listeners.plaintext", "Port 0 cannot be listened on."});
@@ -141,8 +141,10 @@ std::vector<LayoutProblem> problems_of(const ClusterLayout& layout) {
 
     if (layout.address_range < 0 || layout.address_range > last_range)
         found.push_back({"addresses", "The address range must be between 127.1.0.0/16 and 127.254.0.0/16."});
-    if (layout.broker_count() > max_brokers)
-        found.push_back({"azs", fmt::format("A cluster has at most {} brokers.", max_brokers)});
+    if (!layout.azs.empty() && layout.broker_count() == 0)
+        found.push_back({"azs", "A cluster needs at least one broker."});
+    if (layout.broker_count() > max_local_brokers)
+        found.push_back({"azs", fmt::format("A cluster has at most {} brokers.", max_local_brokers)});
     if (auto problem = tiered_storage_problem(layout)) found.push_back(std::move(*problem));
     add_az_problems(layout, found);
     return found;

@@ -23,16 +23,18 @@ struct BrokerLayout {
 };
 
 struct AzLayout {
-    std::string name; ///< "a", "b", "c"
-    std::vector<BrokerLayout> brokers;
+    std::string name;                  ///< "a", "b", "c"
+    std::vector<BrokerLayout> brokers; ///< May be empty: the AZ then keeps its subnet and controllers.
     bool operator==(const AzLayout&) const = default;
 };
 
+inline constexpr std::size_t max_local_azs = 6;      ///< As in AWS's largest region.
+inline constexpr std::size_t max_local_brokers = 30; ///< MSK's default quota per cluster.
 inline constexpr std::int64_t max_recovery_delay_ms = 60 * 60'000;
 
 struct ClusterLayout {
     std::string name;
-    std::vector<AzLayout> azs;           ///< 1 to 3
+    std::vector<AzLayout> azs;           ///< An AZ's position determines its subnet.
     std::uint16_t plaintext_port = 9092; ///< The same on every broker, because each has its own address.
     ListenerPlan listeners;              ///< The enabled listeners and their authentication.
     /// Allowed client sources, such as "127.0.0.0/8:9092-9096". Unset allows all; an empty list denies all.
@@ -50,6 +52,8 @@ struct ClusterLayout {
 
     std::size_t broker_count() const;
     std::int64_t storage_bytes() const;
+    /// Like MSK, one replica per AZ that has brokers, up to three. With a single AZ, one per broker.
+    std::int32_t default_replication_factor() const;
     bool operator==(const ClusterLayout&) const = default;
 };
 

@@ -10,6 +10,8 @@ void apply(RowStore& rows, const Batch& batch) {
     const auto forget = [](auto& store, const auto& gone) {
         for (const auto& key : gone) store.erase(key);
     };
+    for (const AzKey& key : batch.removed_azs) rows.azs.erase(key.name);
+    forget(rows.links, batch.removed_links);
     forget(rows.brokers, batch.removed_brokers);
     forget(rows.controllers, batch.removed_controllers);
     forget(rows.topics, batch.removed_topics);

@@ -92,6 +92,7 @@ struct ClusterRow {
     FeatureRows features;
     std::vector<BrokerRecovery> recoveries; ///< Those in progress; see ClusterLayout::automatic_recovery.
     std::optional<PlanProgress> plan;
+    bool created_by_msk = false; ///< A local cluster that the MSK API created, so its AZs are fixed.
 };
 
 struct AzRow {

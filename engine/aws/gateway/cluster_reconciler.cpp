@@ -381,6 +381,7 @@ JsonObject ClusterReconciler::account_document() const {
                         {"threeCopies", msk::has_fixed_replication_factor(info)}};
 
     if (!entry().adopted) {
+        document[local::created_by_msk_key] = true;
         document["ingress"] =
             to_json(ingress_policy(gateway_.store().ec2, info, gateway_.store().settings.strict));
     }

@@ -90,7 +90,8 @@ std::deque<api::Command> ClusterReconciler::settings_commands(const msk::Propert
     if (const auto changed = roll.changes.find(minimum); changed != roll.changes.end()) {
         commands.emplace_front(api::AlterConfig{
             roll.owner,
-            {{minimum, changed->second.value_or(rows_.cluster.default_replication_factor > 2 ? "2" : "1")}}});
+            {{minimum, changed->second.value_or(
+                           rows_.cluster.layout->default_replication_factor() > 2 ? "2" : "1")}}});
     }
     return commands;
 }

@@ -1,5 +1,6 @@
 #include "session/local/cluster_context.h"
 
+#include "api/analysis/layout_edit.h"
 #include "kafka/metadata/controller/controller.h"
 #include "session/local/security/approval_scan.h"
 #include "session/local/topology/document.h"
@@ -80,9 +81,10 @@ void ClusterContext::refresh_row() {
     row.bootstrap = bootstrap_of(brokers);
     row.security = security_row(layout, brokers);
     row.security.can = router::security_capabilities_of(commands);
-    row.default_replication_factor = default_replication_factor(layout);
     row.max_replication_factor =
         std::min(metadata::max_replication_factor, static_cast<std::int32_t>(layout.broker_count()));
+    row.default_replication_factor =
+        std::min(api::effective_replication_factor(layout), row.max_replication_factor);
 
     for (ClusterService* service : services) service->update_row();
 }

@@ -25,14 +25,11 @@ ClusterStateAggregator::ClusterStateAggregator(api::Feed& feed, const base::Cloc
 void ClusterStateAggregator::publish_initial_rows(const std::vector<api::AzRow>& azs,
                                                   const std::vector<api::BrokerRow>& brokers,
                                                   const std::vector<api::ControllerRow>& controllers) {
+    set_azs(azs);
+
     const std::lock_guard lock(mutex_);
     for (const auto& [id, broker] : std::exchange(brokers_, {})) feed_.remove(api::BrokerKey{id.value});
     for (const auto& [id, row] : std::exchange(controllers_, {})) feed_.remove(api::ControllerKey{id.value});
-
-    for (const auto& row : azs) {
-        azs_[row.name] = row;
-        feed_.put(row);
-    }
 
     for (const auto& row : brokers) {
         brokers_[base::BrokerId(row.id)].row = row;
@@ -42,6 +39,25 @@ void ClusterStateAggregator::publish_initial_rows(const std::vector<api::AzRow>&
     for (const auto& row : controllers) {
         controllers_[base::BrokerId(row.id)] = row;
         feed_.put(row);
+    }
+}
+
+void ClusterStateAggregator::set_azs(const std::vector<api::AzRow>& azs) {
+    const std::lock_guard lock(mutex_);
+    std::map<std::string, api::AzRow> previous = std::exchange(azs_, {});
+    for (const api::AzRow& wanted : azs) {
+        const auto known = previous.extract(wanted.name);
+        api::AzRow& row = azs_[wanted.name] = known ? known.mapped() : wanted;
+        row.subnet = wanted.subnet;
+        feed_.put(row);
+    }
+    for (const auto& [name, row] : previous) feed_.remove(api::AzKey{name});
+
+    for (const auto& [key, row] : std::exchange(links_, {})) {
+        if (azs_.contains(key.from_az) && azs_.contains(key.to_az))
+            links_.emplace(key, row);
+        else
+            feed_.remove(key);
     }
 }
 

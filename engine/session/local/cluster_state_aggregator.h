@@ -27,6 +27,8 @@ public:
     /// Publishes the initial rows. Called before the nodes start.
     void publish_initial_rows(const std::vector<api::AzRow>& azs, const std::vector<api::BrokerRow>& brokers,
                               const std::vector<api::ControllerRow>& controllers);
+    /// Adds the new AZs, and removes the missing ones with their links. The others keep their state.
+    void set_azs(const std::vector<api::AzRow>& azs);
     /// Marks every node as offline and removes all topics.
     void mark_all_offline();
     void add(const api::BrokerRow& broker);

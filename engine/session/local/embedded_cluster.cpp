@@ -72,7 +72,7 @@ struct EmbeddedCluster::Services {
     DefaultPortService default_port{cluster};
     AccessService access{cluster, account};
     FeatureHost features{{cluster, approvals, account, security, local_admin}};
-    Lifecycle lifecycle{cluster, approvals, encryption, document, [this] { on_stopped(); }};
+    Lifecycle lifecycle{cluster, approvals, encryption, document, admin, [this] { on_stopped(); }};
 
     bool shutting_down = false;
     std::promise<void> shut_down;

@@ -2,6 +2,7 @@
 
 #include "base/log.h"
 #include "base/rng.h"
+#include "kafka/client/cluster_client.h"
 #include "platform/resources.h"
 #include "platform/shutdown.h"
 #include "session/local/faults/loss_list.h"
@@ -34,12 +35,13 @@ std::vector<ClusterService*> reversed(const std::vector<ClusterService*>& servic
 } // namespace
 
 Lifecycle::Lifecycle(ClusterContext& cluster, const ClusterApprovals& approvals,
-                     EncryptionService& encryption, DocumentService& document,
+                     EncryptionService& encryption, DocumentService& document, admin::AdminService& admin,
                      std::function<void()> on_stopped)
-    : cluster_(cluster), approvals_(approvals), encryption_(encryption), document_(document),
+    : cluster_(cluster), approvals_(approvals), encryption_(encryption), document_(document), admin_(admin),
       on_stopped_(std::move(on_stopped)), planner_(cluster), tick_timer_(cluster.control) {}
 
 void Lifecycle::register_commands(router::CommandRouter& router) {
+    layout_service_.register_commands(router);
     router.add<api::StartCluster>({}, std::bind_front(&Lifecycle::start, this));
     router.add<api::StopCluster>({}, [this](api::RequestId request_id, const api::StopCluster&) {
         stop_requests_.push_back(request_id);
@@ -197,19 +199,42 @@ void Lifecycle::await_online() {
 
 void Lifecycle::start_services() {
     for (ClusterService* service : cluster_.services) service->start();
+    unregister_removed_brokers(planner_.removed_brokers());
+}
 
-    const auto is_cancelled = [this] {
-        return failure_ || cluster_.row.state != api::ClusterState::starting;
+bool Lifecycle::is_start_cancelled() const {
+    return failure_ || cluster_.row.state != api::ClusterState::starting;
+}
+
+/// A registered broker gets replicas of new topics even while it is fenced.
+void Lifecycle::unregister_removed_brokers(std::vector<std::int32_t> brokers) {
+    if (brokers.empty()) return create_resources();
+
+    const std::int32_t broker = brokers.back();
+    brokers.pop_back();
+
+    const auto unregister = [broker](client::ClusterClient& client) {
+        return client.unregister_broker(broker);
     };
+    admin_.execute(unregister, [this, broker, brokers](const base::Result<>& result) {
+        if (is_start_cancelled()) return;
+        if (!result) {
+            base::log::warn("cluster", "the removed broker {} stays registered until the next start: {}",
+                            broker, result.error().detail);
+        }
+        unregister_removed_brokers(brokers);
+    });
+}
 
-    const auto finish = [this, is_cancelled](const base::Result<>& applied) {
-        if (is_cancelled()) return;
+void Lifecycle::create_resources() {
+    const auto finish = [this](const base::Result<>& applied) {
+        if (is_start_cancelled()) return;
         if (!applied) return fail(applied.error());
         finish_start();
     };
 
-    restore_replaced_quotas(cluster_, quota_values(document_.quotas()), [this, is_cancelled, finish] {
-        if (!is_cancelled()) document_.apply(finish);
+    restore_replaced_quotas(cluster_, quota_values(document_.quotas()), [this, finish] {
+        if (!is_start_cancelled()) document_.apply(finish);
     });
 }
 

@@ -5,8 +5,10 @@
 // Thread: control.
 
 #include "api/commands/lifecycle_commands.h"
+#include "session/admin/admin_service.h"
 #include "session/local/services/document_service.h"
 #include "session/local/services/encryption_service.h"
+#include "session/local/services/layout_service.h"
 #include "session/local/topology/node_planner.h"
 
 namespace local {
@@ -15,7 +17,7 @@ class Lifecycle final : public router::Service {
 public:
     /// `on_stopped` is called after each stop or failed start, when all its requests have their responses.
     Lifecycle(ClusterContext& cluster, const ClusterApprovals& approvals, EncryptionService& encryption,
-              DocumentService& document, std::function<void()> on_stopped);
+              DocumentService& document, admin::AdminService& admin, std::function<void()> on_stopped);
 
     void register_commands(router::CommandRouter& router) override;
     /// Publishes the nodes and addresses of the stopped cluster. REQUIRES: all commands are registered.
@@ -36,6 +38,9 @@ private:
     void start_nodes();
     void await_online();
     void start_services();
+    bool is_start_cancelled() const;
+    void unregister_removed_brokers(std::vector<std::int32_t> brokers);
+    void create_resources();
     void finish_start();
     void tick();
 
@@ -50,8 +55,10 @@ private:
     const ClusterApprovals& approvals_;
     EncryptionService& encryption_;
     DocumentService& document_;
+    admin::AdminService& admin_;
     std::function<void()> on_stopped_;
     NodePlanner planner_;
+    LayoutService layout_service_{cluster_, approvals_, encryption_, planner_};
     DataDirLock data_dir_lock_; ///< Held from the start of the cluster until it has stopped.
     std::vector<api::RequestId> start_requests_;
     std::vector<api::RequestId> stop_requests_;

@@ -55,7 +55,7 @@ private slots:
     void validation_errors_name_the_field_path() {
         auto layout = *api::preset("ha");
         layout.name = "no spaces";
-        layout.azs[1].brokers.clear();
+        layout.azs[1].name = "a";
         layout.azs[2].brokers[0].id = 1;
         layout.azs[0].brokers[0].storage_bytes = 5;
 
@@ -65,7 +65,7 @@ private slots:
         };
 
         QVERIFY(has("name"));
-        QVERIFY(has("azs[1].brokers"));
+        QVERIFY(has("azs[1].name"));
         QVERIFY(has("azs[2].brokers[0].id"));
         QVERIFY(has("azs[0].brokers[0].storage_gib"));
         QCOMPARE(problems.size(), std::size_t{4});

@@ -66,7 +66,9 @@ private slots:
         row("wrong type", replaced("\"id\": 2", "\"id\": \"2\""), "azs[1].brokers[0].id: ");
         row("broker twice", replaced("\"id\": 2", "\"id\": 1"), "azs[1].brokers[0].id: ");
         row("az twice", replaced("\"name\": \"b\"", "\"name\": \"a\""), "azs[1].name: ");
-        row("no broker", replaced("[{\"id\": 1, \"storage_gib\": 10}]", "[]"), "azs[0].brokers: ");
+        row("no list of brokers", replaced(", \"brokers\": [{\"id\": 1, \"storage_gib\": 10}]", ""),
+            "azs[0].brokers: ");
+        row("no broker", "{\"name\": \"lab\", \"azs\": [{\"name\": \"a\", \"brokers\": []}]}", "azs: ");
         row("no range", replaced("\"version\"", "\"addresses\": \"127.12.1.0/24\", \"version\""),
             "addresses: ");
         row("too small", replaced("\"storage_gib\": 10", "\"storage_gib\": 0"),

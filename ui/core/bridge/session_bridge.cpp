@@ -143,6 +143,7 @@ void SessionBridge::drainNow() {
 
     const auto topics = keysOf(batch.topics, topicKey);
     const auto partitions = keysOf(batch.partitions, partitionKey);
+    const bool azsMoved = !batch.azs.empty() || !batch.removed_azs.empty();
     const bool brokersMoved = !batch.brokers.empty() || !batch.removed_brokers.empty();
     const bool faultsMoved = !batch.faults.empty() || !batch.removed_faults.empty();
     const bool applicationsMoved = !batch.load_generators.empty() || !batch.removed_load_generators.empty();
@@ -150,30 +151,32 @@ void SessionBridge::drainNow() {
     const bool controllersMoved = !batch.controllers.empty() || !batch.removed_controllers.empty();
 
     if (batch.cluster) rows_.cluster = std::move(*batch.cluster);
+    for (const api::AzKey& key : batch.removed_azs) rows_.azs.erase(key.name);
     for (api::AzRow& row : batch.azs) rows_.azs.insert_or_assign(row.name, row);
     merge(rows_.brokers, batch.brokers, batch.removed_brokers, brokerKey);
     merge(rows_.controllers, batch.controllers, batch.removed_controllers, controllerKey);
     merge(rows_.topics, batch.topics, batch.removed_topics, topicKey);
     merge(rows_.partitions, batch.partitions, batch.removed_partitions, partitionKey);
+    for (const api::LinkKey& key : batch.removed_links) rows_.links.erase(key);
     for (api::LinkRow& row : batch.links) rows_.links.insert_or_assign(row.key, row);
     merge(rows_.faults, batch.faults, batch.removed_faults, faultKey);
     merge(rows_.load_generators, batch.load_generators, batch.removed_load_generators, loadGeneratorKeyOf);
     merge(rows_.groups, batch.groups, batch.removed_groups, groupKey);
 
-    if (batch.full || brokersMoved || faultsMoved || !batch.azs.empty()) {
+    if (batch.full || brokersMoved || faultsMoved || azsMoved) {
         if (api::Reach now(rows_); now != reach_) {
             reach_ = std::move(now);
             emit reachChanged();
         }
     }
     if (batch.cluster) emit clusterChanged();
-    if (!batch.azs.empty()) emit azsChanged();
+    if (azsMoved) emit azsChanged();
     if (brokersMoved) emit brokersChanged();
     if (controllersMoved) emit controllersChanged();
     if (!topics.empty() || !batch.removed_topics.empty()) emit topicsChanged(topics, batch.removed_topics);
     if (!partitions.empty() || !batch.removed_partitions.empty())
         emit partitionsChanged(partitions, batch.removed_partitions);
-    if (!batch.links.empty()) emit linksChanged();
+    if (!batch.links.empty() || !batch.removed_links.empty()) emit linksChanged();
     if (faultsMoved) emit faultsChanged();
     if (applicationsMoved) emit applicationsChanged();
     if (groupsMoved) emit groupsChanged();

@@ -36,6 +36,7 @@ void read_azs(const DocumentField& azs, api::ClusterLayout& layout) {
 
         api::AzLayout& az = layout.azs.emplace_back();
         az.name = item["name"].text(true);
+        if (!item["brokers"]) item["brokers"].fail("this key is missing. List the brokers of the AZ.");
 
         for (const DocumentField& entry : item["brokers"].items()) {
             entry.expect_keys({"id", "storage_gib"});

@@ -144,6 +144,28 @@ void NodeCommands::handle(api::RequestId request_id, const api::SetLink& command
     responder_.respond(request_id, api::Done{});
 }
 
+void NodeCommands::set_azs(const std::vector<api::AzRow>& azs) {
+    std::vector<std::string> names;
+    for (const api::AzRow& az : azs) names.push_back(az.name);
+    if (names == fleet_.azs()) return;
+
+    const auto is_removed = [&](const std::string& az) {
+        return az != api::outside && std::ranges::count(names, az) == 0;
+    };
+    for (const api::FaultRow& fault : faults_.all()) {
+        if (!is_removed(fault.az) && !is_removed(fault.to_az)) continue;
+        if (fault.kind == FaultKind::az_cut) cut_az(fault.az, false);
+        if (fault.kind == FaultKind::link) set_link(fault.az, fault.to_az, {});
+    }
+    std::erase_if(link_rows_, [&](const auto& link) {
+        return is_removed(link.first.from_az) || is_removed(link.first.to_az);
+    });
+
+    fleet_.set_azs(std::move(names));
+    aggregator_.set_azs(azs);
+    publish_links();
+}
+
 void NodeCommands::publish_links() {
     for (const std::string& from : fleet_.azs()) {
         for (const std::string& to : fleet_.azs()) {
@@ -167,6 +189,7 @@ void NodeCommands::report_links(base::Instant now) {
         const std::uint64_t bytes = traffic.bytes - std::exchange(before, traffic.bytes);
         if (first || traffic.from == net::outside || traffic.to == net::outside || traffic.from == traffic.to)
             continue;
+        if (std::max(traffic.from, traffic.to) > std::ssize(fleet_.azs())) continue; // The AZ was removed.
 
         const auto name = [this](net::Az az) { return fleet_.azs()[static_cast<std::size_t>(az - 1)]; };
         api::LinkRow& row = link_rows_[{name(traffic.from), name(traffic.to)}];

@@ -34,6 +34,9 @@ public:
     void clear_faults_before_stop();
     /// Lifts the faults of a node that was removed from the cluster.
     void on_node_removed(api::NodeRef node);
+    /// Publishes the cluster's AZs and links after AZs were added or removed at the end, and lifts the faults
+    /// of the removed ones.
+    void set_azs(const std::vector<api::AzRow>& azs);
     /// Publishes the state of each link between AZs, and its byte rate since the last call.
     void report_links(base::Instant now);
 

@@ -12,6 +12,8 @@
 namespace local {
 
 inline constexpr const char* account_file = "iam.json";
+/// The member of that file that is present if the MSK API created the cluster.
+inline constexpr const char* created_by_msk_key = "createdByMsk";
 /// The gateway's store file in an account's folder. Its "iam" member holds the identities.
 inline constexpr const char* account_store_file = "account.json";
 /// The account that `--aws` opens, inside the cluster's data folder (decision 0138).

@@ -48,6 +48,13 @@ void AccountService::on_stopped() {
     endpoint_.clear();
 }
 
+void AccountService::update_row() {
+    if (cluster_.data_dir.temporary()) return;
+
+    const auto stored = read_account_file(cluster_.data_dir.path());
+    if (stored) cluster_.row.created_by_msk = stored->contains(created_by_msk_key);
+}
+
 void AccountService::reapply() {
     (void)apply(document_.empty() ? "{}" : document_); // The document was accepted before.
 }

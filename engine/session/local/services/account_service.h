@@ -14,6 +14,7 @@ public:
     void register_commands(router::CommandRouter& router) override;
     base::Result<> prepare() override;
     void on_stopped() override;
+    void update_row() override;
 
     /// Shared with every node.
     const std::shared_ptr<node::Account>& account() const { return account_; }

@@ -50,7 +50,7 @@ void TopologyService::register_commands(router::CommandRouter& router) {
 void TopologyService::start() {
     membership_.emplace(Membership::Cluster{
         *cluster_.fleet, *faults_.nodes(), cluster_.state, cluster_.responder, cluster_.waits, admin_,
-        cluster_.layout, cluster_.plan, cluster_.addresses.plan.range,
+        cluster_.row, cluster_.layout, cluster_.plan, cluster_.addresses.plan.range,
         [this] { return cluster_.save_topology(); }, [this] { cluster_.brokers_changed(); },
         [this](node::Config& node) { return security_.configure_node(node); }});
     membership_->clear_throttle();

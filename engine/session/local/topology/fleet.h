@@ -47,6 +47,8 @@ public:
     storage::FaultDisk& disk() { return services_.disk; }
     node::DiskPool& disk_pool() { return *disk_pool_; }
     const std::vector<std::string>& azs() const { return azs_; }
+    /// REQUIRES: every AZ that has a node keeps its index.
+    void set_azs(std::vector<std::string> azs) { azs_ = std::move(azs); }
     /// Looks up an AZ by name; "" is `outside`. Returns nullopt for an unknown name.
     std::optional<net::Az> az(const std::string& name) const;
     /// Returns an error message that lists the existing AZs.

@@ -105,8 +105,15 @@ std::vector<api::AzLayout> merge_brokers(const api::ClusterLayout& current, cons
     for (const auto& [id, place] : after)
         if (!before.contains(id) || before.at(id) != place) place_broker(azs, place);
 
-    std::erase_if(azs, [](const api::AzLayout& az) { return az.brokers.empty(); });
-    return azs.empty() ? edit.after.azs : azs;
+    // An empty AZ keeps its place, and with it the subnets of the later ones, unless the edit removed it.
+    const auto is_empty = [](const api::AzLayout& az) { return az.brokers.empty(); };
+    const auto is_in = [](const api::ClusterLayout& layout, const api::AzLayout& az) {
+        return std::ranges::count(layout.azs, az.name, &api::AzLayout::name) > 0;
+    };
+    std::erase_if(azs, [&](const api::AzLayout& az) {
+        return is_empty(az) && is_in(edit.before, az) && !is_in(edit.after, az);
+    });
+    return std::ranges::all_of(azs, is_empty) ? edit.after.azs : azs;
 }
 
 bool has_new_item(const std::vector<std::string>& before, const std::vector<std::string>& after) {

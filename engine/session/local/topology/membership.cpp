@@ -1,5 +1,6 @@
 #include "session/local/topology/membership.h"
 
+#include "api/analysis/layout_edit.h"
 #include "api/analysis/reassign_plan.h"
 #include "base/log.h"
 
@@ -180,7 +181,7 @@ void Membership::reject_request(api::RequestId request_id, std::string message) 
 
 // ---- adding brokers
 
-Result<node::Config> Membership::new_broker_config(const std::string& az,
+Result<node::Config> Membership::new_broker_config(const std::string& az, net::Az number,
                                                    const api::BrokerLayout& wanted) const {
     node::Config node = cluster_.plan.brokers.front();
     node.id = base::BrokerId(wanted.id);
@@ -211,7 +212,6 @@ Result<node::Config> Membership::new_broker_config(const std::string& az,
     for (; cluster_.range < 0 && there.port < last_port; ++there.port)
         if (settles_at(there)) return equipped();
 
-    const net::Az number = *cluster_.fleet.az(az);
     for (int host = 1; cluster_.range >= 0 && host <= 100; ++host) {
         there.host = fmt::format("127.{}.{}.{}", cluster_.range, number, host);
         if (settles_at(there)) return equipped();
@@ -230,11 +230,37 @@ std::int32_t Membership::next_free_broker_id() const {
     return id;
 }
 
+/// Appends the command's AZ to `layout`, unless it is there already.
+Result<> Membership::add_az(api::ClusterLayout& layout, const api::AddBroker& command) const {
+    constexpr auto invalid = base::ErrorCategory::invalid_argument;
+    if (std::ranges::count(layout.azs, command.az, &api::AzLayout::name) > 0) return {};
+
+    if (!command.create_az)
+        return Error(invalid, cluster_.fleet.unknown_az_message(command.az) + " To create it, add --new-az.");
+    if (std::string problem = api::new_az_problem(cluster_.row, command.az); !problem.empty())
+        return Error(invalid, std::move(problem));
+
+    layout.azs.push_back({command.az, {}});
+    return {};
+}
+
+/// Only the last AZs can go, because the position of the others determines their subnets.
+void Membership::drop_unused_azs() {
+    const auto has_nodes = [this](const api::AzLayout& az) {
+        return !az.brokers.empty() ||
+               std::ranges::count(cluster_.plan.controllers, az.name, &node::Config::rack) > 0;
+    };
+
+    while (!has_nodes(cluster_.layout.azs.back())) cluster_.layout.azs.pop_back();
+    cluster_.nodes.set_azs(az_rows(cluster_.layout, cluster_.range));
+}
+
 void Membership::add(api::RequestId request_id, const api::AddBroker& command) {
     api::ClusterLayout layout = cluster_.layout;
+    if (const auto added = add_az(layout, command); !added)
+        return cluster_.responder.respond(request_id, added);
+
     const auto az = std::ranges::find(layout.azs, command.az, &api::AzLayout::name);
-    if (az == layout.azs.end())
-        return reject_request(request_id, cluster_.fleet.unknown_az_message(command.az));
     const std::int32_t id = next_free_broker_id();
     std::int64_t size = command.storage_bytes;
     for (const api::AzLayout& entry : layout.azs) {
@@ -244,7 +270,10 @@ void Membership::add(api::RequestId request_id, const api::AddBroker& command) {
     az->brokers.push_back({id, size});
     if (const auto problems = api::problems_of(layout); !problems.empty())
         return reject_request(request_id, problems[0].message);
-    auto config = new_broker_config(command.az, az->brokers.back());
+    layout.broker_config.merge(api::kept_replication_defaults(cluster_.layout, layout));
+
+    const auto az_number = static_cast<net::Az>(az - layout.azs.begin() + 1);
+    auto config = new_broker_config(command.az, az_number, az->brokers.back());
     if (!config) return cluster_.responder.respond(request_id, Result<>(config.error()));
 
     std::swap(cluster_.layout, layout);
@@ -255,6 +284,8 @@ void Membership::add(api::RequestId request_id, const api::AddBroker& command) {
         cluster_.plan.brokers.pop_back();
         return cluster_.responder.respond(request_id, kept);
     }
+
+    cluster_.nodes.set_azs(az_rows(cluster_.layout, cluster_.range));
     cluster_.aggregator.add(broker_row(*config));
     NodeHost& node = cluster_.fleet.add_broker(*config);
     cluster_.nodes.start(node, [this, request_id, id, name = command.az](const Result<>& result) {
@@ -344,9 +375,8 @@ Result<Membership::Moves> Membership::plan_removal(std::int32_t broker) const {
 
     for (const api::AzLayout& az : cluster_.layout.azs) {
         if (az.name != node->config().rack || az.brokers.size() != 1) continue;
-        return Error(invalid, fmt::format("Broker {} is the only broker in AZ {}, and each AZ needs at "
-                                          "least one. Add another broker there first.",
-                                          broker, az.name));
+        if (std::string problem = api::empty_az_problem(cluster_.row, az.name); !problem.empty())
+            return Error(invalid, std::move(problem));
     }
 
     const api::Batch rows = cluster_.aggregator.rows();
@@ -440,10 +470,14 @@ Result<> Membership::remove_from_topology(std::int32_t broker) {
     cluster_.fleet.remove(ref);
     cluster_.aggregator.remove(base::BrokerId(broker));
 
+    const api::ClusterLayout before = cluster_.layout;
     std::erase_if(cluster_.plan.brokers, [&](const auto& entry) { return entry.id.value == broker; });
     for (api::AzLayout& az : cluster_.layout.azs)
         std::erase_if(az.brokers, [&](const api::BrokerLayout& entry) { return entry.id == broker; });
+    cluster_.layout.broker_config.merge(api::kept_replication_defaults(before, cluster_.layout));
+
     cluster_.nodes.on_node_removed(ref);
+    drop_unused_azs();
 
     const auto kept = cluster_.save_topology();
     cluster_.on_brokers_changed();

@@ -27,6 +27,7 @@ public:
         router::Responder& responder;
         Waits& waits;
         admin::AdminService& admin;
+        const api::ClusterRow& row;
         api::ClusterLayout& layout;
         NodePlan& plan;
         std::int32_t range; ///< The address range; -1 if all nodes share one address.
@@ -61,8 +62,11 @@ private:
     base::Result<> check_moved(const Moves& moves) const;
 
     std::int32_t next_free_broker_id() const;
-    base::Result<node::Config> new_broker_config(const std::string& az,
+    base::Result<> add_az(api::ClusterLayout& layout, const api::AddBroker& command) const;
+    /// `number` is the AZ's position, from 1.
+    base::Result<node::Config> new_broker_config(const std::string& az, net::Az number,
                                                  const api::BrokerLayout& wanted) const;
+    void drop_unused_azs();
     void roll_back_add(std::int32_t broker);
 
     base::Result<Moves> plan_removal(std::int32_t broker) const;

@@ -1,5 +1,6 @@
 #include "session/local/topology/node_plan.h"
 
+#include "api/analysis/layout_edit.h"
 #include "api/rows/remote_store.h"
 #include "kafka/metadata/configs/configs.h"
 #include "kafka/metadata/controller/controller.h"
@@ -13,8 +14,6 @@
 
 namespace local {
 namespace {
-
-constexpr std::int32_t max_default_replicas = 3;
 
 std::int32_t controller_id(std::size_t index) {
     return first_controller_id + static_cast<std::int32_t>(index);
@@ -369,31 +368,15 @@ NodePlan assign_addresses(const api::ClusterLayout& layout, std::size_t controll
     return nodes;
 }
 
-std::int32_t default_replication_factor(const api::ClusterLayout& layout) {
-    // Like MSK, use one replica per AZ, up to three. With a single AZ, use one per broker.
-    const std::size_t spread = layout.azs.size() > 1 ? layout.azs.size() : layout.broker_count();
-    return std::clamp(static_cast<std::int32_t>(spread), 1,
-                      std::min(max_default_replicas, metadata::max_replication_factor));
-}
-
 std::map<std::string, std::string, std::less<>> node_settings(const api::ClusterLayout& layout) {
-    const std::int32_t replicas = default_replication_factor(layout);
-    const std::string in_sync = replicas >= max_default_replicas ? "2" : "1";
-
     std::map<std::string, std::string, std::less<>> settings{
         {"replica.fetch.wait.max.ms", "500"},
         {"metadata.log.max.record.bytes.between.snapshots",
          "2097152"}, // Limits the log that a node replays at startup.
-        {"default.replication.factor", std::to_string(replicas)},
-        {"min.insync.replicas", in_sync},
         {"unclean.leader.election.enable", "false"},
-        {"offsets.topic.replication.factor", std::to_string(replicas)},
-        {"transaction.state.log.replication.factor", std::to_string(replicas)},
-        {"transaction.state.log.min.isr", in_sync},
-        {"share.coordinator.state.topic.replication.factor", std::to_string(replicas)},
-        {"share.coordinator.state.topic.min.isr", in_sync},
     };
 
+    settings.merge(api::replication_defaults(layout));
     for (const auto& [key, value] : fast_timings()) settings.emplace(key, value);
     if (layout.tiered_storage) {
         settings[api::remote_storage_system_key] = "true";
@@ -428,12 +411,12 @@ std::string bootstrap_of(const std::vector<node::Config>& brokers, std::string_v
     return bootstrap_of(there);
 }
 
-std::vector<api::AzRow> az_rows(const api::ClusterLayout& layout, const net::AddressPlan& plan) {
+std::vector<api::AzRow> az_rows(const api::ClusterLayout& layout, std::int32_t range) {
     std::vector<api::AzRow> rows;
     for (std::size_t a = 0; a < layout.azs.size(); ++a) {
         api::AzRow& row = rows.emplace_back();
         row.name = layout.azs[a].name;
-        row.subnet = plan.range < 0 ? "127.0.0.1" : fmt::format("127.{}.{}.0/24", plan.range, a + 1);
+        row.subnet = range < 0 ? "127.0.0.1" : fmt::format("127.{}.{}.0/24", range, a + 1);
     }
     return rows;
 }

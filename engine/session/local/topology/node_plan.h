@@ -50,8 +50,6 @@ NodePlan assign_addresses(const api::ClusterLayout& layout, std::size_t controll
 /// The static configuration of every node: short timings so that faults show within a second, MSK's
 /// replication defaults, and the layout's overrides on top.
 std::map<std::string, std::string, std::less<>> node_settings(const api::ClusterLayout& layout);
-/// The replication factor of topics that do not specify one.
-std::int32_t default_replication_factor(const api::ClusterLayout& layout);
 
 /// Returns bootstrap servers such as "127.10.1.1:9092,127.10.2.1:9092", sorted by broker ID. The second
 /// overload selects a listener.
@@ -80,7 +78,8 @@ std::vector<metadata::ListenerAddress> custom_listeners_of(const api::ClusterLay
 base::Result<> advertise_listeners(node::Config& node, const api::ClusterLayout& layout,
                                    const std::vector<PublishedListener>& published);
 
-std::vector<api::AzRow> az_rows(const api::ClusterLayout& layout, const net::AddressPlan& plan);
+/// `range` is -1 if all nodes share one address.
+std::vector<api::AzRow> az_rows(const api::ClusterLayout& layout, std::int32_t range);
 /// Describes the listeners and the authorizer settings.
 api::SecurityRow security_row(const api::ClusterLayout& layout, const std::vector<node::Config>& brokers);
 api::BrokerRow broker_row(const node::Config& broker);

@@ -1,6 +1,7 @@
 #include "session/local/topology/node_planner.h"
 
 #include "session/local/tiered/store_lifecycle.h"
+#include "session/local/topology/layout_merge.h"
 
 namespace local {
 
@@ -10,6 +11,20 @@ NodePlanner::NodePlanner(ClusterContext& cluster)
 
 void NodePlanner::preview() {
     stored_ = cluster_.topology_store.load_preview(cluster_.data_dir.path(), initial_layout_);
+    show_stored();
+}
+
+void NodePlanner::preview_edited(TopologyStore::StoredTopology edited) {
+    // Before the first start, a cluster without a document has its layout nowhere else.
+    if (edited.addresses.empty()) initial_layout_.azs = edited.layout.azs;
+
+    reset(false);
+    stored_ = std::move(edited);
+    stored_->findings.clear();
+    show_stored();
+}
+
+void NodePlanner::show_stored() {
     cluster_.layout = stored_->layout;
     if (const auto planned = plan(); !planned) cluster_.row.address_note = planned.error().detail;
     release_addresses(); // Viewing a cluster must not keep another process from starting it.
@@ -21,11 +36,25 @@ void NodePlanner::reset(bool new_addresses) {
     retries_left_ = 5;
 }
 
-base::Result<> NodePlanner::load() {
+base::Result<TopologyStore::StoredTopology> NodePlanner::read_stored() {
     // A temporary folder is empty at each start, so the current layout carries the changes over.
     const DataDir& folder = cluster_.data_dir;
-    auto stored =
-        cluster_.topology_store.load(folder.path(), folder.temporary() ? cluster_.layout : initial_layout_);
+    return cluster_.topology_store.load(folder.path(),
+                                        folder.temporary() ? cluster_.layout : initial_layout_);
+}
+
+std::vector<std::int32_t> NodePlanner::removed_brokers() const {
+    const auto placements = broker_placements_of(cluster_.layout);
+
+    std::vector<std::int32_t> removed;
+    for (const auto& [id, assignment] : stored_->assigned)
+        if (assignment.replicas == 0 && !placements.contains(id)) removed.push_back(id);
+    return removed;
+}
+
+base::Result<> NodePlanner::load() {
+    const DataDir& folder = cluster_.data_dir;
+    auto stored = read_stored();
     if (!stored) return stored.error();
 
     if (cluster_.options.override_layout) cluster_.options.override_layout(stored->layout);
@@ -76,7 +105,8 @@ base::Result<> NodePlanner::plan() {
     std::vector<api::ControllerRow> controller_rows;
     for (const auto& config : cluster_.plan.brokers) broker_rows.push_back(broker_row(config));
     for (const auto& config : cluster_.plan.controllers) controller_rows.push_back(controller_row(config));
-    cluster_.state.publish_initial_rows(az_rows(cluster_.layout, addresses), broker_rows, controller_rows);
+    cluster_.state.publish_initial_rows(az_rows(cluster_.layout, addresses.range), broker_rows,
+                                        controller_rows);
     return {};
 }
 

@@ -14,6 +14,13 @@ public:
 
     /// Plans without locking or checking the data folder, to show a cluster that has not started yet.
     void preview();
+    /// The same, after the layout of the stopped cluster was edited.
+    void preview_edited(TopologyStore::StoredTopology edited);
+    /// Returns what load() starts from, and changes nothing. It has the same requirements.
+    base::Result<TopologyStore::StoredTopology> read_stored();
+    /// The brokers that left the layout while the cluster was stopped, and are still registered. They have no
+    /// replicas. REQUIRES: is_loaded().
+    std::vector<std::int32_t> removed_brokers() const;
 
     /// Forgets the previous start. With `new_addresses`, the cluster gives up the addresses that it had.
     void reset(bool new_addresses);
@@ -32,8 +39,10 @@ public:
     bool retry_with_other_addresses(const base::Error& error);
 
 private:
+    void show_stored();
+
     ClusterContext& cluster_;
-    const api::ClusterLayout initial_layout_; ///< The document as it was opened, or the preset.
+    api::ClusterLayout initial_layout_; ///< The document as it was opened, or the preset.
     AddressRegistry address_registry_;
     std::optional<TopologyStore::StoredTopology> stored_;
     net::RangeClaim claim_;

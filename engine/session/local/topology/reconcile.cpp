@@ -15,8 +15,6 @@ using api::FindingKind;
 
 namespace {
 
-constexpr std::size_t max_layout_azs = 3;
-
 /// An AZ's position is part of its addresses, so existing AZs keep their order and new ones follow.
 void keep_az_order(ClusterLayout& layout, const ClusterLayout& before) {
     const auto number = [&](const AzLayout& az) {
@@ -27,7 +25,7 @@ void keep_az_order(ClusterLayout& layout, const ClusterLayout& before) {
 
 void restore_broker_placement(ClusterLayout& layout, const BrokerPlacement& place) {
     auto az = std::ranges::find(layout.azs, place.az, &AzLayout::name);
-    if (az == layout.azs.end() && layout.azs.size() < max_layout_azs && !place.az.empty())
+    if (az == layout.azs.end() && layout.azs.size() < api::max_local_azs && !place.az.empty())
         az = layout.azs.insert(az, {place.az, {}});
     if (az == layout.azs.end()) az = std::prev(az); // Keep the broker even if its AZ is gone.
     az->brokers.push_back(place.broker);

@@ -154,6 +154,8 @@ Result<TopologyStore::StoredTopology> TopologyStore::load(const fs::path& data_d
         configured_keys_ = named_keys(*text);
     }
 
+    if (data_dir.empty()) return StoredTopology{configured_layout_, {}, {}, {}}; // It is temporary.
+
     const auto list = load_node_list(disk_, data_dir);
     if (list) {
         if (const auto same = check_same_cluster(data_dir, *list); !same) return same.error();
@@ -187,6 +189,7 @@ Result<TopologyStore::StoredTopology> TopologyStore::load(const fs::path& data_d
     if (!verdict) return verdict.error();
     memory.layout = std::move(verdict->layout);
     memory.findings = std::move(verdict->findings);
+    memory.assigned = std::move(inputs.assigned);
 
     // The default of plaintext depends on the other listeners, including those that were set at run time.
     const bool was_closed = inputs.previous_layout && !inputs.previous_layout->listeners.plaintext;
@@ -221,6 +224,52 @@ Result<> TopologyStore::save(const fs::path& data_dir, const ClusterLayout& layo
     list.document = configured_layout_ = layout;
     list.document_keys = configured_keys_ = named_keys(print_document(layout));
     (void)save_node_list(disk_, data_dir, list); // If it fails, the next start applies the change again.
+    return {};
+}
+
+Result<> TopologyStore::save_stopped(const fs::path& data_dir, const std::vector<api::AzLayout>& azs,
+                                     const std::map<std::string, std::string>& settings) {
+    const auto change = [&](ClusterLayout& layout) {
+        layout.azs = azs;
+        layout.broker_config.insert(settings.begin(), settings.end());
+    };
+    const auto change_document = [&]() -> Result<> {
+        auto document = load_document(document_);
+        if (!document) return document.error();
+
+        change(*document);
+        return save_document(document_, *document);
+    };
+
+    const bool has_run = !data_dir.empty() && disk_.exists(data_dir / node_list_name);
+    if (!has_run) return document_.empty() ? Result<>() : change_document();
+
+    auto list = load_node_list(disk_, data_dir);
+    if (!list) return list.error();
+    if (!list->layout || !list->document) {
+        return base::Error(base::ErrorCategory::io,
+                           fmt::format("{} does not record the layout. Start the cluster once to repair it.",
+                                       (data_dir / node_list_name).string()));
+    }
+
+    change(*list->layout);
+    list->document->azs = configured_layout_.azs; // `azs` is based on the document's edits so far.
+
+    const auto brokers = broker_placements_of(*list->layout);
+    std::erase_if(list->nodes, [&](const NodeList::Node& node) {
+        return node.ref.kind == api::NodeKind::broker && !brokers.contains(node.ref.id);
+    });
+    if (const auto kept = save_node_list(disk_, data_dir, *list); !kept) return kept;
+    if (document_.empty() || is_hand_written(document_)) return {};
+
+    // The order of the writes is that of save(), for the same reason.
+    if (const auto saved = change_document(); !saved) {
+        base::log::warn("cluster", "the cluster file could not be updated: {}", saved.error().detail);
+        return {};
+    }
+
+    change(*list->document);
+    (void)save_node_list(disk_, data_dir, *list);
     return {};
 }
 

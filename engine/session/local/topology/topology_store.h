@@ -20,6 +20,7 @@ public:
         api::ClusterLayout layout;
         KnownAddresses addresses; ///< The nodes' addresses in the previous run.
         std::vector<api::Finding> findings;
+        Assignments assigned;
     };
     /// Returns the topology to start. `given` is the document as it was opened, or the preset. Fails if the
     /// document has since become invalid or the folder holds another cluster. Writes nothing. REQUIRES: no
@@ -32,6 +33,11 @@ public:
     /// hand-written, has a new edit, or that write fails, only `nodes.json` has the change.
     base::Result<> save(const std::filesystem::path& data_dir, const api::ClusterLayout& layout,
                         const NodePlan& plan);
+
+    /// Saves new AZs and additional broker settings for the next start, in the same files as save(). Other
+    /// edits of the document stay pending. REQUIRES: the folder has been locked since load().
+    base::Result<> save_stopped(const std::filesystem::path& data_dir, const std::vector<api::AzLayout>& azs,
+                                const std::map<std::string, std::string>& settings);
 
     struct PreviousRun {
         bool has_data = false; ///< Some broker has a folder.
