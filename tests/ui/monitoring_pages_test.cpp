@@ -121,6 +121,10 @@ private slots:
             return f.window().findChild<ui::StatStrip*>()->accessibleName().contains(text);
         };
 
+        api::ClusterRow cluster = f.cluster.bridge().cluster();
+        cluster.layout->broker_config["log.retention.check.interval.ms"] = "1000";
+        f.session().feed().put(cluster);
+
         api::TopicRow topic = f.cluster.bridge().topics().at({"orders"});
         const auto produceAt = [&](double rate) {
             for (auto [key, partition] : f.cluster.bridge().partitions()) {
@@ -131,15 +135,15 @@ private slots:
             support::settle(f);
         };
 
-        produceAt(1e6);
+        produceAt(1e8); // Only a flood is forecast without a wait.
         QTRY_VERIFY(homeShows(u"full in"_s));
 
         topic.retention_bytes = 1000;
-        produceAt(1e6);
+        produceAt(1e8);
         QTRY_VERIFY(!homeShows(u"full in"_s));
 
         topic.retention_bytes = -1;
-        produceAt(1e6);
+        produceAt(1e8);
         QTRY_VERIFY(homeShows(u"full in"_s));
 
         produceAt(0); // A pause between two batches is not the end of the load.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cmath>
+#include <numeric>
 
 namespace api {
 namespace {
@@ -109,6 +110,34 @@ void DiskForecaster::Mean::add(double value, double seconds) {
     weight += share * (1 - weight);
 }
 
+void DiskForecaster::TrimmedMean::add(double value, double seconds) {
+    constexpr double period_s = 30;
+    constexpr std::size_t max_periods = 10;
+
+    double left = std::min(seconds, period_s * (max_periods + 1));
+    while (open_seconds + left >= period_s) {
+        const double taken = period_s - open_seconds;
+        periods.push_back((open_sum + value * taken) / period_s);
+        if (periods.size() > max_periods) periods.erase(periods.begin());
+
+        left -= taken;
+        open_sum = open_seconds = 0;
+    }
+
+    open_sum += value * left;
+    open_seconds += left;
+}
+
+double DiskForecaster::TrimmedMean::mean() const {
+    constexpr std::ptrdiff_t omitted = 2;
+    const std::ptrdiff_t kept = std::ssize(periods) - omitted;
+    if (kept <= 0) return 0;
+
+    std::vector<double> sorted = periods;
+    std::ranges::sort(sorted);
+    return std::accumulate(sorted.begin(), sorted.begin() + kept, 0.0) / static_cast<double>(kept);
+}
+
 void DiskForecaster::sample(const PartitionRow& row, std::int64_t now_ms) {
     constexpr std::int64_t max_pause_ms = 60'000;
     auto found = rates_.find(row.key);
@@ -118,7 +147,8 @@ void DiskForecaster::sample(const PartitionRow& row, std::int64_t now_ms) {
     WriteRate& rate = found->second;
     // A row is reported only when it changes, so its last rate has held until now.
     const double seconds = static_cast<double>(std::max<std::int64_t>(0, now_ms - rate.sampled_ms)) / 1000;
-    for (Mean* mean : {&rate.recent, &rate.steady}) mean->add(rate.latest, seconds);
+    rate.recent.add(rate.latest, seconds);
+    rate.steady.add(rate.latest, seconds);
 
     if (rate.latest > 0) rate.written_ms = now_ms;
     if (now_ms - rate.written_ms > max_pause_ms) {
@@ -144,18 +174,21 @@ DiskForecast DiskForecaster::forecast(const RowStore& rows, std::int64_t now_ms)
     std::erase_if(rates_, [&](const auto& entry) { return !rows.partitions.contains(entry.first); });
     for (const auto& [key, row] : rows.partitions) sample(row, now_ms);
 
-    const auto forecast_with = [&](Mean WriteRate::* which) {
+    const auto forecast_with = [&](auto rate_of) {
         return forecast_disks(rows, [&](const PartitionRow& row) {
             const auto found = rates_.find(row.key);
-            if (found == rates_.end()) return 0.0;
-            const Mean& mean = found->second.*which;
-            return mean.weight > 0 ? mean.sum / mean.weight : found->second.latest;
+            return found == rates_.end() ? 0.0 : rate_of(found->second);
         });
     };
 
-    const DiskForecast soon = forecast_with(&WriteRate::recent);
+    const DiskForecast soon = forecast_with([](const WriteRate& rate) {
+        return rate.recent.weight > 0 ? rate.recent.sum / rate.recent.weight : rate.latest;
+    });
     const bool is_urgent = soon.outcome == DiskForecast::Outcome::fills && soon.seconds < 3600;
-    return is_urgent ? soon : forecast_with(&WriteRate::steady);
+    if (is_urgent) return soon;
+
+    const DiskForecast steady = forecast_with([](const WriteRate& rate) { return rate.steady.mean(); });
+    return steady.outcome < soon.outcome ? DiskForecast{DiskForecast::Outcome::measuring} : steady;
 }
 
 } // namespace api

@@ -13,6 +13,7 @@ struct DiskForecast {
     /// From best to worst.
     enum class Outcome {
         idle,                 ///< Nothing is being written.
+        measuring,            ///< The writes are too recent to tell a burst from a lasting load.
         limited_by_retention, ///< Retention stops the growth before any disk is full.
         fills,                ///< A disk becomes full after `seconds`.
         full,                 ///< A disk is full now.
@@ -34,8 +35,9 @@ class DiskForecaster {
 public:
     /// Call it with the partitions that have changed, or are gone.
     void sample(const RowStore& rows, const std::vector<PartitionKey>& keys, std::int64_t now_ms);
-    /// Uses the rates of about five minutes, or of ten seconds if those fill a disk within an hour. A
-    /// partition counts from its first write until it has had none for a minute.
+    /// Uses the rates of the last five minutes without their busiest minute, so that a burst is not
+    /// extrapolated over days. If the rates of the last ten seconds fill a disk within an hour, it uses those.
+    /// A partition counts from 90 seconds after its first write until it has had none for a minute.
     DiskForecast forecast(const RowStore& rows, std::int64_t now_ms);
 
 private:
@@ -44,10 +46,19 @@ private:
         double horizon_s = 0, sum = 0, weight = 0;
         void add(double value, double seconds);
     };
+    /// A mean over the last ten periods of 30 seconds. It omits the busiest two, because a burst can fall
+    /// into two periods.
+    struct TrimmedMean {
+        std::vector<double> periods; ///< The mean of each complete period, oldest first.
+        double open_sum = 0, open_seconds = 0;
+        void add(double value, double seconds);
+        double mean() const; ///< 0 until there are three periods.
+    };
     struct WriteRate {
         double latest = 0;
         std::int64_t sampled_ms = 0, written_ms = 0;
-        Mean recent{10}, steady{300};
+        Mean recent{10};
+        TrimmedMean steady{};
     };
     void sample(const PartitionRow& row, std::int64_t now_ms);
 

@@ -53,7 +53,7 @@ private slots:
             rows.partitions[{"orders", 0}].bytes_in_rate = second >= 100 && second % 3 == 0 ? 3 : 0;
             forecaster.sample(rows, {{"orders", 0}}, second * 1000);
 
-            if (second < 130 || second % 7 != 0) continue;
+            if (second < 195 || second % 7 != 0) continue;
             QCOMPARE_LT(std::abs(forecaster.forecast(rows, second * 1000).seconds - 1e6), 0.08e6);
         }
     }
@@ -117,6 +117,23 @@ private slots:
         QCOMPARE(api::forecast_disks(rows).outcome, DiskOutcome::fills);
         topic.internal = true;
         QCOMPARE(api::forecast_disks(rows).outcome, DiskOutcome::limited_by_retention);
+    }
+
+    void a_burst_is_not_extrapolated() {
+        for (const double usual : {0.0, 1.0}) {
+            api::RowStore rows = two_empty_disks();
+            add_written_topic(rows, "orders", {1}, usual);
+
+            api::DiskForecaster forecaster;
+            for (std::int64_t second = 0; second < 500; ++second) {
+                const bool is_burst = second >= 115 && second < 128;
+                rows.partitions[{"orders", 0}].bytes_in_rate = is_burst ? 200 : usual;
+
+                const api::DiskForecast forecast = forecaster.forecast(rows, second * 1000);
+                if (usual == 0) QCOMPARE_LE(forecast.outcome, DiskOutcome::measuring);
+                if (usual > 0 && second >= 90) QCOMPARE(forecast.seconds, 1e6);
+            }
+        }
     }
 };
 

@@ -118,10 +118,12 @@ QString forecastText(const api::DiskForecast& forecast) {
     switch (forecast.outcome) {
     case api::DiskForecast::Outcome::idle:
         break;
+    case api::DiskForecast::Outcome::measuring:
+        return HomePage::tr("measuring the growth");
     case api::DiskForecast::Outcome::limited_by_retention:
         return HomePage::tr("limited by retention");
     case api::DiskForecast::Outcome::fills:
-        return isDiskWarning(forecast) ? HomePage::tr("full in %1").arg(roundedDuration(forecast.seconds))
+        return isDiskWarning(forecast) ? HomePage::tr("full in about %1").arg(roundedDuration(forecast.seconds))
                                        : HomePage::tr("not full within a year");
     case api::DiskForecast::Outcome::full:
         return HomePage::tr("a disk is full");
@@ -455,11 +457,11 @@ void HomePage::refreshTotals() {
                 : api::DiskForecast();
     if (!cluster_.isExternal()) diskChart_->setNote(running ? forecastText(forecast) : QString());
     statStrip_->set(storage, t.known ? format::percent(full) : QString(format::none),
-                    isDiskWarning(forecast) ? forecastText(forecast) : tr("of %1").arg(format::bytes(t.size)),
+                    isDiskWarning(forecast) ? tr("used · %1").arg(forecastText(forecast)) : tr("of %1").arg(format::bytes(t.size)),
                     full > 0.95 || forecast.outcome == api::DiskForecast::Outcome::full ? style::Tone::bad
                     : full > 0.85                                                       ? style::Tone::warning
                                                                                         : style::Tone::normal,
-                    tr("%1 of %2 used. The forecast uses the produce rate of the last minutes and each "
+                    tr("%1 of %2 used. The forecast uses the produce rate of the last minutes, without bursts, and each "
                        "topic's retention.")
                         .arg(format::bytes(t.used), format::bytes(t.size)));
 
