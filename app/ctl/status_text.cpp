@@ -9,6 +9,8 @@
 #include "session/local/control/default_port.h"
 #include "session/local/control/rows_json.h"
 #include "session/local/control/security_json.h"
+#include "api/analysis/replica_counts.h"
+#include "api/analysis/internal.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -48,17 +50,19 @@ std::string disk_mark(api::DiskState disk) {
     return disk == api::DiskState::ok ? "" : "  disk " + enum_words(disk);
 }
 
-std::string broker_line(const api::RowStore& rows, const api::BrokerRow& broker) {
-    return fmt::format("  broker {:<4} {:<13} {:<20} leads {} of {}{}\n", broker.id,
+std::string broker_line(const api::RowStore& rows, const api::BrokerRow& broker, const api::ReplicaCounts& counts) {
+    const std::string held = api::are_topics_known(rows) ? fmt::format("{}, {}", api::split_count_text(counts.leaders, "leader"), api::split_count_text(counts.replicas, "replica")) : "replicas unknown";
+    return fmt::format("  broker {:<4} {:<13} {:<20} {}{}\n", broker.id,
                        state_text(rows, {api::NodeKind::broker, broker.id}, broker.state),
-                       printable(broker.address), broker.leaders, pluralize(broker.replicas, "replica"),
+                       printable(broker.address), held,
                        disk_mark(broker.disk));
 }
 
 std::string az_text(const api::RowStore& rows, const api::AzRow& az) {
     std::string out = fmt::format("AZ {}  {}{}\n", az.name, az.subnet, az.cut ? "  CUT OFF" : "");
+    const auto counts = api::replica_counts_by_broker(rows);
     for (const auto& [key, broker] : rows.brokers)
-        if (broker.az == az.name) out += broker_line(rows, broker);
+        if (broker.az == az.name) out += broker_line(rows, broker, counts.at(key.id));
 
     for (const auto& [key, node] : rows.controllers) {
         if (node.az == az.name) {
@@ -84,21 +88,29 @@ std::string counts_text(const ClusterStatus& status) {
                    : "Topics and partitions are unknown until a controller is active.\n";
     }
 
-    const auto min_isr_count = [&](api::PartitionState state) {
-        const std::int64_t known = counts.count(state);
-        if (counts.count(min_isr_unknown) == 0) return std::to_string(known);
-        return known > 0 ? fmt::format("at least {}", known) : "an unknown number";
+    api::SplitCount topics;
+    for (const auto& [key, topic] : status.rows.topics) topics.add(api::is_internal_topic(key.name));
+
+    const api::PartitionCounts& internal = status.summary.internal_partitions;
+    const api::SplitCount partitions{counts.all() - internal.all(), internal.all()};
+    const auto in_state = [&](api::PartitionState state) {
+        return api::SplitCount{counts.count(state) - internal.count(state), internal.count(state)};
     };
+    const auto figure = [&](api::PartitionState state) { return api::split_count_text(in_state(state)); };
+    const auto min_isr_figure = [&](api::PartitionState state) {
+        if (counts.count(min_isr_unknown) == 0) return figure(state);
+        return counts.count(state) > 0 ? "at least " + figure(state) : "an unknown number";
+    };
+
     std::string out =
         fmt::format("{}, {}: {} offline, {} under min ISR, {} at min ISR, {} under-replicated\n",
-                    pluralize(std::ssize(status.rows.topics), "topic"), pluralize(counts.all(), "partition"),
-                    counts.count(offline), min_isr_count(under_min_isr), min_isr_count(at_min_isr),
-                    counts.count(under_replicated));
+                    api::split_count_text(topics, "topic"), api::split_count_text(partitions, "partition"),
+                    figure(offline), min_isr_figure(under_min_isr), min_isr_figure(at_min_isr), figure(under_replicated));
     if (counts.count(volume_full) > 0)
-        out += fmt::format("{} on a full volume\n", pluralize(counts.count(volume_full), "partition"));
+        out += fmt::format("{} on a full volume\n", api::split_count_text(in_state(volume_full), "partition"));
     if (counts.count(writes_wait) > 0) {
         out += fmt::format("{} where writes with acks=all wait: a replica in the ISR is not fetching\n",
-                           pluralize(counts.count(writes_wait), "partition"));
+                           api::split_count_text(in_state(writes_wait), "partition"));
     }
     return out;
 }
@@ -276,8 +288,9 @@ std::string connection_text(const api::ExternalRow& row) {
 }
 
 std::string racks_text(const api::RowStore& rows) {
+    const auto counts = api::replica_counts_by_broker(rows);
     std::map<std::string, std::string> racks;
-    for (const auto& [key, broker] : rows.brokers) racks[broker.az] += broker_line(rows, broker);
+    for (const auto& [key, broker] : rows.brokers) racks[broker.az] += broker_line(rows, broker, counts.at(key.id));
     std::string out;
     for (const auto& [rack, brokers] : racks)
         out += fmt::format("{}\n{}", rack.empty() ? "No rack" : "Rack " + printable(rack), brokers);

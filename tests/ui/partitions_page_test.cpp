@@ -106,11 +106,11 @@ private slots:
                                        f.cluster.bridge().brokers(), f.cluster.bridge().reach());
         QCOMPARE(chips.size(), 3);
         QVERIFY(chips[0].preferred);
-        QCOMPARE(chips[0].text(), u"★ 1 lead"_s);
+        QCOMPARE(chips[0].text(), u"★ #1 leader"_s);
         QCOMPARE(chips[1].kind(), ui::ReplicaChip::Kind::catching_up);
         QCOMPARE(chips[1].text(), u"2 \u22121\u202f204 · 3\u202fs"_s);
         VERIFY_CONTAINS(chips[1].message(), u"1\u202f204 records behind"_s);
-        QCOMPARE(chips[2].text(), u"3 sync"_s);
+        QCOMPARE(chips[2].text(), u"#3 sync"_s);
 
         f.session().set_lag({"orders", 3}, 2, -1, 0); // A new leader has no fetch from it yet.
         f.cluster.bridge().drainNow();

@@ -373,6 +373,8 @@ int top(const Invocation& call) {
                            {"BytesInPerSec", "BytesOutPerSec", "RequestsPerSec", "ProduceTotalTimeMsP99",
                             "LeaderCount", "UnderReplicatedPartitions", "CpuIdle", "KafkaDataLogsDiskUsed"},
                            SIZE_MAX);
+        page += "The figures of brokers include internal topics.\n";
+
         const auto screen = platform::terminal_size(platform::standard_output);
         const std::size_t max_rows = live && screen
                                          ? static_cast<std::size_t>(std::max<std::int64_t>(

@@ -34,4 +34,8 @@ std::string split_count_text(const SplitCount& count, std::string_view noun) {
     return count.internal == 0 ? own : fmt::format("{} + {} internal", own, count.internal);
 }
 
+std::string split_count_text(const SplitCount& count) {
+    return count.internal == 0 ? std::to_string(count.user) : fmt::format("{} + {} internal", count.user, count.internal);
+}
+
 } // namespace api

@@ -11,7 +11,7 @@ struct SplitCount {
     std::int64_t internal = 0; ///< See is_internal_topic().
 
     std::int64_t total() const { return user + internal; }
-    void add(bool is_internal) { ++(is_internal ? internal : user); }
+    void add(bool is_internal, std::int64_t count = 1) { (is_internal ? internal : user) += count; }
     bool operator==(const SplitCount&) const = default;
 };
 
@@ -26,5 +26,7 @@ std::map<std::int32_t, ReplicaCounts> replica_counts_by_broker(const RowStore& r
 
 /// "5 leaders + 16 internal", or "1 leader" if none is internal. `noun` is singular.
 std::string split_count_text(const SplitCount& count, std::string_view noun);
+/// "5 + 16 internal", or "5".
+std::string split_count_text(const SplitCount& count);
 
 } // namespace api

@@ -4,6 +4,7 @@
 #include "tables.h"
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/event_text.h"
+#include "ui/core/models/count_text.h"
 
 #include <QCheckBox>
 
@@ -84,8 +85,12 @@ private slots:
         MixedCluster f;
         QCOMPARE(f.column(u"topics"_s, u"Topics"_s, 0), u"orders"_s);
         QCOMPARE(f.column(u"partitions"_s, u"Partitions"_s, 0), u"orders-0"_s);
-        QCOMPARE(ui::shownBrokers(f.cluster.bridge().rows()).at({1}).leaders, 1);
+        const api::ReplicaCounts counts = api::replica_counts_by_broker(f.cluster.bridge().rows()).at(1);
+        QCOMPARE(ui::leaderCountText(counts.leaders), u"1 leader + 1 internal"_s);
+        QCOMPARE(api::split_count_text(counts.leaders, "leader"), "1 leader + 1 internal");
+
         f.showInternal();
+        QCOMPARE(ui::leaderCountText(counts.leaders), u"2 leaders"_s);
         QCOMPARE(f.column(u"topics"_s, u"Topics"_s, 0), u"orders|SQL query TOTALS: changelog"_s);
         QCOMPARE(f.column(u"partitions"_s, u"Partitions"_s, 0), u"orders-0|SQL query TOTALS: changelog-0"_s);
     }

@@ -32,16 +32,12 @@ QString leaderText(const api::PartitionRow& row, const api::RowStore& rows) {
 } // namespace
 
 QString partitionCountText(std::int64_t n, std::int64_t internal) {
-    if (internal > 0 && internal < n) {
-        return PartitionText::tr("%1 partitions (%2 internal)")
-            .arg(format::number(n), format::number(internal));
-    }
-    if (internal > 0) {
-        return n == 1 ? PartitionText::tr("1 internal partition")
-                      : PartitionText::tr("%1 internal partitions").arg(format::number(n));
-    }
-    return n == 1 ? PartitionText::tr("1 partition")
-                  : PartitionText::tr("%1 partitions").arg(format::number(n));
+    if (internal > 0 && internal == n)
+        return PartitionText::tr("%1 internal partition(s)", nullptr, format::plural(n)).arg(format::number(n));
+
+    const std::int64_t own = n - internal;
+    const QString text = PartitionText::tr("%1 partition(s)", nullptr, format::plural(own)).arg(format::number(own));
+    return internal == 0 ? text : PartitionText::tr("%1 + %2 internal").arg(text, format::number(internal));
 }
 
 QString displayName(PartitionState state) {

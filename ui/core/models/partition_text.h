@@ -16,8 +16,8 @@ const style::StateColors& stateColors(api::PartitionState state);
 QString keyOf(api::PartitionState state);
 std::optional<api::PartitionState> partitionStateOf(const QString& key);
 
-/// "1 partition", "6 partitions". The English plural works without a translation file.
-/// If `internal` of the `n` belong to internal topics: "6 partitions (2 internal)".
+/// "1 partition", "6 partitions".
+/// If `internal` of the `n` belong to internal topics: "4 partitions + 2 internal".
 QString partitionCountText(std::int64_t n, std::int64_t internal = 0);
 /// "orders-3".
 QString partitionName(const api::PartitionKey& key);

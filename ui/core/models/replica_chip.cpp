@@ -56,13 +56,13 @@ QString ReplicaChip::text() const {
     const QString head = preferred ? QString(star) + u' ' : QString();
     switch (kind()) {
     case Kind::leader:
-        return head + Chips::tr("%1 lead").arg(broker);
+        return head + Chips::tr("#%1 leader").arg(broker);
     case Kind::in_sync:
-        return head + Chips::tr("%1 sync").arg(broker);
+        return head + Chips::tr("#%1 sync").arg(broker);
     case Kind::catching_up:
-        return head + QString::number(broker) + u' ' + lagText(lag, behindMs);
+        return head + u'#' + QString::number(broker) + u' ' + lagText(lag, behindMs);
     case Kind::offline:
-        return head + cross + u' ' + QString::number(broker);
+        return head + cross + u" #"_s + QString::number(broker);
     }
     return {};
 }

@@ -27,7 +27,7 @@ struct ReplicaChip {
     bool operator==(const ReplicaChip&) const = default;
 
     Kind kind() const;
-    /// "★ 1 lead", "3 sync", "1 −1 204 · 3 s", "✕ 2".
+    /// "★ #1 leader", "#3 sync", "#1 −1 204 · 3 s", "✕ #2". The # keeps an ID from reading as a count.
     QString text() const;
     /// The compact form: "★1", "3", "1 −1.2 k", "✕2".
     QString shortText() const;

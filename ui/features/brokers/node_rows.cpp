@@ -1,6 +1,6 @@
 #include "ui/features/brokers/node_rows.h"
 
-#include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/count_text.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/style/format.h"
 #include "ui/core/style/state_labels.h"
@@ -57,7 +57,11 @@ Line nodeLine(const api::RowStore& rows, const Row& node, const QString& role) {
     return line;
 }
 
-Line brokerLine(const api::RowStore& rows, const api::BrokerRow& broker) {
+LineCell splitCountCell(const api::SplitCount& count) {
+    return {splitCountText(count), qint64{shownCount(count)}};
+}
+
+Line brokerLine(const api::RowStore& rows, const api::BrokerRow& broker, const api::ReplicaCounts& counts) {
     const auto combined = rows.controllers.find({broker.id});
     const QString role = combined == rows.controllers.end() ? NodeRows::tr("broker")
                          : combined->second.active          ? NodeRows::tr("broker, active controller")
@@ -77,8 +81,8 @@ Line brokerLine(const api::RowStore& rows, const api::BrokerRow& broker) {
                              ? NodeRows::tr("%1 of %2 used").arg(used, format::bytes(broker.disk_size))
                              : NodeRows::tr("The broker does not report the size of its disk.");
 
-    line[NodeColumn::leaders] = countCell(broker.leaders);
-    line[NodeColumn::replicas] = countCell(broker.replicas);
+    line[NodeColumn::leaders] = splitCountCell(counts.leaders);
+    line[NodeColumn::replicas] = splitCountCell(counts.replicas);
     line[NodeColumn::disk] = {used, qint64{broker.disk_used}, disk};
     line[NodeColumn::bytesIn] = rate(isBytesInKnown(rows.cluster), broker.bytes_in_rate);
     line[NodeColumn::bytesOut] = rate(isBytesOutKnown(rows.cluster), broker.bytes_out_rate);
@@ -102,7 +106,8 @@ std::vector<LinesModel::Column> nodeColumns() {
 
 std::vector<Line> nodeLines(const api::RowStore& rows) {
     std::vector<Line> lines;
-    for (const auto& [key, broker] : shownBrokers(rows)) lines.push_back(brokerLine(rows, broker));
+    const auto counts = api::replica_counts_by_broker(rows);
+    for (const auto& [key, broker] : rows.brokers) lines.push_back(brokerLine(rows, broker, counts.at(key.id)));
 
     for (const auto& [key, controller] : rows.controllers) {
         if (rows.brokers.contains({key.id})) continue; // A node with both roles has one line.

@@ -18,6 +18,8 @@
 #include "ui/features/load_generators/load_generator_actions.h"
 #include "ui/features/msk/cost_page.h"
 #include "ui/features/partitions/reassign_dialog.h"
+#include "ui/core/models/count_text.h"
+#include "api/analysis/internal.h"
 
 #include <QGridLayout>
 #include <QStackedWidget>
@@ -35,7 +37,8 @@ enum StatIndex { health, brokers, topics, partitions, underReplicated, records, 
 struct Totals {
     double in = 0, out = 0;
     std::int64_t used = 0, size = 0;
-    std::int64_t topics = 0, partitions = 0, replicas = 0, records = 0; ///< Without hidden topics.
+    api::SplitCount topics, partitions, replicas;
+    std::int64_t records = 0; ///< Without hidden topics.
     bool areRecordsPartial = false;
     bool isSizeKnown = true; ///< Kafka reports the size of a disk since 3.3 (KIP-827).
     bool known = false;      ///< False if the cluster is stopped and has not reported its topics.
@@ -52,11 +55,12 @@ Totals totalsOf(const SessionBridge& bridge) {
     }
 
     for (const auto& [key, row] : bridge.topics()) {
+        const bool isInternal = api::is_internal_topic(key.name);
+        t.topics.add(isInternal);
+        t.partitions.add(isInternal, row.partitions);
+        t.replicas.add(isInternal, std::int64_t{row.partitions} * row.replication_factor);
         if (isTopicHidden(key.name)) continue;
 
-        ++t.topics;
-        t.partitions += row.partitions;
-        t.replicas += std::int64_t{row.partitions} * row.replication_factor;
         t.records += row.records;
         t.areRecordsPartial |= row.records_unknown;
     }
@@ -72,9 +76,9 @@ void showContentTotals(StatStrip& strip, const Totals& t) {
         return t.known ? format::number(count) : QString(format::none);
     };
 
-    strip.set(topics, figure(t.topics), {});
-    strip.set(partitions, figure(t.partitions), {}, style::Tone::normal,
-              HomePage::tr("%1 replicas").arg(format::number(t.replicas)));
+    strip.set(topics, figure(shownCount(t.topics)), {}, style::Tone::normal, splitCountText(t.topics));
+    strip.set(partitions, figure(shownCount(t.partitions)), {}, style::Tone::normal,
+              splitCountText(t.partitions) + u'\n' + replicaCountText(t.replicas));
     strip.set(records,
               t.known ? sumText(format::shortNumber(static_cast<double>(t.records)), t.areRecordsPartial)
                       : QString(format::none),

@@ -4,6 +4,7 @@
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/panes/pane_registry.h"
 #include "ui/features/partitions/partitions_page.h"
+#include "ui/core/models/count_text.h"
 
 #include <QCoreApplication>
 
@@ -22,9 +23,9 @@ QString unhealthyCount(const ClusterContext& cluster) {
     const Health* health = Health::find(cluster.bridge());
     if (!health || health->summary().verdict == api::Verdict::maintenance) return {};
     const auto [shown, hidden] = underReplicatedCounts(health->summary());
-    if (shown > 0) return u"⚠ "_s + QString::number(shown);
+    if (shown + hidden > 0) return u"⚠ "_s + shortSplitCountText({shown, hidden});
     const bool isFull = health->summary().partitions.count(api::PartitionState::volume_full) > 0;
-    return hidden > 0 || isFull ? u"⚠"_s : QString();
+    return isFull ? u"⚠"_s : QString();
 }
 
 } // namespace

@@ -335,7 +335,7 @@ QVariant PartitionsModel::headerData(int section, Qt::Orientation orientation, i
     case logStart:
         return tr("Log start");
     case size:
-        return tr("Size");
+        return tr("Leader size");
     case state:
         return tr("State");
     }

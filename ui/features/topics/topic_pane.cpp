@@ -138,7 +138,7 @@ QString TopicPane::summaryText(const api::TopicRow& it) const {
         parts.removeLast();
 
     if (!it.size_unknown && isKnown(cluster_.bridge().cluster(), api::DataKind::log_sizes))
-        parts << tieredSizeText(it.size, it.remote_size);
+        parts << tr("%1, all replicas").arg(tieredSizeText(it.size, it.remote_size));
     if (it.records_in_rate >= 0.5) parts << tr("%1 in").arg(format::recordRate(it.records_in_rate));
     return parts.join(u" · "_s);
 }

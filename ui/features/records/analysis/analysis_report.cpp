@@ -111,8 +111,8 @@ void AnalysisReport::showCounts() {
     const QString aside = u"(%1)"_s;
 
     counts_->set(recordCount, format::number(all.records),
-                 aside.arg(format::bytes(all.keys.bytes + all.values.bytes)), normal,
-                 tr("The size is that of the keys and values, before compression"));
+                 tr("(%1 of data)").arg(format::bytes(all.keys.bytes + all.values.bytes)), normal,
+                 tr("The size of one copy of the keys and values, before compression. The size on disk also counts every replica, the headers and the batch overhead."));
     if (all.distinct_keys_exact) {
         counts_->set(keyCount, format::number(all.distinct_keys));
     } else {
