@@ -229,7 +229,7 @@ const Metric* find_metric(std::string_view name) {
 }
 
 Aggregation Metric::fold() const {
-    if (name.find("Idle") != name.npos) return Aggregation::smallest;
+    if (name.find("Idle") != name.npos || name.ends_with("Free")) return Aggregation::smallest;
     const bool adds_up = unit == Unit::per_second || unit == Unit::bytes_per_second ||
                          subject == Subject::broker_and_topic ||
                          (unit == Unit::count && !name.starts_with("Max"));

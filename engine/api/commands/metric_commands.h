@@ -95,7 +95,7 @@ struct MonitoringSettings {
 /// Response: SeriesResponse.
 struct ReadSeries {
     static constexpr Effect effect = Effect::reads;
-    static constexpr std::size_t max_series = 12;
+    static constexpr std::int32_t default_limit = 12, max_limit = 200;
     static constexpr std::int32_t max_steps = 3600;
     Selection what;
     std::int64_t until_s = 0; ///< Seconds since 1970; 0 means now.
@@ -103,6 +103,10 @@ struct ReadSeries {
     std::int32_t step_s = 1; ///< The minimum step; larger if the store has no finer resolution.
     Statistic statistic = Statistic::average; ///< How the samples of one step are combined.
     bool omit_internal = false; ///< Omits internal topics and groups, unless `what` names a topic or group.
+    /// The number of series to return: the highest, or the lowest of a metric such as CpuIdle.
+    std::int32_t limit = default_limit;
+    /// By Series::broker. Unless it is empty, the brokers of each AZ are aggregated into one series.
+    std::map<std::int32_t, std::string> az_of_broker{};
 };
 
 /// Response: LatestResponse.
@@ -167,13 +171,15 @@ struct ReadLogs {
 struct TimeSeries {
     Series series;              ///< Has the dimensions that distinguish this series.
     std::vector<double> values; ///< One per step; NaN if there was no sample.
+    /// Set if brokers were aggregated. It is empty for those that ReadSeries::az_of_broker does not list.
+    std::optional<std::string> az{};
 };
 
 struct SeriesResponse {
     std::int64_t from_s = 0; ///< The start time of the first step.
     std::int32_t step_s = 1;
     std::vector<TimeSeries> timeseries;
-    std::int32_t more = 0; ///< The number of lower-valued series that were omitted.
+    std::int32_t more = 0; ///< The number of series beyond ReadSeries::limit.
 };
 
 struct Point {

@@ -31,6 +31,25 @@ bool is_internal_series(const api::Series& series, const api::Selection& what) {
            (api::is_internal_topic(series.topic) || api::is_internal_group(series.group));
 }
 
+/// The dimensions and the AZ of one series of a response.
+using ResponseKey = std::pair<api::Series, std::optional<std::string>>;
+
+ResponseKey response_key_of(api::Series series, const api::ReadSeries& request) {
+    if (series.broker == 0 || request.az_of_broker.empty()) return {std::move(series), std::nullopt};
+
+    const auto az = request.az_of_broker.find(std::exchange(series.broker, 0));
+    return {std::move(series), az == request.az_of_broker.end() ? std::string() : az->second};
+}
+
+/// Larger for a series that is more important to show. NaN if it has no values.
+double series_rank(const metrics::Metric& metric, const std::vector<double>& values) {
+    const double sign = metric.fold() == metrics::Aggregation::smallest ? -1 : 1;
+
+    double rank = metrics::no_value;
+    for (const double value : values) rank = std::fmax(rank, sign * value);
+    return rank;
+}
+
 } // namespace
 
 SeriesStore::SeriesStore(Database& database, Limits limits)
@@ -235,14 +254,15 @@ api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64
             known.emplace(at->first, 0);
     }
 
-    std::map<api::Series, std::map<api::Series, std::int64_t>> timeseries;
+    std::map<ResponseKey, std::map<api::Series, std::int64_t>> timeseries;
     for (const auto& one : known) {
         if (const auto group_key = metrics::aggregate_series_of(metric, request.what, one.first))
-            timeseries[*group_key].insert(one);
+            timeseries[response_key_of(*group_key, request)].insert(one);
     }
 
-    std::multimap<double, api::TimeSeries, std::greater<>> by_height;
-    for (const auto& [series, parts] : timeseries) {
+    std::multimap<double, api::TimeSeries, std::greater<>> by_rank;
+    for (const auto& [key, parts] : timeseries) {
+        const auto& [series, az] = key;
         if (request.omit_internal && is_internal_series(series, request.what)) continue;
 
         // Aggregate the series at the finest stored resolution first, then apply the statistic.
@@ -257,19 +277,17 @@ api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64
         std::vector<double> values;
         for (const metrics::Tally& one : tallies) values.push_back(one.of(request.statistic));
 
-        double highest = metrics::no_value;
-        for (const double value : values) highest = std::fmax(highest, value);
-        if (!std::isnan(highest)) by_height.emplace(highest, api::TimeSeries{series, std::move(values)});
+        const double rank = series_rank(metric, values);
+        if (!std::isnan(rank)) by_rank.emplace(rank, api::TimeSeries{series, std::move(values), az});
     }
 
     api::SeriesResponse response{from, static_cast<std::int32_t>(step)};
-    for (auto& [height, history] : by_height) {
-        if (response.timeseries.size() < api::ReadSeries::max_series)
-            response.timeseries.push_back(std::move(history));
-    }
-    response.more = static_cast<std::int32_t>(by_height.size() - response.timeseries.size());
+    const std::int32_t limit = std::clamp(request.limit, 1, api::ReadSeries::max_limit);
+    for (auto& [rank, history] : by_rank)
+        if (std::ssize(response.timeseries) < limit) response.timeseries.push_back(std::move(history));
+    response.more = static_cast<std::int32_t>(by_rank.size() - response.timeseries.size());
 
-    std::ranges::sort(response.timeseries, {}, &api::TimeSeries::series);
+    std::ranges::sort(response.timeseries, {}, [](const api::TimeSeries& it) { return std::tie(it.series, it.az); });
     return response;
 }
 

@@ -181,6 +181,30 @@ private slots:
         QTRY_COMPARE(warnings.load(), 0U);
         QCOMPARE_GE(rows(), 3);
     }
+
+    void an_az_has_the_sum_of_rates_and_the_worst_of_times_and_shares() {
+        const std::pair<std::string, double> cases[] = {
+            {"BytesInPerSec", 40}, {"ProduceTotalTimeMsP99", 30}, {"KafkaDataLogsDiskUsed", 30}, {"CpuIdle", 10}};
+        for (const auto& [metric, expected] : cases) {
+            monitoring::Database database({});
+            monitoring::SeriesStore store(database, {});
+            store.add(midnight, {{{metric, 1}, 10}, {{metric, 2}, 20}, {{metric, 3}, 30}, {{metric, 4}, 25}});
+
+            api::ReadSeries request{{metric}, midnight};
+            request.az_of_broker = {{1, "a"}, {2, "b"}, {3, "a"}};
+            const auto by_az = store.read(request, midnight).timeseries;
+            QCOMPARE(by_az.size(), 3U);
+            QCOMPARE(by_az[0].values.back(), 25); // Broker 4 has been removed.
+            QCOMPARE(by_az[1].az.value(), "a");
+            QCOMPARE(by_az[1].values.back(), expected);
+
+            request.az_of_broker.clear();
+            request.limit = 1;
+            const api::SeriesResponse worst = store.read(request, midnight);
+            QCOMPARE(worst.timeseries.at(0).series.broker, metric == "CpuIdle" ? 1 : 3);
+            QCOMPARE(worst.more, 3);
+        }
+    }
 };
 
 RIPARIUM_TEST(StoresTest)
