@@ -132,16 +132,16 @@ private slots:
 
         const QStringList prediction =
             ui::predictionLines(api::what_if(f.cluster.bridge().rows(), {api::LossKind::cluster}));
-        QCOMPARE(prediction.first(), u"11 partitions (2 internal) go offline"_s);
+        QCOMPARE(prediction.first(), u"9 partitions + 2 internal go offline"_s);
 
         f.submit(api::LosePower{});
         QTRY_VERIFY2(f.home().contains(u"Under-replicated 9 + 2 internal"_s), qPrintable(f.home()));
-        QCOMPARE(f.tree(), u"⚠ 9"_s);
+        QCOMPARE(f.tree(), u"⚠ 9 + 2"_s);
 
         QStringList titles;
         for (const api::Problem& problem : ui::Health::of(f.cluster.bridge()).problems())
             titles << ui::textOf(problem, f.cluster.bridge().rows(), 0).title;
-        QVERIFY2(titles.contains(u"11 partitions (2 internal) are offline"_s),
+        QVERIFY2(titles.contains(u"9 partitions + 2 internal are offline"_s),
                  qPrintable(titles.join(u'\n')));
     }
     void a_prediction_for_one_partition_is_singular() {

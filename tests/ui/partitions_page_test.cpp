@@ -108,7 +108,7 @@ private slots:
         QVERIFY(chips[0].preferred);
         QCOMPARE(chips[0].text(), u"★ #1 leader"_s);
         QCOMPARE(chips[1].kind(), ui::ReplicaChip::Kind::catching_up);
-        QCOMPARE(chips[1].text(), u"2 \u22121\u202f204 · 3\u202fs"_s);
+        QCOMPARE(chips[1].text(), u"#2 \u22121\u202f204 · 3\u202fs"_s);
         VERIFY_CONTAINS(chips[1].message(), u"1\u202f204 records behind"_s);
         QCOMPARE(chips[2].text(), u"#3 sync"_s);
 
@@ -116,14 +116,14 @@ private slots:
         f.cluster.bridge().drainNow();
         const auto unheard = ui::chipsOf(f.cluster.bridge().partitions().at({"orders", 3}),
                                          f.cluster.bridge().brokers(), f.cluster.bridge().reach());
-        QCOMPARE(unheard[1].text(), u"2 …"_s);
+        QCOMPARE(unheard[1].text(), u"#2 …"_s);
         VERIFY_CONTAINS(unheard[1].message(), u"has not fetched from the leader yet"_s);
 
         f.session().set_broker_state(2, api::NodeState::fenced);
         f.cluster.bridge().drainNow();
         const auto now = ui::chipsOf(f.cluster.bridge().partitions().at({"orders", 3}),
                                      f.cluster.bridge().brokers(), f.cluster.bridge().reach());
-        QCOMPARE(now[1].text(), u"✕ 2"_s);
+        QCOMPARE(now[1].text(), u"✕ #2"_s);
     }
     void the_matrix_paints_only_visible_rows() {
         api::RowStore rows;

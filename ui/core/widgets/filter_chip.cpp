@@ -28,15 +28,17 @@ FilterChip::FilterChip(const QString& word, int key, ColorLookup colors, QWidget
 }
 
 QString FilterChip::caption() const {
-    return format::number(count_) + QChar(u' ') + label_;
+    return figure_ + QChar(u' ') + label_;
 }
 
-void FilterChip::setCount(qint64 count) {
-    const bool moved = count != count_;
+void FilterChip::setCount(qint64 count, const QString& figure) {
+    const QString before = caption();
     count_ = count;
+    figure_ = figure.isEmpty() ? format::number(count) : figure;
+
     setAccessibleName(caption());
     setToolTip(isChecked() ? tr("Clear this filter") : tr("Show only these"));
-    if (moved) updateGeometry();
+    if (caption() != before) updateGeometry();
     update();
 }
 

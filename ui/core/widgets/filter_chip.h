@@ -15,7 +15,8 @@ public:
     FilterChip(const QString& word, int key, ColorLookup colors, QWidget* parent = nullptr);
 
     int key() const { return key_; }
-    void setCount(qint64 count);
+    /// `figure` replaces the number in the caption, as in "15 + 51".
+    void setCount(qint64 count, const QString& figure = {});
     QSize sizeHint() const override;
 
 protected:
@@ -23,7 +24,7 @@ protected:
 
 private:
     QString caption() const;
-    QString label_;
+    QString label_, figure_;
     int key_;
     ColorLookup colors_;
     qint64 count_ = 0;

@@ -8,6 +8,7 @@
 #include "ui/features/partitions/partition_delegates.h"
 #include "ui/features/partitions/partition_detail.h"
 #include "ui/features/partitions/partition_matrix.h"
+#include "ui/core/models/count_text.h"
 
 #include <QButtonGroup>
 #include <QHeaderView>
@@ -238,21 +239,27 @@ void PartitionsPage::refreshSoon() {
 void PartitionsPage::refresh() {
     const api::RowStore& rows = cluster_.bridge().rows();
 
-    api::PartitionCounts counts;
-    qint64 topics = 0, internal = 0;
+    api::PartitionCounts counts, internal; // Hidden topics are listed only while they are not healthy.
+    qint64 topics = 0;
     const std::string* lastTopic = nullptr;
     for (const auto& [key, row] : rows.partitions) {
         if (model_.isHidden(row)) continue;
 
         counts.add(model_.stateOf(row));
-        internal += isTopicHidden(key.topic);
+        if (isTopicHidden(key.topic)) {
+            internal.add(model_.stateOf(row));
+            continue;
+        }
+
         topics += !lastTopic || *lastTopic != key.topic;
         lastTopic = &key.topic;
     }
 
     for (FilterChip* chip : chips_) {
         const auto state = static_cast<PartitionState>(chip->key());
-        chip->setCount(counts.count(state));
+        const api::SplitCount count{counts.count(state) - internal.count(state), internal.count(state)};
+        chip->setCount(count.total(), shortSplitCountText(count));
+
         // These states are rare, so their chips are hidden while the count is zero.
         if (state == PartitionState::writes_wait || state == PartitionState::volume_full ||
             state == PartitionState::min_isr_unknown)
@@ -260,10 +267,9 @@ void PartitionsPage::refresh() {
     }
 
     const qint64 all = counts.all();
-    QString summaryText = topics == 1
-                              ? tr("%1 in 1 topic").arg(format::number(all))
-                              : tr("%1 in %2 topics").arg(format::number(all), format::number(topics));
-    if (internal > 0) summaryText = tr("%1 (%2 internal)").arg(summaryText, format::number(internal));
+    QString summaryText = tr("%1 in %2 topic(s)", nullptr, format::plural(topics))
+                              .arg(format::number(all - internal.all()), format::number(topics));
+    if (internal.all() > 0) summaryText = tr("%1 + %2 internal").arg(summaryText, format::number(internal.all()));
     if (filter_.rowCount() != all)
         summaryText = tr("%1 of %2").arg(format::number(filter_.rowCount()), summaryText);
 
