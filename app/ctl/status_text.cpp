@@ -1,6 +1,8 @@
 #include "app/ctl/status_text.h"
 
 #include "api/access/access_text.h"
+#include "api/analysis/internal.h"
+#include "api/analysis/replica_counts.h"
 #include "api/json_names.h"
 #include "api/rows/layout.h"
 #include "app/ctl/output.h"
@@ -9,8 +11,6 @@
 #include "session/local/control/default_port.h"
 #include "session/local/control/rows_json.h"
 #include "session/local/control/security_json.h"
-#include "api/analysis/replica_counts.h"
-#include "api/analysis/internal.h"
 
 #include <algorithm>
 #include <fmt/format.h>
@@ -50,12 +50,15 @@ std::string disk_mark(api::DiskState disk) {
     return disk == api::DiskState::ok ? "" : "  disk " + enum_words(disk);
 }
 
-std::string broker_line(const api::RowStore& rows, const api::BrokerRow& broker, const api::ReplicaCounts& counts) {
-    const std::string held = api::are_topics_known(rows) ? fmt::format("{}, {}", api::split_count_text(counts.leaders, "leader"), api::split_count_text(counts.replicas, "replica")) : "replicas unknown";
+std::string broker_line(const api::RowStore& rows, const api::BrokerRow& broker,
+                        const api::ReplicaCounts& counts) {
+    const std::string held = api::are_topics_known(rows)
+                                 ? fmt::format("{}, {}", api::split_count_text(counts.leaders, "leader"),
+                                               api::split_count_text(counts.replicas, "replica"))
+                                 : "replicas unknown";
     return fmt::format("  broker {:<4} {:<13} {:<20} {}{}\n", broker.id,
                        state_text(rows, {api::NodeKind::broker, broker.id}, broker.state),
-                       printable(broker.address), held,
-                       disk_mark(broker.disk));
+                       printable(broker.address), held, disk_mark(broker.disk));
 }
 
 std::string az_text(const api::RowStore& rows, const api::AzRow& az) {
@@ -102,12 +105,13 @@ std::string counts_text(const ClusterStatus& status) {
         return counts.count(state) > 0 ? "at least " + figure(state) : "an unknown number";
     };
 
-    std::string out =
-        fmt::format("{}, {}: {} offline, {} under min ISR, {} at min ISR, {} under-replicated\n",
-                    api::split_count_text(topics, "topic"), api::split_count_text(partitions, "partition"),
-                    figure(offline), min_isr_figure(under_min_isr), min_isr_figure(at_min_isr), figure(under_replicated));
+    std::string out = fmt::format(
+        "{}, {}: {} offline, {} under min ISR, {} at min ISR, {} under-replicated\n",
+        api::split_count_text(topics, "topic"), api::split_count_text(partitions, "partition"),
+        figure(offline), min_isr_figure(under_min_isr), min_isr_figure(at_min_isr), figure(under_replicated));
     if (counts.count(volume_full) > 0)
-        out += fmt::format("{} on a full volume\n", api::split_count_text(in_state(volume_full), "partition"));
+        out +=
+            fmt::format("{} on a full volume\n", api::split_count_text(in_state(volume_full), "partition"));
     if (counts.count(writes_wait) > 0) {
         out += fmt::format("{} where writes with acks=all wait: a replica in the ISR is not fetching\n",
                            api::split_count_text(in_state(writes_wait), "partition"));
@@ -290,7 +294,8 @@ std::string connection_text(const api::ExternalRow& row) {
 std::string racks_text(const api::RowStore& rows) {
     const auto counts = api::replica_counts_by_broker(rows);
     std::map<std::string, std::string> racks;
-    for (const auto& [key, broker] : rows.brokers) racks[broker.az] += broker_line(rows, broker, counts.at(key.id));
+    for (const auto& [key, broker] : rows.brokers)
+        racks[broker.az] += broker_line(rows, broker, counts.at(key.id));
     std::string out;
     for (const auto& [rack, brokers] : racks)
         out += fmt::format("{}\n{}", rack.empty() ? "No rack" : "Rack " + printable(rack), brokers);

@@ -5,6 +5,7 @@
 #include "support/pipeline_scenes.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/panes/dialogs.h"
+#include "ui/core/style/language.h"
 #include "ui/core/widgets/data_table.h"
 #include "ui/features/configuration/config_editor.h"
 #include "ui/features/records/editor/payload_edit.h"
@@ -25,6 +26,12 @@
 #include <utility>
 
 using namespace Qt::StringLiterals;
+
+/// As in the program, the English translation supplies the plural forms.
+static void loadEnglishPlurals() {
+    ui::style::applyLanguage(QLocale(QLocale::English));
+}
+Q_COREAPP_STARTUP_FUNCTION(loadEnglishPlurals)
 
 namespace support {
 namespace {

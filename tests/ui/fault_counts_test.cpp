@@ -141,8 +141,7 @@ private slots:
         QStringList titles;
         for (const api::Problem& problem : ui::Health::of(f.cluster.bridge()).problems())
             titles << ui::textOf(problem, f.cluster.bridge().rows(), 0).title;
-        QVERIFY2(titles.contains(u"9 partitions + 2 internal are offline"_s),
-                 qPrintable(titles.join(u'\n')));
+        QVERIFY2(titles.contains(u"9 partitions + 2 internal are offline"_s), qPrintable(titles.join(u'\n')));
     }
     void a_prediction_for_one_partition_is_singular() {
         TwoTopicFixture f;

@@ -317,9 +317,9 @@ int metrics_history(const Invocation& call) {
     }
 
     if (response->more > 0) {
-        report_failure(
-            fmt::format("{} series with less extreme values are omitted. Filter with --topic, --group or --broker.",
-                        response->more));
+        report_failure(fmt::format(
+            "{} series with less extreme values are omitted. Filter with --topic, --group or --broker.",
+            response->more));
     }
     if (response->step_s != *step) {
         report_failure(

@@ -36,8 +36,8 @@ public:
     /// Call it with the partitions that have changed, or are gone.
     void sample(const RowStore& rows, const std::vector<PartitionKey>& keys, std::int64_t now_ms);
     /// Uses the rates of the last five minutes without their busiest minute, so that a burst is not
-    /// extrapolated over days. If the rates of the last ten seconds fill a disk within an hour, it uses those.
-    /// A partition counts from 90 seconds after its first write until it has had none for a minute.
+    /// extrapolated over days. If the rates of the last ten seconds fill a disk within an hour, it uses
+    /// those. A partition counts from 90 seconds after its first write until it has had none for a minute.
     DiskForecast forecast(const RowStore& rows, std::int64_t now_ms);
 
 private:

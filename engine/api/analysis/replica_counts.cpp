@@ -35,7 +35,8 @@ std::string split_count_text(const SplitCount& count, std::string_view noun) {
 }
 
 std::string split_count_text(const SplitCount& count) {
-    return count.internal == 0 ? std::to_string(count.user) : fmt::format("{} + {} internal", count.user, count.internal);
+    return count.internal == 0 ? std::to_string(count.user)
+                               : fmt::format("{} + {} internal", count.user, count.internal);
 }
 
 } // namespace api

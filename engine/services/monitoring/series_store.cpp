@@ -287,7 +287,8 @@ api::SeriesResponse SeriesStore::read(const api::ReadSeries& request, std::int64
         if (std::ssize(response.timeseries) < limit) response.timeseries.push_back(std::move(history));
     response.more = static_cast<std::int32_t>(by_rank.size() - response.timeseries.size());
 
-    std::ranges::sort(response.timeseries, {}, [](const api::TimeSeries& it) { return std::tie(it.series, it.az); });
+    std::ranges::sort(response.timeseries, {},
+                      [](const api::TimeSeries& it) { return std::tie(it.series, it.az); });
     return response;
 }
 

@@ -183,8 +183,10 @@ private slots:
     }
 
     void an_az_has_the_sum_of_rates_and_the_worst_of_times_and_shares() {
-        const std::pair<std::string, double> cases[] = {
-            {"BytesInPerSec", 40}, {"ProduceTotalTimeMsP99", 30}, {"KafkaDataLogsDiskUsed", 30}, {"CpuIdle", 10}};
+        const std::pair<std::string, double> cases[] = {{"BytesInPerSec", 40},
+                                                        {"ProduceTotalTimeMsP99", 30},
+                                                        {"KafkaDataLogsDiskUsed", 30},
+                                                        {"CpuIdle", 10}};
         for (const auto& [metric, expected] : cases) {
             monitoring::Database database({});
             monitoring::SeriesStore store(database, {});

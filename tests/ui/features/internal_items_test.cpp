@@ -3,8 +3,8 @@
 #include "support/test_program.h"
 #include "tables.h"
 #include "ui/core/bridge/internal_items.h"
-#include "ui/core/models/event_text.h"
 #include "ui/core/models/count_text.h"
+#include "ui/core/models/event_text.h"
 
 #include <QCheckBox>
 

@@ -603,8 +603,9 @@ QString failureMessage(const api::Failed& failed) {
 }
 
 QString tieredSizeText(std::int64_t local, std::int64_t remote) {
-    return remote > 0 ? EventText::tr("%1 on disk + %2 remote").arg(format::bytes(local), format::bytes(remote))
-: EventText::tr("%1 on disk").arg(format::bytes(local));
+    return remote > 0
+               ? EventText::tr("%1 on disk + %2 remote").arg(format::bytes(local), format::bytes(remote))
+               : EventText::tr("%1 on disk").arg(format::bytes(local));
 }
 
 QString topicContents(const api::TopicRow& topic) {

@@ -33,10 +33,12 @@ QString leaderText(const api::PartitionRow& row, const api::RowStore& rows) {
 
 QString partitionCountText(std::int64_t n, std::int64_t internal) {
     if (internal > 0 && internal == n)
-        return PartitionText::tr("%1 internal partition(s)", nullptr, format::plural(n)).arg(format::number(n));
+        return PartitionText::tr("%1 internal partition(s)", nullptr, format::plural(n))
+            .arg(format::number(n));
 
     const std::int64_t own = n - internal;
-    const QString text = PartitionText::tr("%1 partition(s)", nullptr, format::plural(own)).arg(format::number(own));
+    const QString text =
+        PartitionText::tr("%1 partition(s)", nullptr, format::plural(own)).arg(format::number(own));
     return internal == 0 ? text : PartitionText::tr("%1 + %2 internal").arg(text, format::number(internal));
 }
 

@@ -24,8 +24,9 @@ inline constexpr QChar none{0x2014};
 
 /// Formats a count or size as "8 204 113". Negative values use the minus sign U+2212.
 QString number(std::int64_t value);
-/// The argument of tr() that selects the plural form: `tr("%1 record(s)", nullptr, plural(n)).arg(number(n))`.
-/// A count that is too large for an int keeps its last digits, which decide the form.
+/// The argument of tr() that selects the plural form: `tr("%1 record(s)", nullptr,
+/// plural(n)).arg(number(n))`. A count that is too large for an int keeps its last digits, which decide the
+/// form.
 template <typename Count>
 constexpr int plural(Count count) {
     constexpr std::int64_t limit = 1'000'000'000;

@@ -107,7 +107,8 @@ std::vector<LinesModel::Column> nodeColumns() {
 std::vector<Line> nodeLines(const api::RowStore& rows) {
     std::vector<Line> lines;
     const auto counts = api::replica_counts_by_broker(rows);
-    for (const auto& [key, broker] : rows.brokers) lines.push_back(brokerLine(rows, broker, counts.at(key.id)));
+    for (const auto& [key, broker] : rows.brokers)
+        lines.push_back(brokerLine(rows, broker, counts.at(key.id)));
 
     for (const auto& [key, controller] : rows.controllers) {
         if (rows.brokers.contains({key.id})) continue; // A node with both roles has one line.

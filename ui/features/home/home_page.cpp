@@ -1,7 +1,9 @@
 #include "ui/features/home/home_page.h"
 
+#include "api/analysis/internal.h"
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/count_text.h"
 #include "ui/core/models/data_status.h"
 #include "ui/core/models/problem_text.h"
 #include "ui/core/panes/dialogs.h"
@@ -18,8 +20,6 @@
 #include "ui/features/load_generators/load_generator_actions.h"
 #include "ui/features/msk/cost_page.h"
 #include "ui/features/partitions/reassign_dialog.h"
-#include "ui/core/models/count_text.h"
-#include "api/analysis/internal.h"
 
 #include <QGridLayout>
 #include <QStackedWidget>
@@ -127,8 +127,9 @@ QString forecastText(const api::DiskForecast& forecast) {
     case api::DiskForecast::Outcome::limited_by_retention:
         return HomePage::tr("limited by retention");
     case api::DiskForecast::Outcome::fills:
-        return isDiskWarning(forecast) ? HomePage::tr("full in about %1").arg(roundedDuration(forecast.seconds))
-                                       : HomePage::tr("not full within a year");
+        return isDiskWarning(forecast)
+                   ? HomePage::tr("full in about %1").arg(roundedDuration(forecast.seconds))
+                   : HomePage::tr("not full within a year");
     case api::DiskForecast::Outcome::full:
         return HomePage::tr("a disk is full");
     }
@@ -460,14 +461,16 @@ void HomePage::refreshTotals() {
         running ? forecaster_.forecast(bridge.rows(), QDateTime::currentMSecsSinceEpoch())
                 : api::DiskForecast();
     if (!cluster_.isExternal()) diskChart_->setNote(running ? forecastText(forecast) : QString());
-    statStrip_->set(storage, t.known ? format::percent(full) : QString(format::none),
-                    isDiskWarning(forecast) ? tr("used · %1").arg(forecastText(forecast)) : tr("of %1").arg(format::bytes(t.size)),
-                    full > 0.95 || forecast.outcome == api::DiskForecast::Outcome::full ? style::Tone::bad
-                    : full > 0.85                                                       ? style::Tone::warning
-                                                                                        : style::Tone::normal,
-                    tr("%1 of %2 used. The forecast uses the produce rate of the last minutes, without bursts, and each "
-                       "topic's retention.")
-                        .arg(format::bytes(t.used), format::bytes(t.size)));
+    statStrip_->set(
+        storage, t.known ? format::percent(full) : QString(format::none),
+        isDiskWarning(forecast) ? tr("used · %1").arg(forecastText(forecast))
+                                : tr("of %1").arg(format::bytes(t.size)),
+        full > 0.95 || forecast.outcome == api::DiskForecast::Outcome::full ? style::Tone::bad
+        : full > 0.85                                                       ? style::Tone::warning
+                                                                            : style::Tone::normal,
+        tr("%1 of %2 used. The forecast uses the produce rate of the last minutes, without bursts, and each "
+           "topic's retention.")
+            .arg(format::bytes(t.used), format::bytes(t.size)));
 
     if (cluster_.isExternal()) showUnknownTotals(*statStrip_, bridge.cluster(), t);
 }

@@ -2,9 +2,9 @@
 
 #include "ui/core/bridge/health.h"
 #include "ui/core/bridge/internal_items.h"
+#include "ui/core/models/count_text.h"
 #include "ui/core/panes/pane_registry.h"
 #include "ui/features/partitions/partitions_page.h"
-#include "ui/core/models/count_text.h"
 
 #include <QCoreApplication>
 

@@ -2,13 +2,13 @@
 
 #include "ui/core/bridge/internal_items.h"
 #include "ui/core/models/column_id.h"
+#include "ui/core/models/count_text.h"
 #include "ui/core/models/partition_text.h"
 #include "ui/core/widgets/filter_chip.h"
 #include "ui/core/widgets/wrap_layout.h"
 #include "ui/features/partitions/partition_delegates.h"
 #include "ui/features/partitions/partition_detail.h"
 #include "ui/features/partitions/partition_matrix.h"
-#include "ui/core/models/count_text.h"
 
 #include <QButtonGroup>
 #include <QHeaderView>
@@ -269,7 +269,8 @@ void PartitionsPage::refresh() {
     const qint64 all = counts.all();
     QString summaryText = tr("%1 in %2 topic(s)", nullptr, format::plural(topics))
                               .arg(format::number(all - internal.all()), format::number(topics));
-    if (internal.all() > 0) summaryText = tr("%1 + %2 internal").arg(summaryText, format::number(internal.all()));
+    if (internal.all() > 0)
+        summaryText = tr("%1 + %2 internal").arg(summaryText, format::number(internal.all()));
     if (filter_.rowCount() != all)
         summaryText = tr("%1 of %2").arg(format::number(filter_.rowCount()), summaryText);
 

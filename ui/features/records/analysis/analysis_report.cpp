@@ -112,7 +112,8 @@ void AnalysisReport::showCounts() {
 
     counts_->set(recordCount, format::number(all.records),
                  tr("(%1 of data)").arg(format::bytes(all.keys.bytes + all.values.bytes)), normal,
-                 tr("The size of one copy of the keys and values, before compression. The size on disk also counts every replica, the headers and the batch overhead."));
+                 tr("The size of one copy of the keys and values, before compression. The size on disk also "
+                    "counts every replica, the headers and the batch overhead."));
     if (all.distinct_keys_exact) {
         counts_->set(keyCount, format::number(all.distinct_keys));
     } else {
