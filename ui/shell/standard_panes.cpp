@@ -13,6 +13,7 @@
 #include "ui/features/pipelines/pipelines_page.h"
 #include "ui/features/quotas/quota_panes.h"
 #include "ui/features/records/record_panes.h"
+#include "ui/features/replay/replay_bar.h"
 #include "ui/features/scenarios/scenarios_page.h"
 #include "ui/features/schemas/schema_panes.h"
 #include "ui/features/search/search_panes.h"
@@ -29,6 +30,7 @@ namespace ui {
 // One line per feature, which registers its own pages, panel tabs and actions.
 void addStandardPanes(PaneRegistry& registry) {
     addHomePanes(registry);
+    addReplayActions(registry);
     addBrokerPanes(registry);
     addFaultPanes(registry);
     addTopicPanes(registry);

@@ -1,50 +1,27 @@
 #include "ui/core/bridge/history.h"
 
+#include "ui/core/models/data_status.h"
+
 #include <QDateTime>
 #include <algorithm>
 
 namespace ui {
 namespace {
 
-/// Compares only what a replay shows. Offsets and rates change constantly and do not cause a new frame.
-bool sameForReplay(const api::PartitionRow& a, const api::PartitionRow& b) {
-    return a.leader == b.leader && a.isr == b.isr && a.replicas == b.replicas &&
-           a.leader_epoch == b.leader_epoch;
-}
-bool sameForReplay(const api::BrokerRow& a, const api::BrokerRow& b) {
-    return a.state == b.state && a.frozen == b.frozen && a.disk == b.disk && a.leaders == b.leaders &&
-           a.replicas == b.replicas;
-}
-bool sameForReplay(const api::ControllerRow& a, const api::ControllerRow& b) {
-    return a.state == b.state && a.active == b.active && a.epoch == b.epoch && a.role == b.role &&
-           a.frozen == b.frozen && a.disk == b.disk;
-}
-bool sameForReplay(const api::AzRow& a, const api::AzRow& b) {
-    return a.cut == b.cut && a.subnet == b.subnet;
-}
-bool sameForReplay(const api::LinkRow& a, const api::LinkRow& b) {
-    return a.state == b.state;
+std::optional<double> totalBytesIn(const api::RowStore& rows, qint64 nowMs) {
+    const bool isRunning = rows.cluster.state == api::ClusterState::running;
+    if (!isRunning || !isBytesInKnown(rows.cluster) || isMetadataStale(rows.cluster, nowMs))
+        return std::nullopt;
+
+    double total = 0;
+    for (const auto& [key, broker] : rows.brokers) total += broker.bytes_in_rate;
+    return total;
 }
 
-using PartitionRows = decltype(api::RowStore::partitions);
-
-template <class Map, class Rows>
-bool collectChangedRows(const Map& now, const Map& before, Rows& out) {
-    for (const auto& [key, row] : now) {
-        const auto old = before.find(key);
-        if (old == before.end() || !sameForReplay(old->second, row)) out.push_back(row);
-    }
-    return !out.empty();
-}
-
-/// Like `collectChangedRows`, but merges the two maps in one pass, which is faster than thousands of lookups.
-void collectChangedPartitions(const PartitionRows& now, const PartitionRows& before,
-                              std::vector<api::PartitionRow>& out) {
-    auto old = before.begin();
-    for (const auto& [key, row] : now) {
-        while (old != before.end() && old->first < key) ++old;
-        if (old == before.end() || old->first != key || !sameForReplay(old->second, row)) out.push_back(row);
-    }
+bool isInFaultPeriod(const api::RowStore& rows) {
+    if (!rows.cluster.external) return !rows.faults.empty();
+    return std::ranges::any_of(rows.brokers,
+                               [](const auto& it) { return it.second.state != api::NodeState::online; });
 }
 
 } // namespace
@@ -54,69 +31,33 @@ History& History::of(SessionBridge& bridge) {
     return *new History(bridge);
 }
 
-History::History(SessionBridge& bridge) : QObject(&bridge), bridge_(bridge) {
-    // The rows and events of one drain form one frame.
-    timer_.setSingleShot(true);
-    timer_.setInterval(0);
-    connect(&timer_, &QTimer::timeout, this, &History::record);
+History::History(SessionBridge& bridge)
+    : QObject(&bridge), bridge_(bridge), openedMs_(QDateTime::currentMSecsSinceEpoch()) {
+    sampleTimer_.setSingleShot(true);
+    sampleTimer_.setInterval(1000);
+    connect(&sampleTimer_, &QTimer::timeout, this, &History::sample);
 
-    const auto soon = [this] { drainTimeMs(); };
+    connect(&bridge_, &SessionBridge::reset, this, [this] { touched_ = {true, true, {}}; });
+    connect(&bridge_, &SessionBridge::topicsChanged, this, [this] { touched_.topics = true; });
+    connect(
+        &bridge_, &SessionBridge::partitionsChanged, this,
+        [this](const std::vector<api::PartitionKey>& changed, const std::vector<api::PartitionKey>& gone) {
+            touch(changed);
+            touch(gone);
+        });
     connect(&bridge_, &SessionBridge::eventsArrived, this, &History::onEvents);
-    connect(&bridge_, &SessionBridge::reset, this, [this] { pendingChangedKeys_.clear(); });
+    connect(&bridge_, &SessionBridge::drained, this, &History::onDrained);
 
-    connect(&bridge_, &SessionBridge::clusterChanged, this, soon);
-    connect(&bridge_, &SessionBridge::azsChanged, this, soon);
-    connect(&bridge_, &SessionBridge::brokersChanged, this, soon);
-    connect(&bridge_, &SessionBridge::controllersChanged, this, soon);
-    connect(&bridge_, &SessionBridge::linksChanged, this, soon);
-    connect(&bridge_, &SessionBridge::faultsChanged, this, soon);
-    connect(&bridge_, &SessionBridge::partitionsChanged, this,
-            [this, soon](const std::vector<api::PartitionKey>& changed,
-                         const std::vector<api::PartitionKey>& gone) {
-                pendingChangedKeys_.insert(pendingChangedKeys_.end(), changed.begin(), changed.end());
-                pendingRemovedKeys_.insert(pendingRemovedKeys_.end(), gone.begin(), gone.end());
-                soon();
-            });
-
-    baseSnapshot_ = lastRecordedRows_ = bridge_.rows();
-    baseMs_ = lastFrameMs_ = QDateTime::currentMSecsSinceEpoch();
+    rows_.recordAll(bridge_.rows(), nextMoment(openedMs_));
+    checkpoints_.push_back({latest_, rows_.added()});
+    hasRows_ = !bridge_.brokers().empty();
 }
 
-qint64 History::drainTimeMs() {
-    if (currentDrainMs_ == 0) {
-        currentDrainMs_ = std::max(lastFrameMs_, QDateTime::currentMSecsSinceEpoch());
-        if (!timer_.isActive()) timer_.start();
-    }
-    return currentDrainMs_;
-}
+// ---- Reading
 
-qint64 History::receivedMs(quint64 number) const {
-    if (number < firstEventNumber_ || number - firstEventNumber_ >= receivedAt_.size()) return baseMs_;
-    return receivedAt_[number - firstEventNumber_];
-}
-
-void History::onEvents(const std::vector<api::Event>& events, quint64 dropped) {
-    dropped_ += dropped;
-
-    for (const api::Event& event : events) {
-        events_.push_back(event);
-        receivedAt_.push_back(bridge_.isFullBatch() && event.time_ms < baseMs_ ? 0 : drainTimeMs());
-
-        if (const auto* moved = std::get_if<api::LeaderChanged>(&event.body))
-            leaderChanges_[{moved->topic, moved->partition}] = event;
-        if (const auto* gone = std::get_if<api::TopicDeleted>(&event.body)) {
-            std::erase_if(leaderChanges_,
-                          [&](const auto& entry) { return entry.first.topic == gone->topic; });
-        }
-    }
-
-    while (events_.size() > max_events) {
-        events_.pop_front();
-        receivedAt_.pop_front();
-        ++firstEventNumber_;
-    }
-
-    emit appended(static_cast<int>(events.size()));
+History::EventPosition History::positionOf(quint64 number) const {
+    if (number < firstEventNumber_ || number - firstEventNumber_ >= positions_.size()) return {};
+    return positions_[number - firstEventNumber_];
 }
 
 const api::Event* History::lastLeaderChange(const api::PartitionKey& key) const {
@@ -124,100 +65,150 @@ const api::Event* History::lastLeaderChange(const api::PartitionKey& key) const 
     return found == leaderChanges_.end() ? nullptr : &found->second;
 }
 
-std::size_t History::Frame::rows() const {
-    return 1 + azs.size() + brokers.size() + controllers.size() + links.size() + faults.size() +
-           partitions.size() + gonePartitions.size();
+Moment History::present() const {
+    return std::max<Moment>(latest_, QDateTime::currentMSecsSinceEpoch() * moments_per_ms);
 }
 
-bool History::changed(Frame& frame) const {
-    const api::RowStore& now = bridge_.rows();
-    bool any = false;
-    if (now.cluster.state != lastRecordedRows_.cluster.state) {
-        frame.cluster = now.cluster;
-        any = true;
+void History::seek(PastRows& past, Moment moment) const {
+    rows_.seek(past, std::clamp(moment, start(), latest_));
+}
+
+// ---- Recording
+
+/// The order holds even if the clock is set back, or if the cluster's machine has another time.
+Moment History::nextMoment(qint64 timeMs) {
+    const qint64 plausibleMs = std::clamp<qint64>(timeMs, 0, QDateTime::currentMSecsSinceEpoch());
+    latest_ = std::max<Moment>(latest_ + 1, plausibleMs * moments_per_ms);
+    return latest_;
+}
+
+void History::touch(const std::vector<api::PartitionKey>& keys) {
+    // One pass over all partitions is faster than many lookups.
+    const std::size_t maxLookups = bridge_.partitions().size() / 8;
+    touched_.allPartitions |= touched_.partitions.size() + keys.size() > maxLookups;
+    if (!touched_.allPartitions)
+        touched_.partitions.insert(touched_.partitions.end(), keys.begin(), keys.end());
+}
+
+void History::onEvents(const std::vector<api::Event>& events, quint64 dropped) {
+    dropped_ += dropped;
+
+    // The events lead from the previous rows to these only if none is missing. A poll sees no order at all.
+    const bool isFull = bridge_.isFullBatch();
+    if (isFull || dropped > 0 || bridge_.cluster().external) recordTouchedRows();
+    if (dropped > 0) steps_.addGap(latest_);
+
+    for (const api::Event& event : events) {
+        if (isFull && event.time_ms < openedMs_)
+            keep(event, {});
+        else if (isFull || dropped > 0)
+            keep(event, {latest_, 0});
+        else
+            keep(event, record(event));
     }
 
-    any = collectChangedRows(now.azs, lastRecordedRows_.azs, frame.azs) || any;
-    any = collectChangedRows(now.brokers, lastRecordedRows_.brokers, frame.brokers) || any;
-    any = collectChangedRows(now.controllers, lastRecordedRows_.controllers, frame.controllers) || any;
-    any = collectChangedRows(now.links, lastRecordedRows_.links, frame.links) || any;
+    emit appended(static_cast<int>(events.size()));
+}
 
-    const bool sameFaults = std::equal(now.faults.begin(), now.faults.end(), lastRecordedRows_.faults.begin(),
-                                       lastRecordedRows_.faults.end(),
-                                       [](const auto& a, const auto& b) { return a.first == b.first; });
-    if (!sameFaults) {
-        frame.faultsReplaced = true;
-        for (const auto& [key, fault] : now.faults) frame.faults.push_back(fault);
-        any = true;
+History::EventPosition History::record(const api::Event& event) {
+    const Moment moment = nextMoment(event.time_ms);
+    const std::size_t versions = rows_.added();
+    const bool isShown = rows_.recordEvent(bridge_.rows(), moment, event.body);
+
+    // The rows have the last word, so that a misread event cannot outlast its drain.
+    if (rows_.added() != versions) touched_.topics = touched_.allPartitions = true;
+    if (std::holds_alternative<api::FaultStarted>(event.body)) recordFaultPeriod(true);
+    if (isShown) return {moment, steps_.add(event, moment, rows_)};
+
+    constexpr qint64 max_row_delay_ms = 1000;
+    const bool isRecent = std::abs(QDateTime::currentMSecsSinceEpoch() - event.time_ms) < max_row_delay_ms;
+    if (isRecent && std::holds_alternative<api::TopicCreated>(event.body)) earlyEvents_.push_back(event);
+    return {moment, 0};
+}
+
+void History::keep(const api::Event& event, const EventPosition& position) {
+    events_.push_back(event);
+    positions_.push_back(position);
+    if (events_.size() > max_events) {
+        events_.pop_front();
+        positions_.pop_front();
+        ++firstEventNumber_;
     }
 
-    if (pendingChangedKeys_.size() > now.partitions.size() / 8) {
-        collectChangedPartitions(now.partitions, lastRecordedRows_.partitions, frame.partitions);
+    if (const auto* moved = std::get_if<api::LeaderChanged>(&event.body))
+        leaderChanges_[{moved->topic, moved->partition}] = event;
+
+    if (const auto* gone = std::get_if<api::TopicDeleted>(&event.body)) {
+        std::erase_if(leaderChanges_, [&](const auto& entry) { return entry.first.topic == gone->topic; });
+        std::erase_if(earlyEvents_, [&](const api::Event& early) {
+            return std::get<api::TopicCreated>(early.body).topic == gone->topic;
+        });
+    }
+}
+
+void History::onDrained() {
+    for (const api::Event& event : std::exchange(earlyEvents_, {})) record(event);
+    recordTouchedRows();
+    recordFaultPeriod(isInFaultPeriod(bridge_.rows()));
+
+    prune();
+    if (!sampleTimer_.isActive()) sampleTimer_.start();
+}
+
+void History::recordTouchedRows() {
+    const api::RowStore& live = bridge_.rows();
+    const Moment moment = nextMoment(QDateTime::currentMSecsSinceEpoch());
+    const Touched touched = std::exchange(touched_, {});
+
+    rows_.recordNodes(live, moment, RecordedRows::Measurements::ignored);
+    if (touched.topics) rows_.recordTopics(live, moment);
+    if (touched.allPartitions) {
+        rows_.recordPartitions(live, moment);
     } else {
-        for (const api::PartitionKey& key : pendingChangedKeys_) {
-            const auto row = now.partitions.find(key);
-            if (row == now.partitions.end()) continue;
-            const auto old = lastRecordedRows_.partitions.find(key);
-            if (old == lastRecordedRows_.partitions.end() || !sameForReplay(old->second, row->second))
-                frame.partitions.push_back(row->second);
-        }
+        for (const api::PartitionKey& key : touched.partitions) rows_.recordPartition(live, moment, key);
     }
 
-    for (const api::PartitionKey& key : pendingRemovedKeys_)
-        if (!now.partitions.contains(key)) frame.gonePartitions.push_back(key);
-
-    return any || !frame.partitions.empty() || !frame.gonePartitions.empty();
+    // Until its first rows arrive, a cluster is unknown rather than empty.
+    if (hasRows_) return;
+    hasRows_ = !live.brokers.empty();
+    checkpoints_ = {{moment, rows_.added()}};
+    steps_.forgetBefore(moment);
 }
 
-void History::record() {
-    Frame frame;
-    frame.timeMs = drainTimeMs();
-    currentDrainMs_ = 0;
+void History::recordFaultPeriod(bool isFaulty) {
+    const qint64 timeMs = latest_ / moments_per_ms;
+    const bool wasFaulty = !faultPeriods_.empty() && !faultPeriods_.back().untilMs;
 
-    const bool any = changed(frame);
-    pendingChangedKeys_.clear();
-    pendingRemovedKeys_.clear();
-    if (!any) return;
-
-    lastFrameMs_ = frame.timeMs;
-    apply(frame, lastRecordedRows_);
-    recordedRows_ += frame.rows();
-    frames_.push_back(std::move(frame));
-    pruneOldFrames();
+    if (isFaulty && !wasFaulty) faultPeriods_.push_back({timeMs, std::nullopt});
+    if (!isFaulty && wasFaulty) faultPeriods_.back().untilMs = timeMs;
 }
 
-void History::pruneOldFrames() {
-    while (!frames_.empty() &&
-           (frames_.front().timeMs < lastFrameMs_ - keep_ms || recordedRows_ > max_rows)) {
-        apply(frames_.front(), baseSnapshot_);
-        baseMs_ = frames_.front().timeMs;
-        recordedRows_ -= frames_.front().rows();
-        frames_.pop_front();
-    }
+void History::sample() {
+    const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
+    rows_.recordNodes(bridge_.rows(), nextMoment(nowMs), RecordedRows::Measurements::sampled);
+    throughput_.push_back({latest_ / moments_per_ms, totalBytesIn(bridge_.rows(), nowMs)});
 }
 
-void History::apply(const Frame& frame, api::RowStore& rows) {
-    if (frame.cluster) rows.cluster = *frame.cluster;
+void History::prune() {
+    const Checkpoint now{latest_, rows_.added()};
+    if (now.versions != checkpoints_.back().versions) checkpoints_.push_back(now);
 
-    for (const api::AzRow& row : frame.azs) rows.azs[row.name] = row;
-    for (const api::BrokerRow& row : frame.brokers) rows.brokers[{row.id}] = row;
-    for (const api::ControllerRow& row : frame.controllers) rows.controllers[{row.id}] = row;
-    for (const api::LinkRow& row : frame.links) rows.links[row.key] = row;
+    // Forgetting visits every row, so it waits until there is enough to forget.
+    constexpr Moment slack = 30'000 * moments_per_ms;
+    const Moment oldest = now.moment - keep_ms * moments_per_ms;
+    const auto keptVersions = [&] { return now.versions - checkpoints_.front().versions; };
+    if (start() > oldest - slack && keptVersions() <= max_versions) return;
 
-    if (frame.faultsReplaced) rows.faults.clear();
-    for (const api::FaultRow& row : frame.faults) rows.faults[row.key] = row;
+    while (keptVersions() > max_versions - max_versions / 20) checkpoints_.pop_front();
+    while (checkpoints_.size() > 1 && checkpoints_[1].moment <= oldest) checkpoints_.pop_front();
+    checkpoints_.front().moment = std::max(start(), oldest);
 
-    for (const api::PartitionKey& key : frame.gonePartitions) rows.partitions.erase(key);
-    for (const api::PartitionRow& row : frame.partitions) rows.partitions[row.key] = row;
-}
+    rows_.forgetBefore(start());
+    steps_.forgetBefore(start());
 
-api::RowStore History::at(qint64 timeMs) const {
-    api::RowStore rows = baseSnapshot_;
-    for (const Frame& frame : frames_) {
-        if (frame.timeMs > timeMs) break;
-        apply(frame, rows);
-    }
-    return rows;
+    const qint64 startMs = start() / moments_per_ms;
+    while (throughput_.size() > 1 && throughput_[1].timeMs <= startMs) throughput_.pop_front();
+    std::erase_if(faultPeriods_, [&](const FaultPeriod& it) { return it.untilMs && *it.untilMs < startMs; });
 }
 
 } // namespace ui

@@ -1,7 +1,8 @@
 #pragma once
-// A bounded history of one cluster: its events in order, including the saved ones, and enough row changes to
-// reconstruct its state at any time in the last 30 minutes. UI thread.
+// A bounded history of one cluster: its events in order, including the saved ones, and its states of the last
+// 30 minutes for a Replay. Times are milliseconds since 1970. UI thread. Source: decision 0159.
 
+#include "ui/core/bridge/history/replay_steps.h"
 #include "ui/core/bridge/session_bridge.h"
 
 #include <deque>
@@ -13,8 +14,24 @@ class History : public QObject {
 public:
     static constexpr std::size_t max_events = 20'000;
     static constexpr qint64 keep_ms = 30 * 60'000;
-    /// The maximum number of rows in all frames. Older frames are merged into the base snapshot.
-    static constexpr std::size_t max_rows = 200'000;
+    /// With more row versions than this, the recording is shorter than keep_ms.
+    static constexpr std::size_t max_versions = 250'000;
+
+    /// Where an event is in the recording.
+    struct EventPosition {
+        Moment moment = 0;      ///< 0 if it happened before the cluster was opened.
+        std::uint64_t step = 0; ///< The ID of its step, or 0.
+    };
+    /// The bytes produced per second, until the next sample. Unset if that is not known.
+    struct Throughput {
+        qint64 timeMs = 0;
+        std::optional<double> bytesIn;
+    };
+    /// A time in which a fault was active. On an external cluster: in which a broker was down.
+    struct FaultPeriod {
+        qint64 fromMs = 0;
+        std::optional<qint64> untilMs;
+    };
 
     /// Returns the bridge's instance, which is created on first use and owned by the bridge.
     static History& of(SessionBridge& bridge);
@@ -24,60 +41,70 @@ public:
     quint64 firstNumber() const { return firstEventNumber_; }
     /// The number of events that the engine dropped because the window was too slow.
     quint64 dropped() const { return dropped_; }
-    /// When the event with this sequence number was received. Pass it to at() to see the resulting state.
-    qint64 receivedMs(quint64 number) const;
-    /// Whether the event was replayed from before the cluster was opened. at() knows nothing about that time.
-    bool isReplayed(quint64 number) const { return receivedMs(number) == 0; }
+    /// Empty if the event is no longer retained.
+    EventPosition positionOf(quint64 number) const;
+    /// Whether the session replayed the event from before the cluster was opened.
+    bool isReplayed(quint64 number) const { return positionOf(number).moment == 0; }
     /// Returns null if no leader change is known.
     const api::Event* lastLeaderChange(const api::PartitionKey& key) const;
 
-    /// The time range that at() can reconstruct.
-    std::pair<qint64, qint64> range() const { return {baseMs_, lastFrameMs_}; }
-    /// The rows at `timeMs`: brokers, controllers, AZs, links, faults, and partition leaders and ISRs.
-    api::RowStore at(qint64 timeMs) const;
+    /// The recording reaches from start() to the present.
+    Moment start() const { return checkpoints_.front().moment; }
+    Moment present() const;
+    /// Updates `past` to the rows at `moment`, or at the nearest recorded one.
+    void seek(PastRows& past, Moment moment) const;
+    const std::deque<ReplayStep>& steps() const { return steps_.all(); }
+    const std::deque<Throughput>& throughput() const { return throughput_; }
+    const std::deque<FaultPeriod>& faultPeriods() const { return faultPeriods_; }
 
 signals:
     /// `count` events were appended. The oldest events may have been removed.
     void appended(int count);
 
 private:
-    struct Frame {
-        qint64 timeMs = 0;
-        std::optional<api::ClusterRow> cluster;
-        std::vector<api::AzRow> azs;
-        std::vector<api::BrokerRow> brokers;
-        std::vector<api::ControllerRow> controllers;
-        std::vector<api::LinkRow> links;
-        std::vector<api::FaultRow> faults;
-        bool faultsReplaced = false;
-        std::vector<api::PartitionRow> partitions;
-        std::vector<api::PartitionKey> gonePartitions;
-        std::size_t rows() const;
+    /// A moment at which the recording can be cut off.
+    struct Checkpoint {
+        Moment moment = 0;
+        std::size_t versions = 0; ///< RecordedRows::added() at that moment.
+    };
+    /// The rows that the current drain or its events have touched.
+    struct Touched {
+        bool topics = false;
+        bool allPartitions = false;
+        std::vector<api::PartitionKey> partitions;
     };
 
     explicit History(SessionBridge& bridge);
+    Moment nextMoment(qint64 timeMs);
+    void touch(const std::vector<api::PartitionKey>& keys);
     void onEvents(const std::vector<api::Event>& events, quint64 dropped);
-    void record();
-    bool changed(Frame& frame) const;
-    static void apply(const Frame& frame, api::RowStore& rows);
-    void pruneOldFrames();
+    EventPosition record(const api::Event& event);
+    void keep(const api::Event& event, const EventPosition& position);
+    void onDrained();
+    void recordTouchedRows();
+    void recordFaultPeriod(bool isFaulty);
+    void sample();
+    void prune();
 
     SessionBridge& bridge_;
-    qint64 drainTimeMs();
+    const qint64 openedMs_;
+
     std::deque<api::Event> events_;
-    std::deque<qint64> receivedAt_; ///< The receive time of each event, or 0 if it was replayed.
-    qint64 currentDrainMs_ = 0;     ///< The time of the drain being recorded, or 0.
+    std::deque<EventPosition> positions_; ///< One for each event.
     quint64 firstEventNumber_ = 0;
     quint64 dropped_ = 0;
     std::map<api::PartitionKey, api::Event> leaderChanges_;
-    api::RowStore baseSnapshot_;     ///< The rows at baseMs_.
-    api::RowStore lastRecordedRows_; ///< The rows of the newest frame.
-    std::deque<Frame> frames_;
-    std::vector<api::PartitionKey> pendingChangedKeys_, pendingRemovedKeys_;
-    std::size_t recordedRows_ = 0;
-    qint64 baseMs_ = 0;
-    qint64 lastFrameMs_ = 0;
-    QTimer timer_;
+
+    RecordedRows rows_;
+    ReplaySteps steps_;
+    std::deque<Throughput> throughput_;
+    std::deque<FaultPeriod> faultPeriods_;
+    std::deque<Checkpoint> checkpoints_; ///< Never empty.
+    Moment latest_ = 0;                  ///< Everything that is recorded later has a later moment.
+    Touched touched_;
+    std::vector<api::Event> earlyEvents_; ///< New topics whose rows have not arrived yet.
+    bool hasRows_ = false;
+    QTimer sampleTimer_;
 };
 
 } // namespace ui

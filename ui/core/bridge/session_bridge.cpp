@@ -182,6 +182,8 @@ void SessionBridge::drainNow() {
     if (groupsMoved) emit groupsChanged();
     if (!batch.events.empty() || batch.events_dropped > 0)
         emit eventsArrived(batch.events, batch.events_dropped);
+    emit drained();
+
     for (const api::Response& response : batch.responses) deliver(response);
 }
 

@@ -91,6 +91,8 @@ signals:
     /// Emitted before the row signals. Even an unchanged partition may now be in a different state.
     void reachChanged();
     void eventsArrived(const std::vector<api::Event>& events, quint64 dropped);
+    /// Emitted after the row and event signals of a batch, and before its responses are delivered.
+    void drained();
     /// All previous rows are invalid, and models must reset.
     void reset();
 

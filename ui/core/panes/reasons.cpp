@@ -1,5 +1,6 @@
 #include "ui/core/panes/reasons.h"
 
+#include "ui/core/bridge/replay.h"
 #include "ui/core/models/data_status.h"
 
 #include <QCoreApplication>
@@ -38,6 +39,11 @@ QString changeDisabledReason(const ClusterContext& cluster, bool capable, const 
     return disabledReason(cluster, capable, incapable);
 }
 
+/// For the changes that the canvas shows.
+QString orReplayReason(const ClusterContext& cluster, const QString& reason) {
+    return reason.isEmpty() ? Replay::disabledReasonOf(cluster.bridge()) : reason;
+}
+
 } // namespace
 
 QString notRunningReason(const ClusterContext& cluster) {
@@ -56,8 +62,10 @@ QString readOnlyReason(const ClusterContext& cluster) {
 }
 
 QString topicAdminDisabledReason(const ClusterContext& cluster) {
-    return changeDisabledReason(cluster, cluster.bridge().cluster().capabilities.manage_topics,
-                                Reasons::tr("Topics of this cluster cannot be changed from here."));
+    const QString reason =
+        changeDisabledReason(cluster, cluster.bridge().cluster().capabilities.manage_topics,
+                             Reasons::tr("Topics of this cluster cannot be changed from here."));
+    return orReplayReason(cluster, reason);
 }
 
 QString produceDisabledReason(const ClusterContext& cluster) {
@@ -71,8 +79,10 @@ QString consumeDisabledReason(const ClusterContext& cluster) {
 }
 
 QString reassignDisabledReason(const ClusterContext& cluster) {
-    return changeDisabledReason(cluster, cluster.bridge().cluster().capabilities.move_replicas,
-                                Reasons::tr("Partitions of this cluster cannot be reassigned from here."));
+    const QString reason =
+        changeDisabledReason(cluster, cluster.bridge().cluster().capabilities.move_replicas,
+                             Reasons::tr("Partitions of this cluster cannot be reassigned from here."));
+    return orReplayReason(cluster, reason);
 }
 
 QString securityDisabledReason(const ClusterContext& cluster, bool api::SecurityCapabilities::* part) {
@@ -114,7 +124,7 @@ QString securityDisabledReason(const ClusterContext& cluster, bool api::Security
 QString faultsDisabledReason(const ClusterContext& cluster) {
     if (!cluster.bridge().cluster().capabilities.local_cluster)
         return Reasons::tr("Faults can only be injected into local clusters.");
-    return notRunningReason(cluster);
+    return orReplayReason(cluster, notRunningReason(cluster));
 }
 
 void enableUnless(QWidget* widget, const QString& reason, const QString& help) {

@@ -1,12 +1,12 @@
 #include "ui/features/timeline/timeline_panel.h"
 
+#include "ui/core/bridge/replay.h"
 #include "ui/core/models/column_id.h"
 #include "ui/core/models/event_text.h"
 #include "ui/core/panes/page_parts.h"
 #include "ui/core/widgets/cell_delegate.h"
 #include "ui/core/widgets/filter_chip.h"
 #include "ui/core/widgets/wrap_layout.h"
-#include "ui/features/canvas/az_canvas.h"
 #include "ui/features/timeline/timeline_axis.h"
 
 #include <QHeaderView>
@@ -19,9 +19,6 @@ namespace ui {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-/// The maximum delay between an event and the row update that it causes.
-constexpr qint64 max_update_delay_ms = 150;
 
 /// Filter chips are neutral, because only individual events have a severity.
 const style::StateColors& kindColors(int) {
@@ -99,7 +96,6 @@ TimelinePanel::TimelinePanel(ClusterContext& cluster, QWidget* parent)
     column->addLayout(buildHead());
     buildAxisCard();
     column->addWidget(axisCard_);
-    column->addWidget(split_ = new QSplitter(Qt::Vertical, this), 1);
 
     auto* card = new Card(this);
     card->body()->setContentsMargins(1, 2, 1, 2);
@@ -116,12 +112,7 @@ TimelinePanel::TimelinePanel(ClusterContext& cluster, QWidget* parent)
     stack_->addWidget(table_);
     stack_->addWidget(empty_);
     stack_->setMinimumHeight(3 * table_->verticalHeader()->defaultSectionSize());
-
-    split_->setChildrenCollapsible(false);
-    split_->addWidget(card);
-    split_->addWidget(buildPastStateCard());
-    split_->setStretchFactor(0, 1);
-    split_->setStretchFactor(1, 1);
+    column->addWidget(card, 1);
 
     // The details cover the page.
     connect(&cluster_.navigator(), &Navigator::moved, this, [this] { details_->setChecked(false); });
@@ -154,9 +145,11 @@ QLayout* TimelinePanel::buildHead() {
         chips->addWidget(chip);
     }
 
+    showOnCanvas_ = makeButton(tr("Show on canvas"), "showOnCanvas", this, [this] { showOnCanvas(); });
+
     details_ = makeButton(tr("Details"), "timelineDetails", this, {});
     details_->setCheckable(true);
-    details_->setToolTip(tr("Show the events on a time axis, and the cluster's state at the selected event"));
+    details_->setToolTip(tr("Show the events on a time axis"));
     connect(details_, &QPushButton::toggled, this, &TimelinePanel::showDetails);
 
     auto* row = new QHBoxLayout;
@@ -164,6 +157,7 @@ QLayout* TimelinePanel::buildHead() {
     row->addWidget(filterEdit_);
     row->addLayout(chips, 1);
     row->setAlignment(chips, Qt::AlignVCenter);
+    row->addWidget(showOnCanvas_);
     row->addWidget(details_);
     return row;
 }
@@ -238,24 +232,6 @@ void TimelinePanel::showDetails(bool shown) {
     onCurrentChanged(table_->currentIndex());
 }
 
-QWidget* TimelinePanel::buildPastStateCard() {
-    pastStateCard_ = new Card(tr("Past cluster state"), this);
-    pastStateCard_->header()->addWidget(
-        makeLinkButton(tr("Back to now"), "backToNow", pastStateCard_, [this] { hidePastState(); }));
-
-    canvas_ = new AzCanvas(pastStateCard_);
-    canvas_->setReadOnly();
-
-    auto* scroll = new QScrollArea(pastStateCard_);
-    QVBoxLayout* column = beginScrolling(scroll);
-    column->addWidget(canvas_);
-    column->addStretch(1);
-
-    pastStateCard_->body()->addWidget(scroll, 1);
-    pastStateCard_->hide();
-    return pastStateCard_;
-}
-
 void TimelinePanel::open(const QStringList& path) {
     if (path.isEmpty() || model_.rowCount() == 0) return;
 
@@ -294,6 +270,8 @@ void TimelinePanel::filterByChips() {
 }
 
 void TimelinePanel::refresh() {
+    enableUnless(showOnCanvas_, showOnCanvasDisabledReason());
+
     std::vector<qint64> counts(timelineKinds);
     for (int row = 0; row < model_.rowCount(); ++row)
         counts[static_cast<std::size_t>(model_.group(row).kind)] += model_.group(row).count;
@@ -330,41 +308,30 @@ void TimelinePanel::refresh() {
 }
 
 void TimelinePanel::onCurrentChanged(const QModelIndex& index) {
+    enableUnless(showOnCanvas_, showOnCanvasDisabledReason());
+
     const QModelIndex at = filter_.mapToSource(index);
-    if (!at.isValid()) return pastStateCard_->hide();
+    if (!at.isValid()) return;
 
     following_ = following_ && !needsHeight();
-    const TimelineGroup& group = model_.group(at.row());
     axis_->setCurrentRow(at.row());
-
-    History& history = History::of(cluster_.bridge());
-    // For an earlier run, only the event was saved, not the state of the cluster.
-    if (!needsHeight() || history.isReplayed(group.last)) {
-        pastMs_ = 0;
-        return pastStateCard_->hide();
-    }
-
-    pastMs_ = history.receivedMs(group.last) + max_update_delay_ms;
-    const api::RowStore rows = history.at(pastMs_);
-    pastStateCard_->setTitle(
-        tr("The cluster at %1").arg(format::timeWithDate(group.lastMs, QDateTime::currentMSecsSinceEpoch())));
-    pastStateCard_->setSubtitle(group.message());
-    canvas_->setRows(rows, group.lastMs);
-
-    if (!pastStateCard_->isHidden()) return;
-    pastStateCard_->show();
-    // Give the diagram most of the space, but keep a few rows visible.
-    split_->setSizes({height() / 4, height() * 3 / 4});
-    QTimer::singleShot(0, table_, [this] { table_->scrollTo(table_->currentIndex()); });
 }
 
-void TimelinePanel::hidePastState() {
-    pastMs_ = 0;
-    pastStateCard_->hide();
-    axis_->setCurrentRow(-1);
-    table_->selectionModel()->clear();
-    following_ = true;
-    followNewest();
+QString TimelinePanel::showOnCanvasDisabledReason() const {
+    const QModelIndex at = filter_.mapToSource(table_->currentIndex());
+    if (!at.isValid()) return tr("Select an event first.");
+
+    if (Replay::of(cluster_.bridge()).canShowEvent(model_.group(at.row()).last)) return {};
+    return tr("The cluster's state is recorded only while it is open, and for at most 30 minutes.");
+}
+
+void TimelinePanel::showOnCanvas() {
+    if (!showOnCanvasDisabledReason().isEmpty()) return refresh();
+    const quint64 number = model_.group(filter_.mapToSource(table_->currentIndex()).row()).last;
+
+    details_->setChecked(false);
+    if (cluster_.navigator().current().page != u"home"_s) cluster_.go(u"home"_s);
+    Replay::of(cluster_.bridge()).showEvent(number);
 }
 
 } // namespace ui

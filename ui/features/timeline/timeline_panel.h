@@ -1,6 +1,6 @@
 #pragma once
 // The Timeline tab of the bottom panel: cluster events in a filterable list, whose rows link to their
-// resources. Details adds a time axis, and the cluster's state at the selected event. UI thread.
+// resources. Details adds a time axis, and an event can be shown on the canvas. UI thread.
 
 #include "ui/core/panes/cluster_context.h"
 #include "ui/core/panes/page.h"
@@ -10,12 +10,10 @@
 
 class QLineEdit;
 class QPushButton;
-class QSplitter;
 class QStackedWidget;
 
 namespace ui {
 
-class AzCanvas;
 class Card;
 class Choice;
 class DataTable;
@@ -30,8 +28,6 @@ public:
     /// The path {MILLISECONDS} selects the event nearest to that time.
     void open(const QStringList& path) override;
     bool needsHeight() const override;
-    /// The time of the displayed cluster state, or 0.
-    qint64 pastMs() const { return pastMs_; }
 
 protected:
     void showEvent(QShowEvent* event) override;
@@ -40,12 +36,12 @@ private:
     QLayout* buildHead();
     void buildAxisCard();
     void buildTable();
-    QWidget* buildPastStateCard();
     void refresh();
     void refreshSoon();
     void filterByChips();
     void onCurrentChanged(const QModelIndex& index);
-    void hidePastState();
+    QString showOnCanvasDisabledReason() const;
+    void showOnCanvas();
     void showDetails(bool shown);
     void followNewest();
 
@@ -61,10 +57,7 @@ private:
     QStackedWidget* stack_ = nullptr;
     DataTable* table_ = nullptr;
     EmptyState* empty_ = nullptr;
-    Card* pastStateCard_ = nullptr;
-    QSplitter* split_ = nullptr;
-    AzCanvas* canvas_ = nullptr;
-    qint64 pastMs_ = 0;
+    QPushButton* showOnCanvas_ = nullptr;
     bool following_ = true; ///< The newest row is visible, so the table scrolls to new ones.
     QTimer refreshTimer_;
 };
