@@ -507,6 +507,26 @@ private slots:
         QCOMPARE(missing.size(), std::size_t{1});
         QCOMPARE(ui::aclText(missing[0]), u"alice may write to topic orders"_s);
     }
+    void a_denied_lookup_proposes_the_whole_role() {
+        api::AccessRefused topic = refusal(api::RefusalCause::acl_missing);
+        topic.api = "Metadata";
+        topic.operation = api::Operation::describe;
+        const auto producer = ui::aclsFor(ui::accessToAllow(topic, {}, {}).value());
+        QCOMPARE(ui::aclText(producer.at(0)), u"alice may write to topic orders"_s);
+
+        api::AccessRefused group = topic;
+        group.api = "FindCoordinator";
+        group.resource = {api::ResourceKind::group, "billing", api::PatternKind::literal};
+        for (const api::AccessRefused& chosen : {topic, group}) {
+            const ui::Access consumer = ui::accessToAllow(chosen, {topic, group}, {}).value();
+            QCOMPARE(consumer.intent, ui::ClientRole::consume);
+            QCOMPARE(consumer.topic, "orders");
+            QCOMPARE(consumer.group, "billing");
+        }
+
+        group.api = "DescribeGroups";
+        QVERIFY(!ui::accessToAllow(group, {topic}, {}));
+    }
     void the_first_acl_of_a_topic_warns_that_it_restricts_access() {
         SecurityPageFixture rig;
         ui::AllowDialog dialog(*rig.cluster, {}, {u"User:alice"_s});

@@ -3,6 +3,7 @@
 #include "api/acl_text.h"
 #include "api/events/security_events.h"
 
+#include <algorithm>
 #include <initializer_list>
 
 namespace ui {
@@ -23,7 +24,48 @@ struct AclListBuilder {
     }
 };
 
+/// Adds what a denial tells about its client. Returns false if neither a producer nor a consumer needs the
+/// request.
+bool learnAccess(Access& access, const api::AccessRefused& denial) {
+    constexpr std::string_view lookups[] = {"Metadata", "FindCoordinator", "OffsetFetch", "ListOffsets"};
+    if (denial.cause != api::RefusalCause::acl_missing || !denial.resource) return false;
+
+    const bool reads = denial.operation == Operation::read;
+    const bool writes =
+        denial.operation == Operation::write || denial.operation == Operation::idempotent_write;
+    const bool looksUp =
+        denial.operation == Operation::describe && std::ranges::count(lookups, denial.api) > 0;
+    if (!reads && !writes && !looksUp) return false;
+
+    const ResourceKind kind = denial.resource->kind;
+    if (kind == ResourceKind::topic) access.topic = denial.resource->name;
+    if (kind == ResourceKind::group) access.group = denial.resource->name;
+    if (kind == ResourceKind::transactional_id) access.transactionalId = denial.resource->name;
+
+    if (reads || kind == ResourceKind::group || denial.api == "ListOffsets")
+        access.intent = ClientRole::consume;
+    if (writes || kind == ResourceKind::transactional_id) access.intent = ClientRole::produce;
+    return true;
+}
+
 } // namespace
+
+std::optional<Access> accessToAllow(const api::AccessRefused& refused,
+                                    const std::vector<api::AccessRefused>& denials,
+                                    const std::string& group) {
+    Access access{.intent = group.empty() ? ClientRole::produce : ClientRole::consume,
+                  .principal = refused.principal,
+                  .group = group};
+    for (const api::AccessRefused& other : denials) {
+        const bool isSameClient = other.principal == refused.principal &&
+                                  other.client_id == refused.client_id && other.process == refused.process;
+        if (isSameClient) learnAccess(access, other);
+    }
+
+    // The chosen denial comes last, so that it decides.
+    if (!learnAccess(access, refused)) return std::nullopt;
+    return access;
+}
 
 std::vector<api::Acl> aclsFor(const Access& access) {
     AclListBuilder rules{access.principal};

@@ -211,15 +211,16 @@ void AclsTab::refresh() {
                  tr("Export in the format of kafka-acls.sh --list"));
 }
 
-void AclsTab::allow(const std::optional<api::Acl>& proposed) {
-    if (!list_->changeDisabledReason().isEmpty()) return;
+AllowDialog* AclsTab::allow() {
+    if (!list_->changeDisabledReason().isEmpty()) return nullptr;
+
     QStringList principals;
     for (const api::Acl& acl : acls_)
         if (!principals.contains(qt(acl.principal))) principals << qt(acl.principal);
     auto* dialog = new AllowDialog(cluster_, acls_, principals, window());
-    if (proposed) dialog->propose(*proposed);
     connect(dialog, &QDialog::accepted, &list_->poller(), &Poller::poll);
     openDialog(cluster_, dialog);
+    return dialog;
 }
 
 void AclsTab::remove(const api::Acl& acl) {

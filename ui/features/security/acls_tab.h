@@ -14,6 +14,7 @@ namespace ui {
 
 class AccessMatrix;
 class AccessTest;
+class AllowDialog;
 class SecurityList;
 
 class AclsTab : public QWidget {
@@ -21,7 +22,8 @@ class AclsTab : public QWidget {
 public:
     explicit AclsTab(ClusterContext& cluster, QWidget* parent = nullptr);
 
-    void allow(const std::optional<api::Acl>& proposed = {});
+    /// Opens the dialog, which the caller may prefill. Returns null if ACLs cannot be changed.
+    AllowDialog* allow();
     void remove(const api::Acl& acl);
 
 private:

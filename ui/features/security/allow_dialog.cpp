@@ -87,6 +87,14 @@ void AllowDialog::propose(const api::Acl& acl) {
     prefix_->setChecked(acl.resource.pattern == api::PatternKind::prefixed);
 }
 
+void AllowDialog::proposeRole(const Access& access) {
+    role_->choose(int(access.intent));
+    principal_->setEditText(qt(access.principal));
+    topic_->setEditText(qt(access.topic));
+    group_->setText(qt(access.group));
+    transactionalId_->setText(qt(access.transactionalId));
+}
+
 api::Acl AllowDialog::customAcl() const {
     api::Acl acl;
     acl.resource.kind = static_cast<api::ResourceKind>(resourceType_->number());

@@ -14,6 +14,8 @@ public:
                 QWidget* parent = nullptr);
     /// Prefills the dialog with one custom ACL.
     void propose(const api::Acl& acl);
+    /// Prefills the dialog with a role.
+    void proposeRole(const Access& access);
 
 private:
     static constexpr int customAclId = 100; ///< Combo box value, distinct from every ClientRole.

@@ -1,5 +1,6 @@
 #include "ui/features/security/denied_requests_tab.h"
 
+#include "ui/core/bridge/health.h"
 #include "ui/core/models/security_text.h"
 
 #include <QClipboard>
@@ -149,6 +150,21 @@ void DeniedRequestsTab::selectClient(const std::string& id) {
     for (const Refusal& it : refusals_.all())
         if (it.event.client_id == id && (!latest || it.lastMs > latest->lastMs)) latest = &it;
     if (latest) list_->select(latest->key);
+}
+
+std::optional<Access> DeniedRequestsTab::neededAccess(const api::AccessRefused& refused) const {
+    std::vector<api::AccessRefused> denials;
+    for (const Refusal& it : refusals_.all()) denials.push_back(it.event);
+
+    std::string group;
+    for (const api::Client& client : Health::of(cluster_.bridge()).clients()) {
+        const api::ClientName& name = client.name;
+        const bool isSame = name.id == refused.client_id && name.principal == refused.principal &&
+                            name.process == refused.process;
+        if (isSame && !client.groups.empty()) group = client.groups.front();
+    }
+
+    return accessToAllow(refused, denials, group);
 }
 
 void DeniedRequestsTab::refresh() {

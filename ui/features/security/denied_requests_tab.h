@@ -2,6 +2,7 @@
 // The Denied tab: authentication and authorization failures with their cause and a quick fix. UI thread.
 
 #include "ui/core/panes/page_parts.h"
+#include "ui/features/security/acl_intents.h"
 #include "ui/features/security/refusals.h"
 
 namespace ui {
@@ -29,6 +30,8 @@ public:
     int count() const { return static_cast<int>(refusals_.all().size()); }
     /// Selects the latest denial of this client ID, if it has one.
     void selectClient(const std::string& id);
+    /// Calls accessToAllow() with all that is known about the client.
+    std::optional<Access> neededAccess(const api::AccessRefused& refused) const;
 
 signals:
     void countChanged();

@@ -7,6 +7,7 @@
 #include "ui/features/home/connect_dialog.h"
 #include "ui/features/security/acl_intents.h"
 #include "ui/features/security/acls_tab.h"
+#include "ui/features/security/allow_dialog.h"
 #include "ui/features/security/certificates_tab.h"
 #include "ui/features/security/keys_tab.h"
 #include "ui/features/security/listeners_tab.h"
@@ -88,6 +89,14 @@ void SecurityPage::refresh() {
                       refused > 0 ? tr("Denied %1").arg(format::number(refused)) : tr("Denied"));
 }
 
+void SecurityPage::proposeAcls(const api::AccessRefused& refused) {
+    AllowDialog* dialog = acls_->allow();
+    if (!dialog) return;
+
+    if (const auto access = deniedRequests_->neededAccess(refused)) return dialog->proposeRole(*access);
+    for (const api::Acl& acl : aclsToAllow(refused)) dialog->propose(acl);
+}
+
 void SecurityPage::applyQuickFix(QuickFix fix, const api::AccessRefused& refused) {
     const std::string& principal = refused.principal;
     const QString user = qt(principal.starts_with("User:") ? principal.substr(5) : principal);
@@ -116,8 +125,7 @@ void SecurityPage::applyQuickFix(QuickFix fix, const api::AccessRefused& refused
         return certificates_->issue();
     case QuickFix::add_rule:
         tabs_->setCurrentWidget(acls_);
-        for (const api::Acl& acl : aclsToAllow(refused)) acls_->allow(acl);
-        return;
+        return proposeAcls(refused);
     case QuickFix::allow_address:
         tabs_->setCurrentWidget(network_);
         return network_->add(qt(refused.host));

@@ -29,6 +29,7 @@ public:
 
 private:
     void refresh();
+    void proposeAcls(const api::AccessRefused& refused);
     void applyQuickFix(QuickFix fix, const api::AccessRefused& refused);
 
     ClusterContext& cluster_;
