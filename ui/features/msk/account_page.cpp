@@ -81,6 +81,13 @@ QString awsConstantText(const QString& constant) {
     return QString(constant.front() + constant.mid(1).toLower()).replace(u'_', u' ');
 }
 
+LineCell clusterStateCell(const std::string& state, const std::string& code) {
+    if (state != "HEALING" || code != "Riparium.Stopped") return awsStateCell(state);
+    return pillCell(
+        AccountPage::tr("Stopped"), style::colors().neutral,
+        AccountPage::tr("The MSK API reports HEALING, because a cluster on AWS cannot be stopped."));
+}
+
 LineCell awsStateCell(const std::string& state) {
     const style::Colors& colors = style::colors();
     const bool isSettled = state == "ACTIVE" || state == "RUNNING" || state.ends_with("COMPLETE");

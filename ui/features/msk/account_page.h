@@ -92,6 +92,8 @@ QString valueText(const base::Json& value);
 QString awsConstantText(const QString& constant);
 /// The pill for the state of a cluster, an operation or a replicator. The tooltip has AWS's constant.
 LineCell awsStateCell(const std::string& state);
+/// MSK has no state for a stopped cluster, so the API reports HEALING with a code. This says "Stopped".
+LineCell clusterStateCell(const std::string& state, const std::string& code);
 QStringList qtList(const std::vector<std::string>& texts);
 /// Formats epoch milliseconds.
 LineCell timeCell(qint64 ms);

@@ -137,22 +137,22 @@ QWidget* AwsAccountPage::buildSettings() {
 void AwsAccountPage::refresh() {
     callAws(aws::riparium::GetAccount(), [this](const auto& response) { showAccount(response); });
     using aws::kafka::ListClustersV2;
-    listAllPages(*this, ListClustersV2(), &ListClustersV2::Response::cluster_info_list,
-                 [this](const auto& clusters) {
-                     std::vector<Line> lines;
-                     for (const aws::kafka::Cluster& it : clusters) {
-                         const QString id = qt(*it.cluster_arn);
+    listAllPages(
+        *this, ListClustersV2(), &ListClustersV2::Response::cluster_info_list, [this](const auto& clusters) {
+            std::vector<Line> lines;
+            for (const aws::kafka::Cluster& it : clusters) {
+                const QString id = qt(*it.cluster_arn);
 
-                         Line line(id);
-                         line[AccountClusterColumn::cluster] = {qt(*it.cluster_name)};
-                         line[AccountClusterColumn::state] = awsStateCell(*it.state);
-                         line[AccountClusterColumn::type] = {qt(*it.cluster_type)};
-                         line[AccountClusterColumn::arn] = {id, {}, id};
-                         lines.push_back(std::move(line));
-                     }
-                     clusters_->set(std::move(lines));
-                     tabs_->setTabText(tabs_->indexOf(clusters_), tr("Clusters in %1").arg(region()));
-                 });
+                Line line(id);
+                line[AccountClusterColumn::cluster] = {qt(*it.cluster_name)};
+                line[AccountClusterColumn::state] = clusterStateCell(*it.state, *it.state_info->code);
+                line[AccountClusterColumn::type] = {qt(*it.cluster_type)};
+                line[AccountClusterColumn::arn] = {id, {}, id};
+                lines.push_back(std::move(line));
+            }
+            clusters_->set(std::move(lines));
+            tabs_->setTabText(tabs_->indexOf(clusters_), tr("Clusters in %1").arg(region()));
+        });
 }
 
 void AwsAccountPage::showAccount(const aws::riparium::Account& account) {

@@ -227,7 +227,7 @@ void MskPage::showCluster() {
     }
     header_->setHeading(qt(*clusterInfo_.cluster_name), summary.join(u" · "_s));
 
-    const LineCell state = awsStateCell(*clusterInfo_.state);
+    const LineCell state = clusterStateCell(*clusterInfo_.state, *clusterInfo_.state_info->code);
     header_->setStatus(state.text, *state.pill);
     setOptionalText(stateReason_, qt(*clusterInfo_.state_info->message));
 
