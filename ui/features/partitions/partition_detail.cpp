@@ -7,6 +7,7 @@
 #include "ui/core/models/partition_text.h"
 #include "ui/features/partitions/replica_sync.h"
 
+#include <QDateTime>
 #include <QStackedWidget>
 #include <algorithm>
 
@@ -64,20 +65,27 @@ void PartitionDetail::setPartition(std::optional<api::PartitionKey> key) {
     refresh();
 }
 
-QString PartitionDetail::reason() const {
-    if (!errorMessage_.isEmpty()) return errorMessage_;
-
+QString PartitionDetail::leaderChangeText(const api::PartitionRow& row) const {
     const api::Event* last = History::of(cluster_.bridge()).lastLeaderChange(*key_);
     if (!last) return {};
 
     const auto& moved = std::get<api::LeaderChanged>(last->body);
-    const QString why = reasonText(moved.reason, moved.from);
+    if (moved.to != row.leader || moved.epoch > row.leader_epoch) return {};
+
+    const bool blamesBroker = moved.reason == api::LeaderChangeReason::broker_fenced ||
+                              moved.reason == api::LeaderChangeReason::broker_shutdown;
+    const bool isBack = cluster_.bridge().reach().online(moved.from) && api::contains(row.isr, moved.from);
+    const QString why = blamesBroker && isBack ? QString() : reasonText(moved.reason, moved.from);
+
     QString text = moved.to < 0 ? tr("has no leader since epoch %1").arg(moved.epoch)
                    : moved.from < 0
                        ? tr("led by broker %1, epoch %2").arg(moved.to).arg(moved.epoch)
                        : tr("leader moved %1 → %2, epoch %3").arg(moved.from).arg(moved.to).arg(moved.epoch);
     if (!why.isEmpty()) text += tr(", because %1").arg(why);
-    return text;
+
+    const QDateTime time = QDateTime::fromMSecsSinceEpoch(last->time_ms);
+    return time.toString(time.date() == QDate::currentDate() ? u"HH:mm:ss "_s : u"yyyy-MM-dd HH:mm "_s) +
+           text;
 }
 
 void PartitionDetail::refresh() {
@@ -99,9 +107,12 @@ void PartitionDetail::refresh() {
     const api::PartitionRow& row = found->second;
     const api::PartitionState state = api::state_of(row, cluster_.bridge().reach());
     setStatus(displayName(state), stateColors(state));
-    const QString why = reason();
-    setHeading(partitionName(row.key),
-               why.isEmpty() ? stateDetail(row, cluster_.bridge().rows(), cluster_.bridge().reach()) : why);
+
+    QStringList reasons{stateDetail(row, cluster_.bridge().rows(), cluster_.bridge().reach()),
+                        leaderChangeText(row)};
+    reasons.removeAll(QString());
+    if (!row.replicas.empty() && row.leader == row.replicas.front()) errorMessage_.clear();
+    setHeading(partitionName(row.key), errorMessage_.isEmpty() ? reasons.join(u" · "_s) : errorMessage_);
 
     sync_->setRow(row, chipsOf(row, cluster_.bridge().brokers(), cluster_.bridge().reach()),
                   &LagHistory::of(cluster_.bridge()));

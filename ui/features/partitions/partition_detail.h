@@ -23,7 +23,8 @@ public:
 
 private:
     void refresh();
-    QString reason() const;
+    /// The last leader change, while it still explains the row.
+    QString leaderChangeText(const api::PartitionRow& row) const;
 
     ClusterContext& cluster_;
     std::optional<api::PartitionKey> key_;
